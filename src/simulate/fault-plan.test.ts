@@ -22,6 +22,11 @@ describe("drawn fault plans", () => {
     }
   });
 
+  it("have partitions beside a traitor that is the only candidate for faults", () => {
+    const all = plans({ network: "reliable", nodes: "byzantine", timing: "asynchronous" }, { candidates: [0] });
+    expect(all.some((plan) => count(plan, "byzantine") > 0 && count(plan, "partition") > 0)).toBe(true);
+  });
+
   it("break no bound of a synchronous system: no pause, no partition, no slow node", () => {
     for (const plan of plans(
       { network: "reliable", nodes: "crash-stop", timing: "synchronous" },

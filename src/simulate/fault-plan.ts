@@ -170,7 +170,8 @@ export const drawPlan = (choices: Choices, site: PlanSite): Fault[] => {
     )
       return;
     const victims = victimsOf(kind, site).filter((node) => !gone.includes(node));
-    for (let count = 0; count < allowed[kind] && victims.length > 0; count++) {
+    // A partition needs no victim.
+    for (let count = 0; count < allowed[kind] && (victims.length > 0 || kind === "partition"); count++) {
       if (!choices.chance("fault", number, count, 0.75)) continue;
       const fault = drawFault(kind, site, new PlanDraw(choices, kind, count), victims);
       plan.push(fault);

@@ -184,14 +184,19 @@ const session =
 const isAnsweredRead = ({ input, returnedAt, output }: Operation<unknown, unknown>): boolean =>
   !isChange(input) && returnedAt !== undefined && output !== undefined;
 
-/** Whether a read is marked as final; where none is, whether it was called after every change had its answer. */
+/** Whether a read is marked as final; where none is, whether it is the last of its client and follows every change. */
 const isFinal = ({ operations, recordOf }: ObjectHistory): ((read: Operation<unknown, unknown>) => boolean) => {
   const isMarked = (read: Operation<unknown, unknown>): boolean => recordOf.get(read)?.isFinal === true;
   if (operations.some(isMarked)) return isMarked;
   let last = Number.NEGATIVE_INFINITY;
   for (const { input, invokeEvent = 0, returnEvent } of operations)
     if (isChange(input)) last = Math.max(last, returnEvent ?? invokeEvent);
-  return ({ invokeEvent = 0 }) => invokeEvent > last;
+  const clientOf = (read: Operation<unknown, unknown>): number => recordOf.get(read)?.thread ?? read.process;
+  // A `contains` asks for one element, so only a later one for the same element replaces it.
+  const questionOf = (read: Operation<unknown, unknown>): string => JSON.stringify([clientOf(read), read.input]);
+  const late = operations.filter((read) => isAnsweredRead(read) && (read.invokeEvent ?? 0) > last);
+  const finals = new Set(new Map(late.map((read) => [questionOf(read), read])).values());
+  return (read) => finals.has(read);
 };
 
 const isChange = (input: unknown): boolean => {
@@ -302,7 +307,8 @@ const usualInitial = ({ format, operations }: RecordedHistory): "" | undefined =
 };
 
 const checkObject = (history: RecordedHistory, model: HistoryModel, check: RecordedCheck): RecordedVerdict => {
-  const objects = objectHistory(history, model);
+  const operations = model.expanded?.(history, check.initial) ?? history.operations;
+  const objects = objectHistory({ ...history, operations }, model);
   const specification = model.specification(check.initial === undefined ? usualInitial(history) : check.initial);
   const { consistency } = check;
   const isWeak = !isOfIntervals(consistency) && !["linearizable", "sequential", "log"].includes(consistency);

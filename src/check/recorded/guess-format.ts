@@ -24,6 +24,7 @@ const ofMaps = (head: string, inner: string): HistoryFormat | undefined => {
     return head.startsWith("[") ? "elle-json" : "jsonl";
   }
   if (!/^(?:\{\s*:|#:?[a-zA-Z]|\^)/.test(inner)) return undefined;
+  if (isOperationText(inner)) return "operations";
   return isKeyValue.test(inner.split("\n")[0] ?? "") ? "porcupine-kv" : "jepsen";
 };
 

@@ -1,6 +1,6 @@
 import type { Specification } from "../specification.ts";
 import type { RecordedCall } from "./recorded-call.ts";
-import type { RecordedOperation } from "./recorded-history.ts";
+import type { RecordedHistory, RecordedOperation } from "./recorded-history.ts";
 
 /** What an operation was, for a specification. An output that no client saw is undefined. */
 export interface Translated<Input, Output> {
@@ -30,6 +30,8 @@ export interface HistoryModel<State = unknown, Input = unknown, Output = unknown
   readonly usual?: "linearizable" | "interval" | "final-interval" | "log";
   /** Why these operations would hold whatever their answers are; undefined if they can show a violation. */
   readonly whyUndecided?: (operations: readonly RecordedOperation[], initial: unknown) => string | undefined;
+  /** The operations to check in place of the recorded ones, if the meaning of one depends on the others. */
+  readonly expanded?: (history: RecordedHistory, initial: unknown) => readonly RecordedOperation[];
   /** The object, given what it holds at first; undefined where that is not known. */
   specification(initial: unknown): Specification<State, Input, Output>;
 }

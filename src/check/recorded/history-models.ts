@@ -1,5 +1,5 @@
 import type { HistoryModel } from "./history-model.ts";
-import { bankModel } from "./models/bank-model.ts";
+import { bankModel, noOverdraftModel } from "./models/bank-model.ts";
 import {
   broadcastModel,
   counterModel,
@@ -29,4 +29,5 @@ export const historyModels: readonly HistoryModel[] = [
   gCounterModel,
   uniqueIdsModel,
   kafkaModel,
+  noOverdraftModel,
 ] as unknown as readonly HistoryModel[];

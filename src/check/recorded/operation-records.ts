@@ -13,11 +13,15 @@ import {
 } from "./operation-fields.ts";
 import type { SourceText } from "./source-text.ts";
 
+/** Whether the first map of a text has keywords as keys. */
+export const isEdnRecords = (text: string): boolean => /^[^{]*\{\s*:/.test(text);
+
 /** Whether the first record of a text tells a whole operation: it has a start, and no `type` that says "invoke". */
 export const isOperationText = (text: string): boolean => {
   const [record = ""] = text.split("\n{", 1);
-  if (/"type"\s*:\s*"invoke"/.test(text)) return false;
-  return [...record.matchAll(/"(\w+)"\s*:/g)].some(([, name = ""]) => isStartField(name));
+  if (/"type"\s*:\s*"invoke"|:type\s+:invoke/.test(text)) return false;
+  const names = isEdnRecords(text) ? /:([\w-]+)\s+(?:-?\d|#inst|"\d)/g : /"(\w+)"\s*:/g;
+  return [...record.matchAll(names)].some(([, name = ""]) => isStartField(name));
 };
 
 const int64Max = Number((1n << 63n) - 1n);

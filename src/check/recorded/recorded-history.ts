@@ -8,7 +8,7 @@ import type { HistoryEvent, HistoryFormat } from "./history-event.ts";
 import { readJepsenLog } from "./jepsen-log.ts";
 import { readJson } from "./json-reader.ts";
 import { mapEvents } from "./map-events.ts";
-import { operationEvents } from "./operation-records.ts";
+import { isEdnRecords, operationEvents } from "./operation-records.ts";
 import { pairedOperations } from "./pairing.ts";
 import { readPorcupineEtcd } from "./porcupine-etcd.ts";
 import { separateClients } from "./separate-clients.ts";
@@ -73,7 +73,8 @@ const readers: { readonly [Format in HistoryFormat]: Reader } = {
   "jepsen-log": readJepsenLog,
   "elle-json": (source, clock) => mapEvents(source, readJson(source), clock),
   jsonl: (source, clock) => mapEvents(source, readJson(source), clock),
-  operations: (source, clock) => operationEvents(source, readJson(source), clock),
+  operations: (source, clock) =>
+    operationEvents(source, isEdnRecords(source.text) ? readEdn(source) : readJson(source), clock),
 };
 
 const callsNote = (count: number): readonly string[] =>

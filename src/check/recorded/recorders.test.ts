@@ -4,9 +4,13 @@ import { guessModel } from "./guess-model.ts";
 import { historyModels } from "./history-models.ts";
 import { readHistory } from "./recorded-history.ts";
 
-const verdictOf = (records: readonly (object | string)[], check: Partial<RecordedCheck> = {}): string => {
+const verdictOf = (
+  records: readonly (object | string)[],
+  check: Partial<RecordedCheck> = {},
+  named?: string,
+): string => {
   const history = readHistory(records.map((one) => (typeof one === "string" ? one : JSON.stringify(one))).join("\n"));
-  const model = historyModels.find(({ name }) => name === guessModel(history))!;
+  const model = historyModels.find(({ name }) => name === (named ?? guessModel(history)))!;
   return checkRecorded(history, model, { consistency: "linearizable", ...check }).verdict;
 };
 
@@ -34,6 +38,13 @@ describe("a write of 1 and a read", () => {
         "0\t:ok\t:write\tgo 1",
         "0\t:invoke\t:read\tnil",
         `0\t:ok\t:read\tgo ${read}`,
+      ],
+    ],
+    [
+      "EDN records with start and end",
+      (read) => [
+        "{:process 0 :f :write :value 1 :start-time 1 :end-time 2}",
+        `{:process 1 :f :read :value ${read} :start-time 3 :end-time 4}`,
       ],
     ],
     ["maps as values", (value) => [go("put", { value: 1 }, null, 1), go("get", null, { value }, 3)]],
@@ -146,4 +157,61 @@ describe("without a search", () => {
     expect(verdict(values.with(900, 950).with(950, 900))).toBe("violated");
     expect(verdict(values.toSpliced(900, 1))).toBe("violated");
   });
+});
+
+describe("a drain without an answer", () => {
+  const filled = [1, 2, 3, 4].flatMap((value) => call(0, "enqueue", value));
+  const lost = call(1, "drain", null, null, "info");
+
+  it.each([
+    [[], "holds"],
+    [[4], "holds"],
+    [[2, 4], "holds"],
+    [[4, 2], "violated"],
+    [[5], "violated"],
+  ])("and then one of %j: %s", (rest, verdict) => {
+    expect(verdictOf([...filled, ...lost, ...call(0, "drain", null, rest)])).toBe(verdict);
+  });
+
+  it("removes nothing before its call", () => {
+    expect(verdictOf([...filled, ...call(0, "dequeue", null, 2), ...lost])).toBe("violated");
+  });
+
+  it("removes initial elements, of its own queue only", () => {
+    const drained = (key: number) => [
+      ...call(1, "drain", [7, null], null, "info"),
+      ...call(0, "drain", [key, null], [key, []]),
+    ];
+    expect([7, 8].map((key) => verdictOf(drained(key), { initial: [1, 2, 3] }))).toEqual(["holds", "violated"]);
+  });
+});
+
+describe("balances", () => {
+  const moved = (amount: number, seen: object) => [
+    ...call(0, "read", null, [5, 5]),
+    ...call(0, "transfer", { from: 0, to: 1, amount }),
+    ...call(0, "read", null, seen),
+  ];
+
+  it("are never missing, even if the total is right", () => {
+    expect([0, null].map((rest) => verdictOf(moved(5, [rest, 10])))).toEqual(["holds", "violated"]);
+  });
+
+  it("are negative only in a bank that allows it", () => {
+    expect(verdictOf(moved(7, [-2, 12]))).toBe("holds");
+    expect(verdictOf(moved(7, [-2, 12]), {}, "bank-no-overdraft")).toBe("violated");
+    expect(verdictOf(moved(5, [0, 10]), {}, "bank-no-overdraft")).toBe("holds");
+  });
+});
+
+it("takes the last read of each client as final if no read is marked", () => {
+  const readAgainBy = (client: number) => [
+    ...call(0, "broadcast", 1),
+    ...call(1, "read", null, []),
+    ...call(client, "read", null, [1]),
+  ];
+  expect([1, 2].map((client) => verdictOf(readAgainBy(client), { consistency: "final-interval" }))).toEqual([
+    "holds",
+    "violated",
+  ]);
 });

@@ -9,6 +9,11 @@ interface Accounts {
   readonly [account: string]: number;
 }
 
+/** What a read returns. A balance of null is an account that the database has lost. */
+interface Seen {
+  readonly [account: string]: number | null;
+}
+
 type Input =
   | { readonly kind: "read" }
   | { readonly kind: "transfer"; readonly from: string; readonly to: string; readonly amount: number };
@@ -37,21 +42,37 @@ const agrees = (accounts: Accounts, others: Accounts): boolean => {
 
 const isSame = (accounts: Accounts, seen: Accounts): boolean => agrees(accounts, seen) && agrees(seen, accounts);
 
-const step = (state: State, input: Input, seen: Accounts | undefined): State | typeof illegal => {
+const isSeen = (value: unknown): value is Seen =>
+  typeof value === "object" &&
+  value !== null &&
+  Object.values(value).every((balance) => balance === null || typeof balance === "number");
+
+const isValid = (seen: Seen, balanceMin: number): seen is Accounts =>
+  Object.values(seen).every((balance) => balance !== null && balance >= balanceMin);
+
+const step = (state: State, input: Input, seen: Seen | undefined, balanceMin: number): State | typeof illegal => {
   const { accounts, isKnown } = state;
   if (input.kind === "transfer") {
-    return { isKnown, accounts: transferred(accounts, input.from, input.to, input.amount) };
+    const after = transferred(accounts, input.from, input.to, input.amount);
+    return isKnown && after[input.from]! < balanceMin ? illegal : { isKnown, accounts: after };
   }
   if (seen === undefined) return state;
+  if (!isValid(seen, balanceMin)) return illegal;
   if (!isKnown) return { isKnown: true, accounts: seen };
   return isSame(accounts, seen) ? state : illegal;
 };
 
-const totalOf = (accounts: Accounts): number => Object.values(accounts).reduce((sum, balance) => sum + balance, 0);
+const totalOf = (seen: Seen): number => Object.values(seen).reduce((sum: number, balance) => sum + (balance ?? 0), 0);
 
 /** No order of transfers changes the total, so a wrong one needs no search, however many transfers timed out. */
-const totalMonitor = (initial: Accounts | undefined): Monitor<Input, Accounts> => ({
+const totalMonitor = (initial: Accounts | undefined, balanceMin: number): Monitor<Input, Seen> => ({
   decide: ({ outputs }) => {
+    const invalid = outputs.findIndex((seen) => seen !== undefined && !isValid(seen, balanceMin));
+    if (invalid >= 0)
+      return contradiction(
+        [invalid],
+        `a read shows ${isAccounts(outputs[invalid]) ? "a negative balance" : "an account without a balance"}`,
+      );
     const first = outputs.findIndex((seen) => seen !== undefined);
     const total = totalOf(initial ?? outputs[first] ?? {});
     // Sums of fractions differ by rounding.
@@ -64,11 +85,11 @@ const totalMonitor = (initial: Accounts | undefined): Monitor<Input, Accounts> =
   replay: () => ({ next: () => false }),
 });
 
-const specification = (initial: Accounts | undefined): Specification<State, Input, Accounts> => ({
+const specification = (initial: Accounts | undefined, balanceMin: number): Specification<State, Input, Seen> => ({
   name: "bank",
   init: () => ({ isKnown: initial !== undefined, accounts: initial ?? {} }),
-  step,
-  monitor: totalMonitor(initial),
+  step: (state, input, seen) => step(state, input, seen, balanceMin),
+  monitor: totalMonitor(initial, balanceMin),
   readOnly: (input) => input.kind === "read" && initial !== undefined,
   describe: (input, output) => {
     if (input.kind === "transfer") return `transfer(${input.from}, ${input.to}, ${input.amount})`;
@@ -76,13 +97,13 @@ const specification = (initial: Accounts | undefined): Specification<State, Inpu
   },
 });
 
-const read: Translate<Input, Accounts> = (call) => {
+const read: Translate<Input, Seen> = (call) => {
   const { result } = call;
-  if (result === undefined || isAccounts(result)) return { input: { kind: "read" }, output: result };
+  if (result === undefined || isSeen(result)) return { input: { kind: "read" }, output: result };
   throw new UnfitOperation(`expected the balance of each account, found ${JSON.stringify(result)}`, true);
 };
 
-const transfer: Translate<Input, Accounts> = (call) => {
+const transfer: Translate<Input, Seen> = (call) => {
   const { from, to, amount } = (call.argument ?? {}) as { readonly [name: string]: unknown };
   const isNamed = [from, to].every((account) => typeof account === "string" || typeof account === "number");
   if (isNamed && typeof amount === "number") {
@@ -91,8 +112,13 @@ const transfer: Translate<Input, Accounts> = (call) => {
   throw new UnfitOperation(`expected from, to and amount, found ${JSON.stringify(call.argument)}`, false);
 };
 
+const initialAccounts = (initial: unknown): Accounts | undefined => {
+  if (initial === undefined || isAccounts(initial)) return initial;
+  throw new InitialValueError("bank", 'the balance of each account such as {"0": 10}', initial);
+};
+
 /** Accounts between which money is moved. */
-export const bankModel: HistoryModel<State, Input, Accounts> = {
+export const bankModel: HistoryModel<State, Input, Seen> = {
   name: "bank",
   text: "accounts between which money is moved: transfer, read",
   functions: { transfer, read },
@@ -101,8 +127,13 @@ export const bankModel: HistoryModel<State, Input, Accounts> = {
     operations.filter(({ name, outcome }) => outcome === "ok" && name?.toLowerCase() === "read").length < 2
       ? "there are no balances to compare: record two reads, or give the first balances with --initial"
       : undefined,
-  specification: (initial) => {
-    if (initial === undefined || isAccounts(initial)) return specification(initial);
-    throw new InitialValueError("bank", 'the balance of each account such as {"0": 10}', initial);
-  },
+  specification: (initial) => specification(initialAccounts(initial), Number.NEGATIVE_INFINITY),
+};
+
+/** A bank that refuses a transfer of more than the account has, as Jepsen's does by default. */
+export const noOverdraftModel: HistoryModel<State, Input, Seen> = {
+  ...bankModel,
+  name: "bank-no-overdraft",
+  text: "a bank whose balances are never negative: transfer, read",
+  specification: (initial) => specification(initialAccounts(initial), 0),
 };

@@ -3,7 +3,8 @@ import { queueMonitor } from "../../monitors/queue-monitor.ts";
 import { illegal, type Specification } from "../../specification.ts";
 import { type QueueInput, queue } from "../../specifications/queue.ts";
 import type { HistoryModel, Translated } from "../history-model.ts";
-import { type RecordedCall, UnfitOperation } from "../recorded-call.ts";
+import type { RecordedCall } from "../recorded-call.ts";
+import { withPendingDrains } from "./pending-drains.ts";
 import { initialList } from "./register-models.ts";
 
 type Element = string | number;
@@ -80,12 +81,7 @@ const drainMonitor = (initial: readonly Element[]): Monitor<Input, Element | nul
 
 const drain = (call: RecordedCall): Translated<Input, Element | null> => {
   const elements = call.operation.outcome === "fail" ? [] : call.list();
-  if (elements === undefined) {
-    throw new UnfitOperation(
-      "a drain without an answer may have removed any number of elements: record its dequeues one by one",
-      false,
-    );
-  }
+  if (elements === undefined) return { input: { kind: "dequeue" }, output: undefined };
   const answers = [...elements, null];
   const parts = answers.map((output, at) => ({
     input: { kind: "dequeue", drain: call.operation.invokeOffset, at, isLast: at === elements.length } as const,
@@ -103,5 +99,6 @@ export const queueModel: HistoryModel<State, Input, Element | null> = {
     dequeue: (call) => ({ input: { kind: "dequeue" }, output: call.element() }),
     drain,
   },
+  expanded: (history, initial) => withPendingDrains(history, initialList("queue", initial).length),
   specification: (initial) => drainable(initialList("queue", initial)),
 };
