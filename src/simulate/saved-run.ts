@@ -34,7 +34,7 @@ const shortened = <T>(all: readonly T[], isStill: (fewer: readonly T[]) => reado
 };
 
 /** The steps and decisions of a run of a seed. */
-const stepsOf = (prepared: Prepared, source: Extract<RunSource, { kind: "seed" }>): Played => {
+export const stepsOf = (prepared: Prepared, source: Extract<RunSource, { kind: "seed" }>): Played => {
   const steps: SavedStep[] = [];
   const decisions: Decision[] = [];
   const choices = recording(edited(seeded(source.seed), source.edits), decisions);

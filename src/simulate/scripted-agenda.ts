@@ -12,6 +12,8 @@ export type SavedStep = { readonly ms: number } & (
       readonly process: string;
       readonly from: string;
       readonly message?: unknown;
+      /** The receiving module, if the process has several. */
+      readonly channel?: string;
       readonly keys?: readonly number[];
     }
   | { readonly step: "timer"; readonly process: string; readonly timer: string; readonly args: readonly unknown[] }
@@ -28,9 +30,12 @@ export class StepError extends Error {
   override readonly name: string = "StepError";
 }
 
+/** By the id of a process: its name, and those of its channels. */
+export type StepNames = readonly { readonly name: string; readonly channels: readonly string[] }[];
+
 /** The step that an item is. */
-const stepOf = (item: Item, ms: number, names: readonly string[]): SavedStep => {
-  const nameOf = (node: NodeId): string => names[node]!;
+const stepOf = (item: Item, ms: number, names: StepNames): SavedStep => {
+  const nameOf = (node: NodeId): string => names[node]!.name;
   switch (item.kind) {
     case "message":
       return {
@@ -38,6 +43,7 @@ const stepOf = (item: Item, ms: number, names: readonly string[]): SavedStep => 
         step: "receive",
         process: nameOf(item.to),
         from: nameOf(item.from),
+        ...(names[item.to]!.channels.length > 1 ? { channel: names[item.to]!.channels[item.channel]! } : {}),
         message: item.body,
         ...(item.keys === null ? {} : { keys: item.keys }),
       };
@@ -66,7 +72,7 @@ const stepOf = (item: Item, ms: number, names: readonly string[]): SavedStep => 
 };
 
 /** Passes everything on to the agenda of a run and keeps the steps that come of it. */
-export const recordingSteps = (agenda: Agenda, names: readonly string[], steps: SavedStep[]): Agenda => {
+export const recordingSteps = (agenda: Agenda, names: StepNames, steps: SavedStep[]): Agenda => {
   const incarnations = new Map<NodeId, number>();
   let last: Item | undefined;
   const keep = (item: Item): void => {
@@ -122,19 +128,26 @@ const isAlike = (one: SavedStep, other: SavedStep): boolean =>
   one.from === other.from &&
   (other.message === undefined || kindOf(one.message) === kindOf(other.message));
 
+interface Planned {
+  readonly item: Item;
+  readonly timeUs: number;
+}
+
+const isPunctual = ({ timeUs }: Planned, { ms }: SavedStep): boolean => timeUs / microseconds === ms;
+
 /** Lets come what saved steps say, and nothing else: a message that no step receives is lost. */
 export class ScriptedAgenda implements Agenda {
   /** The steps that came. */
   readonly taken: SavedStep[] = [];
   now = 0;
   readonly #steps: readonly SavedStep[];
-  readonly #names: readonly string[];
+  readonly #names: StepNames;
   readonly #skips: boolean;
-  #items: Item[] = [];
+  #items: Planned[] = [];
   #next = 0;
 
   /** @param skips Leave out steps that are not possible, instead of throwing. */
-  constructor(steps: readonly SavedStep[], names: readonly string[], skips: boolean) {
+  constructor(steps: readonly SavedStep[], names: StepNames, skips: boolean) {
     this.#steps = steps;
     this.#names = names;
     this.#skips = skips;
@@ -152,13 +165,13 @@ export class ScriptedAgenda implements Agenda {
     return this.size === 0;
   }
 
-  push(_time: number, item: Item): void {
-    this.#items.push(item);
+  push(time: number, item: Item): void {
+    this.#items.push({ item, timeUs: time });
   }
 
-  arm(_time: number, _until: number, node: NodeId, incarnation: number, box: TimerBox): void {
+  arm(time: number, _until: number, node: NodeId, incarnation: number, box: TimerBox): void {
     box.generation++;
-    this.#items.push({ kind: "timer", node, incarnation, box, generation: box.generation });
+    this.push(time, { kind: "timer", node, incarnation, box, generation: box.generation });
   }
 
   isDue({ box, generation }: TimerItem): boolean {
@@ -170,9 +183,11 @@ export class ScriptedAgenda implements Agenda {
       const step = this.#steps[this.#next++]!;
       const at = this.#find(step);
       if (at >= 0) {
-        this.now = Math.max(this.now, Math.round(step.ms * microseconds));
+        const planned = this.#items.splice(at, 1)[0]!;
+        // A pause may end at a fraction of a microsecond: a step that is rounded down would find its process paused.
+        this.now = Math.max(this.now, isPunctual(planned, step) ? planned.timeUs : Math.round(step.ms * microseconds));
         this.taken.push(step);
-        return this.#items.splice(at, 1)[0];
+        return planned.item;
       }
       if (!this.#skips) throw new StepError(this.#complaint(step));
     }
@@ -180,11 +195,14 @@ export class ScriptedAgenda implements Agenda {
   }
 
   #find(step: SavedStep): number {
-    this.#items = this.#items.filter((item) => item.kind !== "timer" || this.isDue(item));
-    const possible = this.#items.map((item) => stepOf(item, 0, this.#names));
-    const wanted = { keys: null, ...withoutTime(step) };
-    const isSame = (other: SavedStep): boolean =>
-      equal({ keys: null, ...withoutTime(other), ...("keys" in step ? {} : { keys: null }) }, wanted);
+    this.#items = this.#items.filter(({ item }) => item.kind !== "timer" || this.isDue(item));
+    const possible = this.#items.map(({ item }) => stepOf(item, 0, this.#names));
+    // What a step does not say may be anything.
+    const unsaid = { ...("keys" in step ? {} : { keys: null }), ...("channel" in step ? {} : { channel: null }) };
+    const wanted = { ...withoutTime(step), ...unsaid };
+    const isSame = (other: SavedStep): boolean => equal({ ...withoutTime(other), ...unsaid }, wanted);
+    const punctual = possible.findIndex((other, at) => isPunctual(this.#items[at]!, step) && isSame(other));
+    if (punctual >= 0) return punctual;
     // Of two timers with one name, the earlier one was set before a crash.
     const same = step.step === "timer" ? possible.findLastIndex(isSame) : possible.findIndex(isSame);
     return same >= 0 ? same : possible.findIndex((other) => isAlike(other, step));
@@ -193,7 +211,7 @@ export class ScriptedAgenda implements Agenda {
   #complaint(step: SavedStep): string {
     const { step: kind, ...details } = withoutTime(step) as { readonly step: string };
     const here = this.#items
-      .map((item) => stepOf(item, 0, this.#names))
+      .map(({ item }) => stepOf(item, 0, this.#names))
       .filter((other) => "process" in step && "process" in other && other.process === step.process)
       .map((other) => other.step);
     const instead = here.length === 0 ? "nothing" : [...new Set(here)].join(", ");

@@ -1,9 +1,9 @@
-import { type Edit, edited, harmless } from "../model/index.ts";
+import { type Edit, edited, harmless, programOf } from "../model/index.ts";
 import type { Prepared } from "./prepare.ts";
 import { type RunOptions, type RunSource, runWith } from "./run.ts";
 import type { RunResult } from "./run-input.ts";
 import type { Draw, Setup } from "./scenario.ts";
-import { type SavedStep, ScriptedAgenda } from "./scripted-agenda.ts";
+import { type SavedStep, ScriptedAgenda, type StepNames } from "./scripted-agenda.ts";
 
 /** The steps of a run, and what was drawn in it where that is not harmless. */
 export interface Played {
@@ -11,12 +11,13 @@ export interface Played {
   readonly decisions: readonly Edit[];
 }
 
-/** The names of the processes, by their ids. */
-export const namesOf = ({ setup }: Prepared): readonly string[] => setup.processes.map(({ name }) => name);
+/** The names that steps use. */
+export const namesOf = ({ setup }: Prepared): StepNames =>
+  setup.processes.map(({ name, stack }) => ({ name, channels: programOf(stack).channels.names }));
 
 /** The scenario with the calls and the faults of the steps, and no others. */
 const scripted = (prepared: Prepared, steps: readonly SavedStep[]): Prepared => {
-  const names = namesOf(prepared);
+  const names = prepared.setup.processes.map(({ name }) => name);
   const workload: Setup["workload"] = () =>
     steps.flatMap((step) =>
       step.step === "call"

@@ -1,0 +1,17 @@
+import { expect, it } from "vitest";
+import { prepare, type RunResult, runOnce } from "../simulate/index.ts";
+import { stepsOf } from "../simulate/saved-run.ts";
+import { play } from "../simulate/scripted-run.ts";
+import { findScenario } from "./index.ts";
+
+const eventsOf = ({ trace }: RunResult) => trace!.events.map(({ kind, node, name, path }) => [kind, node, name, path]);
+
+it.each([
+  ["a pause ends at a fraction of a microsecond", "consensus/raft-figure-2", 22],
+  ["two modules receive equal messages", "byzantine/pbft", 2],
+])("the steps of a run repeat its events if %s", (_, id, seed) => {
+  const prepared = prepare(findScenario(id)!);
+  const source = { kind: "seed", seed, edits: [] } as const;
+  const repeated = play(prepared, stepsOf(prepared, source), true, { trace: true }).result;
+  expect(eventsOf(repeated)).toEqual(eventsOf(runOnce(prepared, source, { trace: true })));
+});
