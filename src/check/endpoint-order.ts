@@ -27,6 +27,30 @@ const checkTimes = (operation: Operation<unknown, unknown>, invoked: number, ret
   }
 };
 
+const insertedMax = 1_000;
+
+/** Operations return nearly in the order of their calls, so insertion sorts a short history fastest. */
+const sortByReturn = (operations: number[], returns: readonly number[]): void => {
+  if (operations.length > insertedMax) return void operations.sort((a, b) => returns[a]! - returns[b]! || a - b);
+  for (let next = 1; next < operations.length; next++) {
+    const operation = operations[next]!;
+    let at = next;
+    for (; at > 0 && returns[operations[at - 1]!]! > returns[operation]!; at--) operations[at] = operations[at - 1]!;
+    operations[at] = operation;
+  }
+};
+
+/** Up to 64 bytes, a typed array is as cheap as an object. Beyond that, a buffer costs more than filling it. */
+const arraysFor = (count: number, complete: number): readonly [Int32Array, Int32Array, Int32Array] => {
+  if (count <= 16) return [new Int32Array(count), new Int32Array(count), new Int32Array(complete)];
+  const buffer = new ArrayBuffer(8 * count + 4 * complete);
+  return [
+    new Int32Array(buffer, 0, count),
+    new Int32Array(buffer, 4 * count, count),
+    new Int32Array(buffer, 8 * count),
+  ];
+};
+
 /** Ranks the calls and returns of a history. Throws `HistoryError` where an operation returns before its call. */
 export const endpointOrder = <Input, Output>(history: History<Input, Output>): EndpointOrder<Input, Output> => {
   const byEvent = orderedByEvents(history);
@@ -49,16 +73,11 @@ export const endpointOrder = <Input, Output>(history: History<Input, Output>): E
       complete.push(at);
     }
   }
-  complete.sort((a, b) => returns[a]! - returns[b]! || a - b);
-  // For a short history, allocating a buffer costs more than filling it.
-  const words = new Int32Array(2 * count + complete.length).fill(never);
-  words.set(complete, 2 * count);
-  const order = {
-    operations,
-    byReturn: words.subarray(2 * count),
-    invoked: words.subarray(0, count),
-    returned: words.subarray(count, 2 * count),
-  };
+  sortByReturn(complete, returns);
+  const [invoked, returned, byReturn] = arraysFor(count, complete.length);
+  for (let at = 0; at < count; at++) returned[at] = never;
+  for (let at = 0; at < complete.length; at++) byReturn[at] = complete[at]!;
+  const order = { operations, byReturn, invoked, returned };
   fillRanks(order, calls, returns);
   return order;
 };

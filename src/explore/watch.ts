@@ -8,7 +8,7 @@ import type {
   RunSite,
   ViewChange,
 } from "../check/index.ts";
-import type { NodeId } from "../model/index.ts";
+import { clone, freeze, type NodeId } from "../model/index.ts";
 import { PropertyError } from "../simulate/index.ts";
 import type { Atoms } from "./states/atoms.ts";
 import { PairTable } from "./states/pair-table.ts";
@@ -38,6 +38,9 @@ interface Watched {
   exercised: number;
   readsTime: boolean;
   over: boolean;
+  /** What it is shown, made once: an object with getters costs more than most folds. */
+  readonly events: Map<string, PropertyEvent>;
+  readonly prospects: Map<string, Prospect>;
 }
 
 /** What all properties remember, as one atom: the state of each, and who is down. */
@@ -47,6 +50,18 @@ interface WatchImage {
   readonly down: readonly NodeId[];
 }
 
+/** Entries of each cache of decoded events. */
+const cachedMax = 4_096;
+
+const cached = <K, V>(cache: Map<K, V>, key: K, make: () => V): V => {
+  const known = cache.get(key);
+  if (known !== undefined) return known;
+  if (cache.size === cachedMax) cache.clear();
+  const made = make();
+  cache.set(key, made);
+  return made;
+};
+
 const isLife = (kind: Observed["kind"]): boolean => kind === "boot" || kind === "crash" || kind === "recover";
 const withoutKeys = (path: string): string => path.replace(/\[\d+\]/g, "[]");
 
@@ -55,8 +70,8 @@ const looksAtAll = ({ inspect, view }: Property): boolean => inspect !== undefin
 
 const changeOf = ({ node, args }: Observed, event: number): ViewChange<unknown> => ({
   node,
-  before: args[0],
-  after: args[1],
+  before: clone(args[0]),
+  after: clone(args[1]),
   event,
 });
 
@@ -73,6 +88,9 @@ export class Watch {
   #table = new PairTable();
   #rows: { readonly to: number; readonly breaks: readonly Break[] }[] = [];
   readonly #looks = new Map<string, { readonly to: number; readonly breaks: readonly Break[] }>();
+  readonly #observed = new Map<number, readonly Observed[]>();
+  /** By state of a property: whether its `end` passed with every process up. */
+  #passed = new PairTable();
   readonly #clauses = new Map<string, string | null>();
 
   constructor(properties: readonly AnyProperty[], site: RunSite, atoms: Atoms) {
@@ -80,7 +98,15 @@ export class Watch {
     this.#atoms = atoms;
     this.#watched = properties.map((each) => {
       const property = each as unknown as Property;
-      return { property, port: property.port ?? "", exercised: 0, readsTime: false, over: false };
+      return {
+        property,
+        port: property.port ?? "",
+        exercised: 0,
+        readsTime: false,
+        over: false,
+        events: new Map(),
+        prospects: new Map(),
+      };
     });
     this.inspects = this.#anyInspects();
   }
@@ -88,6 +114,7 @@ export class Watch {
   /** Begins anew: what was seen so far was seen in searches that proved nothing. */
   forget(): void {
     this.#table = new PairTable();
+    this.#passed = new PairTable();
     this.#rows = [];
     this.#looks.clear();
     for (const watched of this.#watched) {
@@ -146,7 +173,7 @@ export class Watch {
   }
 
   get bytes(): number {
-    return this.#table.bytes + (this.#rows.length + this.#looks.size) * 64;
+    return this.#table.bytes + this.#passed.bytes + (this.#rows.length + this.#looks.size) * 64;
   }
 
   /** In how many unlike situations the premise of a property occurred. */
@@ -180,7 +207,7 @@ export class Watch {
   next(watch: number, observed: number): number {
     const known = this.#table.get(watch, observed);
     if (known > 0) return known - 1;
-    const row = this.#rows.push(this.#fold(watch, this.#atoms.valueOf(observed) as readonly Observed[])) - 1;
+    const row = this.#rows.push(this.#fold(watch, observed)) - 1;
     this.#table.set(watch, observed, row + 1);
     return row;
   }
@@ -237,20 +264,27 @@ export class Watch {
     return this.#atoms.valueOf(watch) as WatchImage;
   }
 
-  #fold(watch: number, observed: readonly Observed[]): { readonly to: number; readonly breaks: readonly Break[] } {
+  #fold(watch: number, observed: number): { readonly to: number; readonly breaks: readonly Break[] } {
     const image = this.#imageOf(watch);
     const breaks: Break[] = [];
-    const down = downAfter(image.down, observed);
+    const down = downAfter(image.down, this.#observedOf(observed));
     const states = image.states.map((state, at) => {
       if (this.#watched[at]!.over) return this.#atoms.idOf("over", null);
       return this.#foldOne(at, state, observed, down, breaks);
     });
-    return { to: this.#atoms.idOf("watch", { states, down } satisfies WatchImage), breaks };
+    return { to: this.#atoms.idOf("watch", { states, down } satisfies WatchImage, true), breaks };
   }
 
-  #foldOne(at: number, state: number, observed: readonly Observed[], down: readonly NodeId[], breaks: Break[]): number {
-    const { property, port } = this.#watched[at]!;
-    const heard = observed.filter(({ kind, path, name }) => {
+  /** Frozen, since many folds share them. */
+  #observedOf(atom: number): readonly Observed[] {
+    return cached(this.#observed, atom, () =>
+      (this.#atoms.valueOf(atom) as readonly Observed[]).map((one) => freeze(one)),
+    );
+  }
+
+  #foldOne(at: number, state: number, observed: number, down: readonly NodeId[], breaks: Break[]): number {
+    const { property, port, events } = this.#watched[at]!;
+    const heard = this.#observedOf(observed).filter(({ kind, path, name }) => {
       if (kind === "view") return name === property.id;
       return (isLife(kind) && path === "") || path === port || withoutKeys(path) === port;
     });
@@ -261,20 +295,30 @@ export class Watch {
     this.#guard(at, () => {
       for (const [index, event] of heard.entries()) {
         const number = rankAt(count + index);
-        if (event.kind === "view") property.view?.changed(value, changeOf(event, number), report);
-        else property.on?.(value, this.#eventOf(at, event, event.kind, number), report);
+        const { kind } = event;
+        if (kind === "view") property.view?.changed(value, changeOf(event, number), report);
+        else
+          property.on?.(
+            value,
+            cached(events, `${observed}/${index}/${count}`, () => this.#eventOf(at, event, kind, number)),
+            report,
+          );
       }
     });
     // Any point may be the end of a run, so what a property says at the end it says now.
-    const brokeAlready = breaks.some(({ property: broken }) => broken === at);
-    if (property.end !== undefined && !brokeAlready)
-      this.#guard(at, () => property.end!(value, this.#prospect(at, down, false), report));
-    return this.#intern(property, value);
+    const isBroken = (): boolean => breaks.some(({ property: broken }) => broken === at);
+    const after = this.#intern(property, value);
+    if (property.end === undefined || isBroken()) return after;
+    // Many folds lead to one state.
+    if (down.length === 0 && this.#passed.get(after, at) !== 0) return after;
+    this.#guard(at, () => property.end!(value, this.#prospect(at, down, false), report));
+    if (down.length === 0 && !isBroken()) this.#passed.set(after, at, 1);
+    return after;
   }
 
   #intern(property: Property, value: unknown): number {
     const canonical = property.canonical === undefined ? value : property.canonical(value);
-    return this.#atoms.idOf(property.id, ranked(canonical).value);
+    return this.#atoms.idOf(property.id, ranked(canonical).value, canonical !== value);
   }
 
   #report(at: number, breaks: Break[]): Report {
@@ -322,14 +366,14 @@ export class Watch {
 
   #prospect(at: number, down: readonly NodeId[], healed: boolean): Prospect {
     const watched = this.#watched[at]!;
-    return {
+    return cached(watched.prospects, `${healed}/${down.join()}`, () => ({
       correct: this.#site.nodes.filter((node) => !down.includes(node)),
       healed,
       get at() {
         watched.readsTime = true;
         return 0;
       },
-    };
+    }));
   }
 
   #guard<T>(at: number, ask: () => T): T {

@@ -22,7 +22,7 @@ import type { HistoryModel } from "./history-model.ts";
 import { KeyNames } from "./key-names.ts";
 import { historiesByKey, keyedModel, keyingOf } from "./keying.ts";
 import { nothingAnswered, withMissingCalls, withNames } from "./named-verdict.ts";
-import { type ObjectHistory, objectHistory } from "./object-history.ts";
+import { objectOperations, type SourcedOperation } from "./object-history.ts";
 import type { RecordedHistory, RecordedOperation } from "./recorded-history.ts";
 import { type RecordedVerdict, type ToldCulprit, type ToldOperation, toldOperation } from "./recorded-verdict.ts";
 
@@ -62,24 +62,23 @@ export interface RecordedCheck extends CheckLimits {
   readonly initial?: unknown;
 }
 
+type Operations = readonly SourcedOperation[];
+
+/** Checkers return the very operations that they were given. */
+const recordOf = (operation: Operation<unknown, unknown>): RecordedOperation => (operation as SourcedOperation).record;
+
 /** Tells operations by what was recorded of them. */
 class Teller {
   readonly #history: RecordedHistory;
-  readonly #recordOf: ObjectHistory["recordOf"];
   readonly #specification: Specification<unknown, unknown, unknown>;
 
-  constructor(
-    history: RecordedHistory,
-    objects: ObjectHistory,
-    specification: Specification<unknown, unknown, unknown>,
-  ) {
+  constructor(history: RecordedHistory, specification: Specification<unknown, unknown, unknown>) {
     this.#history = history;
-    this.#recordOf = objects.recordOf;
     this.#specification = specification;
   }
 
   told(operation: Operation<unknown, unknown>): ToldOperation {
-    const record = this.#recordOf.get(operation) as RecordedOperation;
+    const record = recordOf(operation);
     const key = this.#specification.keyOf?.(operation.input);
     return toldOperation(this.#history, record, describeOperation(this.#specification, operation), key);
   }
@@ -104,10 +103,11 @@ class Teller {
 }
 
 type Checker = (
-  objects: ObjectHistory,
+  operations: Operations,
   specification: Specification<unknown, unknown, unknown>,
   teller: Teller,
-  check: RecordedCheck & { readonly history: RecordedHistory },
+  check: RecordedCheck,
+  history: RecordedHistory,
 ) => RecordedVerdict;
 
 /** The weaker check that decides every history of an object, as advice. */
@@ -116,7 +116,7 @@ const weakerCheck = ({ name, monitor }: Specification<unknown, unknown, unknown>
   return name === "set" || name === "counter" ? "; --consistency interval is weaker, and fast to check" : "";
 };
 
-const linearizable: Checker = ({ operations }, specification, teller, limits) => {
+const linearizable: Checker = (operations, specification, teller, limits) => {
   const result = checkLinearizability(operations, specification, limits);
   if (result.verdict === "holds") return { verdict: "holds", witness: teller.all(result.witness) };
   if (result.verdict === "unknown") {
@@ -137,7 +137,7 @@ const linearizable: Checker = ({ operations }, specification, teller, limits) =>
   };
 };
 
-const sequential: Checker = ({ operations }, specification, teller, limits) => {
+const sequential: Checker = (operations, specification, teller, limits) => {
   const result = checkSequentialConsistency(operations, specification, limits);
   if (result.verdict === "holds") return { verdict: "holds", witness: teller.all(result.witness) };
   if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason };
@@ -150,7 +150,7 @@ type WeakChecker = typeof checkCausalConsistency | typeof checkPramConsistency;
 
 const weak =
   (checkWeak: WeakChecker): Checker =>
-  ({ operations }, specification, teller, { expired, stepsMax, bytesMax }) => {
+  (operations, specification, teller, { expired, stepsMax, bytesMax }) => {
     const result = checkWeak(operations as ReadWriteHistory, {
       initial: initialOf(specification),
       ...(expired === undefined ? {} : { expired }),
@@ -173,7 +173,7 @@ const initialOf = ({ register, init }: Specification<unknown, unknown, unknown>)
 
 const session =
   (check: (history: ReadWriteHistory, knowledge: { readonly initial?: unknown }) => SessionVerdict): Checker =>
-  ({ operations }, specification, teller) => {
+  (operations, specification, teller) => {
     const result = check(operations as ReadWriteHistory, { initial: initialOf(specification) });
     if (result.verdict === "holds") return { verdict: "holds" };
     if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason };
@@ -185,17 +185,17 @@ const isAnsweredRead = ({ input, returnedAt, output }: Operation<unknown, unknow
   !isChange(input) && returnedAt !== undefined && output !== undefined;
 
 /** Whether a read is marked as final; where none is, whether it is the last of its client and follows every change. */
-const isFinal = ({ operations, recordOf }: ObjectHistory): ((read: Operation<unknown, unknown>) => boolean) => {
-  const isMarked = (read: Operation<unknown, unknown>): boolean => recordOf.get(read)?.isFinal === true;
+const isFinal = (operations: Operations): ((read: Operation<unknown, unknown>) => boolean) => {
+  const isMarked = (read: Operation<unknown, unknown>): boolean => recordOf(read).isFinal === true;
   if (operations.some(isMarked)) return isMarked;
   let last = Number.NEGATIVE_INFINITY;
   for (const { input, invokeEvent = 0, returnEvent } of operations)
     if (isChange(input)) last = Math.max(last, returnEvent ?? invokeEvent);
-  const clientOf = (read: Operation<unknown, unknown>): number => recordOf.get(read)?.thread ?? read.process;
+  const clientOf = (read: Operation<unknown, unknown>): number => recordOf(read).thread ?? read.process;
   // A `contains` asks for one element, so only a later one for the same element replaces it.
   const questionOf = (read: Operation<unknown, unknown>): string => JSON.stringify([clientOf(read), read.input]);
   const late = operations.filter((read) => isAnsweredRead(read) && (read.invokeEvent ?? 0) > last);
-  const finals = new Set(new Map(late.map((read) => [questionOf(read), read])).values());
+  const finals = new Set<Operation<unknown, unknown>>(new Map(late.map((read) => [questionOf(read), read])).values());
   return (read) => finals.has(read);
 };
 
@@ -206,9 +206,8 @@ const isChange = (input: unknown): boolean => {
 
 const interval =
   (isOfFinal: boolean): Checker =>
-  (objects, specification, teller) => {
-    const { operations } = objects;
-    const isSettled = isOfFinal ? isFinal(objects) : () => true;
+  (operations, specification, teller) => {
+    const isSettled = isOfFinal ? isFinal(operations) : () => true;
     const first = specification.init();
     const result =
       typeof first === "number"
@@ -239,14 +238,14 @@ const checkers: { readonly [Consistency in ObjectConsistency]: Checker } = {
   "writes-follow-reads": session(checkWritesFollowReads),
   interval: interval(false),
   "final-interval": interval(true),
-  log: ({ recordOf }, _specification, teller, { history }) => {
+  log: (all, _specification, teller, _check, history) => {
     const fault = findLogFault(history);
     if (fault === undefined) {
       if (hasPolled(history)) return { verdict: "holds" };
       return { verdict: "unknown", reason: "never exercised: no poll shows a record" };
     }
     const { sentence, key, operations } = fault;
-    const blamed = [...recordOf].filter(([, record]) => operations.includes(record)).map(([operation]) => operation);
+    const blamed = all.filter(({ record }) => operations.includes(record));
     return { verdict: "violated", culprit: { sentence, key, operations: teller.all(blamed) } };
   },
 };
@@ -265,8 +264,9 @@ const refuseIntervals = (history: RecordedHistory, model: HistoryModel, consiste
 };
 
 /** The weaker models know reads and writes only. */
-const refuseOthers = (history: RecordedHistory, objects: ObjectHistory, consistency: ObjectConsistency): void => {
-  for (const [{ input }, { invokeOffset, name }] of objects.recordOf) {
+const refuseOthers = (history: RecordedHistory, operations: Operations, consistency: ObjectConsistency): void => {
+  for (const { input, record } of operations) {
+    const { invokeOffset, name } = record;
     if (accesses.has((input as { readonly kind: string }).kind)) continue;
     throw history.source.error(
       `${consistency} applies to reads and writes: expected one of these, found ${name} (--consistency linearizable or sequential knows it)`,
@@ -302,20 +302,23 @@ const checkEachKey = (history: RecordedHistory, model: HistoryModel, check: Reco
 /** Porcupine's keys begin as the empty text. Histories of Jepsen can look the same, but read nil and never that. */
 const usualInitial = ({ format, operations }: RecordedHistory): "" | undefined => {
   if (format !== "porcupine-kv") return undefined;
-  const reads = operations.filter(({ name = "", outcome }) => outcome === "ok" && ["get", "read"].includes(name));
-  return reads.some(({ result }) => result === null) && reads.every(({ result }) => result !== "") ? undefined : "";
+  const isRead = (value: unknown): boolean =>
+    operations.some(
+      ({ name, outcome, result }) => result === value && outcome === "ok" && (name === "get" || name === "read"),
+    );
+  return isRead("") || !isRead(null) ? "" : undefined;
 };
 
 const checkObject = (history: RecordedHistory, model: HistoryModel, check: RecordedCheck): RecordedVerdict => {
-  const operations = model.expanded?.(history, check.initial) ?? history.operations;
-  const objects = objectHistory({ ...history, operations }, model);
+  const expanded = model.expanded?.(history, check.initial);
+  const operations = objectOperations(expanded === undefined ? history : { ...history, operations: expanded }, model);
   const specification = model.specification(check.initial === undefined ? usualInitial(history) : check.initial);
   const { consistency } = check;
   const isWeak = !isOfIntervals(consistency) && !["linearizable", "sequential", "log"].includes(consistency);
-  if (isWeak) refuseOthers(history, objects, consistency);
-  const teller = new Teller(history, objects, specification);
+  if (isWeak) refuseOthers(history, operations, consistency);
+  const teller = new Teller(history, specification);
   try {
-    return checkers[consistency](objects, specification, teller, { ...check, history });
+    return checkers[consistency](operations, specification, teller, check, history);
   } catch (thrown) {
     // Values written twice, and processes that do two things at once, hide what these models speak of.
     if (thrown instanceof HistoryError) return { verdict: "unknown", reason: thrown.message };
@@ -349,6 +352,5 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
 /** All operations of a recorded history as they are reported, without those that failed. */
 export const tellRecorded = (history: RecordedHistory, model: HistoryModel): readonly ToldOperation[] => {
   const known = modelFor(history, model, true);
-  const objects = objectHistory(history, known);
-  return new Teller(history, objects, known.specification(undefined)).all(objects.operations);
+  return new Teller(history, known.specification(undefined)).all(objectOperations(history, known));
 };

@@ -1,15 +1,14 @@
 import type { Operation } from "../history.ts";
 import { standardName } from "./function-names.ts";
-import type { HistoryModel, Translated } from "./history-model.ts";
+import type { HistoryModel, Translate, Translated } from "./history-model.ts";
 import { historyModels } from "./history-models.ts";
 import { KeyNames } from "./key-names.ts";
 import { RecordedCall, UnfitOperation } from "./recorded-call.ts";
 import type { RecordedHistory, RecordedOperation } from "./recorded-history.ts";
 
-/** A history of operations on one object, each with the record that it came from. */
-export interface ObjectHistory {
-  readonly operations: readonly Operation<unknown, unknown>[];
-  readonly recordOf: ReadonlyMap<Operation<unknown, unknown>, RecordedOperation>;
+/** An operation on an object, with the record that it came from. */
+export interface SourcedOperation extends Operation<unknown, unknown> {
+  readonly record: RecordedOperation;
 }
 
 const listed = (names: readonly string[]): string => names.join(", ");
@@ -22,13 +21,11 @@ const hintFor = ({ operations }: RecordedHistory): string => {
   return hints.length === 0 ? "" : `; --model ${hints.join(" or ")} has what this history calls`;
 };
 
-const translated = (
+const translationOf = (
   history: RecordedHistory,
   model: HistoryModel,
-  operation: RecordedOperation,
-  names: KeyNames,
-): Translated<unknown, unknown> => {
-  const { name = "txn", invokeOffset, returnOffset } = operation;
+  { name = "txn", invokeOffset }: RecordedOperation,
+): Translate<unknown, unknown> => {
   const named = (text: string) => (Object.hasOwn(model.functions, text) ? model.functions[text] : undefined);
   const translate = named(name) ?? model.other ?? named(standardName(name));
   if (translate === undefined) {
@@ -37,6 +34,17 @@ const translated = (
       invokeOffset,
     );
   }
+  return translate;
+};
+
+const translated = (
+  history: RecordedHistory,
+  model: HistoryModel,
+  translate: Translate<unknown, unknown>,
+  operation: RecordedOperation,
+  names: KeyNames,
+): Translated<unknown, unknown> => {
+  const { name = "txn", invokeOffset, returnOffset } = operation;
   try {
     return translate(
       new RecordedCall(operation, model.isKeyed === true, names, history.clients?.get(operation.process)),
@@ -48,28 +56,32 @@ const translated = (
   }
 };
 
-const operationOf = (
-  { process, invokedAt, invokeEvent, returnedAt, returnEvent }: RecordedOperation,
-  { input, output }: Translated<unknown, unknown>,
-): Operation<unknown, unknown> => {
+const operationOf = (record: RecordedOperation, { input, output }: Translated<unknown, unknown>): SourcedOperation => {
+  const { process, invokedAt, invokeEvent, returnedAt, returnEvent } = record;
   const isOpen = returnedAt === undefined || returnEvent === undefined;
-  if (isOpen) return { process, input, invokedAt, invokeEvent, ...(output === undefined ? {} : { output }) };
+  if (isOpen) return { record, process, input, invokedAt, invokeEvent, ...(output === undefined ? {} : { output }) };
   return output === undefined
-    ? { process, input, invokedAt, invokeEvent, returnedAt, returnEvent }
-    : { process, input, invokedAt, invokeEvent, returnedAt, returnEvent, output };
+    ? { record, process, input, invokedAt, invokeEvent, returnedAt, returnEvent }
+    : { record, process, input, invokedAt, invokeEvent, returnedAt, returnEvent, output };
 };
 
 /**
  * A recorded history as one of a given object. What failed did not happen, and is left out. Throws `HistoryFormatError`
  * where an operation is none of that object's.
  */
-export const objectHistory = (history: RecordedHistory, model: HistoryModel): ObjectHistory => {
-  const recordOf = new Map<Operation<unknown, unknown>, RecordedOperation>();
+export const objectOperations = (history: RecordedHistory, model: HistoryModel): readonly SourcedOperation[] => {
+  const operations: SourcedOperation[] = [];
   const names = new KeyNames();
-  for (const operation of history.operations) {
-    const call = translated(history, model, operation, names);
-    if (operation.outcome === "fail") continue;
-    for (const part of call.parts ?? [call]) recordOf.set(operationOf(operation, part), operation);
+  const translations = new Map<string | undefined, Translate<unknown, unknown>>();
+  for (const record of history.operations) {
+    let translate = translations.get(record.name);
+    if (translate === undefined) {
+      translate = translationOf(history, model, record);
+      translations.set(record.name, translate);
+    }
+    const call = translated(history, model, translate, record, names);
+    if (record.outcome === "fail") continue;
+    for (const part of call.parts ?? [call]) operations.push(operationOf(record, part));
   }
-  return { operations: [...recordOf.keys()], recordOf };
+  return operations;
 };

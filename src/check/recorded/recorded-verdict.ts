@@ -98,6 +98,11 @@ export const toldOperation = (
   const { process, invokedAt, invokeEvent, returnedAt, returnEvent, invokeOffset, returnOffset } = record;
   const { line, file } = source.position(invokeOffset);
   const client = clients?.get(process);
+  const isAnswered = returnedAt !== undefined && returnEvent !== undefined && returnOffset !== undefined;
+  if (isAnswered && key !== undefined && client === undefined && file === undefined) {
+    const returnLine = source.position(returnOffset).line;
+    return { process, text, key, invokedAt, returnedAt, invokeEvent, returnEvent, line, returnLine };
+  }
   // Assignments, because a witness has every operation and conditional spreads cost more than its search.
   const told: { -readonly [Field in keyof ToldOperation]?: ToldOperation[Field] } = { process };
   if (client !== undefined) told.client = client;

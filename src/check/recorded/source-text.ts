@@ -19,7 +19,8 @@ export class SourceText {
   /** Where an offset stands. */
   position(offset: number): TextPosition {
     const starts = this.#starts();
-    let [low, high] = [0, starts.length - 1];
+    let low = 0;
+    let high = starts.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >> 1;
       if (starts[middle]! <= offset) low = middle;

@@ -32,9 +32,9 @@ export class Atoms {
     return this.#interner.bytes + this.low.bytes + this.high.bytes;
   }
 
-  /** The number of an atom; the first asking gives it one. `kind` keeps apart what looks alike. */
-  idOf(kind: string, value: unknown): number {
-    const id = this.#interner.idOf([kind, value], kind);
+  /** The number of an atom; the first asking gives it one. `kind` keeps apart what looks alike; `trust` is that of `encodeInto`. */
+  idOf(kind: string, value: unknown, trust = false): number {
+    const id = this.#interner.idOf([kind, value], kind, trust);
     if (id === this.low.length) {
       const known = this.#kinds.get(kind);
       if (known === undefined) this.#kinds.set(kind, [id]);

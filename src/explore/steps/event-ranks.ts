@@ -10,9 +10,9 @@ const bandEnd = bandStart + 0x100_0000;
 
 const isRank = (value: unknown): value is number => typeof value === "number" && value >= bandStart && value < bandEnd;
 
-const visit = (value: unknown, found: Set<number>): void => {
-  // Without the start of the band they are small integers, which a set holds without boxing them.
-  if (isRank(value)) found.add((value - bandStart) | 0);
+const visit = (value: unknown, found: number[]): void => {
+  // Without the start of the band they are small integers, which an array holds without boxing them.
+  if (isRank(value)) found.push((value - bandStart) | 0);
   if (typeof value !== "object" || value === null) return;
   if (Array.isArray(value)) for (const item of value) visit(item, found);
   else if (value.constructor !== Object && (value instanceof Map || value instanceof Set)) visit([...value], found);
@@ -34,10 +34,11 @@ export const rankAt = (remembered: number): number => bandStart + remembered;
 
 /** A value with the events that it remembers numbered again from the first of the band, and how many they are. */
 export const ranked = (value: unknown): { readonly value: unknown; readonly count: number } => {
-  const found = new Set<number>();
+  const found: number[] = [];
   visit(value, found);
-  const count = found.size;
-  const ranks = [...found];
+  if (found.every((rank, at) => rank === at)) return { value, count: found.length };
+  const ranks = [...new Set(found)];
+  const count = ranks.length;
   if (ranks.every((rank) => rank < count)) return { value, count };
   ranks.sort((a, b) => a - b);
   return { value: renamed(value, new Map(ranks.map((rank, at) => [rankAt(rank), rankAt(at)]))), count };

@@ -162,6 +162,15 @@ describe("decode", () => {
     for (let index = 0; index < 20_000; index++) expect(decode(encode(`t${index}`))).toBe(`t${index}`);
   });
 
+  it("does not mistake field names for similar ones that it read before", () => {
+    const values = [..."abcdefghijkl"].flatMap((last) => [{ [`a${last}`]: 1 }, { aa: 1, [last]: 2 }]);
+    for (const value of [...values, ...values.toReversed()]) {
+      const bytes = encodeCompact(value);
+      expect(decode(bytes)).toEqual(decode(encode(value)));
+      expect(() => decodeWithin(bytes, 0, bytes.length - 3)).toThrow(PlainDataError);
+    }
+  });
+
   it("reads a part of a larger array, nothing beyond it, and shares its memory only where that is asked for", () => {
     const inside = encode(["a", new Uint8Array([1, 2])]);
     const bytes = Buffer.concat([Buffer.from([9, 9]), inside, inside]);

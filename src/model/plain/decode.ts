@@ -1,4 +1,4 @@
-import { objectOf, type Shape, shapeOf } from "./decoded-shapes.ts";
+import { listedAt, objectOf, rememberListed, type Shape, shapeOf } from "./decoded-shapes.ts";
 import { PlainDataError } from "./error.ts";
 import * as tag from "./format.ts";
 import { isWide, readLatin1 } from "./latin1.ts";
@@ -195,8 +195,13 @@ const takeKey = (): string => {
   return key;
 };
 
-/** An object of the compact format that lists its names. */
-const takeShape = (count: number, depth: number): object => {
+const takeNames = (count: number): Shape => {
+  const from = at;
+  const listed = listedAt(bytes, from, end, count);
+  if (listed !== undefined) {
+    at += listed.bytes.length;
+    return listed.shape;
+  }
   const keys: string[] = [];
   for (let index = 0; index < count; index++) keys.push(takeKey());
   const shape = shapeOf(keys);
@@ -204,7 +209,15 @@ const takeShape = (count: number, depth: number): object => {
     const seen = new Set<string>();
     throw malformed(`the key ${JSON.stringify(keys.find((key) => seen.size === seen.add(key).size))} twice`);
   }
-  if (shapes.some((other) => sameKeys(other.keys, keys))) throw malformed("field names that were listed before");
+  rememberListed(bytes, from, at, shape);
+  return shape;
+};
+
+/** An object of the compact format that lists its names. */
+const takeShape = (count: number, depth: number): object => {
+  const shape = takeNames(count);
+  for (const other of shapes)
+    if (sameKeys(other.keys, shape.keys)) throw malformed("field names that were listed before");
   if (shapes.length < tag.SHAPES_MAX) shapes.push(shape);
   return objectOf(shape, take, depth);
 };

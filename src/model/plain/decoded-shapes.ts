@@ -39,6 +39,39 @@ export const shapeOf = (keys: readonly string[]): Shape | null => {
   return shape;
 };
 
+/** Names as they were listed in some input. Comparing these bytes pays for the row "search of Paxos" of `npm run bench`. */
+interface Listed {
+  readonly bytes: readonly number[];
+  readonly shape: Shape;
+}
+
+const LISTED_SLOTS = 256;
+const LISTED_PER_SLOT_MAX = 8;
+const listings: (Listed[] | undefined)[] = new Array(LISTED_SLOTS).fill(undefined);
+
+const slotAt = (input: Uint8Array, from: number, count: number): number =>
+  count === 0 ? 0 : (count * 37 + input[from]! * 11 + input[from + 1]!) & (LISTED_SLOTS - 1);
+
+/** The list of `count` names at `from`, if the same bytes were decoded recently. */
+export const listedAt = (input: Uint8Array, from: number, end: number, count: number): Listed | undefined => {
+  for (const listed of listings[slotAt(input, from, count)] ?? []) {
+    const { bytes, shape } = listed;
+    if (shape.keys.length !== count || bytes.length > end - from) continue;
+    let at = bytes.length - 1;
+    while (at >= 0 && bytes[at] === input[from + at]) at--;
+    if (at < 0) return listed;
+  }
+  return undefined;
+};
+
+/** Remembers the bytes that a shape was decoded from. */
+export const rememberListed = (input: Uint8Array, from: number, to: number, shape: Shape): void => {
+  if (to - from > NAMES_LENGTH_MAX) return;
+  const slot = slotAt(input, from, shape.keys.length);
+  const others = (listings[slot] ?? []).slice(0, LISTED_PER_SLOT_MAX - 1);
+  listings[slot] = [{ bytes: [...input.subarray(from, to)], shape }, ...others];
+};
+
 /** An object of a shape. `take` gives the value of each field in turn. */
 export const objectOf = (shape: Shape, take: Take, depth: number): object => {
   const { keys, compiled } = shape;

@@ -4,6 +4,7 @@ import { DEPTH_MAX } from "./refusal.ts";
 
 const ELLIPSIS = "…";
 const NAME = /^[A-Za-z_$][A-Za-z0-9_$]*$/;
+const NEEDS_NO_ESCAPE = /^[ !#-[\]-~]*$/;
 const LIMIT_MAX = 1_000_000;
 const BYTES_SHOWN_MAX = 16;
 /** Longer byte arrays aren't decoded for display. */
@@ -76,7 +77,10 @@ const addBytes = (line: Line, value: Uint8Array): boolean => {
 };
 
 /** A quoted string. Only the visible part of a long one is processed. */
-const quoted = (line: Line, text: string): string => JSON.stringify(text.slice(0, line.limit + 1));
+const quoted = (line: Line, text: string): string => {
+  const visible = text.slice(0, line.limit + 1);
+  return NEEDS_NO_ESCAPE.test(visible) ? `"${visible}"` : JSON.stringify(visible);
+};
 
 /** Accessors are named, not called: showing a value must not change it. */
 const addTable = (line: Line, value: object): boolean => {

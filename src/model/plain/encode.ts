@@ -41,7 +41,8 @@ const putByte = (byte: number): void => {
 const putVarint = (value: number): void => {
   reserve(VARINT_BYTES_MAX);
   let rest = value;
-  for (; rest > 0x7fff_ffff; rest = Math.floor(rest / 0x80)) bytes[at++] = (rest % 0x80) | 0x80;
+  // `|` keeps the low bits of any safe integer, and costs far less than `%`.
+  for (; rest > 0x7fff_ffff; rest = Math.floor(rest / 0x80)) bytes[at++] = rest | 0x80;
   for (rest |= 0; rest >= 0x80; rest >>= 7) bytes[at++] = rest | 0x80;
   bytes[at++] = rest;
 };
