@@ -16,7 +16,8 @@ interface Done {
   readonly output?: unknown;
 }
 
-const drawing = (seed: number): ((bound: number) => number) => {
+/** Seeded whole numbers below a bound. */
+export const drawing = (seed: number): ((bound: number) => number) => {
   let state = seed;
   return (bound) => {
     state = (state + 0x9e3779b9) | 0;
@@ -27,7 +28,7 @@ const drawing = (seed: number): ((bound: number) => number) => {
 };
 
 /** Ten clients, of whose calls five in a thousand get no answer; of these half take effect, up to 200 steps later. */
-const callsOf = (operations: number, draw: (bound: number) => number): Call[] => {
+export const callsOf = (operations: number, draw: (bound: number) => number): Call[] => {
   const clients = 10;
   const free = Array.from({ length: clients }, () => 0);
   const calls: Call[] = [];

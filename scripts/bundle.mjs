@@ -57,24 +57,36 @@ const lineNumbers = {
   },
 };
 
-/** Small modules that most entries share: each would be a file of its own, since each has another set of users. */
-const basics = {
-  name: "basics",
-  test: /src[\\/]model[\\/](activity|assert|by-key|edit-distance|ids|system-model|trace-event)\.ts$/,
+const serviceIndex = join(root, "src", "service", "index.ts");
+const serviceFacade = "\0service";
+
+/** An entry keeps all its exports. If the index of the service were one, a client that imports from it would load the server. */
+const serviceEntry = {
+  name: "service-entry",
+  resolveId: { filter: { id: /^\0service$/ }, handler: (id) => id },
+  load: { filter: { id: /^\0service$/ }, handler: () => `export * from ${JSON.stringify(serviceIndex)};` },
 };
+
+/** Small modules that most entries share: each would be a file of its own, since each has another set of users. */
+const groups = Object.entries({
+  basics: "model/(activity|assert|by-key|edit-distance|ids|system-model|trace-event)",
+  plain: "model/(check-argument|shape|plain/(clone|decode|encode|equal|freeze|hash))",
+  files: "node/(errors|security/(credentials|member-name)|storage/(directory-lock|node-files|socket-file-lock))",
+  configuration: "service/(cluster-file|json-file|replica-configuration)",
+}).map(([name, paths]) => ({ name, test: new RegExp(`src/${paths}\\.ts$`.replaceAll("/", "[\\\\/]")) }));
 
 async function bundleCode() {
   const bundle = await rolldown({
-    input: inputOf(entries, join(root, "src"), ".ts"),
+    input: { ...inputOf(entries, join(root, "src"), ".ts"), "service/index": serviceFacade },
     cwd: root,
     platform: "neutral",
     external,
     transform: { target: "es2023" },
-    plugins: [lineNumbers],
+    plugins: [lineNumbers, serviceEntry],
     // As package.json says of the whole package.
     treeshake: { moduleSideEffects: false },
   });
-  const written = { ...output, comments: { jsdoc: false }, sourcemap: "hidden", codeSplitting: { groups: [basics] } };
+  const written = { ...output, comments: { jsdoc: false }, sourcemap: "hidden", codeSplitting: { groups } };
   const chunks = (await bundle.generate(written)).output.filter(({ type }) => type === "chunk");
   return chunks.flatMap(writeChunk);
 }

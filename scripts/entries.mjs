@@ -16,7 +16,7 @@ export const publicEntries = Object.values({ ...exports, ...imports }).flatMap(
 const commandEntries = ["cli/main", "cli/search/search-worker", "cli/search/user-file-hooks"];
 
 /** What tests and scripts of this repository call in their own process, so that it shares its modules with the entries above. */
-const testedEntries = ["cli/command-line", "cli/code-version", "cli/program"];
+const testedEntries = ["cli/command-line", "cli/code-version"];
 
 /** The web page and its worker. */
 export const pageEntries = ["studio/page/main", "studio/engine/worker"];

@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
 import { usage } from "./cli-error.ts";
-import { dataDefault } from "./cluster/cluster-flags.ts";
 import { addClusterOptions, exitCodes, positiveOption, timeoutOption } from "./cluster/cluster-options.ts";
+import { dataDefault } from "./cluster/data-default.ts";
 import type { Finish } from "./common-options.ts";
 import { addCoordination, addTransactionAndWatch } from "./coordination-program.ts";
 import { addressOption, hostOption, list, wholeNumber } from "./option-values.ts";

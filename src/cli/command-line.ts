@@ -1,5 +1,6 @@
 import { type Command, CommanderError } from "commander";
 import { usage } from "./cli-error.ts";
+import type { Finish } from "./common-options.ts";
 import { exitUsage } from "./exit-code.ts";
 import { nearest, quoteBack } from "./nearest.ts";
 import { makeProgram } from "./program.ts";
@@ -42,10 +43,17 @@ const helpAsked = (program: Command, args: readonly string[]): Command | null =>
 const pathOf = (command: Command): string =>
   command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`;
 
+/** The commands, without `check` if another one is called: its options name every model, so it loads all checkers. */
+export const programFor = async ([name]: readonly string[], finish: Finish): Promise<Command> => {
+  const program = makeProgram(finish);
+  if (name !== "completion" && program.commands.some((command) => command.name() === name)) return program;
+  return makeProgram(finish, (await import("./check-program.ts")).addCheck);
+};
+
 /** Runs one command line, prints errors to stderr, and returns the exit code. */
 export const runCommandLine = async (args: readonly string[]): Promise<number> => {
   let exitCode = 0;
-  const program = makeProgram((code) => {
+  const program = await programFor(args, (code) => {
     exitCode = code;
   });
   try {

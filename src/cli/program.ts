@@ -3,7 +3,6 @@ import { networkModels, nodeModels, timingModels } from "../model/index.ts";
 import { packageVersion } from "../service/package-version.ts";
 import { dialDefinitions, dialNames } from "../simulate/dials.ts";
 import { exportFormats } from "../trace/index.ts";
-import { addCheck } from "./check-program.ts";
 import { addClusterCommands } from "./cluster-program.ts";
 import {
   exitCodes,
@@ -337,7 +336,7 @@ const argumentText = (argument: Argument): string => {
 };
 
 /** The command line. The code of each command is loaded when it runs. */
-export const makeProgram = (finish: Finish): Command => {
+export const makeProgram = (finish: Finish, addCheck?: (program: Command, finish: Finish) => void): Command => {
   const program = new Command("quorate");
   program
     .description("Write a protocol once, break it in a simulator, then run it as a cluster.")
@@ -374,7 +373,7 @@ export const makeProgram = (finish: Finish): Command => {
     addSwim,
     addCompletion,
   ])
-    add(program, finish);
+    add?.(program, finish);
   addClusterCommands(program, finish);
   return program;
 };

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { TraceBuilder } from "../../test/support/trace-builder.ts";
-import { EXPORT_EVENTS_MAX, type ExportFormat, exportFormats, exportTrace } from "./export.ts";
+import { EXPORT_EVENTS_MAX, exportTrace } from "./export.ts";
+import { type ExportFormat, exportFormats } from "./export-formats.ts";
 import { exportJson } from "./export-json.ts";
 import { exportMermaid } from "./export-mermaid.ts";
 import { exportPerfetto } from "./export-perfetto.ts";

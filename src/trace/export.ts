@@ -1,4 +1,5 @@
 import { describe, type Trace } from "../model/index.ts";
+import { type ExportFormat, exportFormats } from "./export-formats.ts";
 import { exportJson } from "./export-json.ts";
 import { exportMermaid } from "./export-mermaid.ts";
 import { exportPerfetto } from "./export-perfetto.ts";
@@ -6,12 +7,6 @@ import { exportShiviz } from "./export-shiviz.ts";
 import { exportSvg } from "./export-svg.ts";
 import { exportText } from "./export-text.ts";
 import { TraceError } from "./trace-error.ts";
-
-/** What a trace can be exported to. */
-export type ExportFormat = "json" | "shiviz" | "mermaid" | "perfetto" | "svg" | "text";
-
-/** Every format, in the order in which help lists them. */
-export const exportFormats: readonly ExportFormat[] = ["json", "shiviz", "mermaid", "perfetto", "svg", "text"];
 
 /** Events in one export: its text must fit into one string. */
 export const EXPORT_EVENTS_MAX: number = 1_000_000;

@@ -3,6 +3,7 @@ export { type DiagramOptions, drawDiagram } from "./diagram.ts";
 export { kindsDrawn } from "./diagram-kinds.ts";
 export { eventText } from "./event-text.ts";
 export * from "./export.ts";
+export * from "./export-formats.ts";
 export * from "./export-json.ts";
 export * from "./export-mermaid.ts";
 export * from "./export-perfetto.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
 import { afterAll, describe, expect, it } from "vitest";
-import { makeProgram } from "../../dist/cli/program.js";
+import { programFor } from "../../dist/cli/command-line.js";
 import { releasedFile } from "./release.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -19,6 +19,8 @@ interface Exports {
 const entries: readonly [entry: string, exports: Exports][] = Object.entries(
   JSON.parse(readFileSync(releasedFile("exports.json"), "utf8")),
 );
+
+const program = await programFor([], () => undefined);
 
 describe("the exports of the released entries", () => {
   it.each(entries)("%s has every value", async (entry, { values }) => {
@@ -53,7 +55,7 @@ describe("the exports of the released entries", () => {
 const commandOf = (words: readonly string[]): Command | undefined =>
   words.reduce<Command | undefined>(
     (command, word) => command?.commands.find((one) => one.name() === word || one.aliases().includes(word)),
-    makeProgram(() => undefined),
+    program,
   );
 
 it("a name that moved to another entry is marked as deprecated there, with the place to import it from", () => {

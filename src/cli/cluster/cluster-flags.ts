@@ -1,9 +1,7 @@
 import { join } from "node:path";
 import { hasLocalCluster } from "../../service/index.ts";
 import { usage } from "../cli-error.ts";
-
-/** Default data directory of `quorate up`. */
-export const dataDefault = "quorate-data";
+import { dataDefault } from "./data-default.ts";
 
 /** Selects a cluster. */
 export interface ClusterFlags {

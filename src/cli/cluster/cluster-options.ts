@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
 import { secondsOption, wholeNumber } from "../option-values.ts";
 import { wrapText } from "../terminal.ts";
-import { dataDefault } from "./cluster-flags.ts";
+import { dataDefault } from "./data-default.ts";
 
 /** Exit codes for --help. Code 1 means something only to some of the commands. */
 export const exitCodes = (one = ""): string =>

@@ -8,7 +8,8 @@ import {
   ServiceConnection,
   waitingText,
 } from "../../service/index.ts";
-import { type ClusterFlags, clusterFileOf, dataDefault } from "../cluster/cluster-flags.ts";
+import { type ClusterFlags, clusterFileOf } from "../cluster/cluster-flags.ts";
+import { dataDefault } from "../cluster/data-default.ts";
 import { startCommandOf } from "../cluster/start-command.ts";
 import { exitUnavailable, exitViolated } from "../exit-code.ts";
 import { complain, print, printJson, terminalOf } from "../terminal.ts";

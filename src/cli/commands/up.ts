@@ -20,7 +20,7 @@ import {
 } from "../../service/index.ts";
 import { tooFewForPbft } from "../../service/pbft/limits.ts";
 import { usage } from "../cli-error.ts";
-import { dataDefault } from "../cluster/cluster-flags.ts";
+import { dataDefault } from "../cluster/data-default.ts";
 import { loadService } from "../cluster/load-machine.ts";
 import { ReplicaProcesses } from "../cluster/replica-processes.ts";
 import { startCommandOf } from "../cluster/start-command.ts";

@@ -428,13 +428,15 @@ export class WriteAheadLog implements Storage {
     this.#options.onFailure(this.#failure);
   }
 
-  /** Deletes the oldest segment if it has no live data. Compacts it if most of the log is dead. */
+  /** Deletes the oldest segment if it has no live data. Compacts it if it or the whole log is mostly dead. */
   #reclaim(): void {
     const oldest = this.#sizes.keys().next().value;
     if (oldest === undefined || this.#trimming > oldest) return;
     const { bytes, live } = this.size;
-    const isWorthIt = bytes > 2 * live + 2 * this.#options.segmentBytes;
-    if (isWorthIt) this.#compact(oldest);
+    const { segmentBytes } = this.#options;
+    // A few records would keep a whole segment, which each start reads.
+    const isSparse = this.#live.bytesIn(oldest) < segmentBytes / 32;
+    if (isSparse || bytes > 2 * (live + segmentBytes)) this.#compact(oldest);
     else if (this.#live.holder(oldest) !== undefined) return;
     if (this.#live.holder(oldest) === undefined) {
       this.#trimming = oldest + 1;

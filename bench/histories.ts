@@ -1,0 +1,69 @@
+// `npm run bench -- histories [--operations N] [--only MODEL,…]`: time and memory of `quorate check` for a file of a million
+// operations of each model. Ten clients write each value once; 0.5 % of their calls time out, and half of those take effect.
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { callsOf, drawing } from "./object-history.ts";
+import { type Goal, goalsText, isReached } from "./support/goal.ts";
+import { option } from "./support/options.ts";
+import { recordedObjects } from "./support/recorded-objects.ts";
+
+const operations = Number(option("operations") ?? 1_000_000);
+const secondsMax = 120;
+const megabytesMax = 4_000;
+
+const historyOf = (model: string): string => {
+  const draw = drawing(7);
+  const step = recordedObjects[model]!(draw, operations);
+  // A call without effect goes to a second object.
+  const lostStep = recordedObjects[model]!(draw, operations);
+  const byTime: string[] = [];
+  let effects = 0;
+  const add = (time: number, event: object): void => {
+    byTime[time] = `${byTime[time] ?? ""}${JSON.stringify(event)}\n`;
+  };
+  const calls = callsOf(operations, draw);
+  const isVoid = calls.map(({ isLost }) => isLost && draw(2) === 0);
+  const voids = isVoid.filter(Boolean).length;
+  for (const [at, { process, invokedAt, returnedAt, isLost }] of calls.entries()) {
+    // Numbers of calls with an effect start at an even one, so that a lock is acquired first.
+    const {
+      f,
+      key,
+      value,
+      answer = value,
+    } = isVoid[at] ? lostStep(at - effects, process) : step(voids + (voids % 2) + effects++, process);
+    add(invokedAt, { process, type: "invoke", f, key, value });
+    add(returnedAt, { process, type: isLost ? "info" : "ok", f, key, value: isLost ? value : answer });
+  }
+  return byTime.join("");
+};
+
+const reportsMemory = 'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))';
+
+const measure = (model: string, file: string): readonly Goal[] => {
+  writeFileSync(file, historyOf(model));
+  const args = ["--import", reportsMemory, "dist/cli/main.js", "check", file, "--model", model];
+  const start = performance.now();
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
+  const seconds = (performance.now() - start) / 1_000;
+  if (status !== 0) console.error(stdout, stderr);
+  // Of the command and of its child process.
+  const megabytes = stderr.split("\n").reduce((sum, kibibytes) => sum + (Number(kibibytes) * 1_024) / 1e6, 0);
+  return [
+    { what: `${model}, time`, measured: status === 0 ? seconds : null, relation: "≤", goal: secondsMax, unit: "s" },
+    { what: `${model}, memory`, measured: megabytes, relation: "≤", goal: megabytesMax, unit: "MB" },
+  ];
+};
+
+const folder = mkdtempSync(join(tmpdir(), "quorate-bench-"));
+try {
+  for (const model of option("only")?.split(",") ?? Object.keys(recordedObjects)) {
+    const goals = measure(model, join(folder, "history.jsonl"));
+    console.log(goalsText(goals));
+    if (!goals.every(isReached)) process.exitCode = 1;
+  }
+} finally {
+  rmSync(folder, { recursive: true });
+}

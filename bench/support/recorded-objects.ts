@@ -1,0 +1,124 @@
+/** One call as a recorder writes it, and its answer. */
+export interface Recorded {
+  readonly f: string;
+  readonly value: unknown;
+  /** Absent if the completion repeats the value. */
+  readonly answer?: unknown;
+  readonly key?: number;
+}
+
+/** Makes operation number `at` on a correct object. */
+type Step = (at: number, process: number) => Recorded;
+type Maker = (draw: (bound: number) => number, operations: number) => Step;
+
+const read = (answer: unknown): Recorded => ({ f: "read", value: null, answer });
+
+const registers =
+  (keys: number, compares: boolean): Maker =>
+  (draw) => {
+    const values = new Map<number, number>();
+    return (at) => {
+      const key = draw(keys);
+      const named = keys === 1 ? {} : { key };
+      const before = values.get(key) ?? null;
+      if (draw(2) === 0) return { ...read(before), ...named };
+      values.set(key, at);
+      return compares && draw(2) === 0
+        ? { f: "cas", value: [before, at], ...named }
+        : { f: "write", value: at, ...named };
+    };
+  };
+
+/** The last operations are reads, as checks of convergence need. */
+const finalReads = 40;
+
+const set =
+  (f: string): Maker =>
+  (_draw, operations) => {
+    const members: number[] = [];
+    return (at) => {
+      if ((operations - 1 - at) % Math.ceil(operations / 20) === 0) return read(members.slice());
+      if (at >= operations - finalReads) return { f: "contains", value: members[0], answer: true };
+      members.push(at);
+      return { f, value: at };
+    };
+  };
+
+const counter: Maker = (draw, operations) => {
+  let sum = 0;
+  return (at) => {
+    if (draw(2) === 0 || at >= operations - finalReads) return read(sum);
+    const value = 1 + draw(5);
+    sum += value;
+    return { f: "add", value };
+  };
+};
+
+const queue: Maker = (draw) => {
+  const values: number[] = [];
+  return (at) => {
+    if (draw(2) === 0) return { f: "dequeue", value: null, answer: values.shift() ?? null };
+    values.push(at);
+    return { f: "enqueue", value: at };
+  };
+};
+
+const bank: Maker = (draw) => {
+  const balances = [1, 2, 3, 4, 5].map(() => 1e10);
+  return (at) => {
+    if (draw(2) === 0) return read(balances.slice());
+    const from = draw(5);
+    const to = (from + 1 + draw(4)) % 5;
+    balances[from]! -= at;
+    balances[to]! += at;
+    return { f: "transfer", value: { from, to, amount: at } };
+  };
+};
+
+/** Each client sends to a topic of its own, and polls that of the next one. */
+const kafka: Maker = (draw) => {
+  const unread = Array.from({ length: 10 }, (): (readonly number[])[] => []);
+  return (at, process) => {
+    const next = (process + 1) % unread.length;
+    if (draw(2) === 0) return { f: "poll", value: [["poll"]], answer: [["poll", { [next]: unread[next]!.splice(0) }]] };
+    unread[process]!.push([at, at]);
+    return { f: "send", value: [["send", process, at]], answer: [["send", process, [at, at]]] };
+  };
+};
+
+/** Two operations a transaction, on 50 keys that are replaced as the history goes on. */
+const transactions =
+  (write: "append" | "w"): Maker =>
+  (draw) => {
+    const lists = new Map<number, readonly number[]>();
+    return (at) => {
+      const answer = [2 * at, 2 * at + 1].map((value) => {
+        const key = (at >> 4) + draw(50);
+        const list = lists.get(key) ?? [];
+        if (draw(2) === 0) return ["r", key, write === "w" ? (list.at(-1) ?? null) : list];
+        lists.set(key, [...list, value]);
+        return [write, key, value];
+      });
+      return { f: "txn", value: answer.map(([f, key, value]) => [f, key, f === "r" ? null : value]), answer };
+    };
+  };
+
+/** For each model of `quorate check`, a correct object that is given every value once. */
+export const recordedObjects: { readonly [model: string]: Maker } = {
+  register: registers(1, false),
+  "cas-register": registers(1, true),
+  kv: registers(100, true),
+  set: set("add"),
+  "g-set": set("add"),
+  broadcast: set("broadcast"),
+  counter,
+  "g-counter": counter,
+  queue,
+  lock: () => (at) => ({ f: at % 2 === 0 ? "acquire" : "release", value: at >> 1 }),
+  bank,
+  "bank-no-overdraft": bank,
+  "unique-ids": () => (at) => ({ f: "generate", value: null, answer: at }),
+  kafka,
+  "list-append": transactions("append"),
+  "rw-register": transactions("w"),
+};

@@ -1,0 +1,2 @@
+/** Default data directory of `quorate up`. */
+export const dataDefault = "quorate-data";
