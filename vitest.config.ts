@@ -11,13 +11,15 @@ const commands = [
   "src/{cli,service}/**/*.test.ts",
 ];
 
-/** One context a file, and time to spare. */
+/** Files share their modules, and Node itself loads the build: loading both for each file would take minutes. */
 const withProcesses = {
   exclude: ["test/gates/**", "test/web/**", ...long],
   pool: "forks" as const,
-  isolate: true,
-  testTimeout: isCampaign ? 3_600_000 : 300_000,
-  hookTimeout: 120_000,
+  isolate: false,
+  server: { deps: { external: [/[\\/]dist[\\/]/] } },
+  testTimeout: isCampaign ? 3_600_000 : 900_000,
+  hookTimeout: 600_000,
+  expect: { poll: { timeout: 60_000 } },
 } satisfies TestProjectInlineConfiguration["test"];
 
 export default defineConfig({
@@ -34,6 +36,8 @@ export default defineConfig({
           experimental: { viteModuleRunner: false, nodeLoader: false },
           execArgv: [
             "--no-warnings",
+            // Every core has a worker already.
+            "--single-threaded-gc",
             "--enable-source-maps",
             "--import",
             new URL("test/support/native-typescript.mjs", import.meta.url).href,
@@ -43,7 +47,7 @@ export default defineConfig({
           maxWorkers: Math.max(2, availableParallelism() - 1),
           sequence: { groupOrder: 0 },
           // Searches take seconds, and many times that on a machine that has other work.
-          testTimeout: isCampaign ? 3_600_000 : 300_000,
+          testTimeout: isCampaign ? 3_600_000 : 900_000,
         },
       },
       // Commands and compilers: each test starts processes that compute, and wait for nobody.

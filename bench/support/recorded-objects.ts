@@ -117,6 +117,7 @@ export const recordedObjects: { readonly [model: string]: Maker } = {
   lock: () => (at) => ({ f: at % 2 === 0 ? "acquire" : "release", value: at >> 1 }),
   bank,
   "bank-no-overdraft": bank,
+  "bank-total": bank,
   "unique-ids": () => (at) => ({ f: "generate", value: null, answer: at }),
   kafka,
   "list-append": transactions("append"),

@@ -9,7 +9,7 @@ describe("faults on real processes", () => {
     expect(chaos("--replicas", "4")).toMatchObject({ status: 64, stdout: "" });
   });
 
-  it("are all injected once, and what clients saw is linearizable", { timeout: 300_000 }, () => {
+  it("are all injected once, and what clients saw is linearizable", () => {
     const { status, stdout, stderr } = chaos("--seconds", "3", "--seed", "1", "--json");
     const result = resultOf(stdout === "" ? `{"violations": [${JSON.stringify(stderr)}]}` : stdout);
     expect(result.violations).toEqual([]);
@@ -19,7 +19,7 @@ describe("faults on real processes", () => {
     expect(status).toBe(0);
   });
 
-  it("can be left out: load alone causes no election", { timeout: 60_000 }, () => {
+  it("can be left out: load alone causes no election", () => {
     const { status, stdout } = chaos("--calm", "--seconds", "1", "--outstanding", "16", "--rate", "500", "--json");
     const result = JSON.parse(stdout) as { readonly puts: number; readonly violations: readonly string[] };
     expect(result.violations).toEqual([]);

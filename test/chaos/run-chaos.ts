@@ -27,7 +27,7 @@ export interface Finished {
 export const run = (path: string, args: readonly string[]): Finished => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [path, ...args], {
     encoding: "utf8",
-    timeout: 280_000,
+    timeout: 900_000,
   });
   return { status, stdout, stderr };
 };

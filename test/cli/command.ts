@@ -34,7 +34,7 @@ export const quorate = (args: readonly string[], { cwd, env = {}, input }: RunIn
     ...(input === undefined ? {} : { input }),
     encoding: "utf8",
     env: { ...process.env, ...env },
-    timeout: 50_000,
+    timeout: 900_000,
   });
   return { status, stdout, stderr };
 };

@@ -4,7 +4,7 @@ import type { MemberList } from "../../src/cli/swim/belief-table.ts";
 import { readDatagram } from "../../src/cli/swim/swim-socket.ts";
 import { quorateHere, startQuorate } from "./command.ts";
 
-describe("quorate swim", { timeout: 180_000 }, () => {
+describe("quorate swim", () => {
   it("follows a real process that joins, is killed and restarts", async () => {
     const { stdout, stderr } = await quorateHere(["swim", "--members", "3", "--kills", "1", "--json"]);
     expect(stderr).toBe("");

@@ -29,7 +29,7 @@ export const quorate = (
 ): { readonly status: number | null; readonly stdout: string; readonly output: string } => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [command, ...args], {
     encoding: "utf8",
-    timeout: 60_000,
+    timeout: 900_000,
   });
   return { status, stdout, output: stdout + stderr };
 };

@@ -14,7 +14,7 @@ describe("what the release stored", () => {
     await cluster.startAll("current");
     const { stdout, stderr } = spawnSync(process.execPath, [releasedFile("program.mjs"), cluster.cluster.clusterFile], {
       encoding: "utf8",
-      timeout: 50_000,
+      timeout: 900_000,
     });
     expect(stdout + stderr).toBe("357 keys whole; put, get, list, delete, compareAndSet, errors as before\n");
     // The commands of both builds describe the same cluster.

@@ -46,7 +46,7 @@ describe("a replica whose disk is nearly full", () => {
     expect((await client.list("key/")).length).toBe(written);
     expect(events.filter((kind) => kind.startsWith("space"))).toEqual(["space low", "space back"]);
     expect(replicas.failures).toEqual([]);
-  }, 30_000);
+  });
 
   it("says so while even reserved space takes no write, as with copy-on-write, and recovers", async () => {
     let isFull = false;
@@ -71,7 +71,7 @@ describe("a replica whose disk is nearly full", () => {
     await put;
     await expect.poll(health, { timeout: 20_000 }).toBe("ready\n");
     await client.put("key", "third");
-  }, 30_000);
+  });
 
   it("hands the leadership to one that has space, so that no write fails", async () => {
     let full: number | null = null;
@@ -106,5 +106,5 @@ describe("a replica whose disk is nearly full", () => {
     const status = await client.connection.status();
     expect([...status].filter(([, report]) => report?.spaceLow === true).map(([id]) => id)).toEqual([first]);
     expect(replicas.failures).toEqual([]);
-  }, 30_000);
+  });
 });

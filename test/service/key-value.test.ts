@@ -58,7 +58,7 @@ describe("a replicated key-value store on sockets and disks", () => {
     );
     expect(await client.get("d")).toBeNull();
     expect(replicas.failures).toEqual([]);
-  }, 30_000);
+  });
 
   it("gives all keys of a range, however many parts they come in", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
@@ -67,7 +67,7 @@ describe("a replicated key-value store on sockets and disks", () => {
     await Promise.all(Array.from({ length: count }, (_, at) => client.put(`key/${at}`, String(at))));
     const entries = await client.list("key/");
     expect(new Set(entries.map(({ key }) => String(Buffer.from(key)))).size).toBe(count);
-  }, 30_000);
+  });
 
   it("has one state at all replicas though their files say unlike quotas: that of the leader counts", async () => {
     await using replicas = await LocalReplicas.start();
@@ -97,5 +97,5 @@ describe("a replicated key-value store on sockets and disks", () => {
       return true;
     });
     expect(replicas.failures).toEqual([]);
-  }, 180_000);
+  });
 });

@@ -36,6 +36,8 @@ class Log {
   readonly #polled = new Set<string>();
   /** Records that a client received one directly after the other. */
   readonly #neighbours: (readonly [Seen, Seen])[] = [];
+  /** Pairs of offsets between which a poll without an answer may have consumed the records. */
+  readonly gaps: (readonly [number, number])[] = [];
   #highestPolled = -1;
 
   constructor(key: string) {
@@ -71,8 +73,14 @@ class Log {
 
   /** A record that was acknowledged and that no poll shows, though one shows what came after it. */
   lost(): LogFault | undefined {
-    for (const [offset, { record, operation }] of this.#byOffset) {
-      if (offset >= this.#highestPolled || this.#polled.has(record.value)) continue;
+    const unseen = [...this.#byOffset].filter(
+      ([offset, { record }]) => offset < this.#highestPolled && !this.#polled.has(record.value),
+    );
+    const gaps = this.gaps.toSorted(([a], [b]) => b - a);
+    let gapEnd = -1;
+    for (const [offset, { record, operation }] of unseen.sort(([a], [b]) => a - b)) {
+      while (gaps.length > 0 && gaps.at(-1)![0] < offset) gapEnd = Math.max(gapEnd, gaps.pop()![1]);
+      if (offset < gapEnd) continue;
       const what = `${record.value} was sent to offset ${offset}, and no poll shows it, though one shows offset ${this.#highestPolled}`;
       return this.#fault(what, operation);
     }
@@ -129,6 +137,32 @@ class Log {
 const losesPosition = ({ name, outcome }: RecordedOperation): boolean =>
   name === "assign" || name === "crash" || (outcome !== "ok" && name !== "send");
 
+/** Where a client is in each log, and how many of its polls had no answer by then. */
+interface Consumer {
+  unanswered: number;
+  readonly last: Map<string, { readonly offset: number; readonly unanswered: number }>;
+}
+
+const findGaps = (
+  accesses: readonly (ReturnType<typeof logAccessOf> & Pick<Seen, "operation">)[],
+  logOf: (key: string) => Log,
+): void => {
+  const consumers = new Map<number, Consumer>();
+  for (const { operation, polled } of accesses) {
+    const { process, thread = process, name, outcome } = operation;
+    const consumer: Consumer = consumers.get(thread) ?? { unanswered: 0, last: new Map() };
+    consumers.set(thread, consumer);
+    if (outcome === "info" && (name === "poll" || name === "txn")) consumer.unanswered++;
+    const { unanswered, last } = consumer;
+    for (const [key, records] of polled) {
+      if (records.length === 0) continue;
+      const before = last.get(key) ?? { offset: -1, unanswered: 0 };
+      if (before.unanswered < unanswered) logOf(key).gaps.push([before.offset, records[0]!.offset ?? -1]);
+      last.set(key, { offset: records.at(-1)!.offset ?? -1, unanswered });
+    }
+  }
+};
+
 /**
  * Looks for what no log may show: an offset with two values, a value at two offsets, a record that was never sent or whose
  * send failed, a client that goes back or skips a record, and an acknowledged record that no poll shows.
@@ -161,6 +195,7 @@ export const findLogFault = ({ operations }: RecordedHistory): LogFault | undefi
       position.set(record.key, seen);
     }
   }
+  findGaps(accesses, logOf);
   for (const log of logs.values()) {
     const fault = log.lost() ?? log.skipped();
     if (fault !== undefined) return fault;

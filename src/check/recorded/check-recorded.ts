@@ -113,6 +113,7 @@ type Checker = (
 /** The weaker check that decides every history of an object, as advice. */
 const weakerCheck = ({ name, monitor }: Specification<unknown, unknown, unknown>): string => {
   if (monitor === undefined) return "";
+  if (name === "bank") return "; --model bank-total is weaker, and fast to check";
   return name === "set" || name === "counter" ? "; --consistency interval is weaker, and fast to check" : "";
 };
 

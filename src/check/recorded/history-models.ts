@@ -1,5 +1,5 @@
 import type { HistoryModel } from "./history-model.ts";
-import { bankModel, noOverdraftModel } from "./models/bank-model.ts";
+import { bankModel, bankTotalModel, noOverdraftModel } from "./models/bank-model.ts";
 import {
   broadcastModel,
   counterModel,
@@ -30,4 +30,5 @@ export const historyModels: readonly HistoryModel[] = [
   uniqueIdsModel,
   kafkaModel,
   noOverdraftModel,
+  bankTotalModel,
 ] as unknown as readonly HistoryModel[];

@@ -215,3 +215,11 @@ it("takes the last read of each client as final if no read is marked", () => {
     "violated",
   ]);
 });
+
+it("does not take a record for lost that a poll without an answer may have consumed", () => {
+  const sent = [1, 2, 3].flatMap((at) => call(0, "send", [["send", 7, at]], [["send", 7, [at, at]]]));
+  const poll = (at: number) => call(1, "poll", [["poll"]], [["poll", { 7: [[at, at]] }]]);
+  const unanswered = call(1, "poll", [["poll"]], null, "info");
+  expect(verdictOf([...sent, ...poll(1), ...unanswered, ...poll(3)], { consistency: "log" })).toBe("holds");
+  expect(verdictOf([...sent, ...poll(2), ...unanswered, ...poll(3)], { consistency: "log" })).toBe("violated");
+});

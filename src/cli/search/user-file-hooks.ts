@@ -16,7 +16,7 @@ export interface HookData {
 }
 
 interface Compiler {
-  transformSync(source: string, options: object): { readonly code: string };
+  transform(source: string, options: object): Promise<{ readonly code: string }>;
 }
 
 let packageUrl = "";
@@ -41,7 +41,7 @@ const isTypeScript = (url: string): boolean =>
 export const load: LoadHook = async (url, context, next) => {
   if (compiler === undefined || !isTypeScript(url)) return next(url, context);
   const path = fileURLToPath(url);
-  const { code } = compiler.transformSync(await readFile(path, "utf8"), {
+  const { code } = await compiler.transform(await readFile(path, "utf8"), {
     loader: "ts",
     format: "esm",
     target: "es2023",

@@ -121,14 +121,14 @@ describe("decode", () => {
     }
     expect(count.taken).toBeGreaterThan(mutations / 24);
     expect(count.refused).toBeGreaterThan(mutations / 3);
-  }, 60_000);
+  });
 
   it("refuses strings of random bytes, or takes them for exactly what they say", () => {
     const draw = drawing(7);
     for (let round = 0; round < mutations / 5; round++) {
       isTaken(Uint8Array.from({ length: 1 + draw(40) }, (_, at) => (at === 0 ? 1 + (round & 1) : draw(256))));
     }
-  }, 60_000);
+  });
 
   it("refuses every truncation", () => {
     for (const bytes of samples.flatMap((value) => [encode(value), encodeCompact(value)])) {

@@ -77,7 +77,7 @@ describe("plain data", () => {
       }),
       { numRuns: runsOf(100, 400) },
     );
-  }, 60_000);
+  });
 
   it("is equal exactly when the bytes are, then has equal hashes, and differs nowhere", () => {
     const seen = { equal: 0, different: 0 };
@@ -96,7 +96,7 @@ describe("plain data", () => {
     );
     expect(seen.equal).toBeGreaterThan(30);
     expect(seen.different).toBeGreaterThan(30);
-  }, 60_000);
+  });
 
   it("has equal copies with equal hashes, frozen or not, that share nothing", () => {
     fc.assert(
@@ -114,7 +114,7 @@ describe("plain data", () => {
       }),
       { numRuns: runsOf(80, 300) },
     );
-  }, 60_000);
+  });
 
   it("D5: keeps the insertion order of keys, Maps and Sets, and takes two orders for two values", () => {
     const pairs: readonly (readonly [Plain, Plain])[] = [

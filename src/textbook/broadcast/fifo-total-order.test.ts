@@ -104,7 +104,7 @@ const counterexamples = (premises: readonly AnyProperty[], conclusion: AnyProper
   return found;
 };
 
-describe("what FIFO and total order give together", { timeout: 120_000 }, () => {
+describe("what FIFO and total order give together", () => {
   const validity = broadcastValidity("TOB1");
   const agreement = broadcastAgreement("TOB4");
   const uniformAgreement = uniformBroadcastAgreement("UTOB4");

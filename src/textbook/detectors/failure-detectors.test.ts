@@ -16,7 +16,7 @@ const outcomes = (scenario: typeof perfectDetectorScenario, change: Partial<Syst
   return Object.fromEntries(verdicts.map(({ property, verdict }) => [property, verdict]));
 };
 
-describe("which failure detector exists where", { timeout: 120_000 }, () => {
+describe("which failure detector exists where", () => {
   it("P needs synchrony: its accuracy holds there and nowhere else", () => {
     expect(timings.filter((timing) => outcomes(perfectDetectorScenario, { timing })["PFD2"] === "holds")).toEqual([
       "synchronous",
@@ -40,7 +40,7 @@ describe("which failure detector exists where", { timeout: 120_000 }, () => {
   });
 });
 
-describe("a timeout that grows in small steps", { timeout: 120_000 }, () => {
+describe("a timeout that grows in small steps", () => {
   it("only needs longer: in its claimed model EPFD2 is never violated, and where the liveness timeout was too short it is undecided", () => {
     const prepared = prepare(eventuallyPerfectDetectorScenario, { stepMs: 10 });
     const { verdicts } = runCampaign(prepared, { runs: 100, cover: "outside", shrinkRunsMax: 0 });

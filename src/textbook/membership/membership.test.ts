@@ -6,7 +6,7 @@ import { detectionPeriods, expectedDetectionPeriods } from "./detection-time.ts"
 import { swimScenario } from "./swim.scenario.ts";
 import { viewSynchronyScenario } from "./views.scenario.ts";
 
-describe("SWIM", { timeout: 300_000 }, () => {
+describe("SWIM", () => {
   it("spreads a refutation to all members that had the suspicion", () => {
     expect(toldAnswers(swimScenario)).toEqual([
       "p0 suspect [1,0]",
@@ -35,7 +35,7 @@ describe("SWIM", { timeout: 300_000 }, () => {
   });
 });
 
-describe("view synchrony", { timeout: 300_000 }, () => {
+describe("view synchrony", () => {
   it("delivers the last message of a crashed sender before the new view", () => {
     expect(toldAnswers(viewSynchronyScenario).slice(1)).toEqual([
       'p1 deliver [2,"c1"]',

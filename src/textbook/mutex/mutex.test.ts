@@ -7,7 +7,7 @@ import { lateWriteAccepted } from "./late-write.story.ts";
 import { maekawaScenario } from "./permission.scenario.ts";
 import { votingSet } from "./voting-sets.ts";
 
-describe("Maekawa", { timeout: 120_000 }, () => {
+describe("Maekawa", () => {
   it("has voting sets that intersect, for every size", () => {
     for (let n = 1; n <= 30; n++) {
       const nodes = Array.from({ length: n }, (_, at) => 2 * at);

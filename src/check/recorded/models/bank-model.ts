@@ -1,5 +1,6 @@
-import { describe } from "../../../model/plain/plain.ts";
-import { contradiction, type Monitor, undecided } from "../../monitors/monitor.ts";
+import { describe, hashText } from "../../../model/plain/plain.ts";
+import { type Commuting, orderOfCommuting } from "../../monitors/commuting-updates.ts";
+import { contradiction, type Monitor, type MonitorVerdict, undecided } from "../../monitors/monitor.ts";
 import { illegal, type Specification } from "../../specification.ts";
 import { type HistoryModel, InitialValueError, type Translate } from "../history-model.ts";
 import { UnfitOperation } from "../recorded-call.ts";
@@ -62,39 +63,77 @@ const step = (state: State, input: Input, seen: Seen | undefined, balanceMin: nu
   return isSame(accounts, seen) ? state : illegal;
 };
 
+/** Sums of fractions differ by rounding. */
+const roundingMax = 0.5;
+
 const totalOf = (seen: Seen): number => Object.values(seen).reduce((sum: number, balance) => sum + (balance ?? 0), 0);
 
 /** No order of transfers changes the total, so a wrong one needs no search, however many transfers timed out. */
-const totalMonitor = (initial: Accounts | undefined, balanceMin: number): Monitor<Input, Seen> => ({
-  decide: ({ outputs }) => {
-    const invalid = outputs.findIndex((seen) => seen !== undefined && !isValid(seen, balanceMin));
-    if (invalid >= 0)
-      return contradiction(
-        [invalid],
-        `a read shows ${isAccounts(outputs[invalid]) ? "a negative balance" : "an account without a balance"}`,
-      );
-    const first = outputs.findIndex((seen) => seen !== undefined);
-    const total = totalOf(initial ?? outputs[first] ?? {});
-    // Sums of fractions differ by rounding.
-    const wrong = outputs.findIndex((seen) => seen !== undefined && Math.abs(totalOf(seen) - total) > 0.5);
-    if (wrong < 0) return undecided;
-    const sentence = `a read shows a total of ${totalOf(outputs[wrong]!)} instead of ${total}`;
-    return contradiction(initial === undefined ? [first, wrong] : [wrong], sentence);
-  },
-  // It finds no order, so it confirms none.
-  replay: () => ({ next: () => false }),
-});
+const checkTotals = (
+  outputs: readonly (Seen | undefined)[],
+  initial: Accounts | undefined,
+  balanceMin: number,
+): MonitorVerdict => {
+  const invalid = outputs.findIndex((seen) => seen !== undefined && !isValid(seen, balanceMin));
+  if (invalid >= 0)
+    return contradiction(
+      [invalid],
+      `a read shows ${isAccounts(outputs[invalid]) ? "a negative balance" : "an account without a balance"}`,
+    );
+  const first = outputs.findIndex((seen) => seen !== undefined);
+  const total = totalOf(initial ?? outputs[first] ?? {});
+  const wrong = outputs.findIndex((seen) => seen !== undefined && Math.abs(totalOf(seen) - total) > roundingMax);
+  if (wrong < 0) return undecided;
+  const sentence = `a read shows a total of ${totalOf(outputs[wrong]!)} instead of ${total}`;
+  return contradiction(initial === undefined ? [first, wrong] : [wrong], sentence);
+};
+
+const weighted = (account: string, amount: number): number => Math.imul(hashText(0, account) | 1, amount);
+
+const hashOfBalances = (seen: Seen): number =>
+  Object.entries(seen).reduce((sum, [account, balance]) => sum + weighted(account, balance ?? 0), 0);
+
+const bankMonitor = (initial: Accounts | undefined, balanceMin: number): Monitor<Input, Seen> => {
+  const bank: Commuting<State, Input, Seen> = {
+    initial: { isKnown: initial !== undefined, accounts: initial ?? {} },
+    initialHash: initial && hashOfBalances(initial),
+    isRead: ({ kind }) => kind === "read",
+    hashOf: (input, seen = {}) =>
+      input.kind === "read"
+        ? hashOfBalances(seen)
+        : weighted(input.to, input.amount) - weighted(input.from, input.amount),
+    step: (state, input, seen) => step(state, input, seen, balanceMin),
+  };
+  return {
+    decide: (observed, patience) => {
+      const totals = checkTotals(observed.outputs, initial, balanceMin);
+      const order = totals === undecided ? orderOfCommuting(observed, bank, patience) : undefined;
+      return order === undefined ? totals : { kind: "holds", order };
+    },
+    replay: () => {
+      let state: State | typeof illegal = bank.initial;
+      return {
+        next: (input, seen) => {
+          if (state !== illegal) state = bank.step(state, input, seen);
+          return state !== illegal;
+        },
+      };
+    },
+  };
+};
+
+const describeCall = (input: Input, output: Seen | undefined): string => {
+  if (input.kind === "transfer") return `transfer(${input.from}, ${input.to}, ${input.amount})`;
+  return output === undefined ? "read" : `read → ${describe(output)}`;
+};
 
 const specification = (initial: Accounts | undefined, balanceMin: number): Specification<State, Input, Seen> => ({
   name: "bank",
   init: () => ({ isKnown: initial !== undefined, accounts: initial ?? {} }),
   step: (state, input, seen) => step(state, input, seen, balanceMin),
-  monitor: totalMonitor(initial, balanceMin),
+  monitor: bankMonitor(initial, balanceMin),
   readOnly: (input) => input.kind === "read" && initial !== undefined,
-  describe: (input, output) => {
-    if (input.kind === "transfer") return `transfer(${input.from}, ${input.to}, ${input.amount})`;
-    return output === undefined ? "read" : `read → ${describe(output)}`;
-  },
+  describe: describeCall,
 });
 
 const read: Translate<Input, Seen> = (call) => {
@@ -136,4 +175,30 @@ export const noOverdraftModel: HistoryModel<State, Input, Seen> = {
   name: "bank-no-overdraft",
   text: "a bank whose balances are never negative: transfer, read",
   specification: (initial) => specification(initialAccounts(initial), 0),
+};
+
+/** A bank of which only the total is checked, as Jepsen does. The state is that total, or null before the first read. */
+export const bankTotalModel: HistoryModel<number | null, Input, Seen> = {
+  ...bankModel,
+  name: "bank-total",
+  text: "a bank of which only the total is checked: transfer, read",
+  specification: (given) => {
+    const initial = initialAccounts(given);
+    return {
+      name: "total of the bank",
+      init: () => (initial === undefined ? null : totalOf(initial)),
+      step: (total, _input, seen) => {
+        if (seen === undefined) return total;
+        const expected = total ?? totalOf(seen);
+        return isAccounts(seen) && Math.abs(totalOf(seen) - expected) <= roundingMax ? expected : illegal;
+      },
+      monitor: {
+        decide: ({ outputs }) => checkTotals(outputs, initial, Number.NEGATIVE_INFINITY),
+        // It finds no order, so it confirms none.
+        replay: () => ({ next: () => false }),
+      },
+      readOnly: ({ kind }) => kind === "transfer",
+      describe: describeCall,
+    };
+  },
 };
