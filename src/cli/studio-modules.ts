@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import nodeModule, { createRequire, SourceMap } from "node:module";
 import { basename, dirname, resolve } from "node:path";
 import { missing, usage } from "./cli-error.ts";
-import { findTsx } from "./search/load-scenario.ts";
+import { findTsx } from "./search/import-user-file.ts";
 import { sourceHash } from "./search/source-hash.ts";
 
 /** A scenario file and its imports as JavaScript. */

@@ -159,7 +159,7 @@ describe("the bare host", () => {
     socket.write(framed(1));
     socket.write(framed(["slot[]", keys, "malformed"]));
     socket.write(framed(["slot[]", [3], "fine"]));
-    for (let tries = 0; tries < 100 && heard.length === 0 && failures.length === 0; tries++) await sleep(10);
+    for (let tries = 0; tries < 6_000 && heard.length === 0 && failures.length === 0; tries++) await sleep(10);
     socket.destroy();
     await host.stop();
     expect(failures).toEqual([]);

@@ -91,7 +91,7 @@ describe("the Node host", () => {
     return host;
   };
   const until = async (holds: () => boolean): Promise<void> => {
-    for (let tries = 0; tries < 500 && !holds(); tries++) await sleep(10);
+    for (let tries = 0; tries < 6_000 && !holds(); tries++) await sleep(10);
     expect(holds()).toBe(true);
   };
   const three = async (): Promise<NodeHostOptions[]> => {

@@ -1,25 +1,33 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { TimerBox } from "../model/index.ts";
 import { TimerQueue } from "./timer-queue.ts";
 
 const boxOf = (key: string): TimerBox => ({ key, armed: false, due: 0 }) as TimerBox;
 
+/** On a busy machine, real time would pass between two calls of `arm`. */
+const stopClock = (): void => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setImmediate", "clearImmediate", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+};
+
 describe("the timers of a node", () => {
-  it("go off in the order of their times, once each, not before them", async () => {
+  it("go off in the order of their times, once each, not before them", () => {
+    stopClock();
     const fired: string[] = [];
     const started = performance.now();
     const queue = new TimerQueue((box) => {
       expect(performance.now() - started).toBeGreaterThanOrEqual(Number(box.key) - 1);
       fired.push(box.key);
     });
-    const delays = [40, 5, 25, 5.5, 60, 0, 30, 12, 50, 33];
+    const delays = [40, 5, 25, 6, 60, 0, 30, 12, 50, 33];
     for (const delay of delays) queue.arm(boxOf(String(delay)), delay);
-    await sleep(120);
+    vi.advanceTimersByTime(120);
     expect(fired.map(Number)).toEqual(delays.toSorted((one, other) => one - other));
   });
 
-  it("that are put off, brought forward or disarmed go off when they were set to last, or not at all", async () => {
+  it("that are put off, brought forward or disarmed go off when they were set to last, or not at all", () => {
+    stopClock();
     const fired = new Map<string, number>();
     const started = performance.now();
     const queue = new TimerQueue((box) => {
@@ -39,7 +47,7 @@ describe("the timers of a node", () => {
     queue.arm(toggled!, 90);
     queue.arm(toggled!, 5);
     queue.arm(toggled!, 70);
-    await sleep(150);
+    vi.advanceTimersByTime(150);
     expect([...fired.keys()]).toEqual(["sooner", "again", "later", "toggled"]);
     expect(fired.get("later")).toBeGreaterThanOrEqual(59);
     expect(fired.get("toggled")).toBeGreaterThanOrEqual(69);
@@ -70,8 +78,7 @@ describe("the timers of a node", () => {
       queue.arm(due, 0);
     });
     queue.arm(box, 0);
-    await sleep(30);
-    expect(count).toBeGreaterThan(2);
+    await expect.poll(() => count).toBeGreaterThan(2);
     queue.stop();
     const before = count;
     await sleep(20);

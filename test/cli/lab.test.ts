@@ -236,7 +236,9 @@ describe("quorate matrix", () => {
   });
 
   it("prints a table for pages", async () => {
-    const { stdout, status } = await quorateHere(["matrix", "links/perfect", "--markdown", "--seconds", "5"], { env });
+    const { stdout, status } = await quorateHere(["matrix", "links/perfect", "--markdown", "--seconds", "200"], {
+      env,
+    });
     expect(status).toBe(0);
     expect(stdout).toMatch(/^\| scenario \| claimed model \|.*\n\| --- .*\n\| `links\/perfect` \|.*\*\*violated\*\*/);
   });

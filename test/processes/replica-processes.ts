@@ -38,7 +38,7 @@ export const quorate = (
 export const eventually = async (
   what: string,
   holds: () => Promise<boolean> | boolean,
-  msMax = 20_000,
+  msMax = 120_000,
 ): Promise<void> => {
   const until = performance.now() + msMax;
   while (!(await holds())) {

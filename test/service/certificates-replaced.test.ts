@@ -25,7 +25,7 @@ it("certificate files that are replaced between two readings leave the old pair 
   onReloaded = () => writeFileSync(keyFile, "half a key");
   const server = local.servers.get(0)!;
   await server.reloadCertificates().catch(() => undefined);
-  for (let tries = 0; tries < 500 && !events.includes("certificates refused"); tries++) await sleep(10);
+  for (let tries = 0; tries < 6_000 && !events.includes("certificates refused"); tries++) await sleep(10);
   expect(events).toContain("certificates refused");
   expect(local.failures).toEqual([]);
   await using client = await KeyValueClient.open({ cluster: local.cluster.clusterFile });

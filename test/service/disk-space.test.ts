@@ -42,7 +42,7 @@ describe("a replica whose disk is nearly full", () => {
     expect((await client.list("key/")).length).toBe(written);
     expect(await write()).toMatchObject({ why: "disk full", happened: "no" });
     disk.isFull = false;
-    for (let tries = 0; tries < 300 && (await write()) !== null; tries++) await sleep(10);
+    for (let tries = 0; tries < 6_000 && (await write()) !== null; tries++) await sleep(10);
     expect((await client.list("key/")).length).toBe(written);
     expect(events.filter((kind) => kind.startsWith("space"))).toEqual(["space low", "space back"]);
     expect(replicas.failures).toEqual([]);

@@ -54,7 +54,8 @@ const orderBySearch = (
   consistency: ConsistencyModel,
   patience: Patience,
 ): readonly number[] | undefined => {
-  const bare = serialOrder(graph, index, 1, patience);
+  const hasRealTime = impliedBy(consistency).realTime;
+  const bare = serialOrder(graph, index, hasRealTime ? attempts : 1, patience);
   if (bare !== undefined) return bare;
   const { transactions, committed } = index;
   const edges = new DependencyEdges(transactions.length, patience);
@@ -64,7 +65,10 @@ const orderBySearch = (
   const calls = inOrderOfCall(transactions);
   if (variantsOf(consistency).includes("-process")) addSessionOrder(edges, transactions, committed, calls);
   addRealTimeOrder(edges, transactions, committed, calls);
-  return serialOrder(edges.graph(), index, attempts, patience) ?? serialOrder(graph, index, attempts, patience);
+  return (
+    serialOrder(edges.graph(), index, attempts, patience) ??
+    (hasRealTime ? undefined : serialOrder(graph, index, attempts, patience))
+  );
 };
 
 /**

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import type { RecordedSpecification } from "../../check/index.ts";
 import { usage } from "../cli-error.ts";
-import { importUserFile } from "../search/load-scenario.ts";
+import { importUserFile } from "../search/import-user-file.ts";
 
 /** Whether a model is the path of a file. */
 export const isSpecificationFile = (model: string): boolean => /\.[cm]?[jt]s$/.test(model);

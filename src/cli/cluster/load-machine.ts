@@ -1,7 +1,7 @@
 import type { AnyService, ReplicaConfiguration } from "../../service/index.ts";
 import { keyValueMachine, replicatedService, type StateMachine } from "../../state-machines/index.ts";
 import { usage } from "../cli-error.ts";
-import { importUserFile } from "../search/load-scenario.ts";
+import { importUserFile } from "../search/import-user-file.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the types of a user's state machine are unknown here.
 type AnyMachine = StateMachine<any, any, any, any, any>;

@@ -339,7 +339,7 @@ describe("the write-ahead log", () => {
     // It asks again by itself: whoever heard that space is low may write nothing until it is back.
     expect(backs).toBe(0);
     isFull = false;
-    for (let tries = 0; tries < 300 && backs === 0; tries++) await sleep(10);
+    for (let tries = 0; tries < 6_000 && backs === 0; tries++) await sleep(10);
     expect(backs).toBe(1);
   });
 

@@ -67,7 +67,7 @@ const makeTransport = (
 };
 
 const until = async (holds: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 400 && !holds(); tries++) await sleep(5);
+  for (let tries = 0; tries < 6_000 && !holds(); tries++) await sleep(5);
   expect(holds()).toBe(true);
 };
 

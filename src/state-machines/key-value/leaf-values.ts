@@ -141,12 +141,20 @@ const packed = (values: LeafValues, from: number, to: number, room: number): Own
   for (let at = lengthField; at < slots.length; at += slotWidth) length += slots[at]!;
   const fresh = length === 0 ? nothing : new Uint8Array(length);
   let used = 0;
-  for (let at = 0; at < slots.length; at += slotWidth) {
-    const [start, bytes] = [slots[at]!, slots[at + lengthField]!];
-    const [source, begin] = start < base.length ? [base, start] : [values.fresh, start - base.length];
-    fresh.set(source.subarray(begin, begin + bytes), used);
-    slots[at] = used;
-    used += bytes;
+  for (let at = 0; at < slots.length; ) {
+    const start = slots[at]!;
+    const isInBase = start < base.length;
+    // Values that lie one behind the other are copied at once.
+    let end = start;
+    for (; at < slots.length && slots[at] === end && end < base.length === isInBase; at += slotWidth) {
+      slots[at] = used + end - start;
+      end += slots[at + lengthField]!;
+    }
+    fresh.set(
+      isInBase ? base.subarray(start, end) : values.fresh.subarray(start - base.length, end - base.length),
+      used,
+    );
+    used += end - start;
   }
   return { slots, base: nothing, fresh, used };
 };
