@@ -211,7 +211,9 @@ export class AppendSearch {
     if (known !== undefined) return known;
     this.#spend(prefix.reads.length >> 4);
     const length = prefix.length + piece.length;
-    const reads = prefix.reads.filter(({ text }) => text !== null && text.length >= length && text.slice(prefix.length, length) === piece);
+    const reads = prefix.reads.filter(
+      ({ text }) => text !== null && text.length >= length && text.slice(prefix.length, length) === piece,
+    );
     const longer = reads.length === 0 ? unread : prefixOf(++this.#prefixes, length, reads);
     if (prefix.first === undefined) prefix.first = { piece, longer };
     else prefix.others = (prefix.others ?? new Map<string, Prefix>()).set(piece, longer);

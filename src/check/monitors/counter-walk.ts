@@ -22,6 +22,8 @@ const openMax = 24;
 const settledBehind = 512;
 /** Endpoints between two states that are remembered, to begin again from the last but one. */
 const stride = 128;
+/** The right state may be missing from a checkpoint too, so earlier ones are kept. They lie within `settledBehind`. */
+const checkpointsKept = 5;
 
 type Limits = Omit<FrontierLimits, "isGrowing">;
 const quick: Limits = { statesMax: 8, triedMax: 512, costMargin: 2 };
@@ -88,15 +90,20 @@ export class CounterWalk {
     for (let index = 0; index < this.#endpoints.length; index++) {
       if (index % stride === 0) {
         this.#settle(frontier.states[0]!.trail, settledBehind);
-        checkpoints = [...checkpoints.slice(-1), { index, states: frontier.states, open: frontier.open.slice() }];
+        checkpoints = [
+          ...checkpoints.slice(1 - checkpointsKept),
+          { index, states: frontier.states, open: frontier.open.slice() },
+        ];
       }
       this.#step(frontier, index, 1);
       if (frontier.states.length > 0) continue;
-      const checkpoint = checkpoints[0]!;
-      const again = this.#again(checkpoint, index);
+      const checkpoint = checkpoints.at(-2) ?? checkpoints[0]!;
+      let again = this.#again(checkpoint, index);
       if (again.states.length === 0) {
-        if (!this.#isImpossible(checkpoint, index, initial)) return { kind: "undecided" };
-        return { kind: "impossible", operation: ~this.#endpoints[index]! };
+        if (this.#isImpossible(checkpoint, index, initial))
+          return { kind: "impossible", operation: ~this.#endpoints[index]! };
+        again = this.#again(checkpoints[0]!, index);
+        if (again.states.length === 0) return { kind: "undecided" };
       }
       frontier = this.#frontier(again.states, again.open, quick);
     }
