@@ -7,7 +7,7 @@ import { commandLogs, replicatedLogScenario } from "./replicated-log.scenario.ts
 
 conformance([replicatedLogScenario], { seeds: runsOf(20, 1_000), elsewhere: ["Multi-Paxos"] });
 
-describe.each(Object.keys(commandLogs))("the log %s", { timeout: runsOf(120_000, 3_600_000) }, (protocol) => {
+describe.each(Object.keys(commandLogs))("the log %s", (protocol) => {
   it("passes the common suite", () => {
     const { verdicts } = runCampaign(prepare(replicatedLogScenario, { protocol }), {
       runs: runsOf(15, 1_000),

@@ -199,8 +199,10 @@ export class ScriptedAgenda implements Agenda {
     const possible = this.#items.map(({ item }) => stepOf(item, 0, this.#names));
     // What a step does not say may be anything.
     const unsaid = { ...("keys" in step ? {} : { keys: null }), ...("channel" in step ? {} : { channel: null }) };
-    const wanted = { ...withoutTime(step), ...unsaid };
-    const isSame = (other: SavedStep): boolean => equal({ ...withoutTime(other), ...unsaid }, wanted);
+    // The order of fields counts for `equal`.
+    const compared = (one: SavedStep): object => ({ keys: null, channel: null, ...withoutTime(one), ...unsaid });
+    const wanted = compared(step);
+    const isSame = (other: SavedStep): boolean => equal(compared(other), wanted);
     const punctual = possible.findIndex((other, at) => isPunctual(this.#items[at]!, step) && isSame(other));
     if (punctual >= 0) return punctual;
     // Of two timers with one name, the earlier one was set before a crash.

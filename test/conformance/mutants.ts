@@ -6,8 +6,6 @@ import { firstViolated } from "./first-violated.ts";
 const seedsMax = 2_000;
 /** For a change that must not be reported. */
 const equivalentSeedsMax = runsOf(200, 2_000);
-/** For one test, on a machine that has other work. */
-const timeoutMs = 120_000;
 
 /** The first property of a mutant that breaks, looked for with the scenario and the seeds of the correct protocol. */
 const firstBroken = (mutant: Mutant, scenarios: readonly AnyScenario[]): string | undefined => {
@@ -23,7 +21,7 @@ const firstBroken = (mutant: Mutant, scenarios: readonly AnyScenario[]): string 
 
 /** What every mutant must do: be found, by a property that it names; one that is equivalent must not be reported. */
 export const mutantsAreFound = (mutants: readonly Mutant[], scenarios: readonly AnyScenario[]): void => {
-  describe("mutants", { timeout: timeoutMs }, () => {
+  describe("mutants", () => {
     for (const mutant of mutants) {
       const { id, change, equivalent, violates } = mutant;
       if (equivalent === undefined)

@@ -18,8 +18,6 @@ const seedsByDefault = runsOf(100, 1_000);
 const markSeedsMax = 1_000;
 const lawSeedsByDefault = runsOf(2, 20);
 const markSeeds = 100;
-/** For one test, on a machine that has other work. */
-const timeoutMs = runsOf(120_000, 3_600_000);
 
 /**
  * The rare paths that modules declare and that no run takes, over all scenarios together. Those of the modules named in
@@ -61,7 +59,7 @@ export const conformance = (
 ): void => {
   const reached = new Set<string>();
   for (const scenario of scenarios as unknown as readonly Scenario[]) {
-    describe(scenario.id, { timeout: timeoutMs }, () => {
+    describe(scenario.id, () => {
       for (const model of [scenario.model, ...(scenario.alsoModels ?? [])]) {
         it(`holds in ${model.network} × ${model.nodes} × ${model.timing}`, () => {
           const prepared = prepare(scenario as unknown as AnyScenario, {}, model);
@@ -132,7 +130,7 @@ export const conformance = (
   }
 
   // The last one: what the runs above reached need not be looked for again.
-  it("reaches every mark of the modules of its scenarios", { timeout: timeoutMs }, () => {
+  it("reaches every mark of the modules of its scenarios", () => {
     expect(unreachedMarks(scenarios, elsewhere, reached)).toEqual([]);
   });
 };
