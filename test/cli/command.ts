@@ -61,8 +61,9 @@ export const quorateHere = async (args: readonly string[], { env = {} }: RunIn =
 /** Starts the command, with both streams as text. */
 export const startQuorate = (
   args: readonly string[],
+  nodeOptions: readonly string[] = [],
 ): { readonly child: ChildProcess; readonly finished: Promise<Finished> } => {
-  const child = spawn(process.execPath, [command, ...args], { stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(process.execPath, [...nodeOptions, command, ...args], { stdio: ["ignore", "pipe", "pipe"] });
   let stdout = "";
   let stderr = "";
   child.stdout.on("data", (chunk: Buffer) => {
@@ -77,12 +78,16 @@ export const startQuorate = (
   return { child, finished };
 };
 
-/** What a search as a process of its own takes here and now to start, look at little and end, in milliseconds. */
-export const shortSearchMs = async (): Promise<number> => {
-  const startedAt = performance.now();
-  const { status } = await startQuorate(["explore", "reference/single-copy", "--json"]).finished;
-  if (status !== 0) throw new Error(`a short search ended with ${status}`);
-  return performance.now() - startedAt;
+const showsProgress =
+  'data:text/javascript,process.stderr.isTTY=true;process.stderr.columns=200;process.env.TERM="xterm"';
+
+/** Starts a search, and presses Ctrl-C once its progress line shows a run or a state. */
+export const interruptedSearch = (args: readonly string[]): Promise<Finished> => {
+  const { child, finished } = startQuorate(args, ["--import", showsProgress]);
+  child.stderr!.on("data", (chunk: Buffer) => {
+    if (!child.killed && /: [1-9][\d,]* /.test(chunk.toString())) child.kill("SIGINT");
+  });
+  return finished;
 };
 
 /** One complaint: a sentence behind the name of the command, no stack, the code of bad usage. */

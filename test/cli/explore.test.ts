@@ -1,8 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as wait } from "node:timers/promises";
 import { afterAll, describe, expect, it } from "vitest";
-import { isOneSentence, quorateHere, scratchFolder, shortSearchMs, startQuorate } from "./command.ts";
+import { interruptedSearch, isOneSentence, quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -164,12 +163,7 @@ describe("quorate explore", () => {
   });
 
   it("ends with 130 on Ctrl-C and prints what it has until then", async () => {
-    // By then it has begun, however busy the machine is.
-    const searchMs = await shortSearchMs();
-    const { child, finished } = startQuorate(["explore", "consensus/paxos-safety", "--json"]);
-    await wait(2 * searchMs);
-    child.kill("SIGINT");
-    const { status, stdout, stderr } = await finished;
+    const { status, stdout, stderr } = await interruptedSearch(["explore", "consensus/paxos-safety", "--json"]);
     expect(status).toBe(130);
     expect(stderr).toContain("interrupted");
     const { complete, distinct } = JSON.parse(stdout) as Explored;

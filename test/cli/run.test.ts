@@ -1,8 +1,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as wait } from "node:timers/promises";
 import { afterAll, describe, expect, it } from "vitest";
-import { isOneSentence, quorate, quorateHere, scratchFolder, shortSearchMs, startQuorate } from "./command.ts";
+import { interruptedSearch, isOneSentence, quorate, quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -110,12 +109,13 @@ describe("quorate run", () => {
   });
 
   it("ends with 130 on Ctrl-C and prints what it has until then", async () => {
-    // By then it has begun, however busy the machine is.
-    const searchMs = await shortSearchMs();
-    const { child, finished } = startQuorate(["run", "links/perfect", "--runs", "100000000", "--json"]);
-    await wait(2 * searchMs);
-    child.kill("SIGINT");
-    const { status, stdout, stderr } = await finished;
+    const { status, stdout, stderr } = await interruptedSearch([
+      "run",
+      "links/perfect",
+      "--runs",
+      "100000000",
+      "--json",
+    ]);
     expect(status).toBe(130);
     expect(stderr).toContain("interrupted");
     const { runs, verdicts } = JSON.parse(stdout) as Report;

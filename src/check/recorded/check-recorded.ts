@@ -327,6 +327,17 @@ const checkObject = (history: RecordedHistory, model: HistoryModel, check: Recor
   }
 };
 
+/** Why every object of a history would hold whatever its answers are. */
+const whyUndecided = (history: RecordedHistory, model: HistoryModel, initial: unknown): string | undefined => {
+  if (model.whyUndecided === undefined) return undefined;
+  const keying = keyingOf(history);
+  if (keying === "none") return model.whyUndecided(history.operations, initial);
+  const names = new KeyNames();
+  const parts = [...historiesByKey(history, keying, (value) => names.of(value)).values()];
+  const reasons = parts.map(({ operations }) => model.whyUndecided?.(operations, initial));
+  return reasons.includes(undefined) ? undefined : reasons[0];
+};
+
 /**
  * Holds a recorded history against a consistency model. Where operations name keys, each key is an object of its own.
  * Throws `HistoryFormatError` where the history is not one of the model.
@@ -343,7 +354,7 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
       ? checkEachKey(known, model, check)
       : checkObject(known, modelFor(known, model, consistency === "linearizable"), check),
   );
-  const reason = verdict.verdict === "holds" ? model.whyUndecided?.(history.operations, check.initial) : undefined;
+  const reason = verdict.verdict === "holds" ? whyUndecided(history, model, check.initial) : undefined;
   return withNames(
     history,
     nothingAnswered(history) ?? (reason === undefined ? verdict : { verdict: "unknown", reason }),

@@ -197,6 +197,16 @@ describe("balances", () => {
     expect([0, null].map((rest) => verdictOf(moved(5, [rest, 10])))).toEqual(["holds", "violated"]);
   });
 
+  it("of two banks are not compared with each other", () => {
+    const reads = (keys: readonly number[]) => keys.flatMap((key) => call(0, "read", [key, null], [key, { a: 5 }]));
+    expect(
+      [
+        [7, 7],
+        [7, 8],
+      ].map((keys) => verdictOf(reads(keys), {}, "bank")),
+    ).toEqual(["holds", "unknown"]);
+  });
+
   it("are negative only in a bank that allows it", () => {
     expect(verdictOf(moved(7, [-2, 12]))).toBe("holds");
     expect(verdictOf(moved(7, [-2, 12]), {}, "bank-no-overdraft")).toBe("violated");
