@@ -33,7 +33,7 @@ const historyOf = (model: string): string => {
       key,
       value,
       answer = value,
-    } = isVoid[at] ? lostStep(at - effects, process) : step(voids + (voids % 2) + effects++, process);
+    } = isVoid[at] ? lostStep(at - effects, process, isLost) : step(voids + (voids % 2) + effects++, process, isLost);
     add(invokedAt, { process, type: "invoke", f, key, value });
     add(returnedAt, { process, type: isLost ? "info" : "ok", f, key, value: isLost ? value : answer });
   }

@@ -8,7 +8,7 @@ export interface Recorded {
 }
 
 /** Makes operation number `at` on a correct object. */
-type Step = (at: number, process: number) => Recorded;
+type Step = (at: number, process: number, isLost: boolean) => Recorded;
 type Maker = (draw: (bound: number) => number, operations: number) => Step;
 
 const read = (answer: unknown): Recorded => ({ f: "read", value: null, answer });
@@ -75,12 +75,13 @@ const bank: Maker = (draw) => {
   };
 };
 
-/** Each client sends to a topic of its own, and polls that of the next one. */
+/** Each client sends to a topic of its own, and polls that of the next one. Only an answer moves its position. */
 const kafka: Maker = (draw) => {
   const unread = Array.from({ length: 10 }, (): (readonly number[])[] => []);
-  return (at, process) => {
+  return (at, process, isLost) => {
     const next = (process + 1) % unread.length;
-    if (draw(2) === 0) return { f: "poll", value: [["poll"]], answer: [["poll", { [next]: unread[next]!.splice(0) }]] };
+    if (draw(2) === 0)
+      return { f: "poll", value: [["poll"]], answer: [["poll", { [next]: isLost ? [] : unread[next]!.splice(0) }]] };
     unread[process]!.push([at, at]);
     return { f: "send", value: [["send", process, at]], answer: [["send", process, [at, at]]] };
   };
