@@ -39,7 +39,7 @@ export const shapeOf = (keys: readonly string[]): Shape | null => {
   return shape;
 };
 
-/** Names as they were listed in some input. Comparing these bytes pays for the row "search of Paxos" of `npm run bench`. */
+/** Names as they were listed in some input. Comparing these bytes pays for the row "single-copy register" of the bench. */
 interface Listed {
   readonly bytes: readonly number[];
   readonly shape: Shape;
