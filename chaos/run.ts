@@ -45,6 +45,8 @@ const outageMsMax = 2_500;
 const outagesPerRun = 10;
 /** Operations that are answered before the first fault: it should have something to take away. */
 const operationsFirst = 300;
+/** Some paths need luck, such as a kill in the middle of a write. A run goes on until all were taken, for so many rounds. */
+const extraRoundsMax = 3;
 const agreeMsMax = 30_000;
 
 const decoder = new TextDecoder();
@@ -96,6 +98,10 @@ const inject = async (
   });
   isOver = true;
   await beside;
+  const extra = { ...context, random: new Random(seed + 2) };
+  const isComplete = (): boolean => isDone() || context.tally.zeros.length === 0;
+  for (let round = 0; round < extraRoundsMax && !isComplete(); round++)
+    await injectInTurn(extra, protocol, until, isComplete, () => undefined);
 };
 
 /** Lets every replica run, write, and reach the others again. */
