@@ -15,3 +15,18 @@ it.each([
   const repeated = play(prepared, stepsOf(prepared, source), true, { trace: true }).result;
   expect(eventsOf(repeated)).toEqual(eventsOf(runOnce(prepared, source, { trace: true })));
 });
+
+it("steps name the channels that the trace names, also if processes have different stacks", () => {
+  const prepared = prepare(findScenario("service/forwarded")!);
+  const source = { kind: "seed", seed: 1, edits: [] } as const;
+  const last = prepared.setup.processes.length - 1;
+  const { name } = prepared.setup.processes[last]!;
+  const named = stepsOf(prepared, source).steps.flatMap((step) =>
+    step.step === "receive" && step.process === name ? [step.channel] : [],
+  );
+  const delivered = runOnce(prepared, source, { trace: true }).trace!.events.filter(
+    ({ kind, node }) => kind === "deliver" && node === last,
+  );
+  expect(named.length).toBeGreaterThan(0);
+  expect(new Set(named)).toEqual(new Set(delivered.map(({ path }) => path)));
+});

@@ -12,7 +12,7 @@ export type SavedStep = { readonly ms: number } & (
       readonly process: string;
       readonly from: string;
       readonly message?: unknown;
-      /** The receiving module, if the process has several. */
+      /** The channel, if the scenario has several. */
       readonly channel?: string;
       readonly keys?: readonly number[];
     }
@@ -30,12 +30,15 @@ export class StepError extends Error {
   override readonly name: string = "StepError";
 }
 
-/** By the id of a process: its name, and those of its channels. */
-export type StepNames = readonly { readonly name: string; readonly channels: readonly string[] }[];
+/** The names of processes and channels, by their numbers. */
+export interface StepNames {
+  readonly processes: readonly string[];
+  readonly channels: readonly string[];
+}
 
 /** The step that an item is. */
 const stepOf = (item: Item, ms: number, names: StepNames): SavedStep => {
-  const nameOf = (node: NodeId): string => names[node]!.name;
+  const nameOf = (node: NodeId): string => names.processes[node]!;
   switch (item.kind) {
     case "message":
       return {
@@ -43,7 +46,7 @@ const stepOf = (item: Item, ms: number, names: StepNames): SavedStep => {
         step: "receive",
         process: nameOf(item.to),
         from: nameOf(item.from),
-        ...(names[item.to]!.channels.length > 1 ? { channel: names[item.to]!.channels[item.channel]! } : {}),
+        ...(names.channels.length > 1 ? { channel: names.channels[item.channel]! } : {}),
         message: item.body,
         ...(item.keys === null ? {} : { keys: item.keys }),
       };

@@ -1,4 +1,4 @@
-import { type Edit, edited, harmless, programOf } from "../model/index.ts";
+import { ChannelTable, type Edit, edited, harmless, programOf } from "../model/index.ts";
 import type { Prepared } from "./prepare.ts";
 import { type RunOptions, type RunSource, runWith } from "./run.ts";
 import type { RunResult } from "./run-input.ts";
@@ -12,8 +12,12 @@ export interface Played {
 }
 
 /** The names that steps use. */
-export const namesOf = ({ setup }: Prepared): StepNames =>
-  setup.processes.map(({ name, stack }) => ({ name, channels: programOf(stack).channels.names }));
+export const namesOf = ({ setup }: Prepared): StepNames => {
+  // One table numbers the channels of all processes, as in a run.
+  const table = new ChannelTable();
+  for (const stack of new Set(setup.processes.map((one) => one.stack))) programOf(stack, table);
+  return { processes: setup.processes.map(({ name }) => name), channels: table.names };
+};
 
 /** The scenario with the calls and the faults of the steps, and no others. */
 const scripted = (prepared: Prepared, steps: readonly SavedStep[]): Prepared => {
