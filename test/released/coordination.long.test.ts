@@ -5,7 +5,7 @@ import { expectNoCoordination } from "../service/without-coordination.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 
 it("watches, leases and locks are refused until the last replica is upgraded", async () => {
-  await using mixed = await MixedCluster.of("key-value");
+  await using mixed = await MixedCluster.of("0.1.0", "key-value");
   await Promise.all([mixed.start(0, "released"), mixed.start(1, "current"), mixed.start(2, "current")]);
   await using kv = await connect({ cluster: mixed.cluster.file, timeoutMs: 60_000 });
   const hashes = async () => new Set((await reportsAtOneIndex(kv)).map(({ stateHash }) => stateHash)).size;

@@ -8,7 +8,7 @@ import { eventually } from "../processes/replica-processes.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 
 it("once the log needs this build, a replica of the release is refused, with a sentence", async () => {
-  await using cluster = await MixedCluster.of("key-value");
+  await using cluster = await MixedCluster.of("0.1.0", "key-value");
   const directoryOf = (id: NodeId): string => join(cluster.cluster.directory, `replica-${id}`);
   // As after the first entry that the release does not know; replica 2 was away meanwhile.
   for (const id of [0, 1]) {

@@ -1,6 +1,5 @@
-import { pathToFileURL } from "node:url";
 import type { NodeId } from "../../src/model/index.ts";
-import { KeyValueClient, leaderIn, OperatorError } from "../../src/service/index.ts";
+import { type KeyValueClient, leaderIn, OperatorError } from "../../src/service/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import type { Build, MixedCluster } from "./mixed-cluster.ts";
 
@@ -19,17 +18,6 @@ export interface Found {
   readonly changes: number;
 }
 
-const clientOf = async (cluster: MixedCluster, build: Build): Promise<KeyValueClient> => {
-  // The released one has the same types: exports.json sees to that.
-  const { KeyValueClient: Client } =
-    build === "current"
-      ? { KeyValueClient }
-      : ((await import(/* @vite-ignore */ pathToFileURL(cluster.releasedClient).href)) as {
-          KeyValueClient: typeof KeyValueClient;
-        });
-  return Client.open({ cluster: cluster.cluster.clusterFile, timeoutMs: 30_000 });
-};
-
 /** A client of each build, both of which write without a pause. A write that fails ends the test. */
 export class Load implements AsyncDisposable {
   readonly #writers: readonly Writer[];
@@ -45,7 +33,7 @@ export class Load implements AsyncDisposable {
   static async start(cluster: MixedCluster): Promise<Load> {
     const writers: Writer[] = [];
     for (const name of ["released", "current"] as const)
-      writers.push({ name, client: await clientOf(cluster, name), acknowledged: [], over: Promise.resolve() });
+      writers.push({ name, client: await cluster.client(name), acknowledged: [], over: Promise.resolve() });
     return new Load(writers, await writers[0]!.client.put("load", "begins"));
   }
 

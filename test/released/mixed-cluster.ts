@@ -1,13 +1,15 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { promisify } from "node:util";
 import type { NodeId } from "../../src/model/index.ts";
+import { KeyValueClient } from "../../src/service/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
-import { type StoredCluster, settle, unpack } from "./release.ts";
+import { type Release, type StoredCluster, settle, unpack } from "./release.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -20,7 +22,7 @@ interface Running {
   said: string;
 }
 
-/** Three replicas on data that the release stored, each a process of either build. */
+/** Replicas on data that a release stored, each a process of either build. */
 export class MixedCluster implements AsyncDisposable {
   readonly cluster: StoredCluster;
   readonly #folder: string;
@@ -32,18 +34,27 @@ export class MixedCluster implements AsyncDisposable {
   }
 
   /** Unpacks the data; no replica runs yet. */
-  static async of(data: "key-value" | "bank"): Promise<MixedCluster> {
+  static async of(release: Release, data: "key-value" | "bank" | "pbft"): Promise<MixedCluster> {
     const folder = mkdtempSync(join(tmpdir(), "quorate-released-"));
-    unpack("build", join(folder, "build"));
+    unpack(release, "build", join(folder, "build"));
+    symlinkSync(join(root, "node_modules"), join(folder, "build", "node_modules"));
     // A state machine in the data imports the package.
     mkdirSync(join(folder, "node_modules"));
     symlinkSync(root, join(folder, "node_modules", "quorate"));
-    return new MixedCluster(folder, await settle(unpack(data, join(folder, "data"))));
+    return new MixedCluster(folder, await settle(unpack(release, data, join(folder, "data"))));
   }
 
-  /** The client of the release, `quorate/client` in one file. */
-  get releasedClient(): string {
-    return join(this.#folder, "build", "dist", "client.js");
+  /** Opens a client. The released one has the same types: exports.json sees to that. */
+  async client(build: Build): Promise<KeyValueClient> {
+    const released = pathToFileURL(join(this.#folder, "build", "dist", "client.js")).href;
+    const entry = build === "current" ? { KeyValueClient } : await import(/* @vite-ignore */ released);
+    return entry.KeyValueClient.open({ cluster: this.cluster.clusterFile, timeoutMs: 120_000 });
+  }
+
+  /** Runs a command on the cluster, and returns its JSON output. */
+  async json(build: Build, ...args: readonly string[]): Promise<unknown> {
+    const all = [this.commandOf(build), ...args, "--json", "--cluster", this.cluster.clusterFile];
+    return JSON.parse((await promisify(execFile)(process.execPath, all)).stdout);
   }
 
   commandOf(build: Build): string {

@@ -6,7 +6,7 @@ import { eventually } from "../processes/replica-processes.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 
 it("replicas of this build found a cluster beside a released one, and stop if that one has data", async () => {
-  await using cluster = await MixedCluster.of("key-value");
+  await using cluster = await MixedCluster.of("0.1.0", "key-value");
   const loseDisk = (id: NodeId): void =>
     rmSync(readReplicaConfiguration(cluster.cluster.replicaFiles.get(id)!).directory, { recursive: true, force: true });
   for (const id of [0, 1, 2]) loseDisk(id);

@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { Load } from "./load.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
+import { releases } from "./release.ts";
 
-it("a rolling upgrade from the release, and back, loses no write of a client of either", async () => {
-  await using cluster = await MixedCluster.of("key-value");
+it.each(releases)("a rolling upgrade from %s, and back, loses no write of a client of either", async (release) => {
+  await using cluster = await MixedCluster.of(release, "key-value");
   await cluster.startAll("released");
   await using load = await Load.start(cluster);
   await load.goesOn();
@@ -24,4 +25,20 @@ it("a rolling upgrade from the release, and back, loses no write of a client of 
   // Each write took effect once.
   const all = { keys: acknowledged, changes: acknowledged.length };
   expect(found).toEqual([all, all]);
+});
+
+it("a PBFT cluster of 0.2.0 keeps its keys, and takes writes of both clients, in a rolling upgrade", async () => {
+  await using cluster = await MixedCluster.of("0.2.0", "pbft");
+  await cluster.startAll("released");
+  await using load = await Load.start(cluster);
+  for (const id of [3, 2, 1, 0]) {
+    await cluster.stop(id);
+    await cluster.start(id, "current");
+    await load.goesOn();
+  }
+  const { acknowledged, found } = await load.end();
+  const all = { keys: acknowledged, changes: acknowledged.length };
+  expect(found).toEqual([all, all]);
+  await using kv = await cluster.client("current");
+  expect(await kv.list("key/")).toHaveLength(299);
 });

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
 import { afterAll, describe, expect, it } from "vitest";
 import { programFor } from "../../dist/cli/command-line.js";
-import { releasedFile } from "./release.ts";
+import { releasedFile, releases } from "./release.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), "quorate-names-"));
@@ -16,8 +16,8 @@ interface Exports {
   readonly values: readonly string[];
   readonly types: readonly string[];
 }
-const entries: readonly [entry: string, exports: Exports][] = Object.entries(
-  JSON.parse(readFileSync(releasedFile("exports.json"), "utf8")),
+const entries: readonly [entry: string, exports: Exports][] = releases.flatMap((release) =>
+  Object.entries<Exports>(JSON.parse(readFileSync(releasedFile(release, "exports.json"), "utf8"))),
 );
 
 const program = await programFor([], () => undefined);
@@ -77,8 +77,8 @@ describe("what a deprecated export names instead exists", () => {
   });
 });
 
-it("every released command has every option that it had", () => {
-  const options = readFileSync(releasedFile("options.txt"), "utf8").trim().split("\n");
+it.each(releases)("every command of %s has every option that it had", (release) => {
+  const options = readFileSync(releasedFile(release, "options.txt"), "utf8").trim().split("\n");
   expect(options.length).toBeGreaterThan(100);
   const missing = options.filter((line) => {
     const words = line.split(" ");

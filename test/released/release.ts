@@ -4,13 +4,20 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { freePorts, readLocalCluster } from "../../src/service/local-cluster.ts";
 
-/** A file of the release that this one has to work with. */
-export const releasedFile = (name: string): string => fileURLToPath(new URL(`0.1.0/${name}`, import.meta.url));
+/** The releases that this build has to work with. */
+export const releases = ["0.1.0", "0.2.0"] as const;
 
-/** Unpacks an archive of the release into a new folder. */
-export const unpack = (archive: "build" | "key-value" | "bank", folder: string): string => {
+/** A version of the package. */
+export type Release = (typeof releases)[number];
+
+/** A file that a release made. */
+export const releasedFile = (release: Release, name: string): string =>
+  fileURLToPath(new URL(`${release}/${name}`, import.meta.url));
+
+/** Unpacks an archive of a release into a new folder. */
+export const unpack = (release: Release, archive: string, folder: string): string => {
   mkdirSync(folder, { recursive: true });
-  execFileSync("tar", ["-xzf", releasedFile(`${archive}.tar.gz`), "-C", folder]);
+  execFileSync("tar", ["-xzf", releasedFile(release, `${archive}.tar.gz`), "-C", folder]);
   return folder;
 };
 
@@ -20,15 +27,15 @@ const change = (file: string, fields: object): void =>
 /** The files of a cluster. */
 export type StoredCluster = ReturnType<typeof readLocalCluster>;
 
-/** Gives a cluster of three replicas that was stored elsewhere ports that are free here, and takes its certificates away. */
+/** Gives a cluster that was stored elsewhere ports that are free here, and takes its certificates away. */
 export const settle = async (directory: string): Promise<StoredCluster> => {
-  const ports = await freePorts(9);
-  const at = (index: number): string => `127.0.0.1:${ports[index]}`;
-  const ids = [0, 1, 2];
+  const stored: { id: number }[] = JSON.parse(readFileSync(join(directory, "replica-0.json"), "utf8")).members;
+  const ports = await freePorts(3 * stored.length);
+  const at = (id: number, listener: number): string => `127.0.0.1:${ports[3 * id + listener]}`;
   const security = { kind: "open" };
-  const members = ids.map((id) => ({ id, peer: at(id), client: at(3 + id) }));
-  for (const id of ids) change(join(directory, `replica-${id}.json`), { members, admin: at(6 + id), security });
-  const clientMembers = ids.map((id) => ({ id, client: at(3 + id), admin: at(6 + id) }));
+  const members = stored.map((member) => ({ ...member, peer: at(member.id, 0), client: at(member.id, 1) }));
+  for (const { id } of members) change(join(directory, `replica-${id}.json`), { members, admin: at(id, 2), security });
+  const clientMembers = members.map(({ id, client }) => ({ id, client, admin: at(id, 2) }));
   change(join(directory, "cluster.json"), { members: clientMembers, security });
   return readLocalCluster(directory);
 };
