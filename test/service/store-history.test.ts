@@ -64,18 +64,13 @@ it("a held watch wakes for its keys, and before the history leaves it behind", (
   expect(Array.from({ length: 50 }, () => wakes("a"))).toContain(true);
 });
 
-it("a store that has never been watched drops its history, and the first watch misses nothing", () => {
+it("a store that has never been watched keeps its latest changes, however many came before", () => {
   const store = new RandomStore(1, { changesMax: 10 });
   store.state = store.machine.init();
-  const write = () => store.apply({ kind: "put", key: "a", value: "" }).revision;
-  for (let at = 0; at < 20; at++) write();
-  expect(store.state.history!.changes).toBe(0);
-  const after = store.apply({ kind: "range", key: "a", countOnly: true }).revision;
-  const before = write();
+  for (let at = 0; at < 50; at++) store.apply({ kind: "put", key: "a", value: "" });
   store.machine.enable!(store.state, "coordination");
-  const events = [{ revision: before }, { revision: write() }];
-  expect(store.machine.query(store.state, { kind: "changes", keys: all, after })).toMatchObject({ events });
-  expect(store.read({ ...all, revision: after - 1 })).toMatchObject({ why: "compacted" });
+  const revision = store.state.revision - 5;
+  expect(store.read({ ...all, revision })).toMatchObject({ response: { entries: [{ modRevision: revision }] } });
 });
 
 const strangers: readonly unknown[] = [

@@ -50,7 +50,6 @@ export const addCoordination = (state: KeyValueState, { coordination: part }: Co
   if (part.kind === "head") {
     state.coordination = { leases: noLeases(), ...part.numbers };
     state.history!.oldest = part.oldest;
-    state.history!.recordsUntil = Number.MAX_SAFE_INTEGER;
   } else if (part.kind === "changes") appendSegment(state.history!, copySegment(part.segment));
   else {
     const { leases } = state.coordination!;

@@ -15,7 +15,6 @@ import { compactedBefore, refusal } from "./refusal.ts";
 export const enableCoordination = (state: KeyValueState): void => {
   if (state.coordination !== null) return;
   state.coordination = { leases: noLeases(), lastLease: 0, timeMs: 0, compacted: 0, enabledAt: state.revision };
-  state.history!.recordsUntil = Number.MAX_SAFE_INTEGER;
   // From now on all replicas have the same segments, so they compact alike.
   appendSegment(state.history!);
 };

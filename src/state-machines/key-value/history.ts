@@ -25,8 +25,6 @@ export interface Segment {
 export interface History {
   /** All changes of this revision and of later ones are known. */
   oldest: number;
-  /** Changes are recorded while the store is below this revision: a store without watches stops paying for them. */
-  recordsUntil: number;
   /** At least one. */
   segments: Segment[];
   changes: number;
@@ -59,7 +57,6 @@ const newSegment = (room: number): Segment => ({
 /** A history without changes. */
 export const emptyHistory = ({ changesMax, historyBytesMax }: CoordinationLimits): History => ({
   oldest: 0,
-  recordsUntil: changesMax,
   segments: [newSegment(0)],
   changes: 0,
   bytes: 0,

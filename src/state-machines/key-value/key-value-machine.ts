@@ -13,7 +13,7 @@ import {
   type StoreResult,
 } from "./coordination-types.ts";
 import { emptyHistory } from "./history.ts";
-import { emptyStore, type KeyValueState, recordForAWhile, storeHash, viewOf } from "./key-value-state.ts";
+import { emptyStore, type KeyValueState, storeHash, viewOf } from "./key-value-state.ts";
 import {
   type KeyValueAnswer,
   type KeyValueLimits,
@@ -48,7 +48,6 @@ const restore = (state: KeyValueState, chunk: unknown, version: number): KeyValu
   if (version === 1) addTextSlice(state, chunk as TextChunk);
   else addSlice(state, chunk as StoreChunk);
   state.history!.oldest = state.revision + 1;
-  recordForAWhile(state);
   return state;
 };
 

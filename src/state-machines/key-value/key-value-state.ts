@@ -75,26 +75,16 @@ const setLeaseOfKey = ({ coordination, history }: KeyValueState, key: Bytes, lea
   if (before !== 0) recordLease(history!, before);
 };
 
-/** The history, if it records the next revision. */
-const recording = ({ history, revision }: KeyValueState): History | null =>
-  history !== null && revision < history.recordsUntil ? history : null;
-
-/** A watch may be about to enable the feature: until then, changes are recorded for one length of the history. */
-export const recordForAWhile = ({ history, revision }: KeyValueState): void => {
-  if (history !== null) history.recordsUntil = Math.max(history.recordsUntil, revision + history.changesMax);
-};
-
 /** A put at the next revision. */
 export const put = (state: KeyValueState, key: Bytes, value: Bytes | Uint8Array, lease: number): void => {
   const written: Written = { key, value, modRevision: state.revision + 1, createRevision: null, version: null };
-  state.root = treeWrite(state.root, written, state.edition, recording(state));
+  state.root = treeWrite(state.root, written, state.edition, state.history);
   setLeaseOfKey(state, key, lease);
 };
 
 /** Replaces the tree by one without the keys of a range. Returns how many there were. */
 const shrinkTo = (state: KeyValueState, root: TreeNode, from: Bytes, end: Bytes | null): number => {
-  const { root: before, coordination } = state;
-  const history = recording(state);
+  const { root: before, history, coordination } = state;
   const count = before.size - root.size;
   if (count === 0) return 0;
   state.root = root;
@@ -124,12 +114,8 @@ export const removeRange = (state: KeyValueState, from: Bytes, end: Bytes | null
 
 /** All writes of the next revision are done. */
 export const endRevision = (state: KeyValueState): void => {
-  const { history } = state;
-  const revision = ++state.revision;
-  if (history === null) return;
-  if (revision <= history.recordsUntil) trimHistory(history);
-  else if (history.changes > 0) clearHistory(history, revision + 1);
-  else history.oldest = revision + 1;
+  state.revision++;
+  if (state.history !== null) trimHistory(state.history);
 };
 
 /** The oldest revision whose changes every replica knows. Only for a store with `coordination`. */

@@ -6,7 +6,6 @@ import {
   type KeyValueState,
   oldestReadable,
   put,
-  recordForAWhile,
   remove,
   removeRange,
   viewOf,
@@ -266,8 +265,6 @@ export const applyOperation = (
   state.root = draft.root;
   state.history = draft.history;
   state.coordination = draft.coordination;
-  // A watch begins with a range as a command, which every release knows.
-  if (command.kind === "range") recordForAWhile(state);
   if (hasWritten(response)) endRevision(state);
   return { kind: "done", revision: state.revision, response };
 };
