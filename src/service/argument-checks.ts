@@ -1,5 +1,7 @@
 import { clone, type NodeId, PlainDataError, refusalOf } from "../model/index.ts";
+import { type KnownOptions, warnOfUnknownOptions } from "../model/unknown-options.ts";
 import { addressOf, memberMax } from "./replica-configuration.ts";
+import type { CallOptions, CloseOptions } from "./service-connection.ts";
 import { ArgumentError } from "./service-errors.ts";
 
 const textShownMax = 40;
@@ -37,10 +39,18 @@ export const checkSignal = (signal: unknown): void => {
   check(typeof aborted === "boolean" && typeof addEventListener === "function", "signal", "an AbortSignal", signal);
 };
 
-/** The signal in the options of a call. */
-export const signalOf = (options: { readonly signal?: AbortSignal } | undefined): AbortSignal | undefined => {
+const callOptions: KnownOptions<CallOptions> = { signal: true };
+const closeOptions: KnownOptions<CloseOptions> = { drainMs: true };
+
+/** The signal in the options of a call. Warns of options that are not `known`. */
+export const signalOf = (
+  call: string,
+  options: CallOptions | undefined,
+  known: KnownOptions<CallOptions> = callOptions,
+): AbortSignal | undefined => {
   if (options === undefined) return undefined;
   checkOptions(options);
+  warnOfUnknownOptions(call, options, known);
   const { signal } = options;
   if (signal !== undefined) checkSignal(signal);
   return signal;
@@ -72,6 +82,7 @@ export const checkFlag = (value: unknown, argument: string): void =>
 
 /** The time to drain in the options of `close`, which gets a signal's name if it is used as a signal handler. */
 export const drainMsOf = (options: unknown): number => {
+  warnOfUnknownOptions("close", options, closeOptions);
   const { drainMs = 0 } = Object(options) as { readonly drainMs?: number };
   check(typeof drainMs === "number" && drainMs >= 0, "drainMs", "a number of at least 0", drainMs);
   return drainMs;

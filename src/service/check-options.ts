@@ -13,6 +13,8 @@ import {
   oneOf,
   optional,
 } from "../model/check-argument.ts";
+import { warnOfUnknownOptions } from "../model/unknown-options.ts";
+import { connectOptions, replicaServerOptions, serveOptions } from "./known-options.ts";
 
 /*
  * Validates the arguments with which a client or a replica is opened, for callers in JavaScript. The content of files
@@ -30,6 +32,8 @@ const connectFields: ExpectedFields = {
 /** Validates the options of a client. @throws ArgumentError. */
 export const checkConnectOptions = (call: string, options: unknown): void => {
   checkFields(call, options, connectFields, `${call}({ cluster: "cluster.json" })`);
+  // One name for all ways to open a client, since they call each other.
+  warnOfUnknownOptions("connect", options, connectOptions);
   const { cluster } = options as { readonly cluster: unknown };
   if (typeof cluster === "object")
     checkFields(
@@ -68,6 +72,7 @@ export const checkServe = (service: unknown, options: unknown): void => {
   checkService("serve", service);
   const config = oneOf(aPath, { ...anObject, words: "what readReplicaConfiguration returns" });
   checkFields("serve", options, { config, ...replicaFields }, example);
+  warnOfUnknownOptions("serve", options, serveOptions);
   const given = (options as { readonly config: unknown }).config;
   if (typeof given === "object")
     checkConfiguration(
@@ -82,6 +87,7 @@ export const checkReplicaServer = (options: unknown): void => {
   const call = "ReplicaServer.start";
   const example = `${call}({ configuration: readReplicaConfiguration("replica-0.json"), service: replicate(machine), onFailure })`;
   checkFields(call, options, { ...replicaFields, onFailure: aFunction }, example);
+  warnOfUnknownOptions(call, options, replicaServerOptions);
   const { configuration, service } = options as { readonly configuration: unknown; readonly service: unknown };
   checkConfiguration(`${call}: configuration`, configuration, example);
   checkFields(`${call}: service`, service, { machine: anObject, options: anObject }, example);

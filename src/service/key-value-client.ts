@@ -1,3 +1,4 @@
+import type { KnownOptions } from "../model/unknown-options.ts";
 import {
   type Consistency,
   type KeyValueAnswer,
@@ -8,6 +9,7 @@ import {
 } from "../state-machines/index.ts";
 import { prefixKeys } from "../state-machines/key-value/prefix-keys.ts";
 import {
+  check,
   checkConsistency,
   checkFlag,
   checkRevision,
@@ -19,6 +21,7 @@ import { checkConnectOptions } from "./check-options.ts";
 import { checkedCalls } from "./checked-calls.ts";
 import { type CallOptions, type CloseOptions, type ConnectOptions, ServiceConnection } from "./service-connection.ts";
 import { CoordinatorHost } from "./store/coordinator-host.ts";
+import { deleteFirst } from "./store/delete-first.ts";
 import { campaign, type Leader, type Leadership, observeLeader, readLeader } from "./store/election.ts";
 import { type BytesLike, type Entry, entryOf, type KeySelector, toBytes, toKeys, toValue } from "./store/entries.ts";
 import { type Lease, type LeaseOptions, type ManualLeases, manualLeases, takeLease } from "./store/lease.ts";
@@ -26,11 +29,13 @@ import { type Lock, takeLock } from "./store/lock.ts";
 import {
   op,
   type PutOptions,
+  putCallOptions,
   putOf,
   type RangeResult,
   type ReadOptions,
   rangeOf,
   rangeResultOf,
+  readOptions,
 } from "./store/operations.ts";
 import { type RawCalls, StoreCalls } from "./store/store-calls.ts";
 import { replyOf } from "./store/store-errors.ts";
@@ -43,6 +48,13 @@ export interface RangeOptions extends CallOptions {
   readonly keysOnly?: boolean;
   readonly consistency?: Consistency;
 }
+
+const listOptions: KnownOptions<RangeOptions> = { limit: true, keysOnly: true, consistency: true, signal: true };
+const rangeOptions: KnownOptions<ReadOptions & RangeOptions> = { ...readOptions, ...listOptions };
+const deleteOptions: KnownOptions<NonNullable<Parameters<KeyValueClient["deleteRange"]>[1]>> = {
+  limit: true,
+  signal: true,
+};
 
 const { join: joinParts } = keyValueMachine().parts!;
 
@@ -91,7 +103,7 @@ export class KeyValueClient implements AsyncDisposable {
    * @throws CommandError, KeyValueError, ArgumentError.
    */
   async put(key: BytesLike, value: BytesLike, options?: PutOptions & CallOptions): Promise<number> {
-    const signal = signalOf(options);
+    const signal = signalOf("put", options, putCallOptions);
     const command = putOf(key, value, options);
     const calls = command.lease === undefined ? this.#calls : this.#store;
     return replyOf("done", await calls.execute(command, signal)).revision;
@@ -105,7 +117,7 @@ export class KeyValueClient implements AsyncDisposable {
   async get(key: BytesLike, consistency: Consistency = "linearizable", options?: CallOptions): Promise<Entry | null> {
     const range = { key: toBytes(key, "key"), asArrays: true };
     checkConsistency(consistency);
-    const { entries } = replyOf("done", await this.#calls.query(range, consistency, signalOf(options))).response;
+    const { entries } = replyOf("done", await this.#calls.query(range, consistency, signalOf("get", options))).response;
     return entries.length === 0 ? null : entryOf(entries[0]!);
   }
 
@@ -115,7 +127,7 @@ export class KeyValueClient implements AsyncDisposable {
    * @throws QueryError, KeyValueError, ArgumentError.
    */
   async list(prefix: BytesLike, options: RangeOptions = {}): Promise<Entry[]> {
-    const signal = signalOf(options);
+    const signal = signalOf("list", options, listOptions);
     const { limit = 0, keysOnly = false, consistency = "linearizable" } = options;
     checkConsistency(consistency);
     checkWholeNumber(limit, "limit");
@@ -131,7 +143,7 @@ export class KeyValueClient implements AsyncDisposable {
    */
   async delete(key: BytesLike, options?: CallOptions): Promise<boolean> {
     const command = { kind: "delete", key: toBytes(key, "key") } as const;
-    const { response } = replyOf("done", await this.#calls.execute(command, signalOf(options)));
+    const { response } = replyOf("done", await this.#calls.execute(command, signalOf("delete", options)));
     return response.kind === "delete" && response.deleted > 0;
   }
 
@@ -158,7 +170,7 @@ export class KeyValueClient implements AsyncDisposable {
       success: [{ kind: "put", key: bytes, value: toValue(value) }],
       failure: [],
     };
-    const { response } = replyOf("done", await this.#calls.execute(transaction, signalOf(options)));
+    const { response } = replyOf("done", await this.#calls.execute(transaction, signalOf("compareAndSet", options)));
     return response.kind === "transaction" && response.succeeded;
   }
 
@@ -171,7 +183,7 @@ export class KeyValueClient implements AsyncDisposable {
     keys: KeySelector,
     options: ReadOptions & RangeOptions = {},
   ): Promise<RangeResult & { readonly revision: number }> {
-    const signal = signalOf(options);
+    const signal = signalOf("range", options, rangeOptions);
     const { consistency = "linearizable" } = options;
     checkConsistency(consistency);
     const request = rangeOf(keys, options);
@@ -181,16 +193,23 @@ export class KeyValueClient implements AsyncDisposable {
   }
 
   /**
-   * Deletes keys, all at one revision.
+   * Deletes keys, all at one revision. With `limit`, it deletes at most that many, the first in key order.
    *
    * @throws CommandError, KeyValueError, ArgumentError.
    */
   async deleteRange(
     keys: KeySelector,
-    options?: CallOptions,
+    options?: CallOptions & { readonly limit?: number },
   ): Promise<{ readonly deleted: number; readonly revision: number }> {
+    const signal = signalOf("deleteRange", options, deleteOptions);
+    const limit = options?.limit;
+    if (limit !== undefined) {
+      // For reads 0 means no limit. A computed 0 must not delete everything.
+      check(Number.isSafeInteger(limit) && limit >= 1, "limit", "a whole number of at least 1", limit);
+      return deleteFirst(this.#calls, toKeys(keys), limit, signal);
+    }
     const { request, resultOf } = op.delete(keys);
-    const { response, revision } = await this.#store.perform(request, signalOf(options));
+    const { response, revision } = await this.#store.perform(request, signal);
     return { deleted: resultOf(response), revision };
   }
 
@@ -206,7 +225,7 @@ export class KeyValueClient implements AsyncDisposable {
    */
   async compact(revision: number, options?: CallOptions): Promise<void> {
     checkRevision(revision, "revision");
-    replyOf("compacted", await this.#store.execute({ kind: "compact", revision }, signalOf(options)));
+    replyOf("compacted", await this.#store.execute({ kind: "compact", revision }, signalOf("compact", options)));
   }
 
   /**
@@ -252,7 +271,7 @@ export class KeyValueClient implements AsyncDisposable {
    * @throws QueryError, UnsupportedError, ArgumentError.
    */
   async leader(name: string, options?: CallOptions): Promise<Leader | null> {
-    return (await readLeader(this.#store, name, signalOf(options))).leader;
+    return (await readLeader(this.#store, name, signalOf("leader", options))).leader;
   }
 
   /** The leader of an election, now and whenever it or its value changes. A slow reader gets only the latest. */

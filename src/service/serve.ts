@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../model/index.ts";
+import { onlyKnown } from "../model/unknown-options.ts";
 import type { HostEvent } from "../node/index.ts";
 import { checkServe } from "./check-options.ts";
 import { eventText } from "./event-text.ts";
+import { serveOptions } from "./known-options.ts";
 import { type ReplicaConfiguration, readReplicaConfiguration } from "./replica-configuration.ts";
 import { type ReplicaEvent, ReplicaServer, type ReplicaServerOptions, type ServedService } from "./replica-server.ts";
 
@@ -41,7 +43,7 @@ export const serve = async (service: ServedService, options: ServeOptions): Prom
   let failure: Error | null = null;
   const server = await ReplicaServer.start({
     onEvent: reportTo(process.stderr, configuration.member),
-    ...more,
+    ...onlyKnown(more, serveOptions),
     configuration,
     service,
     onFailure: (error) => {

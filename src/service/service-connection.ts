@@ -1,4 +1,5 @@
 import { type Bound, type NodeId, stack } from "../model/index.ts";
+import { type KnownOptions, warnOfUnknownOptions } from "../model/unknown-options.ts";
 import { onAbort } from "../node/abort-actions.ts";
 import type { Address } from "../node/index.ts";
 import {
@@ -101,6 +102,9 @@ export interface MembersChange {
   readonly learners?: readonly NodeId[];
   readonly removed?: readonly NodeId[];
 }
+
+const changeOptions: KnownOptions<MembersChange> = { voters: true, learners: true, removed: true };
+const addressOptions: KnownOptions<MemberAddress> = { peer: true, client: true };
 
 interface Pending<T> {
   readonly resolve: (value: T) => void;
@@ -220,7 +224,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
    * plain data, ArgumentError.
    */
   execute(command: Command, options?: CallOptions): Promise<Answer> {
-    return attempt(() => this.#execute(plainCopy(command, "command"), signalOf(options)));
+    return attempt(() => this.#execute(plainCopy(command, "command"), signalOf("execute", options)));
   }
 
   /**
@@ -231,7 +235,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
   query(query: Query, consistency: Consistency = "linearizable", options?: CallOptions): Promise<Result> {
     return attempt(() => {
       checkConsistency(consistency);
-      return this.#query(plainCopy(query, "query"), consistency, signalOf(options));
+      return this.#query(plainCopy(query, "query"), consistency, signalOf("query", options));
     });
   }
 
@@ -266,6 +270,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
    */
   async changeMembers(change: MembersChange): Promise<void> {
     checkOptions(change, "change");
+    warnOfUnknownOptions("changeMembers", change, changeOptions);
     const { voters = [], learners = [], removed = [] } = change;
     for (const [name, ids] of Object.entries({ voters, learners, removed })) checkMembers(ids, name);
     await this.#cluster.lead({
@@ -285,6 +290,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     checkMember(member, "member");
     if (address === null) return this.#cluster.lead({ kind: "address", member, address });
     checkOptions(address, "address");
+    warnOfUnknownOptions("setAddress", address, addressOptions);
     const { peer, client } = address;
     checkAddress(peer, "peer");
     checkAddress(client, "client");

@@ -6,8 +6,8 @@ import { outcomeOf } from "../cli/search/outcome.ts";
 import { painter } from "../cli/terminal.ts";
 import { aFunction, anObject, aPath, aText, checkFields, optional, wholeNumber } from "../model/check-argument.ts";
 import type { SystemModel } from "../model/index.ts";
+import { type KnownOptions, warnOfUnknownOptions } from "../model/unknown-options.ts";
 import { type AnyScenario, prepare, runCampaign, UsageError } from "../simulate/index.ts";
-import { checkOptions } from "./check-options.ts";
 
 /** Options of `assertHolds`. None depends on time, so the result is the same on every machine. */
 export interface AssertHoldsOptions {
@@ -53,6 +53,13 @@ const fields = {
   model: optional(anObject),
   file: optional(aPath),
 };
+const known: KnownOptions<AssertHoldsOptions> = {
+  runs: true,
+  seed: true,
+  parameters: true,
+  file: true,
+  model: { network: true, nodes: true, timing: true },
+};
 const drawing = { width: 80, colour: false, ascii: false };
 /** For each violated property. A failing test should end within seconds; `quorate run` shrinks further. */
 const shrinkRunsMax = 300;
@@ -65,7 +72,8 @@ const shrinkRunsMax = 300;
 export const assertHolds = (scenario: AnyScenario, options: AssertHoldsOptions = {}): readonly Verdict[] => {
   const example = "assertHolds(scenario, { runs: 100 })";
   checkFields("assertHolds: the scenario", scenario, { id: aText, setup: aFunction }, example);
-  checkOptions("assertHolds", options, fields, example);
+  checkFields("assertHolds", options, fields, example);
+  warnOfUnknownOptions("assertHolds", options, known);
   const { runs = 100, seed = 1, parameters, model, file = "FILE.ts" } = options;
   const prepared = prepare(scenario, parameters, model);
   const { id, title } = prepared.scenario;

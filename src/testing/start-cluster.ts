@@ -1,7 +1,7 @@
-import { optional, wholeNumber } from "../model/check-argument.ts";
+import { checkFields, optional, wholeNumber } from "../model/check-argument.ts";
+import { type KnownOptions, warnOfUnknownOptions } from "../model/unknown-options.ts";
 import { connect, KeyValueClient, type ServiceConnection } from "../service/index.ts";
 import { keyValueMachine, type ReplicatedService, type StateMachine } from "../state-machines/index.ts";
-import { checkOptions } from "./check-options.ts";
 import { servedOf, TestCluster, type TestClusterOptions, type TestedService } from "./test-cluster.ts";
 
 const fields = {
@@ -9,6 +9,8 @@ const fields = {
   electionTimeoutMs: optional(wholeNumber(100, 3_000)),
   snapshotEvery: optional(wholeNumber(1)),
 };
+
+const known: KnownOptions<TestClusterOptions> = { replicas: true, electionTimeoutMs: true, snapshotEvery: true };
 
 const isService = (value: unknown): value is TestedService =>
   typeof value === "object" && value !== null && (("machine" in value && "options" in value) || "apply" in value);
@@ -37,7 +39,9 @@ export async function testCluster(
   second: TestClusterOptions = {},
 ): Promise<unknown> {
   const example = "testCluster({ replicas: 5 }) or testCluster(machine, { replicas: 5 })";
-  checkOptions("testCluster", isService(first) ? second : first, fields, example);
+  const given = isService(first) ? second : first;
+  checkFields("testCluster", given, fields, example);
+  warnOfUnknownOptions("testCluster", given, known);
   if (!isService(first)) return await TestCluster.start(servedOf(keyValueMachine()), KeyValueClient.open, first);
   const service = servedOf(first);
   return await TestCluster.start(service, (options) => connect(service, options), second);

@@ -115,7 +115,6 @@ describe("a test cluster", () => {
 
   it("names what is wrong with an argument", async () => {
     await expect(testCluster({ replicas: 0 })).rejects.toThrow(/replicas must be a whole number from 1 to 9/);
-    await expect(testCluster({ nodes: 5 } as never)).rejects.toThrow(/one of replicas, .*nodes/);
     await using cluster = await testCluster();
     expect(() => cluster.pause(3)).toThrow(/from 0 to 2/);
     expect(() => cluster.cut("other.json")).toThrow(/cluster\.file/);

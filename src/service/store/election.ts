@@ -6,7 +6,7 @@ import type { CallOptions } from "../service-connection.ts";
 import { ClientClosedError, QueryError } from "../service-errors.ts";
 import type { CoordinatorHost } from "./coordinator-host.ts";
 import { type BytesLike, entryOf, toBytes } from "./entries.ts";
-import type { LeaseOptions } from "./lease.ts";
+import { type LeaseOptions, leaseSettings } from "./lease.ts";
 import { headOfQueue, type Lock, queuePrefix } from "./lock.ts";
 import type { StoreCalls } from "./store-calls.ts";
 import { CompactedError, replyOf } from "./store-errors.ts";
@@ -32,10 +32,11 @@ export const campaign = async (
   options: LeaseOptions,
 ): Promise<Leadership> => {
   const request = { prefix: queuePrefix("_elections", name), value: toBytes(value, "value"), waits: true };
-  const lock = (await headOfQueue(host, name, request, options))!;
+  const lock = (await headOfQueue(host, name, request, leaseSettings("elect", options)))!;
   return Object.assign(lock, {
     async proclaim(next: BytesLike, own?: CallOptions) {
-      await lock.put(lock.key, next, { ...own, lease: lock.lease });
+      const signal = signalOf("proclaim", own);
+      await lock.put(lock.key, next, { ...(signal && { signal }), lease: lock.lease });
     },
   });
 };
@@ -58,7 +59,7 @@ export async function* observeLeader(
   name: string,
   options: CallOptions,
 ): AsyncGenerator<Leader | null> {
-  const signal = signalOf(options);
+  const signal = signalOf("observe", options);
   const keys = prefixKeys(queuePrefix("_elections", name));
   let last: Leader | null | undefined;
   for (;;) {
@@ -66,7 +67,8 @@ export async function* observeLeader(
       const { leader, revision } = await readLeader(host.store, name, signal);
       if (!isDeepStrictEqual(leader, last)) yield leader;
       last = leader;
-      for await (const _change of startWatch(host, keys, { ...options, fromRevision: revision + 1 })) break;
+      for await (const _change of startWatch(host, keys, { ...(signal && { signal }), fromRevision: revision + 1 }))
+        break;
     } catch (error) {
       if (signal?.aborted === true) return;
       if (last === undefined) throw error;

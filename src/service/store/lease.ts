@@ -1,3 +1,4 @@
+import type { KnownOptions } from "../../model/unknown-options.ts";
 import { coordinationLimits } from "../../state-machines/index.ts";
 import { check, signalOf } from "../argument-checks.ts";
 import { arrayOf } from "../latin1-bytes.ts";
@@ -15,6 +16,8 @@ export interface LeaseOptions {
   /** Cancels the wait: the call fails with the signal's reason. It has no effect after the call has returned. */
   readonly signal?: AbortSignal;
 }
+
+const leaseOptions: KnownOptions<LeaseOptions> = { ttlMs: true, signal: true };
 
 /** A lease that renews itself. Keys that are put with it are deleted when it ends. */
 export interface Lease extends AsyncDisposable {
@@ -61,8 +64,11 @@ const checkTtl = (ttlMs: number): void => {
 };
 
 /** Validates and completes the options. @throws ArgumentError. */
-export const leaseSettings = (options: LeaseOptions): { ttlMs: number; signal: AbortSignal | undefined } => {
-  const signal = signalOf(options);
+export const leaseSettings = (
+  call: string,
+  options: LeaseOptions,
+): { ttlMs: number; signal: AbortSignal | undefined } => {
+  const signal = signalOf(call, options, leaseOptions);
   const { ttlMs = 10_000 } = options;
   checkTtl(ttlMs);
   return { ttlMs, signal };
@@ -70,7 +76,7 @@ export const leaseSettings = (options: LeaseOptions): { ttlMs: number; signal: A
 
 /** Takes a lease that renews itself. */
 export const takeLease = async (host: CoordinatorHost, options: LeaseOptions): Promise<Lease> => {
-  const settings = leaseSettings(options);
+  const settings = leaseSettings("lease", options);
   const { grant, signal, isHeld, release } = (await acquire(host, {
     ...settings,
     lock: null,
@@ -92,21 +98,34 @@ export const takeLease = async (host: CoordinatorHost, options: LeaseOptions): P
 export const manualLeases = (store: StoreCalls): ManualLeases => ({
   async grant(ttlMs, options) {
     checkTtl(ttlMs);
-    return replyOf("lease", await store.execute({ kind: "grant", ttlMs }, signalOf(options))).lease;
+    return replyOf("lease", await store.execute({ kind: "grant", ttlMs }, signalOf("leases.grant", options))).lease;
   },
   async renew(id, options) {
-    return replyOf("lease", await store.execute({ kind: "renew", lease: leaseIdOf(id) }, signalOf(options))).ttlMs;
+    return replyOf(
+      "lease",
+      await store.execute({ kind: "renew", lease: leaseIdOf(id) }, signalOf("leases.renew", options)),
+    ).ttlMs;
   },
   async revoke(id, options) {
-    replyOf("revoked", await store.execute({ kind: "revoke", lease: leaseIdOf(id) }, signalOf(options)));
+    replyOf(
+      "revoked",
+      await store.execute({ kind: "revoke", lease: leaseIdOf(id) }, signalOf("leases.revoke", options)),
+    );
   },
   async inspect(id, options) {
-    const result = await store.query({ kind: "lease", lease: leaseIdOf(id) }, "linearizable", signalOf(options));
+    const result = await store.query(
+      { kind: "lease", lease: leaseIdOf(id) },
+      "linearizable",
+      signalOf("leases.inspect", options),
+    );
     if (result.kind === "refused" && result.why === "lease ended") return null;
     const { ttlMs, remainingMs, keys } = replyOf("lease", result);
     return { ttlMs, remainingMs, keys: keys.map(arrayOf) };
   },
   async list(options) {
-    return [...replyOf("leases", await store.query({ kind: "leases" }, "linearizable", signalOf(options))).leases];
+    return [
+      ...replyOf("leases", await store.query({ kind: "leases" }, "linearizable", signalOf("leases.list", options)))
+        .leases,
+    ];
   },
 });

@@ -8,7 +8,7 @@ import type { CoordinatorHost } from "./coordinator-host.ts";
 import { type BytesLike, toBytes } from "./entries.ts";
 import { acquire } from "./holding.ts";
 import { type LeaseOptions, leaseSettings } from "./lease.ts";
-import { op, type PutOptions } from "./operations.ts";
+import { type PutOptions, putCallOptions, putOf } from "./operations.ts";
 import type { Perform } from "./store-calls.ts";
 import { LockLostError } from "./store-errors.ts";
 import { newTransaction, type Transaction } from "./transaction.ts";
@@ -52,10 +52,10 @@ export const headOfQueue = async (
   host: CoordinatorHost,
   name: string,
   lock: LockRequest,
-  options: LeaseOptions,
+  settings: ReturnType<typeof leaseSettings>,
 ): Promise<Lock | null> => {
   const holding = await acquire(host, {
-    ...leaseSettings(options),
+    ...settings,
     lock,
     lostError: (why) => new LockLostError(name, why),
   });
@@ -79,7 +79,10 @@ export const headOfQueue = async (
     get isHeld() {
       return isHeld();
     },
-    put: async (key, value, own) => (await fenced(op.put(key, value, own).request, signalOf(own))).revision,
+    async put(key, value, own) {
+      const signal = signalOf("lock.put", own, putCallOptions);
+      return (await fenced(putOf(key, value, own), signal)).revision;
+    },
     transaction: () => newTransaction(fenced),
     release,
     [Symbol.asyncDispose]: release,
@@ -93,4 +96,9 @@ export const takeLock = async (
   waits: boolean,
   options: LeaseOptions,
 ): Promise<Lock | null> =>
-  await headOfQueue(host, name, { prefix: queuePrefix("_locks", name), value: "", waits }, options);
+  await headOfQueue(
+    host,
+    name,
+    { prefix: queuePrefix("_locks", name), value: "", waits },
+    leaseSettings(waits ? "lock" : "tryLock", options),
+  );

@@ -1,3 +1,4 @@
+import { type KnownOptions, warnOfUnknownOptions } from "../../model/unknown-options.ts";
 import type {
   KeyValueCompare,
   KeyValueOperation,
@@ -7,6 +8,7 @@ import type {
   SortTarget,
 } from "../../state-machines/index.ts";
 import { check, checkFlag, checkOptions, checkWholeNumber } from "../argument-checks.ts";
+import type { CallOptions } from "../service-connection.ts";
 import { type BytesLike, type Entry, entryOf, type KeySelector, toBytes, toKeys, toValue } from "./entries.ts";
 
 /** Options of a put. */
@@ -31,6 +33,23 @@ export interface ReadOptions {
   readonly createRevisionMin?: number;
   readonly createRevisionMax?: number;
 }
+
+const putOptions: KnownOptions<PutOptions> = { lease: true };
+/** The options of a put outside a transaction. */
+export const putCallOptions: KnownOptions<PutOptions & CallOptions> = { ...putOptions, signal: true };
+/** The options of a range in a transaction. */
+export const readOptions: KnownOptions<ReadOptions> = {
+  revision: true,
+  limit: true,
+  keysOnly: true,
+  countOnly: true,
+  sortBy: true,
+  descending: true,
+  modRevisionMin: true,
+  modRevisionMax: true,
+  createRevisionMin: true,
+  createRevisionMax: true,
+};
 
 /** Keys that were read. */
 export interface RangeResult {
@@ -145,15 +164,26 @@ export const op: {
 } = {
   put(key, value, options = {}) {
     checkOptions(options);
+    warnOfUnknownOptions("op.put", options, putOptions);
     return operation(putOf(key, value, options), () => undefined);
   },
-  get: (key) =>
-    operation(
+  get(key, options?: unknown) {
+    warnOfUnknownOptions("op.get", options, {});
+    return operation(
       { kind: "range", key: toBytes(key, "key"), asArrays: true },
       (response) => rangeResultOf(response).entries[0] ?? null,
-    ),
-  range: (keys, options = {}) => operation({ kind: "range", ...rangeOf(keys, options) }, rangeResultOf),
-  delete: (keys) => operation({ kind: "delete", ...toKeys(keys) }, ({ deleted }) => deleted),
+    );
+  },
+  range(keys, options = {}) {
+    warnOfUnknownOptions("op.range", options, readOptions);
+    return operation({ kind: "range", ...rangeOf(keys, options) }, rangeResultOf);
+  },
+  delete(keys, options?: { readonly limit?: unknown }) {
+    // A warning is not enough here: the transaction would delete more than its author wants.
+    check(options?.limit === undefined, "limit", "left out in a transaction (deleteRange takes one)", options?.limit);
+    warnOfUnknownOptions("op.delete", options, {});
+    return operation({ kind: "delete", ...toKeys(keys) }, ({ deleted }) => deleted);
+  },
   transaction(parts) {
     checkOptions(parts, "the transaction");
     for (const name of Object.keys(parts))

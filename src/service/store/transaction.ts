@@ -35,7 +35,7 @@ export const newTransaction = (perform: Perform): Transaction => {
     orElse: adding(parts.orElse),
     async commit(options?: CallOptions) {
       const { request, resultOf } = op.transaction(parts);
-      const { response, revision } = await perform(request, signalOf(options));
+      const { response, revision } = await perform(request, signalOf("commit", options));
       return { ...resultOf(response), revision };
     },
   };

@@ -1,3 +1,4 @@
+import type { KnownOptions } from "../../model/unknown-options.ts";
 import { onAbort } from "../../node/abort-actions.ts";
 import type { ChangesRequest, Keys, StoreEvent } from "../../state-machines/index.ts";
 import { check, checkFlag, checkRevision, signalOf } from "../argument-checks.ts";
@@ -17,6 +18,8 @@ export interface WatchOptions {
   /** Ends the watch without an error. */
   readonly signal?: AbortSignal;
 }
+
+const watchOptions: KnownOptions<WatchOptions> = { fromRevision: true, previous: true, only: true, signal: true };
 
 /** A change of one key. `previous` is present if it was asked for, and null if the key is new. */
 export type WatchEvent = { readonly revision: number; readonly key: Uint8Array; readonly previous?: Entry | null } & (
@@ -184,7 +187,7 @@ class BufferedWatch implements Watch {
 
 /** Starts a watch. @throws ArgumentError. */
 export const startWatch = (host: CoordinatorHost, keys: Keys, options: WatchOptions): Watch => {
-  const signal = signalOf(options);
+  const signal = signalOf("watch", options, watchOptions);
   const { fromRevision, previous = false, only } = options;
   if (fromRevision !== undefined) checkRevision(fromRevision, "fromRevision");
   checkFlag(previous, "previous");

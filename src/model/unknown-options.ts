@@ -1,0 +1,64 @@
+import { editDistance } from "./edit-distance.ts";
+
+/**
+ * The names of all options of a type, so the compiler refuses a list that is incomplete. An option that has options itself
+ * has their list in place of `true`.
+ */
+export type KnownOptions<Options> = {
+  readonly [Name in keyof Options]-?: true | KnownOptions<NonNullable<Options[Name]>>;
+};
+
+/** The part of Node's `process` that is used here. Browsers have none. */
+declare const process: { readonly emitWarning?: (message: string, options: object) => void } | undefined;
+
+const warned = new Set<string>();
+/** Data that is passed as options by mistake may have any number of names, of any length. */
+const warningsMax = 1_000;
+const nameLengthMax = 60;
+
+/** Edit distance relative to the length. A name that contains the other, as `ttlMs` does `ttl`, is nearer than any typo. */
+const distance = (one: string, other: string): number => {
+  const [a, b] = [one.toLowerCase(), other.toLowerCase()];
+  const contains = Math.min(a.length, b.length) > 2 && (a.includes(b) || b.includes(a));
+  return editDistance(a, b) / Math.max(a.length, b.length) - Number(contains);
+};
+
+const remedyFor = (name: string, names: readonly string[], path: string): string => {
+  const [nearest] = [...names].sort((one, other) => distance(name, one) - distance(name, other));
+  if (nearest === undefined) return "This call has no options.";
+  const remedy = `The nearest known option is "${path}${nearest}".`;
+  // Habits from other libraries, for which the nearest name is the wrong remedy.
+  if (name === "prefix") return `${remedy} To select keys by a prefix, pass { prefix: "a/" } in place of the key.`;
+  if (/^(timeout|wait|deadline)/.test(name) && names.includes("signal") && !names.includes("timeoutMs"))
+    return `${remedy} To limit the time, pass { signal: AbortSignal.timeout(ms) }.`;
+  return remedy;
+};
+
+const warn = (call: string, path: string, name: string, known: object): void => {
+  const names = Object.keys(known);
+  // Nested options are passed on from function to function, so their list identifies them, and not the call.
+  const key = `${path === "" ? call : names}: ${name}`;
+  if (warned.has(key) || warned.size >= warningsMax) return;
+  warned.add(key);
+  const message = `${call}: the unknown option ${JSON.stringify(path + name)} is ignored. ${remedyFor(name, names, path)}`;
+  // A warning changes no state of a protocol, so runs stay deterministic.
+  if (typeof process !== "undefined") process.emitWarning?.(message, { code: "QUORATE_UNKNOWN_OPTION" });
+};
+
+/**
+ * Emits a process warning for each unknown option, once for each call and name. It does not throw, since programs that pass
+ * such an option must keep running. `known` is a `KnownOptions`.
+ */
+export const warnOfUnknownOptions = (call: string, options: unknown, known: object, path = ""): void => {
+  if (typeof options !== "object" || options === null || Array.isArray(options)) return;
+  for (const name in options) {
+    const nested = (known as Record<string, object | true>)[name]!;
+    if (nested === true) continue;
+    if (!Object.hasOwn(known, name)) warn(call, path, name.slice(0, nameLengthMax), known);
+    else warnOfUnknownOptions(call, (options as Record<string, unknown>)[name], nested, `${path}${name}.`);
+  }
+};
+
+/** Only the known options, for passing them on to a function that would warn of the others again. */
+export const onlyKnown = <Options extends object>(options: Options, known: object): Options =>
+  Object.fromEntries(Object.entries(options).filter(([name]) => Object.hasOwn(known, name))) as Options;
