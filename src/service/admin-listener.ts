@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { type AddressInfo, isIP } from "node:net";
+import { descriptorShortage } from "../node/descriptors.ts";
 import type { Address } from "../node/index.ts";
 import { listenErrorOf } from "../node/transport/listen-error.ts";
 
@@ -107,8 +108,12 @@ export class AdminListener {
       answer(request, response, pages, known),
     );
     server.maxConnections = connectionsMax;
+    server.on("connection", (socket) => {
+      if (descriptorShortage(socket, "operator") !== null) socket.destroy();
+    });
     return new Promise((resolve, reject) => {
-      server.once("error", (cause) => reject(listenErrorOf(address, cause)));
+      // Later errors come from `accept`, and must not end the replica.
+      server.on("error", (cause) => reject(listenErrorOf(address, cause)));
       server.listen(address.port, address.host, () => {
         const { port } = server.address() as AddressInfo;
         resolve(new AdminListener(server, { host: address.host, port }));

@@ -1,6 +1,7 @@
 import type { AddressInfo, Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
 import type { Shape } from "../model/index.ts";
+import { descriptorShortage } from "../node/descriptors.ts";
 import type { Address } from "../node/index.ts";
 import { timerMs } from "../node/timer-limit.ts";
 import { featureNames } from "../node/transport/features.ts";
@@ -44,7 +45,7 @@ const helloBytesMax = 1_024;
 const slowBytes = 1024 * 1024;
 /** Time for a slow client to read everything that is waiting. Its unfinished result keeps an old state in memory. */
 const slowMsMax = 10 * 60 * 1_000;
-/** Interval between two reports of connections closed because of `connectionsMax`. */
+/** Interval between two reports of connections closed because there were too many. */
 const dropReportMs = 10_000;
 
 /** Receives the events of clients. Each client has a number, which is never reused. */
@@ -85,8 +86,9 @@ export class ClientListener {
   /** Slow clients, until everything was sent to them, with the timer that disconnects them. */
   readonly #slow = new Map<number, NodeJS.Timeout>();
   #tending: NodeJS.Timeout | undefined;
-  /** Connections that the system closed since the last report because there were too many. */
+  /** Connections that were closed since the last report because there were too many. */
   #dropped = 0;
+  #whyDropped = "";
   #dropsReportedAt = Number.NEGATIVE_INFINITY;
   #last = 0;
 
@@ -112,8 +114,15 @@ export class ClientListener {
     const { server, whyNot } = this.#socketServer;
     this.#tending = setInterval(() => this.#tend(), tendMs).unref();
     server.maxConnections = this.#limits.connectionsMax;
+    server.on("connection", (socket: Socket) => {
+      const why = descriptorShortage(socket, "client");
+      if (why === null) return;
+      socket.destroy();
+      this.#drop(why);
+    });
     const isSecure = "setSecureContext" in server;
     server.on(isSecure ? "secureConnection" : "connection", (socket: Socket) => {
+      if (socket.destroyed) return;
       const why = whyNot(socket);
       if (why === null) return this.#accept(socket);
       socket.destroy();
@@ -122,10 +131,7 @@ export class ClientListener {
     server.on("tlsClientError", (cause: Error, socket: TLSSocket) =>
       this.#events.onRefused(new Error(handshakeFailureText(cause, socket), { cause })),
     );
-    server.on("drop", () => {
-      this.#dropped++;
-      this.#reportDrops();
-    });
+    server.on("drop", () => this.#drop(`limit of ${this.#limits.connectionsMax} connections reached`));
     return new Promise((resolve, reject) => {
       server.once("error", (cause) => reject(listenErrorOf(address, cause)));
       server.listen(address.port, address.host, () => {
@@ -169,13 +175,17 @@ export class ClientListener {
     this.#reportDrops();
   }
 
+  #drop(why: string): void {
+    this.#dropped++;
+    this.#whyDropped = why;
+    this.#reportDrops();
+  }
+
   /** Reports the first refusal at once, later ones in intervals, since refused clients keep retrying. */
   #reportDrops(): void {
     const now = performance.now();
     if (this.#dropped === 0 || now - this.#dropsReportedAt < dropReportMs) return;
-    const { connectionsMax } = this.#limits;
-    const error = new Error(`limit of ${connectionsMax} connections reached`);
-    this.#events.onRefused(error, this.#dropped);
+    this.#events.onRefused(new Error(this.#whyDropped), this.#dropped);
     this.#dropped = 0;
     this.#dropsReportedAt = now;
   }

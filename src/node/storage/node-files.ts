@@ -2,6 +2,8 @@ import * as fs from "node:fs";
 import { constants } from "node:fs";
 import { access, mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { descriptorRemedy, lacksDescriptors } from "../descriptors.ts";
 import { DiskFullError, StorageFailedError } from "../errors.ts";
 import type { Files, LogFile } from "./files.ts";
 
@@ -13,6 +15,7 @@ const remedyOf = (code: string): string => {
     const user = process.getuid?.();
     return `. Give it to the user of this process${user === undefined ? "" : ` (uid ${user})`}, or start the replica as its owner`;
   }
+  if (lacksDescriptors({ code })) return `. The disk has not failed. ${descriptorRemedy}`;
   if (code === "EROFS") return ". Mount the file system as writable";
   return code === "EEXIST" || code === "ENOTDIR" ? ". Name a directory, not a file" : "";
 };
@@ -47,10 +50,28 @@ const flagsOf = (durable: boolean): number =>
 
 const zeros = new Uint8Array(1 << 20);
 
-const openDescriptor = (path: string, durable: boolean): Promise<number> =>
-  new Promise((resolve, reject) => {
-    fs.open(path, flagsOf(durable), 0o600, (error, file) => (error === null ? resolve(file) : reject(error)));
-  });
+const descriptorPauseMs = 100;
+const descriptorAttemptsMax = 300;
+
+/** Waits for a free descriptor, which looks like a slow disk. Unlike a sync, an open that failed can be repeated. */
+const opening = async <T>(open: () => Promise<T>): Promise<T> => {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await open();
+    } catch (error) {
+      if (!lacksDescriptors(error) || attempt === descriptorAttemptsMax) throw error;
+    }
+    await sleep(descriptorPauseMs);
+  }
+};
+
+const openDescriptor = (path: string, flags: number): Promise<number> =>
+  opening(
+    () =>
+      new Promise((resolve, reject) => {
+        fs.open(path, flags, 0o600, (error, file) => (error === null ? resolve(file) : reject(error)));
+      }),
+  );
 
 const writeAll = (file: number, bytes: Uint8Array, offset: number): Promise<void> =>
   new Promise((resolve, reject) => {
@@ -169,9 +190,7 @@ class NodeLogFile implements LogFile {
  */
 const syncDirectory = async (path: string): Promise<void> => {
   if (process.platform === "win32") return;
-  const directory = await new Promise<number>((resolve, reject) => {
-    fs.open(path, constants.O_RDONLY, (error, file) => (error === null ? resolve(file) : reject(error)));
-  });
+  const directory = await openDescriptor(path, constants.O_RDONLY);
   try {
     await new Promise<void>((resolve, reject) => {
       fs.fsync(directory, (error) => (error === null ? resolve() : reject(error)));
@@ -203,7 +222,7 @@ export const nodeFiles: Files = {
   list: (path) =>
     failing("list", path, async () => {
       try {
-        return (await readdir(path)).sort();
+        return (await opening(() => readdir(path))).sort();
       } catch (error) {
         if (isMissing(error)) return [];
         throw error;
@@ -212,15 +231,15 @@ export const nodeFiles: Files = {
 
   open: (path) =>
     failing("open", path, async () => {
-      const plain = await openDescriptor(path, false);
+      const plain = await openDescriptor(path, flagsOf(false));
       // A segment in preparation has the suffix `.new`. Errors name the final file, which people can find.
-      return new NodeLogFile(path.replace(/\.new$/, ""), await openDescriptor(path, durableWrites), plain);
+      return new NodeLogFile(path.replace(/\.new$/, ""), await openDescriptor(path, flagsOf(durableWrites)), plain);
     }),
 
   readSmall: (path) =>
     failing("read", path, async () => {
       try {
-        return new Uint8Array(await readFile(path));
+        return new Uint8Array(await opening(() => readFile(path)));
       } catch (error) {
         if (isMissing(error)) return null;
         throw error;
@@ -244,7 +263,7 @@ export const nodeFiles: Files = {
     failing("write", path, async () => {
       const next = `${path}.new`;
       await rm(next, { force: true });
-      const file = await openDescriptor(next, false);
+      const file = await openDescriptor(next, flagsOf(false));
       try {
         await writeAll(file, bytes, 0);
         await dataSync(file);

@@ -1,4 +1,5 @@
 import type { Socket } from "node:net";
+import { descriptorShortage } from "../descriptors.ts";
 import { HandshakeError } from "../errors.ts";
 import type { TransportLimits } from "../node-host-options.ts";
 import { timerMs } from "../timer-limit.ts";
@@ -20,11 +21,13 @@ export class Strangers {
   /** Admits a connection, or destroys it if there are too many. It must identify itself in time. */
   admit(socket: Socket): boolean {
     const { strangersMax, handshakeMsMax } = this.#limits;
-    if (this.#sockets.size >= strangersMax) {
+    const why =
+      this.#sockets.size >= strangersMax
+        ? `more than ${strangersMax} connections are waiting to identify themselves`
+        : descriptorShortage(socket, "peer");
+    if (why !== null) {
       socket.destroy();
-      this.#refused(
-        new HandshakeError("full", `more than ${strangersMax} connections are waiting to identify themselves`),
-      );
+      this.#refused(new HandshakeError("full", why));
       return false;
     }
     const key = keyOf(socket);

@@ -1,0 +1,44 @@
+import { readFileSync } from "node:fs";
+import type { Socket } from "node:net";
+
+/** File descriptors that each kind of connection leaves to the more important kinds, and at last to the log. */
+const reserves = { client: 64, operator: 48, peer: 24 } as const;
+/** Under a lower limit the reserves shrink in proportion. */
+const fullReservesFrom = 128;
+
+let knownLimit: number | undefined;
+
+const reportedLimit = (): number => {
+  const report = process.report?.getReport() as { userLimits?: { open_files?: { soft?: unknown } } } | undefined;
+  return Number(report?.userLimits?.open_files?.soft) || Infinity;
+};
+
+/** How many files this process may have open; Infinity if unknown. On Linux `prlimit` can change it at any time. */
+export const descriptorLimit = (): number => {
+  try {
+    if (process.platform !== "linux") knownLimit ??= process.platform === "win32" ? Infinity : reportedLimit();
+    else
+      knownLimit = Number(/^Max open files +(\d+)/m.exec(readFileSync("/proc/self/limits", "latin1"))?.[1] ?? Infinity);
+  } catch {
+    // Reading the limit takes a descriptor itself. The last known limit applies.
+  }
+  return knownLimit ?? Infinity;
+};
+
+/** What an operator can do about a lack of descriptors. */
+export const descriptorRemedy = "Raise the limit of open files (ulimit -n, or LimitNOFILE in systemd)";
+
+/**
+ * Why a connection that was just accepted must be closed; null if it may stay. The system assigns the lowest free
+ * descriptor, so its number shows how many are left, whichever part of the process holds the others.
+ */
+export const descriptorShortage = (socket: Socket, kind: keyof typeof reserves): string | null => {
+  const descriptor = (socket as { readonly _handle?: { readonly fd?: number } })._handle?.fd ?? -1;
+  const limit = descriptorLimit();
+  if (descriptor < limit - reserves[kind] * Math.min(1, limit / fullReservesFrom)) return null;
+  return `the process is close to its limit of ${limit} open files. ${descriptorRemedy}`;
+};
+
+/** Whether a system error says that the process, or the system, has no descriptor left. */
+export const lacksDescriptors = (error: unknown): boolean =>
+  ["EMFILE", "ENFILE"].includes((error as { readonly code?: string } | null)?.code ?? "");
