@@ -19,18 +19,22 @@ const status: ReplicaStatus = {
   stateSize: { entries: 2, bytes: 800, bytesMax: 1_000 },
 };
 
-it("metrics have one type and one value each, and show how full disk and store are", () => {
-  const host = { frames: 5, diskFreeBytes: 4_096 } as NodeHostMetrics;
+it("metrics have a help text, a type and a value each, and show how full disk and store are", () => {
+  const host = { frames: 5, syncMsMax: 2_000, diskFreeBytes: 4_096 } as NodeHostMetrics;
   const text = metricsText(host, { clients: 1, clientMessages: 2, clientsRefused: 0, spaceLow: 1 }, status);
   const values = new Map<string, string>();
-  for (const [, name = "", type, sample = "", value = ""] of text.matchAll(/^# TYPE (\S+) (\S+)\n(\w+)\S* (\d+)\n/gm)) {
+  for (const [, name = "", type, sample = "", value = ""] of text.matchAll(
+    /^# HELP (\S+) .+\.\n# TYPE \1 (\S+)\n(\w+)\S* (\d+)\n/gm,
+  )) {
     expect(sample).toBe(name);
     expect(type).toBe(name.endsWith("_total") ? "counter" : "gauge");
     values.set(name, value);
   }
-  expect(values.size).toBe(text.split("\n").length >> 1);
+  expect(values.size).toBe(text.trim().split("\n").length / 3);
   expect(Object.fromEntries(values)).toMatchObject({
     quorate_frames_total: "5",
+    quorate_sync_ms_max: "2000",
+    quorate_sync_max_seconds: "2",
     quorate_is_leader: "1",
     quorate_space_low: "1",
     quorate_disk_free_bytes: "4096",

@@ -1,5 +1,7 @@
+import { descriptorLimit } from "../node/descriptors.ts";
 import type { NodeHostMetrics } from "../node/index.ts";
 import type { ReplicaStatus } from "../state-machines/index.ts";
+import { counterHelp, gaugeHelp } from "./metric-help.ts";
 import { packageVersion } from "./package-version.ts";
 
 /** Metrics of a replica, in addition to those of its host. */
@@ -17,31 +19,6 @@ const roles: readonly ReplicaStatus["role"][] = ["follower", "pre-candidate", "c
 
 const snakeCase = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
-/** Names of counters. All other metrics are gauges. */
-const counters: ReadonlySet<string> = new Set([
-  "steps",
-  "messagesSent",
-  "messagesReceived",
-  "messagesDropped",
-  "bytesSent",
-  "bytesReceived",
-  "socketWrites",
-  "sessionsEnded",
-  "connectionsRefused",
-  "frames",
-  "syncs",
-  "clientMessages",
-  "clientsRefused",
-]);
-
-const line = (name: string, type: "counter" | "gauge", value: number, labels = ""): string =>
-  `# TYPE ${name} ${type}\n${name}${labels} ${value}\n`;
-
-const ownMetric = ([name, value]: readonly [string, number]): string =>
-  counters.has(name)
-    ? line(`quorate_${snakeCase(name)}_total`, "counter", value)
-    : line(`quorate_${snakeCase(name)}`, "gauge", value);
-
 /** The metrics of Raft. */
 const raftMetrics = ({ role, term, applied, commit, snapshot, waiting, divergedAt }: ReplicaStatus) => ({
   role: roles.indexOf(role),
@@ -55,21 +32,56 @@ const raftMetrics = ({ role, term, applied, commit, snapshot, waiting, divergedA
 });
 
 /** The size of the store; empty if the state machine does not report it. */
-const storeMetrics = ({ stateSize }: ReplicaStatus): Readonly<Record<string, number>> => {
+const storeMetrics = ({
+  stateSize,
+}: ReplicaStatus): Partial<Record<"storeEntries" | "storeBytes" | "storeQuotaBytes", number>> => {
   if (stateSize == null) return {};
   const { entries, bytes, bytesMax } = stateSize;
   return { storeEntries: entries, storeBytes: bytes, ...(bytesMax === undefined ? {} : { storeQuotaBytes: bytesMax }) };
 };
 
+const metric = (name: string, help: string, value: number, labels = ""): string =>
+  `# HELP ${name} ${help}\n# TYPE ${name} ${name.endsWith("_total") ? "counter" : "gauge"}\n${name}${labels} ${value}\n`;
+
+type Field = keyof (NodeHostMetrics &
+  ServiceMetrics &
+  ReturnType<typeof raftMetrics> &
+  ReturnType<typeof storeMetrics>);
+
+const helpTexts: Readonly<Record<Field, string>> = { ...counterHelp, ...gaugeHelp };
+
+const ownMetric = ([field, value]: readonly [string, number]): string => {
+  const name = `quorate_${snakeCase(field)}`;
+  const help = helpTexts[field as Field];
+  if (field in counterHelp) return metric(`${name}_total`, help, value);
+  if (!field.includes("Ms")) return metric(name, help, value);
+  const inSeconds = `${name.replace("_ms", "")}_seconds`;
+  return metric(inSeconds, help, value / 1_000) + metric(name, `Deprecated: use ${inSeconds}.`, value);
+};
+
 /** Metrics with the standard names of Prometheus client libraries. */
-const processMetrics = (): string =>
-  line("process_resident_memory_bytes", "gauge", process.memoryUsage.rss()) +
-  line("process_start_time_seconds", "gauge", Math.round(performance.timeOrigin / 1_000));
+const processMetrics = (): string => {
+  const limit = descriptorLimit();
+  return (
+    metric("process_resident_memory_bytes", "Memory that the process occupies.", process.memoryUsage.rss()) +
+    metric(
+      "process_start_time_seconds",
+      "Unix time at which the process started.",
+      Math.round(performance.timeOrigin / 1_000),
+    ) +
+    (Number.isFinite(limit) ? metric("process_max_fds", "Limit of open files and connections.", limit) : "")
+  );
+};
 
 /** The metrics of a replica in Prometheus text format. */
 export const metricsText = (host: NodeHostMetrics, service: ServiceMetrics, status: ReplicaStatus): string =>
   Object.entries({ ...host, ...service, ...raftMetrics(status), ...storeMetrics(status) })
     .map(ownMetric)
     .join("") +
-  line("quorate_build_info", "gauge", 1, `{version="${packageVersion}",node_version="${process.versions.node}"}`) +
+  metric(
+    "quorate_build_info",
+    "Versions of quorate and Node.",
+    1,
+    `{version="${packageVersion}",node_version="${process.versions.node}"}`,
+  ) +
   processMetrics();
