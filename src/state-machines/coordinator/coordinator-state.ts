@@ -42,13 +42,21 @@ export interface Claim {
 /** Why a call to the store was made. */
 export type Purpose = "user" | "watch" | "renew" | "revoke" | "enqueue" | "read queue" | "wait";
 
+/** A call to the store, for the watch, claim or command with this id. */
+export interface PendingCall {
+  readonly id: number;
+  readonly purpose: Purpose;
+}
+
 /** All that the module knows. */
 export interface CoordinatorState {
   /** The next query of each watch. */
   readonly watches: Map<number, ChangesRequest>;
   readonly claims: Map<number, Claim>;
   /** Pending calls to the store. */
-  readonly calls: Map<number, { readonly id: number; readonly purpose: Purpose }>;
+  readonly calls: Map<number, PendingCall>;
+  /** Their numbers, by the id of the watch, claim or command. */
+  readonly callsOf: Map<number, readonly number[]>;
   lastCall: number;
 }
 
@@ -72,7 +80,19 @@ export const retryMs = 50;
 /** The number of a new call to the store. */
 export const newCall = (s: CoordinatorState, id: number, purpose: Purpose): number => {
   s.calls.set(++s.lastCall, { id, purpose });
+  s.callsOf.set(id, [...(s.callsOf.get(id) ?? []), s.lastCall]);
   return s.lastCall;
+};
+
+/** Ends a call; undefined if it was cancelled. */
+export const endCall = (s: CoordinatorState, call: number): PendingCall | undefined => {
+  const pending = s.calls.get(call);
+  if (pending === undefined) return undefined;
+  s.calls.delete(call);
+  const others = s.callsOf.get(pending.id)!.filter((other) => other !== call);
+  if (others.length === 0) s.callsOf.delete(pending.id);
+  else s.callsOf.set(pending.id, others);
+  return pending;
 };
 
 /** Forgets a watch or claim, with its timers and calls. */
@@ -82,9 +102,8 @@ export const forget = (s: CoordinatorState, io: CoordinatorIO, id: number): void
   io.timers.renew.cancel(id);
   io.timers.expire.cancel(id);
   io.timers.retry.cancel(id);
-  for (const [call, pending] of s.calls) {
-    if (pending.id !== id) continue;
-    s.calls.delete(call);
+  for (const call of s.callsOf.get(id) ?? []) {
+    endCall(s, call);
     io.store.cancel(call);
   }
 };

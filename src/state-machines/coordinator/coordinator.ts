@@ -8,6 +8,7 @@ import {
   type CoordinatorSpec,
   type CoordinatorState,
   coordinatorRules,
+  endCall,
   newCall,
   retryMs,
 } from "./coordinator-state.ts";
@@ -36,9 +37,8 @@ const onOutcome = (
   call: number,
   outcome: CommandOutcome<StoreAnswer>,
 ): void => {
-  const pending = s.calls.get(call);
+  const pending = endCall(s, call);
   if (pending === undefined) return;
-  s.calls.delete(call);
   const { id, purpose } = pending;
   if (purpose === "user") io.up.outcome(id, outcome);
   else if (purpose === "revoke") onReleased(s, io, id);
@@ -56,9 +56,8 @@ const onResult = (
   call: number,
   outcome: QueryOutcome<StoreResult>,
 ): void => {
-  const pending = s.calls.get(call);
+  const pending = endCall(s, call);
   if (pending === undefined) return;
-  s.calls.delete(call);
   const { id, purpose } = pending;
   if (outcome.kind === "failed") io.timers.retry.set(retryMs, id);
   else if (purpose === "watch") onChanges(s, io, rules, id, outcome.result);
@@ -77,7 +76,7 @@ export const coordinator = (changed: Partial<CoordinatorRules> = {}): Module<Coo
   return {
     name: "watches, leases and locks",
     source: "Gray and Cheriton 1989; Hunt et al. 2010, 2.4",
-    init: () => ({ watches: new Map(), claims: new Map(), calls: new Map(), lastCall: 0 }),
+    init: () => ({ watches: new Map(), claims: new Map(), calls: new Map(), callsOf: new Map(), lastCall: 0 }),
     upon: {
       request: {
         watch(s, io, id, request) {
