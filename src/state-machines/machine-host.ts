@@ -1,6 +1,7 @@
 import type { Module } from "../model/index.ts";
 import { answerFurther, answerQueries } from "./host/answers.ts";
 import { apply } from "./host/apply.ts";
+import { dropHeld, noHeldQueries } from "./host/held-queries.ts";
 import { type HostSpec, hostRules, type MachineHostOptions, type Settings } from "./host/host-options.ts";
 import { beginSnapshot, restoreChunk, sliceSnapshot } from "./host/snapshots.ts";
 import { hashOrFault, type StateMachine, sizeOrNull, slicingOf } from "./state-machine.ts";
@@ -42,21 +43,25 @@ export const machineHost = <State, Command, Answer, Query, Result>(
       addresses: new Map(),
       timeMs: 0,
       index: 0,
+      lastHash: null,
       taking: null,
       incoming: null,
       answering: new Map(),
-      held: new Map(),
+      held: noHeldQueries(),
     }),
     upon: {
       request: {
         apply: (s, io, index, entry) => apply(s, io, settings, index, entry),
-        query: (s, io, first, queries) => answerQueries(s, io, settings, first, queries),
+        query: (s, io, first, queries, workMax) => answerQueries(s, io, settings, first, queries, workMax),
         more: (s, io, id) => answerFurther(s, io, settings, id),
         drop(s, _io, id) {
           s.answering.delete(id);
-          s.held.delete(id);
+          dropHeld(s.held, id);
         },
-        askHash: (s, io) => io.up.hashNow(s.index, hashOrFault(machine, s.data), sizeOrNull(machine, s.data)),
+        askHash(s, io) {
+          if (s.lastHash?.index !== s.index) s.lastHash = { index: s.index, hash: hashOrFault(machine, s.data) };
+          io.up.hashNow(s.index, s.lastHash.hash, sizeOrNull(machine, s.data));
+        },
         snapshot: (s) => beginSnapshot(s, settings),
         slice: (s, io) => sliceSnapshot(s, io, settings),
         restore: (s, io, index, _number, chunk, isLast) => restoreChunk(s, io, settings, index, chunk, isLast),

@@ -26,7 +26,7 @@ export type CommandFailure =
   | "too large"
   /** Whoever asked for it wanted its end no longer. */
   | "cancelled"
-  /** `apply` threw, or its answer is no plain data. What it had changed stays changed, the same at every replica. */
+  /** `apply` threw, or its answer is too large or not plain data. Its changes stay, the same at every replica. */
   | "machine failed";
 
 /** Why a query failed. It changed nothing in any case. */
@@ -34,7 +34,7 @@ export type QueryFailure =
   | "timeout"
   | "overloaded"
   | "machine failed"
-  /** It has more bytes than a replica takes of one query; it was not sent. */
+  /** It has more bytes than a replica takes of one query, or its result has more than a replica sends. */
   | "too large"
   | "cancelled";
 

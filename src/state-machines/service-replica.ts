@@ -1,10 +1,11 @@
 import type { Module } from "../model/index.ts";
 import type { Refusal } from "../raft/index.ts";
 import { forwardingLimits, takeForwarded } from "./forwarding.ts";
+import { onAnswered, onDue, onPace, onPart, resumeAnswering, settleWork } from "./replica/answering.ts";
 import { onAppended, onApplied, onCommitted, proposeCommands, refuseWaiting } from "./replica/commands.ts";
-import { countTime, onLeadership } from "./replica/leadership.ts";
+import { onLeadership } from "./replica/leadership.ts";
 import { endApplied, endOperation, operate } from "./replica/operations.ts";
-import { onAnswered, onPace, onPart, onReadReady, readLog } from "./replica/queries.ts";
+import { onReadReady, readLog } from "./replica/queries.ts";
 import { onForwardMessage, onLeft, receive } from "./replica/receive.ts";
 import {
   type Replica,
@@ -16,6 +17,7 @@ import {
 } from "./replica/replica-options.ts";
 import { newReplica, takeBatch, tellSpace } from "./replica/replica-state.ts";
 import { redirect, refuseQueries } from "./replica/replies.ts";
+import { countTime } from "./replica/service-time.ts";
 import { countEntry, onRestored, onSliced, onSnapshotChunk, onSnapshotSaved } from "./replica/snapshots.ts";
 import { onHashed, onPeerHash, reportStatus } from "./replica/status.ts";
 
@@ -42,8 +44,8 @@ const marks: readonly string[] = ["a batch of commands", "a batch of queries", "
  * new enough; a serializable one is answered at once. Replicas exchange hashes of their states, so that one that diverges
  * is noticed. Nothing here is durable: after a crash the log hands everything over again, from its last snapshot on.
  *
- * The files in `replica/` have a part each: receive (messages of clients), commands, queries, replies, leadership,
- * operations, snapshots, status.
+ * The files in `replica/` have a part each: receive (messages of clients), commands, queries, answering, replies,
+ * leadership, operations, snapshots, status.
  *
  * Source: Ongaro 2014, Consensus: Bridging Theory and Practice, chapter 6.
  */
@@ -64,6 +66,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
     settled(s, io) {
       proposeCommands(s, io, settings);
       readLog(s, io);
+      settleWork(s);
     },
     upon: {
       request: {
@@ -104,7 +107,8 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         due(s, _io, timeMs) {
           s.dueMs = timeMs;
         },
-        answered: (s, io, first, index, answers) => onAnswered(s, io, settings, first, index, answers),
+        answered: (s, io, first, index, answers, work) => onAnswered(s, io, settings, first, index, answers, work),
+        woken: onDue,
         further: onPart,
         sliced: onSliced,
         restored: (s, _io, index, timeMs) => onRestored(s, index, timeMs),
@@ -121,7 +125,8 @@ export const serviceReplica = <Command, Answer, Query, Result>(
       timer: {
         count: (s, io) => countTime(s, io, settings),
         slice: (_s, io) => io.machine.slice(),
-        part: (_s, io, id) => io.machine.more(id),
+        serve: resumeAnswering,
+        part: (s, io, id) => onDue(s, io, [id]),
       },
     },
   };

@@ -1,5 +1,6 @@
 import { type ClientSession, type ClientSessions, copySessions } from "./client-sessions.ts";
 import type { MemberAddress } from "./entry.ts";
+import { plainBytes } from "./plain-bytes.ts";
 import type { Slicing } from "./state-machine.ts";
 
 /** What a replica holds besides the machine's state: all of it is part of what is replicated. */
@@ -45,6 +46,8 @@ interface Kind {
 
 /** Ends of commands in one chunk, about. */
 const endsPerChunk = 1_000;
+/** Bytes of their answers, about. A few large ones would make a chunk that no peer accepts. */
+const bytesPerChunk = 1_048_576;
 
 /** Begins a snapshot of what is there now. */
 export const takeSnapshot = <State>(
@@ -65,11 +68,13 @@ export const takeSnapshot = <State>(
 const someSessions = (sessions: ClientSessions<unknown>): ClientSessions<unknown> => {
   const some: Map<number, ClientSession<unknown>> = new Map();
   let ends = 0;
+  let bytes = 0;
   for (const [number, session] of sessions) {
-    if (ends >= endsPerChunk) break;
+    if (ends >= endsPerChunk || bytes >= bytesPerChunk) break;
     some.set(number, session);
     sessions.delete(number);
     ends += 1 + session.ends.size;
+    bytes += plainBytes(session.ends);
   }
   return some;
 };

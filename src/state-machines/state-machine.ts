@@ -16,6 +16,11 @@ export interface Turn {
    * older versions.
    */
   readonly setting?: number | undefined;
+  /**
+   * An expensive command adds to `spent` the bytes that it reads and returns, and should refuse to go beyond `max`. Its
+   * client is then slowed down. By default only the answer counts. Undefined while a replica is older than 0.3.0.
+   */
+  readonly meter?: { spent: number; readonly max: number } | undefined;
 }
 
 /** A part of a snapshot, and where the next one begins: null behind the last. */
@@ -40,6 +45,11 @@ export interface Part<Result> {
   readonly result: Result;
   /** Plain data. */
   readonly next: unknown;
+  /**
+   * The bytes that were read and returned for this part. A replica shares its time between clients by this number.
+   * If it is absent, the part counts as its size plus 64 KiB.
+   */
+  readonly work?: number;
 }
 
 /** How answers to queries go in parts where they may be long, none of which holds the process up. */
@@ -56,6 +66,8 @@ export interface LongPolling<State, Query, Result> {
   isEmpty(result: Result): boolean;
   /** A number that grows with the changes of the state. */
   position(state: State): number;
+  /** The one thing that a held query waits for, such as a key; null if there are several. See `topics`. */
+  topicOf?(query: Query): string | null;
   /** A test of whether the changes after a position may concern a held query. Called once for each entry of the log. */
   changesSince(
     state: State,
@@ -63,6 +75,10 @@ export interface LongPolling<State, Query, Result> {
   ): {
     /** False only if the result of the query is still empty. */
     concern(query: Query): boolean;
+    /** What has changed. Queries with another topic are not tested. If it is absent, all are. */
+    readonly topics?: readonly string[];
+    /** Whenever this number changes, all queries are tested. */
+    readonly horizon?: number;
   };
   /** A held query, given that nothing concerned it up to a position. */
   resumed(query: Query, position: number): Query;

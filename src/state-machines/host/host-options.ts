@@ -3,12 +3,15 @@ import type { ClientSessions, SessionLimits } from "../client-sessions.ts";
 import type { End, Entry, MemberAddress } from "../entry.ts";
 import type { Incoming, ServiceData, SnapshotChunk, Taking } from "../service-snapshot.ts";
 import type { Slicing, StateHash, StateMachine, StateSize } from "../state-machine.ts";
+import type { HeldQueries } from "./held-queries.ts";
 
 /** The answer to a query, or a part of it, where the machine had one. */
 export type Answered<Result> =
   | { readonly kind: "answer"; readonly result: Result; readonly isLast: boolean }
-  /** There is no news yet. The answer follows as `further`. */
+  /** There is no news yet. `woken` tells when there is. */
   | { readonly kind: "held" }
+  /** No connection could carry the result. */
+  | { readonly kind: "too large" }
   | { readonly kind: "machine failed" };
 
 /**
@@ -21,9 +24,9 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly apply: (index: number, entry: Entry) => void;
     /**
      * Answers from the state as it is when this request has its turn; a long answer gives its first part. The first query
-     * is `first`, those after it have the next numbers.
+     * is `first`, those after it have the next numbers. Once the work exceeds `workMax`, the rest get no answer.
      */
-    readonly query: (first: number, queries: readonly Query[]) => void;
+    readonly query: (first: number, queries: readonly Query[], workMax?: number) => void;
     /** The next part of an answer that was not complete, or the answer to a held query. */
     readonly more: (id: number) => void;
     /** Nobody waits for the rest of an answer. */
@@ -49,9 +52,11 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     /** Where members are reached that came, or moved, since the service began; also after a snapshot was restored. */
     readonly addresses: (addresses: ReadonlyMap<number, MemberAddress>) => void;
     /** The answers to queries that were asked together, or their first parts, from the state right after `index`. */
-    readonly answered: (first: number, index: number, answers: readonly Answered<Result>[]) => void;
+    readonly answered: (first: number, index: number, answers: readonly Answered<Result>[], work?: number) => void;
+    /** These held queries have news, which `more` fetches. */
+    readonly woken: (ids: readonly number[]) => void;
     /** The next part of an answer, from the state right after `index`. */
-    readonly further: (id: number, index: number, answer: Answered<Result>) => void;
+    readonly further: (id: number, index: number, answer: Answered<Result>, work?: number) => void;
     /** A slice of the snapshot that was begun at `index`. */
     readonly sliced: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
     /** The snapshot is complete: the state is that right after `index`, and the service's time was this. */
@@ -98,18 +103,19 @@ export interface Answering<State, Query> {
   readonly index: number;
   readonly view: State;
   readonly query: Query;
-  cursor: unknown;
+  readonly cursor: unknown;
 }
 
 /** All that a host knows. */
 export interface HostState<State, Answer, Query> extends ServiceData<State, Answer> {
   /** Index of the last entry. */
   index: number;
+  /** Any client may ask for the status at any rate, and a hash may read the whole state. */
+  lastHash: { readonly index: number; readonly hash: StateHash } | null;
   taking: Taking<State> | null;
   incoming: Incoming<State, Answer> | null;
   answering: Map<number, Answering<State, Query>>;
-  /** Queries that wait for a change. Nothing has concerned them up to the present state. */
-  readonly held: Map<number, Query>;
+  readonly held: HeldQueries<Query>;
 }
 
 /** The types of the host's module. */

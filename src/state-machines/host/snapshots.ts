@@ -37,6 +37,7 @@ const takeOver = (
   s.addresses = addresses;
   s.timeMs = timeMs;
   s.index = index;
+  s.lastHash = null;
   s.incoming = null;
   io.mark("a restored snapshot");
   io.up.restored(index, timeMs);

@@ -62,12 +62,18 @@ export const watchPolling: LongPolling<KeyValueState, StoreQuery, StoreResult> =
   isEmpty: (result) => result.kind === "changes" && result.events.length === 0,
   position: ({ revision }) => revision,
   resumed: (query, after) => ({ ...(query as ChangesRequest), after }),
+  topicOf(query) {
+    const { key, end = "" } = (query as ChangesRequest).keys;
+    return end === "" ? key : null;
+  },
   changesSince({ history }, position) {
     const changed: Bytes[] = [];
     visitChanges(history!, position, (key) => changed.push(key) > 0);
     changed.sort();
     const recent = recentRevision(history!);
     return {
+      topics: changed,
+      horizon: recent,
       concern(query) {
         const { keys, after } = query as ChangesRequest;
         // A watch of quiet keys learns the revision in time, or it could not resume at another replica.

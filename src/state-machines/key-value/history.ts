@@ -216,3 +216,17 @@ export const visitChanges = (
     at = 0;
   }
 };
+
+/** The work of passing one change. */
+const changeWork = 4;
+
+/** The work of `visitChanges` up to the end. */
+export const scanWork = ({ segments }: History, after: number): number => {
+  let changes = 0;
+  for (let at = segments.length - 1; at >= 0; at--) {
+    const segment = segments[at]!;
+    if (segment.keys.length > 0 && lastRevisionOf(segment) <= after) break;
+    changes += segment.keys.length;
+  }
+  return changes * changeWork;
+};

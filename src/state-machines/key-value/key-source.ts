@@ -1,73 +1,80 @@
+import type { Meter } from "../work.ts";
 import type { Bytes } from "./bytes.ts";
-import { existedAt, replacedAt, type Segment, visitChanges } from "./history.ts";
-import { type KeyValueState, leaseOfKey } from "./key-value-state.ts";
-import type { Keys } from "./key-value-types.ts";
+import { existedAt, replacedAt, type Segment, scanWork, visitChanges } from "./history.ts";
+import type { KeyValueState } from "./key-value-state.ts";
+import type { Keys, RangeRequest } from "./key-value-types.ts";
 import { insertValue, type LeafValues, noValues } from "./leaf-values.ts";
-import { liesIn, spanOf } from "./span.ts";
-import { treeFind, treeRank, treeVisit } from "./tree.ts";
+import { liesIn, type Span, spanOf } from "./span.ts";
+import { keyBytes } from "./sums.ts";
+import { countBelow, treeFind, treeRank, treeVisit, treeVisitDown } from "./tree.ts";
 
-/** Receives keys in ascending order, until it returns false. `lease` is 0 for none. */
-type Visitor = (key: Bytes, values: LeafValues, at: number, lease: number) => boolean;
+/** Receives keys until it returns false. `pastLease` is given for an entry from the history, 0 for no lease. */
+export type Visitor = (key: Bytes, values: LeafValues, at: number, pastLease?: number) => boolean;
 
-/** Of each key that changed after some revision, its first change since. */
-export type Past = ReadonlyMap<Bytes, readonly [segment: Segment, at: number]>;
+/** What to undo to see some keys at an earlier revision. */
+export interface Past {
+  /** Of each key that changed after the revision, its first change since. */
+  readonly changes: ReadonlyMap<Bytes, readonly [segment: Segment, at: number]>;
+  /** Those of the keys that existed at the revision, ascending. */
+  readonly existing: readonly Bytes[];
+}
 
-/** What to undo to see some keys at a revision; null for revision 0, the present. Scans the changes since. */
-export const pastOf = ({ history }: KeyValueState, keys: Keys, revision = 0): Past | null => {
+/** Null for a request of the present. Scans the changes since its revision. */
+export const pastOf = ({ history }: KeyValueState, request: RangeRequest, meter: Meter): Past | null => {
+  const { revision = 0 } = request;
   if (revision === 0) return null;
-  const span = spanOf(keys);
-  const past = new Map<Bytes, readonly [Segment, number]>();
+  const span = spanOf(request);
+  const changes = new Map<Bytes, readonly [Segment, number]>();
+  const existing: Bytes[] = [];
   visitChanges(history!, revision, (key, segment, at) => {
-    if (liesIn(key, span) && !past.has(key)) past.set(key, [segment, at]);
+    if (!liesIn(key, span) || changes.has(key)) return true;
+    changes.set(key, [segment, at]);
+    if (existedAt(segment, at)) existing.push(key);
     return true;
   });
-  return past;
+  meter.spent += scanWork(history!, revision) + changes.size * keyBytes;
+  return { changes, existing: existing.sort() };
 };
 
 const isOne = ({ end }: Keys): boolean => end === undefined || end === "";
 
-const visitPresent = (state: KeyValueState, keys: Keys, visit: Visitor): void => {
-  if (isOne(keys)) {
-    const found = treeFind(state.root, keys.key);
-    if (found !== null) visit(keys.key, found.values, found.at, leaseOfKey(state, keys.key));
-    return;
-  }
-  const { from, end } = spanOf(keys);
-  if (end === null || from < end)
-    treeVisit(state.root, from, end, (key, values, at) => visit(key, values, at, leaseOfKey(state, key)));
+const visitReplaced = ({ changes }: Past, key: Bytes, visit: Visitor): boolean => {
+  const { value, createRevision, modRevision, version, lease = 0 } = replacedAt(...changes.get(key)!)!;
+  const values = noValues();
+  insertValue(values, 0, value, createRevision, modRevision, version);
+  return visit(key, values, 0, lease);
 };
 
-/** Merges the keys that have not changed with what the history has of the others. */
-const visitPast = (state: KeyValueState, keys: Keys, past: Past, visit: Visitor): void => {
-  const changed = [...past.keys()].filter((key) => existedAt(...past.get(key)!)).sort();
-  let next = 0;
+/** Calls `visit` for the keys of a span. For the past, it merges the unchanged keys with those from the history. */
+export const visitKeys = (
+  { root }: KeyValueState,
+  span: Span,
+  past: Past | null,
+  descending: boolean,
+  visit: Visitor,
+): void => {
+  const { from, end } = span;
+  const visitTree = descending ? treeVisitDown : treeVisit;
+  if (past === null) return void visitTree(root, from, end, visit);
+  const { changes, existing } = past;
+  const behind = end === null ? existing.length : countBelow(existing, end);
+  let next = descending ? behind - 1 : countBelow(existing, from);
   let goesOn = true;
-  const visitChangedUpTo = (last: Bytes | null): void => {
-    while (goesOn && next < changed.length && (last === null || changed[next]! <= last)) {
-      const {
-        key,
-        value,
-        createRevision,
-        modRevision,
-        version,
-        lease = 0,
-      } = replacedAt(...past.get(changed[next++]!)!)!;
-      const values = noValues();
-      insertValue(values, 0, value, createRevision, modRevision, version);
-      goesOn = visit(key, values, 0, lease);
+  const visitReplacedUpTo = (last: Bytes | null): void => {
+    for (; goesOn; next += descending ? -1 : 1) {
+      const key = existing[next];
+      if (key === undefined || !liesIn(key, span)) return;
+      if (last !== null && (descending ? key < last : key > last)) return;
+      goesOn = visitReplaced(past, key, visit);
     }
   };
-  visitPresent(state, keys, (key, values, at, lease) => {
-    visitChangedUpTo(key);
-    if (goesOn && !past.has(key)) goesOn = visit(key, values, at, lease);
+  visitTree(root, from, end, (key, values, at) => {
+    visitReplacedUpTo(key);
+    if (goesOn && !changes.has(key)) goesOn = visit(key, values, at);
     return goesOn;
   });
-  visitChangedUpTo(null);
+  visitReplacedUpTo(null);
 };
-
-/** Calls `visit` for what is stored under keys, or was stored in the past. */
-export const visitKeys = (state: KeyValueState, keys: Keys, past: Past | null, visit: Visitor): void =>
-  past === null ? visitPresent(state, keys, visit) : visitPast(state, keys, past, visit);
 
 const countPresent = ({ root }: KeyValueState, keys: Keys): number => {
   if (isOne(keys)) return treeFind(root, keys.key) === null ? 0 : 1;
@@ -79,6 +86,6 @@ const countPresent = ({ root }: KeyValueState, keys: Keys): number => {
 export const countKeys = (state: KeyValueState, keys: Keys, past: Past | null): number => {
   let count = countPresent(state, keys);
   if (past !== null)
-    for (const [key, change] of past) count += Number(existedAt(...change)) - countPresent(state, { key });
+    for (const [key, change] of past.changes) count += Number(existedAt(...change)) - countPresent(state, { key });
   return count;
 };

@@ -1,10 +1,14 @@
 import { coordinationFeature } from "../entry.ts";
-import type { StateMachine } from "../state-machine.ts";
+import { plainBytes } from "../plain-bytes.ts";
+import type { Part, StateMachine } from "../state-machine.ts";
+import { newMeter, sliceWork } from "../work.ts";
 import { watchPolling } from "./changes.ts";
+import { keysRefusal } from "./command-refusal.ts";
 import { isCoordinationCommand, isCoordinationQuery, isRangeRequest } from "./command-shape.ts";
 import { applyCoordination, enableCoordination, expireLeases, queryCoordination } from "./coordination.ts";
 import { addCoordination, type CoordinationChunk, nextSlice } from "./coordination-slices.ts";
 import {
+  type ChangesRequest,
   type CoordinationLimits,
   coordinationLimits,
   type StoreAnswer,
@@ -12,7 +16,7 @@ import {
   type StoreQuery,
   type StoreResult,
 } from "./coordination-types.ts";
-import { emptyHistory } from "./history.ts";
+import { emptyHistory, scanWork } from "./history.ts";
 import { emptyStore, type KeyValueState, storeHash, viewOf } from "./key-value-state.ts";
 import {
   type KeyValueAnswer,
@@ -21,12 +25,13 @@ import {
   type KeyValueResult,
   keyValueLimits,
   type RangeRequest,
+  sortBytesMax,
 } from "./key-value-types.ts";
 import { nextExpiryMs } from "./leases.ts";
-import { type RangeCursor, range, rangePart } from "./range.ts";
+import { type RangeCursor, range, rangePart, visitWork } from "./range.ts";
 import { refusal, revisionRefusal } from "./refusal.ts";
 import { addSlice, addTextSlice, type StoreChunk, type TextChunk } from "./store-slices.ts";
-import { applyOperation, applyPut, keysRefusal } from "./transaction.ts";
+import { applyOperation, applyPut } from "./transaction.ts";
 
 type Limits = KeyValueLimits & CoordinationLimits;
 
@@ -43,6 +48,24 @@ const unlessRange = (state: KeyValueState, query: StoreQuery, limits: Limits): S
   return state.history === null ? refusal(state, "malformed") : revisionRefusal(state, revision, state.history.oldest);
 };
 
+const partOf = (
+  state: KeyValueState,
+  query: StoreQuery,
+  cursor: RangeCursor | null,
+  limits: Limits,
+): Part<StoreResult> => {
+  const result = unlessRange(state, query, limits);
+  if (result !== null) {
+    const scanned = result.kind === "changes" ? scanWork(state.history!, (query as ChangesRequest).after) : 0;
+    return { result, next: null, work: scanned + plainBytes(result) };
+  }
+  const meter = newMeter(sliceWork);
+  const { response, next } = rangePart(state, query as RangeRequest, cursor, meter, limits.partEntriesMax);
+  const work = meter.spent;
+  if ((next?.heap?.bytes ?? 0) > sortBytesMax) return { result: refusal(state, "too large"), next: null, work };
+  return { result: { kind: "done", revision: state.revision, response }, next, work };
+};
+
 const restore = (state: KeyValueState, chunk: unknown, version: number): KeyValueState => {
   if (Object.hasOwn(chunk as object, "coordination")) return addCoordination(state, chunk as CoordinationChunk);
   if (version === 1) addTextSlice(state, chunk as TextChunk);
@@ -53,6 +76,7 @@ const restore = (state: KeyValueState, chunk: unknown, version: number): KeyValu
 
 /** The parts of one range, one after the other. */
 const joined = (parts: readonly StoreResult[]): StoreResult => {
+  if (parts.at(-1)!.kind === "refused") return parts.at(-1)!;
   const responses = parts.map((part) => (part.kind === "done" ? part.response : null));
   const [first] = parts;
   const [counted] = responses;
@@ -79,32 +103,21 @@ export const storeMachine = (
     },
     passTime: expireLeases,
     dueMs: ({ coordination }) => (coordination === null ? Number.MAX_SAFE_INTEGER : nextExpiryMs(coordination.leases)),
-    apply(state, command, { setting: quota = bounds.storeBytesMax }) {
-      if (command?.kind === "put") return applyPut(state, command, bounds, quota);
+    apply(state, command, { setting: storeBytesMax = bounds.storeBytesMax, meter }) {
+      const terms = { limits: bounds, storeBytesMax, meter: meter ?? newMeter(), isMetered: meter !== undefined };
+      terms.meter.spent += visitWork;
+      if (command?.kind === "put") return applyPut(state, command, terms);
       if (state.coordination !== null && isCoordinationCommand(command))
         return applyCoordination(state, command, bounds);
-      return applyOperation(state, command as KeyValueOperation, bounds, quota);
+      return applyOperation(state, command as KeyValueOperation, terms);
     },
     query: (state, query) =>
       unlessRange(state, query, bounds) ?? {
         kind: "done",
         revision: state.revision,
-        response: range(state, query as RangeRequest),
+        response: range(state, query as RangeRequest, newMeter()),
       },
-    parts: {
-      part(state, query, cursor) {
-        const result = unlessRange(state, query, bounds);
-        if (result !== null) return { result, next: null };
-        const { response, next } = rangePart(
-          state,
-          query as RangeRequest,
-          cursor as RangeCursor | null,
-          bounds.partEntriesMax,
-        );
-        return { result: { kind: "done", revision: state.revision, response }, next };
-      },
-      join: joined,
-    },
+    parts: { part: (state, query, cursor) => partOf(state, query, cursor as RangeCursor | null, bounds), join: joined },
     polling: watchPolling,
     slicing: { view: viewOf, slice: nextSlice, restore },
     size: ({ root }) => ({ entries: root.size, bytes: root.bytes, bytesMax: bounds.storeBytesMax }),

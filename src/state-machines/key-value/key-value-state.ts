@@ -3,6 +3,7 @@ import type { Bytes } from "./bytes.ts";
 import { clearHistory, copyHistory, type History, recordChange, recordLease, trimHistory } from "./history.ts";
 import type { KeyValue } from "./key-value-types.ts";
 import { attachKey, detachRange, type Leases, leaseOf, leaseTables } from "./leases.ts";
+import { queueOf, withoutQueued, withQueued } from "./queue-index.ts";
 import { highWord, keyBytes } from "./sums.ts";
 import { emptyTree, type TreeNode, treeDelete, treeDeleteRange, treeVisit, treeWrite, type Written } from "./tree.ts";
 
@@ -22,6 +23,8 @@ export interface Coordination {
 export interface KeyValueState {
   /** All keys; the sums over them are its hash and its size. */
   root: TreeNode;
+  /** The index of the keys of locks and elections. */
+  queues: TreeNode;
   /** The revision of the last write; an empty store has 1. */
   revision: number;
   /** Which nodes of the tree writes may change in place: those that were made in this edition. */
@@ -38,6 +41,7 @@ export interface KeyValueState {
 /** A store without keys. */
 export const emptyStore = (history: History | null = null): KeyValueState => ({
   root: emptyTree(),
+  queues: emptyTree(),
   revision: 1,
   edition: 1,
   history,
@@ -46,12 +50,13 @@ export const emptyStore = (history: History | null = null): KeyValueState => ({
 
 /** A view that later writes leave as it is, and that leaves the state as it is when it is written itself. */
 export const viewOf = (state: KeyValueState): KeyValueState => {
-  const { root, revision, history, coordination } = state;
+  const { root, queues, revision, history, coordination } = state;
   // Of two editions ahead one is for the view and one for the state: neither changes what both have.
   const edition = state.edition + 1;
   state.edition = edition + 1;
   return {
     root,
+    queues,
     revision,
     edition,
     history: history && copyHistory(history),
@@ -79,6 +84,7 @@ const setLeaseOfKey = ({ coordination, history }: KeyValueState, key: Bytes, lea
 export const put = (state: KeyValueState, key: Bytes, value: Bytes | Uint8Array, lease: number): void => {
   const written: Written = { key, value, modRevision: state.revision + 1, createRevision: null, version: null };
   state.root = treeWrite(state.root, written, state.edition, state.history);
+  if (queueOf(key) !== null) state.queues = withQueued(state.queues, state.root, key, `${key}\0`);
   setLeaseOfKey(state, key, lease);
 };
 
@@ -88,6 +94,7 @@ const shrinkTo = (state: KeyValueState, root: TreeNode, from: Bytes, end: Bytes 
   const count = before.size - root.size;
   if (count === 0) return 0;
   state.root = root;
+  state.queues = withoutQueued(state.queues, before, from, end);
   if (history === null) return count;
   const revision = state.revision + 1;
   if (count > history.changesMax || before.bytes - root.bytes - count * keyBytes > history.bytesMax) {

@@ -98,6 +98,8 @@ export type KeyValueRefusal =
   | "key too large"
   | "value too large"
   | "too many operations"
+  /** A command reads too much, or a range has too much to sort. */
+  | "too large"
   /** A transaction writes a key twice in one branch. */
   | "duplicate key"
   /** The lease has expired, or was revoked. */
@@ -151,3 +153,6 @@ export const keyValueLimits: KeyValueLimits = {
   storeBytesMax: 2_147_483_648,
   partEntriesMax: 1_000,
 };
+
+/** Memory for sorting one range: 64 bytes for each key, and its value if the range is sorted by value. */
+export const sortBytesMax = 67_108_864;

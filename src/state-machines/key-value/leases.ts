@@ -1,6 +1,6 @@
 import type { Bytes } from "./bytes.ts";
-import { modRevisionAt } from "./leaf-values.ts";
-import { emptyTree, type TreeNode, treeDelete, treeFind, treeVisit, treeWrite } from "./tree.ts";
+import { digits, keysIn, numberIn, rowOf, sortable, withRow } from "./table.ts";
+import { emptyTree, type TreeNode, treeDelete } from "./tree.ts";
 
 /** The names of the tables. */
 export const leaseTables = ["ttlMs", "expiryMs", "byExpiry", "ofKey", "keys"] as const;
@@ -23,28 +23,6 @@ export const noLeases = (): Leases => ({
   ofKey: emptyTree(),
   keys: emptyTree(),
 });
-
-const digits = 14;
-/** A number as a key that sorts like the number. */
-const sortable = (number: number): Bytes => number.toString(16).padStart(digits, "0");
-const numberIn = (key: Bytes): number => Number.parseInt(key.slice(0, digits), 16);
-
-const noValue = new Uint8Array(0);
-
-/** The number takes the place of the revision. Edition 0 modifies nothing in place. */
-const withRow = (table: TreeNode, key: Bytes, number: number): TreeNode =>
-  treeWrite(table, { key, value: noValue, modRevision: number, createRevision: 0, version: 0 }, 0);
-
-const rowOf = (table: TreeNode, key: Bytes): number => {
-  const found = treeFind(table, key);
-  return found === null ? 0 : modRevisionAt(found.values, found.at);
-};
-
-const keysIn = (table: TreeNode, from: Bytes, end: Bytes | null, limit = table.size): Bytes[] => {
-  const keys: Bytes[] = [];
-  treeVisit(table, from, end, (key) => keys.push(key) < limit);
-  return keys;
-};
 
 /** The time to live of a lease; 0 if it has ended. */
 export const ttlOf = (leases: Leases, lease: number): number => rowOf(leases.ttlMs, sortable(lease));
@@ -77,7 +55,7 @@ const unschedule = (leases: Leases, lease: number): void => {
 /** Grants or renews a lease. */
 export const setLease = (leases: Leases, lease: number, ttlMs: number, expiryMs: number): void => {
   unschedule(leases, lease);
-  leases.ttlMs = withRow(leases.ttlMs, sortable(lease), ttlMs);
+  if (ttlOf(leases, lease) !== ttlMs) leases.ttlMs = withRow(leases.ttlMs, sortable(lease), ttlMs);
   leases.expiryMs = withRow(leases.expiryMs, sortable(lease), expiryMs);
   leases.byExpiry = withRow(leases.byExpiry, sortable(expiryMs) + sortable(lease), lease);
 };

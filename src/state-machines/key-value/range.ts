@@ -1,39 +1,25 @@
-import { arrayOf, type Bytes } from "./bytes.ts";
-import { countKeys, pastOf, visitKeys } from "./key-source.ts";
-import type { KeyValueState } from "./key-value-state.ts";
-import { leaseOfKey } from "./key-value-state.ts";
-import type { KeyValue, RangeRequest, RangeResponse, SortTarget } from "./key-value-types.ts";
-import { createRevisionAt, keyValueAt, lengthAt, modRevisionAt, type ValueForm } from "./leaf-values.ts";
+import { isExhausted, type Meter } from "../work.ts";
+import type { Bytes } from "./bytes.ts";
+import { countKeys, type Past, pastOf, type Visitor, visitKeys } from "./key-source.ts";
+import { type KeyValueState, leaseOfKey } from "./key-value-state.ts";
+import type { KeyValue, RangeRequest, RangeResponse } from "./key-value-types.ts";
+import {
+  createRevisionAt,
+  keyValueAt,
+  type LeafValues,
+  lengthAt,
+  modRevisionAt,
+  type ValueForm,
+} from "./leaf-values.ts";
+import { queueCandidates } from "./queue-index.ts";
+import { popKey, pushKey, type SortHeap, trimHeap } from "./sort-heap.ts";
+import { type Span, spanOf } from "./span.ts";
+import { keyBytes } from "./sums.ts";
 import { treeFind } from "./tree.ts";
 
-const leased = (entry: KeyValue, lease: number): KeyValue => (lease === 0 ? entry : { ...entry, lease });
-
-const valueFor: { readonly [T in SortTarget]: (entry: KeyValue) => Bytes | number } = {
-  key: ({ key }) => key,
-  // Of what is sorted by value the values are text.
-  value: ({ value }) => value as Bytes,
-  create: ({ createRevision }) => createRevision,
-  mod: ({ modRevision }) => modRevision,
-  version: ({ version }) => version,
-};
-
-const sorted = (entries: KeyValue[], { by, descending }: { by: SortTarget; descending: boolean }): KeyValue[] => {
-  const value = valueFor[by];
-  const sign = descending ? -1 : 1;
-  // The sort is stable: what is equal stays in the order of the keys.
-  return entries.sort((one, other) => {
-    const [a, b] = [value(one), value(other)];
-    return a < b ? -sign : a > b ? sign : 0;
-  });
-};
-
-const isBounded = (request: RangeRequest): boolean =>
-  (request.modRevisionMin ?? 0) > 0 ||
-  (request.modRevisionMax ?? 0) > 0 ||
-  (request.createRevisionMin ?? 0) > 0 ||
-  (request.createRevisionMax ?? 0) > 0;
-
-const isWithin = (request: RangeRequest, modRevision: number, createRevision: number): boolean => {
+const isWithin = (request: RangeRequest, values: LeafValues, at: number): boolean => {
+  const modRevision = modRevisionAt(values, at);
+  const createRevision = createRevisionAt(values, at);
   const { modRevisionMin = 0, modRevisionMax = 0, createRevisionMin = 0, createRevisionMax = 0 } = request;
   return (
     modRevision >= modRevisionMin &&
@@ -46,92 +32,132 @@ const isWithin = (request: RangeRequest, modRevision: number, createRevision: nu
 const formOf = ({ keysOnly, asArrays }: RangeRequest): ValueForm =>
   keysOnly === true ? "none" : asArrays === true ? "array" : "text";
 
-/** An entry with its value as text, in another form. */
-const reformed = (entry: KeyValue, form: ValueForm): KeyValue =>
-  form === "text" ? entry : { ...entry, value: form === "none" ? "" : arrayOf(entry.value as Bytes) };
-
-/** One key as it is now, with one search of the tree: for the rows "gets per second" of `npm run bench`. */
-const oneKey = (state: KeyValueState, request: RangeRequest): RangeResponse => {
-  const { key } = request;
-  const place = treeFind(state.root, key);
-  const entries =
-    place === null ? [] : [leased(keyValueAt(key, place.values, place.at, formOf(request)), leaseOfKey(state, key))];
-  return { kind: "range", entries, count: entries.length, more: false };
-};
-
-/** Reads keys. Takes time for what it looks at: all keys of the range where it sorts or bounds, else as many as it gives. */
-export const range = (state: KeyValueState, request: RangeRequest): RangeResponse => {
-  const past = pastOf(state, request, request.revision);
-  if (past === null && request.end === undefined && request.countOnly !== true && !isBounded(request))
-    return oneKey(state, request);
-  const count = countKeys(state, request, past);
-  if (request.countOnly === true) return { kind: "range", entries: [], count, more: false };
-  const { limit = 0, sort } = request;
-  const isOrdered = sort === undefined || (sort.by === "key" && !sort.descending);
-  const stopsEarly = limit > 0 && isOrdered;
-  const entries: KeyValue[] = [];
-  const bounded = isBounded(request);
-  // What is sorted by is text until it is.
-  const byValue = sort?.by === "value";
-  const form = byValue ? "text" : formOf(request);
-  visitKeys(state, request, past, (key, values, at, lease) => {
-    if (stopsEarly && entries.length > limit) return false;
-    if (bounded && !isWithin(request, modRevisionAt(values, at), createRevisionAt(values, at))) return true;
-    entries.push(leased(keyValueAt(key, values, at, form), lease));
-    return true;
-  });
-  const ordered = isOrdered ? entries : sorted(entries, sort);
-  const more = limit > 0 && ordered.length > limit;
-  const taken = more ? ordered.slice(0, limit) : ordered;
-  return {
-    kind: "range",
-    entries: byValue ? taken.map((entry) => reformed(entry, formOf(request))) : taken,
-    count,
-    more,
-  };
-};
-
-/** Bytes of one part of an answer, about. */
-const partBytesMax = 262_144;
-
-/** Where the next part of an answer begins, and how many entries the limit leaves for it. */
+/** How far a range has been read. */
 export interface RangeCursor {
-  readonly key: Bytes;
-  /** 0 where there is no limit. */
-  readonly limit: number;
+  readonly past: Past | null;
+  /** The keys that were not visited yet; null after the last. */
+  span: Span | null;
+  /** The visited keys that were not returned yet; null for a range in the order of the keys. */
+  readonly heap: SortHeap | null;
+  /** How many more entries the limit allows. */
+  left: number;
 }
 
+/** One part that is being read. */
+interface Reading {
+  readonly state: KeyValueState;
+  readonly request: RangeRequest;
+  readonly meter: Meter;
+  readonly entriesMax: number;
+  readonly entries: KeyValue[];
+  more: boolean;
+}
+
+/** The work of looking at a key without returning it. */
+export const visitWork = 32;
+
+const isFull = ({ entries, entriesMax, meter }: Reading): boolean => entries.length >= entriesMax || isExhausted(meter);
+
+const addEntry = (
+  { state, request, meter, entries }: Reading,
+  key: Bytes,
+  values: LeafValues,
+  at: number,
+  lease = leaseOfKey(state, key),
+): boolean => {
+  const entry = keyValueAt(key, values, at, formOf(request));
+  meter.spent += keyBytes + key.length + entry.value.length;
+  return entries.push(lease === 0 ? entry : { ...entry, lease }) > 0;
+};
+
+/** One key as it is now, with one search of the tree: for the rows "gets per second" of `npm run bench`. */
+const oneKey = (reading: Reading): RangeResponse => {
+  const { state, request, entries } = reading;
+  const place = treeFind(state.root, request.key);
+  if (place === null) return { kind: "range", entries, count: 0, more: false };
+  if (isWithin(request, place.values, place.at)) addEntry(reading, request.key, place.values, place.at);
+  return { kind: "range", entries, count: 1, more: false };
+};
+
+const firstCursor = ({ state, request, meter }: Reading): RangeCursor => {
+  const { sort, limit = 0 } = request;
+  const past = pastOf(state, request, meter);
+  const left = limit === 0 ? Number.MAX_SAFE_INTEGER : limit;
+  if (request.countOnly === true) return { past, span: null, heap: null, left };
+  if (sort === undefined || sort.by === "key") return { past, span: spanOf(request), heap: null, left };
+  const heap: SortHeap = { by: sort.by, descending: sort.descending, rows: [], bytes: 0 };
+  const candidates = queueCandidates(state.queues, request);
+  for (const key of candidates ?? []) {
+    const { values, at } = treeFind(state.root, key)!;
+    pushKey(heap, key, values, at);
+    meter.spent += keyBytes;
+  }
+  return { past, span: candidates === null ? spanOf(request) : null, heap, left };
+};
+
+/** Visits keys until the part is full. They go into the part, or into the heap. */
+const scan = (reading: Reading, cursor: RangeCursor, span: Span): void => {
+  const { state, request, meter } = reading;
+  const { heap, past } = cursor;
+  const descending = heap === null && request.sort?.descending === true;
+  cursor.span = null;
+  visitKeys(state, span, past, descending, (key, values, at, pastLease) => {
+    const isWanted = isWithin(request, values, at);
+    reading.more = isWanted && cursor.left === 0;
+    if (reading.more) return false;
+    if (isFull(reading)) {
+      cursor.span = descending ? { from: span.from, end: `${key}\0` } : { from: key, end: span.end };
+      return false;
+    }
+    const copiesValue = pastLease !== undefined || (isWanted && heap?.by === "value");
+    meter.spent += visitWork + (copiesValue ? lengthAt(values, at) : 0);
+    if (!isWanted) return true;
+    if (heap !== null) pushKey(heap, key, values, at);
+    else {
+      cursor.left--;
+      addEntry(reading, key, values, at, pastLease);
+    }
+    return true;
+  });
+  // One key beyond the limit shows that there are more.
+  if (heap !== null) trimHeap(heap, cursor.left + 1);
+};
+
+/** Moves sorted keys into the part until it is full. */
+const takeSorted = (reading: Reading, cursor: RangeCursor, heap: SortHeap): void => {
+  const add: Visitor = (...entry) => addEntry(reading, ...entry);
+  for (; heap.rows.length > 0 && cursor.left > 0 && !isFull(reading); cursor.left--) {
+    const { bytes } = heap;
+    visitKeys(reading.state, spanOf({ key: popKey(heap) }), cursor.past, false, add);
+    reading.meter.spent += bytes - heap.bytes;
+  }
+  reading.more = cursor.left === 0 && heap.rows.length > 0;
+};
+
 /**
- * Reads keys part by part, in the order of the keys; a range that is sorted otherwise, or bounded by revisions, is one
- * part. The first part has the count, the last one tells whether the limit left some out.
+ * Reads keys until the meter is exhausted, and advances the cursor in place. The first part has the count, the last one
+ * tells whether the limit left some out. A part has no entries while keys are only filtered or sorted.
  */
 export const rangePart = (
   state: KeyValueState,
   request: RangeRequest,
-  cursor: RangeCursor | null,
-  partEntriesMax: number,
+  from: RangeCursor | null,
+  meter: Meter,
+  entriesMax: number,
 ): { readonly response: RangeResponse; readonly next: RangeCursor | null } => {
-  const { limit = 0, sort, keysOnly = false, end = "" } = request;
-  const isPlain = end !== "" && (sort === undefined || (sort.by === "key" && !sort.descending)) && !isBounded(request);
-  if (!isPlain || request.countOnly === true) return { response: range(state, request), next: null };
-  const keys = { key: cursor?.key ?? request.key, end };
-  const past = pastOf(state, keys, request.revision);
-  const count = cursor === null ? countKeys(state, keys, past) : 0;
-  const left = cursor === null ? limit : cursor.limit;
-  const entries: KeyValue[] = [];
-  let bytes = 0;
-  let next: RangeCursor | null = null;
-  let more = false;
-  visitKeys(state, keys, past, (key, values, at, lease) => {
-    more = limit > 0 && entries.length === left;
-    if (more) return false;
-    if (entries.length >= partEntriesMax || bytes >= partBytesMax) {
-      next = { key, limit: limit === 0 ? 0 : left - entries.length };
-      return false;
-    }
-    entries.push(leased(keyValueAt(key, values, at, formOf(request)), lease));
-    bytes += key.length + (keysOnly ? 0 : lengthAt(values, at));
-    return true;
-  });
-  return { response: { kind: "range", entries, count, more }, next };
+  const reading: Reading = { state, request, meter, entriesMax, entries: [], more: false };
+  if (request.end === undefined && !request.revision && request.countOnly !== true)
+    return { response: oneKey(reading), next: null };
+  const cursor = from ?? firstCursor(reading);
+  const { heap, past } = cursor;
+  const count = from === null ? countKeys(state, request, past) : 0;
+  if (cursor.span !== null) scan(reading, cursor, cursor.span);
+  if (cursor.span === null && heap !== null) takeSorted(reading, cursor, heap);
+  const { entries, more } = reading;
+  const isDone = more || (cursor.span === null && (heap === null || heap.rows.length === 0));
+  return { response: { kind: "range", entries, count, more }, next: isDone ? null : cursor };
 };
+
+/** Reads keys at once. If the meter is exhausted afterwards, the response may be incomplete. */
+export const range = (state: KeyValueState, request: RangeRequest, meter: Meter): RangeResponse =>
+  rangePart(state, request, null, meter, Number.MAX_SAFE_INTEGER).response;

@@ -2,7 +2,7 @@ import type { Bytes } from "./bytes.ts";
 import type { Keys } from "./key-value-types.ts";
 
 /** Keys from `from` on that are below `end`, null for no end. */
-interface Span {
+export interface Span {
   readonly from: Bytes;
   readonly end: Bytes | null;
 }

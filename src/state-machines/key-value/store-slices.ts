@@ -1,6 +1,7 @@
 import type { Bytes } from "./bytes.ts";
 import type { KeyValueState } from "./key-value-state.ts";
 import { packedTexts, type TextEntries, textEntryWidth, textLengthAt, withoutWaste } from "./leaf-values.ts";
+import { withQueued } from "./queue-index.ts";
 import { keyBytes } from "./sums.ts";
 import { isThin, leafEnds, type StoreLeaf, treeAppend, treeLeaves, treeWrite } from "./tree.ts";
 
@@ -35,6 +36,7 @@ export const sliceOf = (
 /** A store with a slice behind what it has. */
 export const addSlice = (state: KeyValueState, { revision, leaves }: StoreChunk): KeyValueState => {
   for (const leaf of leaves) state.root = treeAppend(state.root, leaf, state.edition);
+  if (leaves.length > 0) state.queues = withQueued(state.queues, state.root, leaves[0]!.keys[0]!, null);
   state.revision = revision;
   return state;
 };
@@ -75,6 +77,7 @@ export const addTextSlice = (state: KeyValueState, { revision, entries }: TextCh
       state.root = treeAppend(state.root, { keys, values: packedTexts(entries, from, end) }, state.edition);
       from = end;
     }
+  if (entries.length > 0) state.queues = withQueued(state.queues, state.root, entries[0] as Bytes, null);
   state.revision = revision;
   return state;
 };

@@ -1,9 +1,12 @@
+import { isExhausted, type Meter } from "../work.ts";
 import type { Bytes } from "./bytes.ts";
-import { isKeyValueOperation, isPlainPut, needsCoordination } from "./command-shape.ts";
+import { commandRefusal, operationRefusal, operationsIn } from "./command-refusal.ts";
+import { isPlainPut } from "./command-shape.ts";
 import { visitKeys } from "./key-source.ts";
 import {
   endRevision,
   type KeyValueState,
+  leaseOfKey,
   oldestReadable,
   put,
   remove,
@@ -12,7 +15,6 @@ import {
 } from "./key-value-state.ts";
 import type {
   Keys,
-  KeyValue,
   KeyValueAnswer,
   KeyValueCompare,
   KeyValueLimits,
@@ -20,77 +22,25 @@ import type {
   KeyValueRefusal,
   KeyValueRefused,
   KeyValueResponse,
-  KeyValueTransaction,
+  RangeRequest,
 } from "./key-value-types.ts";
 import { createRevisionAt, lengthAt, modRevisionAt, valueAt, versionAt } from "./leaf-values.ts";
 import { ttlOf } from "./leases.ts";
-import { range } from "./range.ts";
+import { fitsReserve, leaseAfter } from "./queue-rules.ts";
+import { range, visitWork } from "./range.ts";
 import { refusal as refusalFor, revisionRefusal } from "./refusal.ts";
-import { liesIn, spanOf } from "./span.ts";
+import { spanOf } from "./span.ts";
 import { keyBytes } from "./sums.ts";
 import { type Place, treeFind } from "./tree.ts";
 
-/** Why these keys are refused, or null. */
-export const keysRefusal = ({ key, end = "" }: Keys, { keyBytesMax }: KeyValueLimits): KeyValueRefusal | null => {
-  if (key === "") return "empty key";
-  return key.length > keyBytesMax || end.length > keyBytesMax ? "key too large" : null;
-};
-
-const operationRefusal = (operation: KeyValueOperation, limits: KeyValueLimits): KeyValueRefusal | null => {
-  if (operation.kind === "transaction") return transactionRefusal(operation, limits);
-  const refusal = keysRefusal(operation, limits);
-  if (refusal !== null || operation.kind !== "put") return refusal;
-  return operation.value.length > limits.valueBytesMax ? "value too large" : null;
-};
-
-/** What a branch may write: keys that it puts, and spans that it deletes. */
-interface Writes {
-  readonly puts: Set<Bytes>;
-  readonly deletes: ReturnType<typeof spanOf>[];
+/** The conditions under which a command is applied. */
+export interface Terms {
+  readonly limits: KeyValueLimits;
+  readonly storeBytesMax: number;
+  readonly meter: Meter;
+  /** False for an entry that older releases may apply too: the meter has no limit, and queues have no special rules. */
+  readonly isMetered: boolean;
 }
-
-/** Adds what a nested transaction puts; false where something else of the same branch writes the same key. */
-const addNested = (writes: Writes, success: Writes, failure: Writes): boolean => {
-  const isDeleted = (key: Bytes): boolean => writes.deletes.some((span) => liesIn(key, span));
-  for (const key of success.puts) if (writes.puts.has(key) || isDeleted(key)) return false;
-  // Only one of the two is done, so both may put the same key.
-  for (const key of failure.puts) if (writes.puts.has(key) || isDeleted(key)) return false;
-  for (const key of [...success.puts, ...failure.puts]) writes.puts.add(key);
-  writes.deletes.push(...success.deletes, ...failure.deletes);
-  return true;
-};
-
-/** What a branch may write, or null where it may write a key twice. */
-const writesOf = (operations: readonly KeyValueOperation[]): Writes | null => {
-  const deletes = operations.flatMap((operation) => (operation.kind === "delete" ? [spanOf(operation)] : []));
-  const writes: Writes = { puts: new Set(), deletes };
-  for (const operation of operations) {
-    if (operation.kind !== "transaction") continue;
-    const [success, failure] = [writesOf(operation.success), writesOf(operation.failure)];
-    if (success === null || failure === null || !addNested(writes, success, failure)) return null;
-  }
-  for (const operation of operations) {
-    if (operation.kind !== "put") continue;
-    const { key } = operation;
-    if (writes.puts.has(key) || writes.deletes.some((span) => liesIn(key, span))) return null;
-    writes.puts.add(key);
-  }
-  return writes;
-};
-
-const transactionRefusal = (transaction: KeyValueTransaction, limits: KeyValueLimits): KeyValueRefusal | null => {
-  const { compare, success, failure } = transaction;
-  for (const list of [compare, success, failure]) if (list.length > limits.operationsMax) return "too many operations";
-  for (const keys of compare) {
-    const refusal = keysRefusal(keys, limits);
-    if (refusal !== null) return refusal;
-  }
-  for (const operation of [...success, ...failure]) {
-    const refusal = operationRefusal(operation, limits);
-    if (refusal !== null) return refusal;
-  }
-  return writesOf(success) === null || writesOf(failure) === null ? "duplicate key" : null;
-};
 
 /** A key that exists. */
 type Found = Place & { readonly lease: number };
@@ -112,19 +62,19 @@ const actual = (target: KeyValueCompare["target"], { values, at, lease }: Found)
   return target === "mod" ? modRevisionAt(values, at) : versionAt(values, at);
 };
 
-const holds = (state: KeyValueState, compare: KeyValueCompare): boolean => {
+/** Meaningless if the meter is exhausted afterwards. */
+const holds = (state: KeyValueState, compare: KeyValueCompare, meter: Meter): boolean => {
   let found = false;
   let all = true;
-  visitKeys(state, compare, null, (_key, values, at, lease) => {
+  visitKeys(state, spanOf(compare), null, false, (key, values, at) => {
     found = true;
-    all = fulfils(compare, { values, at, lease });
+    meter.spent += visitWork + (compare.target === "value" ? lengthAt(values, at) : 0);
+    const lease = compare.target === "lease" ? leaseOfKey(state, key) : 0;
+    all = !isExhausted(meter) && fulfils(compare, { values, at, lease });
     return all;
   });
   return found ? all : fulfils(compare, null);
 };
-
-/** What is there under keys. */
-const entriesUnder = (state: KeyValueState, keys: Keys): readonly KeyValue[] => range(state, keys).entries;
 
 /** Takes keys out; returns how many there were. */
 const removeAll = (state: KeyValueState, keys: Keys): number => {
@@ -137,20 +87,37 @@ type Put = KeyValueOperation & { readonly kind: "put" };
 
 const putDone: KeyValueResponse = { kind: "put" };
 
-const performPut = (state: KeyValueState, command: Put): KeyValueResponse => {
+const performPut = (state: KeyValueState, command: Put, { meter, isMetered }: Terms): KeyValueResponse => {
   const { key, value, lease = 0 } = command;
-  const previous = command.previous === true ? (entriesUnder(state, { key })[0] ?? null) : undefined;
-  put(state, key, value, lease);
+  const previous = command.previous === true ? (range(state, { key }, meter).entries[0] ?? null) : undefined;
+  put(state, key, value, isMetered ? leaseAfter(state, command) : lease);
   return previous === undefined ? putDone : { kind: "put", previous };
 };
+
+/** The history records each deleted key, unless there are more than it holds. */
+const deletedKeysCountedMax = 100_000;
 
 const performDelete = (
   state: KeyValueState,
   operation: KeyValueOperation & { readonly kind: "delete" },
-): KeyValueResponse => {
-  if (operation.previous !== true) return { kind: "delete", deleted: removeAll(state, operation) };
-  const previous = entriesUnder(state, operation);
-  return { kind: "delete", deleted: removeAll(state, operation), previous };
+  meter: Meter,
+): KeyValueResponse | KeyValueRefused => {
+  const previous = operation.previous === true ? range(state, operation, meter).entries : undefined;
+  if (isExhausted(meter)) return refusalFor(state, "too large");
+  const deleted = removeAll(state, operation);
+  meter.spent += Math.min(deleted, deletedKeysCountedMax) * visitWork;
+  return previous === undefined ? { kind: "delete", deleted } : { kind: "delete", deleted, previous };
+};
+
+const performRange = (
+  state: KeyValueState,
+  request: RangeRequest,
+  meter: Meter,
+): KeyValueResponse | KeyValueRefused => {
+  const { revision = 0 } = request;
+  const response =
+    (revision === 0 ? null : revisionRefusal(state, revision, oldestReadable(state))) ?? range(state, request, meter);
+  return isExhausted(meter) ? refusalFor(state, "too large") : response;
 };
 
 const hasEndedLease = ({ coordination }: KeyValueState, { lease = 0 }: Put): boolean =>
@@ -160,15 +127,17 @@ const hasEndedLease = ({ coordination }: KeyValueState, { lease = 0 }: Put): boo
 const putRefusal = (
   state: KeyValueState,
   command: Put,
-  limits: KeyValueLimits,
-  storeBytesMax: number,
+  { limits, storeBytesMax, meter, isMetered }: Terms,
 ): KeyValueRefusal | null => {
-  const refusal = isPlainPut(command) ? operationRefusal(command, limits) : commandRefusal(state, command, limits);
+  const refusal = isPlainPut(command)
+    ? operationRefusal(command, limits)
+    : commandRefusal(state, command, limits, meter);
   if (refusal !== null) return refusal;
   if (hasEndedLease(state, command)) return "lease ended";
   const { key, value } = command;
   // Only a store that is nearly full looks at what the put replaces.
   if (state.root.bytes + key.length + value.length + keyBytes <= storeBytesMax) return null;
+  if (isMetered && fitsReserve(state, command)) return null;
   const before = treeFind(state.root, key);
   const grows =
     before === null ? key.length + value.length + keyBytes : value.length - lengthAt(before.values, before.at);
@@ -176,18 +145,22 @@ const putRefusal = (
 };
 
 /** Does an operation at the next revision. Later operations of the same command see what it writes. */
-const perform = (state: KeyValueState, operation: KeyValueOperation): KeyValueResponse | KeyValueRefused => {
-  if (operation.kind === "range") {
-    const { revision = 0 } = operation;
-    return (revision === 0 ? null : revisionRefusal(state, revision, oldestReadable(state))) ?? range(state, operation);
-  }
+const perform = (
+  state: KeyValueState,
+  operation: KeyValueOperation,
+  terms: Terms,
+): KeyValueResponse | KeyValueRefused => {
+  const { meter } = terms;
+  if (isExhausted(meter)) return refusalFor(state, "too large");
+  if (operation.kind === "range") return performRange(state, operation, meter);
   if (operation.kind === "put")
-    return hasEndedLease(state, operation) ? refusalFor(state, "lease ended") : performPut(state, operation);
-  if (operation.kind === "delete") return performDelete(state, operation);
-  const succeeded = operation.compare.every((compare) => holds(state, compare));
+    return hasEndedLease(state, operation) ? refusalFor(state, "lease ended") : performPut(state, operation, terms);
+  if (operation.kind === "delete") return performDelete(state, operation, meter);
+  const succeeded = operation.compare.every((compare) => holds(state, compare, meter));
+  if (isExhausted(meter)) return refusalFor(state, "too large");
   const responses: KeyValueResponse[] = [];
   for (const each of succeeded ? operation.success : operation.failure) {
-    const response = perform(state, each);
+    const response = perform(state, each, terms);
     if (response.kind === "refused") return response;
     responses.push(response);
   }
@@ -200,15 +173,18 @@ const hasWritten = (response: KeyValueResponse): boolean => {
   return response.kind === "put";
 };
 
-/** Why a command is refused whatever is in the store, or null. */
-const commandRefusal = (
-  { coordination }: KeyValueState,
-  command: KeyValueOperation,
-  limits: KeyValueLimits,
-): KeyValueRefusal | null => {
-  // Until every replica knows the new fields, all refuse them alike.
-  if (!isKeyValueOperation(command) || (coordination === null && needsCoordination(command))) return "malformed";
-  return operationRefusal(command, limits);
+/** Whether an operation may exhaust its meter after it has written something. */
+const mayBeTooLarge = (command: KeyValueOperation, { limits, meter }: Terms): boolean => {
+  if (command.kind !== "transaction") return false;
+  const readWorkMax = limits.keyBytesMax + limits.valueBytesMax + 2 * keyBytes;
+  let work = meter.spent;
+  for (const each of operationsIn(command)) {
+    const selectors = each.kind === "transaction" ? each.compare : [each];
+    if (selectors.some((keys) => "end" in keys)) return true;
+    const reads = each.kind === "transaction" || each.kind === "range" || each.previous === true;
+    work += selectors.length * (reads ? readWorkMax : visitWork);
+  }
+  return work > meter.max;
 };
 
 /** Whether `perform` may refuse an operation, on any of its branches. */
@@ -228,15 +204,10 @@ const growthMax = (operation: KeyValueOperation): number => {
 };
 
 /** A put by itself: whether it is refused is known before anything is written, and the tree is written in place. */
-export const applyPut = (
-  state: KeyValueState,
-  command: Put,
-  limits: KeyValueLimits,
-  storeBytesMax: number,
-): KeyValueAnswer => {
-  const why = putRefusal(state, command, limits, storeBytesMax);
+export const applyPut = (state: KeyValueState, command: Put, terms: Terms): KeyValueAnswer => {
+  const why = putRefusal(state, command, terms);
   if (why !== null) return refusalFor(state, why);
-  const response = performPut(state, command);
+  const response = performPut(state, command, terms);
   endRevision(state);
   return { kind: "done", revision: state.revision, response };
 };
@@ -245,24 +216,25 @@ export const applyPut = (
  * Does a command, wholly or not at all. A command that writes makes a new revision, one for all that it writes; one that
  * deletes nothing, or only reads, makes none. One that may be refused halfway is done on a view.
  */
-export const applyOperation = (
-  state: KeyValueState,
-  command: KeyValueOperation,
-  limits: KeyValueLimits,
-  storeBytesMax: number,
-): KeyValueAnswer => {
-  const why = commandRefusal(state, command, limits);
+export const applyOperation = (state: KeyValueState, command: KeyValueOperation, terms: Terms): KeyValueAnswer => {
+  const { limits, storeBytesMax, meter, isMetered } = terms;
+  const why = commandRefusal(state, command, limits, meter);
   if (why !== null) return refusalFor(state, why);
   const { edition } = state;
   const { bytes } = state.root;
-  const isSafe = bytes + growthMax(command) <= storeBytesMax && !mayBeRefused(state, command);
+  const isSafe =
+    bytes + growthMax(command) <= storeBytesMax &&
+    !mayBeRefused(state, command) &&
+    !(isMetered && mayBeTooLarge(command, terms));
   const draft = isSafe ? state : viewOf(state);
-  const response = perform(draft, command);
-  if (response.kind === "refused" || draft.root.bytes > Math.max(storeBytesMax, bytes)) {
+  const response = perform(draft, command, terms);
+  const lacksSpace = draft.root.bytes > Math.max(storeBytesMax, bytes) && !(isMetered && fitsReserve(state, command));
+  if (response.kind === "refused" || lacksSpace) {
     state.edition = edition;
     return response.kind === "refused" ? response : refusalFor(state, "no space");
   }
   state.root = draft.root;
+  state.queues = draft.queues;
   state.history = draft.history;
   state.coordination = draft.coordination;
   if (hasWritten(response)) endRevision(state);

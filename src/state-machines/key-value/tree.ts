@@ -291,8 +291,13 @@ const joined = (left: TreeNode, right: TreeNode): readonly TreeNode[] => {
 };
 
 /** A leaf without the keys from one index up to another. */
-const without = ({ keys, values }: TreeNode, from: number, to: number): TreeNode =>
-  leaf(keys.toSpliced(from, to - from), valuesWithout(values!, from, to));
+const without = (before: TreeNode, from: number, to: number): TreeNode => {
+  const { keys, values } = before;
+  const left = keys.toSpliced(from, to - from);
+  const after = node(left, valuesWithout(values!, from, to), null, left.length, before, 0) as Own;
+  for (let at = from; at < to; at++) addEntry(after, keyHash(keys[at]!), keys[at]!.length, values!, at, -1);
+  return after;
+};
 
 const deleteIn = (node: TreeNode, key: string): TreeNode => {
   if (node.children === null) {
@@ -384,6 +389,18 @@ export const treeVisit = (
   for (let at = countBelow(keys, from); at < keys.length; at++) {
     const key = keys[at]!;
     if ((end !== null && key >= end) || !visit(key, values!, at)) return false;
+  }
+  return true;
+};
+
+/** Like `treeVisit`, but descending. */
+export const treeVisitDown: typeof treeVisit = ({ keys, values, children }, from, end, visit) => {
+  for (let at = (end === null ? keys.length : countBelow(keys, end)) - 1; at >= 0; at--) {
+    const goesOn =
+      children === null
+        ? keys[at]! >= from && visit(keys[at]!, values!, at)
+        : treeVisitDown(children[at]!, from, end, visit);
+    if (!goesOn) return false;
   }
   return true;
 };

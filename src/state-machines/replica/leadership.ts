@@ -5,6 +5,7 @@ import { endTransfers, refuseUnapplied } from "./operations.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { clientsOf } from "./replica-state.ts";
 import { redirect } from "./replies.ts";
+import { startCounting } from "./service-time.ts";
 
 /** This replica no longer leads: clients that wait here turn to the next leader. */
 const releaseClients = (s: Replica, io: ReplicaIO): void => {
@@ -32,7 +33,7 @@ const notifySeekers = (s: Replica, io: ReplicaIO): void => {
 export const onLeadership = (
   s: Replica,
   io: ReplicaIO,
-  { countMs }: Settings,
+  settings: Settings,
   role: Role,
   term: Term,
   leader: NodeId | null,
@@ -46,26 +47,6 @@ export const onLeadership = (
   if (led && role !== "leader") releaseClients(s, io);
   if (isNew) notifySeekers(s, io);
   if (led || role !== "leader") return;
-  // Time that it counted in an earlier term and never logged would shorten the leases that were renewed since.
-  s.timeMs = s.committedMs;
-  s.carriedMs = s.committedMs;
   s.handsOver = s.isFull && io.log.diskSpace !== undefined;
-  io.timers.count.set(countMs);
-};
-
-/** While the state machine waits for a time, a change of leader loses at most this much of it. */
-const duePassMs = 500;
-
-/**
- * The leader counts the service's time by a timer and reads no clock: time in which it was paused, or nobody led, does not
- * count, since clients could not be heard in it.
- */
-export const countTime = (s: Replica, io: ReplicaIO, { countMs, passMs }: Settings): void => {
-  if (s.role !== "leader") return;
-  s.timeMs += countMs;
-  io.timers.count.set(countMs);
-  const intervalMs = s.dueMs === Number.MAX_SAFE_INTEGER ? passMs : Math.min(passMs, duePassMs);
-  if (s.timeMs - s.carriedMs < intervalMs && s.timeMs < s.dueMs) return;
-  s.carriedMs = s.timeMs;
-  io.log.propose(++s.lastId, { kind: "pass", timeMs: s.timeMs });
+  startCounting(s, io, settings);
 };

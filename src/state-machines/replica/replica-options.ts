@@ -54,7 +54,7 @@ export type ReplicaSpec<Command, Answer, Query, Result> = {
     forwards: Sessions<ForwardMessage<Answer, Result>>;
   };
   state: ReplicaState<Query>;
-  timers: { count: []; slice: []; part: [id: number] };
+  timers: { count: []; slice: []; serve: []; part: [id: number] };
 };
 
 /** Inside the replica commands, queries and answers are opaque. */

@@ -7,6 +7,7 @@ import { type HashReports, noReports } from "../hash-reports.ts";
 import type { Answered } from "../host/host-options.ts";
 import type { OperatorAction, ReplicaStatus } from "../replica-port.ts";
 import type { ToClient } from "../service-messages.ts";
+import { type Asked, emptySchedule, type Schedule } from "./query-schedule.ts";
 
 /** A run of commands, and who sent it. */
 export interface Sent {
@@ -18,21 +19,6 @@ export interface Sent {
 export type Waiting =
   | { readonly kind: "open"; readonly client: number; readonly token: number; term: Term }
   | { readonly kind: "execute"; readonly sent: readonly Sent[]; readonly commands: number; term: Term };
-
-/** Queries that a client sent together. */
-export interface Asked<Query> {
-  readonly client: number;
-  readonly ids: readonly number[];
-  readonly queries: readonly Query[];
-}
-
-/** A query that the machine answers in parts, or holds. */
-export interface InParts {
-  readonly client: number;
-  readonly id: number;
-  /** Parts of the answer that were sent; 0 while the query is held. */
-  parts: number;
-}
 
 /** Answers of one message. A client that gets several can ask again while others are still on their way. */
 const answersMax = 64;
@@ -49,7 +35,9 @@ export const repliesTo = <Result>(
   answers.forEach((answer, at) => {
     const id = ids[at]!;
     if (answer.kind === "held") return;
-    if (answer.kind !== "answer") failed.push(id);
+    if (answer.kind === "too large")
+      replies.push({ kind: "queries refused", ids: [id], why: answer.kind, leader: null });
+    else if (answer.kind !== "answer") failed.push(id);
     else if (!answer.isLast) replies.push({ kind: "part", id, index, number: 0, result: answer.result, isLast: false });
     else {
       if (whole === null || whole.ids.length === answersMax) {
@@ -73,6 +61,10 @@ export interface ReplicaState<Query> {
   timeMs: number;
   /** The time that the last entry carried. */
   carriedMs: number;
+  /** The time that this leader has counted in its term, until the term is no longer young. */
+  ledMs: number;
+  /** The delay of the timer by which it counts. */
+  stepMs: number;
   /** The time of the last committed entry. */
   committedMs: number;
   /** The last request to a port below. */
@@ -97,12 +89,8 @@ export interface ReplicaState<Query> {
   reading: Map<number, readonly Asked<Query>[]>;
   /** How many there are in all batches. */
   queries: number;
-  /** Those that the machine is answering in this step, by the number of their first query. */
-  asking: Map<number, Asked<Query>>;
-  /** Those whose answers go in parts, by the number of the query. */
-  inParts: Map<number, InParts>;
-  /** Clients that read more slowly than they are answered. */
-  readonly slowClients: Set<number>;
+  /** Queries that no longer wait for the log. */
+  readonly schedule: Schedule<Query>;
   /** Clients that asked here for what the leader alone gives: they are told as soon as there is another one. */
   seeking: Set<number>;
   /** Sessions that this leader has put an end to, to make room; those whose end was applied are taken out. */
@@ -134,6 +122,8 @@ export const newReplica = <Query>(): ReplicaState<Query> => ({
   leader: null,
   timeMs: 0,
   carriedMs: 0,
+  ledMs: 0,
+  stepMs: 0,
   committedMs: 0,
   lastId: 0,
   applied: 0,
@@ -147,9 +137,7 @@ export const newReplica = <Query>(): ReplicaState<Query> => ({
   batch: [],
   reading: new Map(),
   queries: 0,
-  asking: new Map(),
-  inParts: new Map(),
-  slowClients: new Set(),
+  schedule: emptySchedule(),
   seeking: new Set(),
   closing: new Set(),
   forwarding: noForwarding(),

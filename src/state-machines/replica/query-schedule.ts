@@ -1,0 +1,175 @@
+/** Queries that a client sent together. */
+export interface Asked<Query> {
+  readonly client: number;
+  readonly ids: readonly number[];
+  readonly queries: readonly Query[];
+}
+
+/** A query that the state machine answers in parts, or holds. */
+export interface OpenQuery {
+  readonly client: number;
+  readonly id: number;
+  /** Parts of the answer that were sent; 0 while the query is held. */
+  readonly parts: number;
+}
+
+/** First in, first out, as two stacks: `shift` takes linear time in a long array. */
+interface Queue<T> {
+  front: T[];
+  back: T[];
+}
+
+const isEmpty = ({ front, back }: Queue<unknown>): boolean => front.length === 0 && back.length === 0;
+
+const dequeue = <T>(queue: Queue<T>): T | undefined => {
+  if (queue.front.length === 0) [queue.front, queue.back] = [queue.back.reverse(), queue.front];
+  return queue.front.pop();
+};
+
+/** The pending queries of one client. */
+interface Reader<Query> {
+  /** Those that the state machine has not seen yet. */
+  readonly asked: Queue<Asked<Query>>;
+  /** The numbers of open queries that can go on. Some may have ended since. */
+  readonly due: Queue<number>;
+  /** The numbers of its open queries, by the client's ids. */
+  readonly numbers: Map<number, number>;
+  /** Queries in `asked` and `numbers`. */
+  size: number;
+  /** Open queries that are answered in parts. */
+  streams: number;
+  /** New and open queries alternate, so that neither kind starves the other. */
+  prefersNew: boolean;
+  /** Whether the client is in `ready`. */
+  isReady: boolean;
+}
+
+/** What the state machine does next: new queries, or the open query with this number. */
+export type Task<Query> = Asked<Query> | number;
+
+/** Round-robin scheduling of the queries of all clients. */
+export interface Schedule<Query> {
+  readonly readers: Map<number, Reader<Query>>;
+  /** Clients that may have a task, in the order of their turns. */
+  readonly ready: Queue<number>;
+  /** Clients that read more slowly than they are answered. They get no turn. */
+  readonly slowClients: Set<number>;
+  readonly open: Map<number, OpenQuery>;
+  /** Queries of all readers. */
+  size: number;
+  /** The task that the state machine has in this step. */
+  running: Task<Query> | null;
+  /** Work since the replica last attended to other input. */
+  work: number;
+}
+
+type AnySchedule = Schedule<unknown>;
+
+/** A client with this many answers in parts starts no further query: each keeps a view of the state in memory. */
+const streamsMax = 8;
+
+/** No queries. */
+export const emptySchedule = <Query>(): Schedule<Query> => ({
+  readers: new Map(),
+  ready: { front: [], back: [] },
+  slowClients: new Set(),
+  open: new Map(),
+  size: 0,
+  running: null,
+  work: 0,
+});
+
+/** Counts queries of a client that come or go. Returns its reader. */
+const resize = (schedule: AnySchedule, client: number, change: number): Reader<unknown> => {
+  const reader = schedule.readers.get(client) ?? {
+    asked: { front: [], back: [] },
+    due: { front: [], back: [] },
+    numbers: new Map(),
+    size: 0,
+    streams: 0,
+    prefersNew: true,
+    isReady: false,
+  };
+  schedule.readers.set(client, reader);
+  reader.size += change;
+  schedule.size += change;
+  return reader;
+};
+
+/** Gives a client a turn, unless it is waiting for one. */
+export const makeReady = ({ readers, ready }: AnySchedule, client: number): void => {
+  const reader = readers.get(client);
+  if (reader === undefined || reader.isReady) return;
+  reader.isReady = true;
+  ready.back.push(client);
+};
+
+/** Adds new queries at the back, or returns the unanswered rest of a task to the front. */
+export const addAsked = (schedule: AnySchedule, asked: Asked<unknown>, side: "front" | "back"): void => {
+  if (asked.ids.length === 0) return;
+  resize(schedule, asked.client, asked.ids.length).asked[side].push(asked);
+  makeReady(schedule, asked.client);
+};
+
+/** An open query can go on. */
+export const addDue = (schedule: AnySchedule, number: number): void => {
+  const client = schedule.open.get(number)?.client;
+  if (client === undefined) return;
+  schedule.readers.get(client)!.due.back.push(number);
+  makeReady(schedule, client);
+};
+
+/** Remembers a query that is not answered completely. */
+export const addOpen = (schedule: AnySchedule, number: number, query: OpenQuery): void => {
+  const reader = resize(schedule, query.client, 1);
+  schedule.open.set(number, query);
+  reader.numbers.set(query.id, number);
+  if (query.parts > 0) reader.streams++;
+};
+
+/** Forgets an open query, and returns it. */
+export const removeOpen = (schedule: AnySchedule, number: number): OpenQuery => {
+  const query = schedule.open.get(number)!;
+  const reader = resize(schedule, query.client, -1);
+  schedule.open.delete(number);
+  reader.numbers.delete(query.id);
+  if (query.parts > 0) reader.streams--;
+  return query;
+};
+
+/** Forgets a client that has no open queries. */
+export const removeClient = (schedule: AnySchedule, client: number): void => {
+  schedule.size -= schedule.readers.get(client)?.size ?? 0;
+  schedule.readers.delete(client);
+  schedule.slowClients.delete(client);
+};
+
+const taskOf = (schedule: AnySchedule, reader: Reader<unknown>): Task<unknown> | null => {
+  const mayStart = !isEmpty(reader.asked) && reader.streams < streamsMax;
+  while (!(mayStart && reader.prefersNew) && !isEmpty(reader.due)) {
+    const number = dequeue(reader.due)!;
+    if (schedule.open.has(number)) return number;
+  }
+  if (!mayStart) return null;
+  const asked = dequeue(reader.asked)!;
+  resize(schedule, asked.client, -asked.ids.length);
+  return asked;
+};
+
+/** Takes a task of the client whose turn it is; null if no client has one. */
+export const nextTask = (schedule: AnySchedule): Task<unknown> | null => {
+  const { readers, ready, slowClients } = schedule;
+  while (!isEmpty(ready)) {
+    const client = dequeue(ready)!;
+    const reader = readers.get(client);
+    if (reader === undefined) continue;
+    reader.isReady = false;
+    if (reader.size === 0) readers.delete(client);
+    const task = slowClients.has(client) ? null : taskOf(schedule, reader);
+    if (task === null) continue;
+    reader.prefersNew = typeof task === "number";
+    makeReady(schedule, client);
+    return task;
+  }
+  return null;
+};
