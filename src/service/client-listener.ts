@@ -50,6 +50,8 @@ const dropReportMs = 10_000;
 
 /** Receives the events of clients. Each client has a number, which is never reused. */
 export interface ClientListenerEvents {
+  /** A connection has exchanged greetings. */
+  readonly onWelcome?: (client: number, socket: Socket) => void;
   readonly onMessage: (client: number, message: ToReplica<unknown>) => void;
   readonly onOperator: (client: number, request: OperatorRequest) => void;
   /** Takes over a paused connection that speaks HTTP. */
@@ -215,6 +217,7 @@ export class ClientListener {
           if (isWelcome) return this.#hear(client, value);
           clearTimeout(late);
           isWelcome = this.#welcome(client, frames, value);
+          if (isWelcome) this.#events.onWelcome?.(client, socket);
           frames.limits = { frameBytesMax: messageBytesMax, queueBytesMax };
         },
         onDrained: () => {

@@ -23,6 +23,7 @@ import type { HttpGateway } from "./http/http-gateway.ts";
 import { MemberBook } from "./member-book.ts";
 import { metricsText } from "./metrics.ts";
 import { packageVersion } from "./package-version.ts";
+import { ClientTrust } from "./pbft/client-trust.ts";
 import { notOfferedByPbft, pbftMessageBytesMax } from "./pbft/limits.ts";
 import type { PbftBuild } from "./pbft/lying-build.ts";
 import { pbftHostOptions } from "./pbft/replica-stack.ts";
@@ -94,6 +95,8 @@ export class ReplicaServer implements AsyncDisposable {
   #host!: NodeHost<ReplicaPort>;
   #clients!: ClientListener;
   #clientServer!: ClientSocketServer;
+  /** Only with PBFT and TLS. */
+  #trust: ClientTrust | undefined;
   #gateway: Promise<HttpGateway> | null = null;
   #admin: AdminListener | null = null;
   /** The addresses of the members. */
@@ -253,14 +256,21 @@ export class ReplicaServer implements AsyncDisposable {
     const own = members.find(({ id }) => id === member)!;
     this.#book = await MemberBook.open(member, configuration.directory, members);
     this.#clientServer = await openServer(security, cluster, member);
+    const { authorities } = this.#clientServer;
+    if (configuration.pbft && authorities)
+      this.#trust = new ClientTrust(cluster, authorities, (error) => this.#refused(error));
     this.#clients = new ClientListener(
       this.#clientServer,
       { cluster, member, messages: configuration.pbft && isClientMessage },
       {
+        onWelcome: (client, socket) => this.#trust?.opened(client, socket),
         onMessage: (client, message) => this.#receive(client, message),
         onOperator: (client, request) => this.#operator(client, request),
         onHttp: (socket) => this.#serveHttp(socket),
-        onLeft: (client) => this.#replica.left(client),
+        onLeft: (client) => {
+          this.#trust?.closed(client);
+          this.#replica.left(client);
+        },
         onKeepsUp: (client, keepsUp) => this.#replica.keepsUp(client, keepsUp),
         onRefused: (error, count) => this.#refused(error, count),
       },
@@ -313,7 +323,7 @@ export class ReplicaServer implements AsyncDisposable {
       ...(storage === undefined ? {} : { storage }),
       ...(configuration.pbft === undefined
         ? raftHostOptions(this.#options)
-        : pbftHostOptions(configuration, service.machine, pbft)),
+        : pbftHostOptions(configuration, service.machine, pbft, this.#trust)),
       cluster,
       self: member,
       ...this.#book.peers,
@@ -341,6 +351,7 @@ export class ReplicaServer implements AsyncDisposable {
 
   #receive(client: number, message: ToReplica<unknown>): void {
     this.#clientMessages++;
+    this.#trust?.received(client, message);
     this.#replica.receive(client, message);
   }
 

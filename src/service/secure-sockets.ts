@@ -1,3 +1,4 @@
+import type { X509Certificate } from "node:crypto";
 import { createServer, type Server, type Socket } from "node:net";
 import {
   connect as connectTls,
@@ -9,6 +10,7 @@ import {
 import type { NodeId } from "../model/index.ts";
 import { onAbort } from "../node/abort-actions.ts";
 import { CertificateError, nameIn, readClientCredentials, readCredentials, type Security } from "../node/index.ts";
+import { authoritiesIn } from "../node/security/authorities.ts";
 import type { Credentials } from "../node/security/credentials.ts";
 import { connectMsMax, openSocket } from "../node/transport/open-socket.ts";
 import type { Dial } from "./server-connections.ts";
@@ -26,6 +28,8 @@ export interface ClientSocketServer {
   readonly reload: () => Promise<void>;
   /** Expiry of the certificate or the CA, whichever is first, in milliseconds since 1970; null without TLS. */
   readonly expiresAtMs: () => number | null;
+  /** The authorities that new connections are checked against; absent without TLS. */
+  readonly authorities?: () => readonly X509Certificate[];
 }
 
 const tlsVersion = { minVersion: "TLSv1.3" } as const;
@@ -49,6 +53,7 @@ export const openServer = async (security: Security, cluster: string, member: No
     return { server: createServer(), whyNot: () => null, reload: async () => {}, expiresAtMs: () => null };
   const { expiresAtMs: firstExpiresAtMs, ...first } = await readCredentials(security, cluster, member);
   let expiresAtMs = firstExpiresAtMs;
+  let authorities = authoritiesIn(first.ca);
   const server: TlsServer = createTlsServer({
     ...first,
     ...tlsVersion,
@@ -63,8 +68,10 @@ export const openServer = async (security: Security, cluster: string, member: No
       const { expiresAtMs: freshExpiresAtMs, ...fresh } = await readCredentials(security, cluster, member);
       server.setSecureContext({ ...fresh, ...tlsVersion });
       expiresAtMs = freshExpiresAtMs;
+      authorities = authoritiesIn(fresh.ca);
     },
     expiresAtMs: () => expiresAtMs,
+    authorities: () => authorities,
   };
 };
 

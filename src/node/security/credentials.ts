@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import type { NodeId } from "../../model/index.ts";
 import { CertificateError } from "../errors.ts";
 import type { Security } from "../node-host-options.ts";
+import { authoritiesIn, issuerOf } from "./authorities.ts";
 import { type CertificateName, nameIn } from "./member-name.ts";
 import { renewalText } from "./renewal-text.ts";
 
@@ -27,9 +28,9 @@ const read = async (what: string, path: string): Promise<Buffer> => {
   }
 };
 
-const parse = (what: string, path: string, bytes: Buffer): X509Certificate => {
+const parse = <T>(what: string, path: string, parser: () => T): T => {
   try {
-    return new X509Certificate(bytes);
+    return parser();
   } catch (cause) {
     throw new CertificateError(`the ${what} ${path} is not a PEM certificate`, { cause });
   }
@@ -75,11 +76,12 @@ const readFiles = async (
     read("certificate", certificateFile),
     read("key", keyFile),
   ]);
-  const authority = parse("CA certificate", authorityFile, ca);
-  const certificate = parse("certificate", certificateFile, cert);
+  const authorities = parse("CA certificate", authorityFile, () => authoritiesIn(ca));
+  const certificate = parse("certificate", certificateFile, () => new X509Certificate(cert));
   if (!certificate.checkPrivateKey(parseKey(keyFile, key)))
     throw new CertificateError(`the key ${keyFile} does not belong to the certificate ${certificateFile}`);
-  if (!certificate.checkIssued(authority) || !certificate.verify(authority.publicKey))
+  const authority = issuerOf(certificate, authorities);
+  if (authority === undefined)
     throw new CertificateError(`the certificate ${certificateFile} was not issued by ${authorityFile}`);
   const name = nameIn(certificate.subjectAltName);
   checkValidity(

@@ -1,10 +1,11 @@
 import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
-import type { NodeId, Signed } from "../../model/index.ts";
-import { type Authenticator, nameIn } from "../../node/index.ts";
+import { assert, type NodeId, type Signed } from "../../model/index.ts";
+import type { Authenticator } from "../../node/index.ts";
 import { authenticatorOf } from "../../node/security/signatures.ts";
 import { ConfigurationError } from "../configuration-error.ts";
 import type { ReplicaConfiguration } from "../replica-configuration.ts";
+import type { ClientTrust } from "./client-trust.ts";
 import {
   type ClientSignature,
   clientNumber,
@@ -34,20 +35,23 @@ const remember = <K, V>(map: Map<K, V>, key: K, value: V, sizeMax: number): void
   if (map.size > sizeMax) map.delete(map.keys().next().value!);
 };
 
-/** The public key in a credential; null if it is not that of a client of this cluster. */
-const clientKeyOf = ({ cluster, security }: ReplicaConfiguration): ((credential: Uint8Array) => KeyObject | null) => {
-  if (security.kind === "open")
-    return (credential) => createPublicKey({ key: Buffer.from(credential), type: "spki", format: "der" });
-  const authority = new X509Certificate(readFileSync(security.authorityFile));
-  return (credential) => {
-    const certificate = new X509Certificate(credential);
-    const name = nameIn(certificate.subjectAltName);
-    // A member must not act as a client: one that lies could write what it likes.
-    const isClient = name?.kind === "client" && name.cluster === cluster;
-    return isClient && certificate.checkIssued(authority) && certificate.verify(authority.publicKey)
-      ? certificate.publicKey
-      : null;
-  };
+/** The content of a client's credential. */
+interface Credential {
+  readonly key: KeyObject;
+  /** Never cached: authorities are replaced, and certificates expire. */
+  readonly isTrusted: (client: NodeId) => boolean;
+}
+
+/** A certificate, or a bare key where the cluster has no certificates; null if it is malformed. */
+const credentialOf = (bytes: Uint8Array, trust: ClientTrust | undefined): Credential | null => {
+  try {
+    if (trust === undefined)
+      return { key: createPublicKey({ key: Buffer.from(bytes), type: "spki", format: "der" }), isTrusted: () => true };
+    const certificate = new X509Certificate(bytes);
+    return { key: certificate.publicKey, isTrusted: (client) => trust.trusts(client, certificate) };
+  } catch {
+    return null;
+  }
 };
 
 /** @throws ConfigurationError that names the file. */
@@ -70,28 +74,29 @@ export class ReplicaAuthenticator implements Authenticator {
   /** The place of this replica's code in requests. */
   readonly #place: number;
   readonly #replicas: Authenticator;
-  readonly #clientKeyOf: (credential: Uint8Array) => KeyObject | null;
-  /** By credential. */
-  readonly #clientKeys = new Map<string, KeyObject>();
+  readonly #trust: ClientTrust | undefined;
+  /** By their bytes. */
+  readonly #credentials = new Map<string, Credential>();
   /** By proof, the hash of what it proves. */
   readonly #verified = new Map<string, string>();
   /** By client. */
-  readonly #secrets = new Map<NodeId, Uint8Array>();
+  readonly #secrets = new Map<NodeId, { readonly secret: Uint8Array; readonly credential: Credential }>();
 
   /** @throws ConfigurationError. */
-  constructor(configuration: ReplicaConfiguration) {
-    const { member, members, pbft } = configuration;
+  constructor(configuration: ReplicaConfiguration, trust?: ClientTrust) {
+    const { member, members, pbft, security } = configuration;
+    assert((security.kind === "tls") === (trust !== undefined), "certificates are checked exactly if TLS is on");
     this.#self = member;
     this.#place = members.filter(({ id }) => id < member).length;
     this.#replicas = authenticatorOf(member, { own: signingKeyOf(pbft!.signingKeyFile), all: pbft!.publicKeys });
-    this.#clientKeyOf = clientKeyOf(configuration);
+    this.#trust = trust;
   }
 
   sign<T>(body: T): Signed<T> {
     const { client, outcome } = body as { readonly client?: NodeId; readonly outcome?: unknown };
     if (client === undefined || outcome === undefined) return this.#replicas.sign(body);
     // A client without a secret here has no connection either.
-    const secret = this.#secrets.get(client);
+    const secret = this.#secrets.get(client)?.secret;
     const signed = { signer: this.#self, body };
     return secret === undefined ? signed : { ...signed, proof: proofOfCodes([codeOf(secret, hashForCodes(signed))]) };
   }
@@ -101,8 +106,10 @@ export class ReplicaAuthenticator implements Authenticator {
     if (client === undefined) return this.#isReplica(signed);
     const signature = signatureIn(signed);
     if (signature !== null) return this.#isClient(signed, signature, to);
-    const secret = this.#secrets.get(signed.signer);
-    return secret !== undefined && hasCode(signed, this.#place, secret);
+    const known = this.#secrets.get(signed.signer);
+    return (
+      known !== undefined && hasCode(signed, this.#place, known.secret) && known.credential.isTrusted(signed.signer)
+    );
   }
 
   #isReplica(signed: Signed<unknown>): boolean {
@@ -117,24 +124,15 @@ export class ReplicaAuthenticator implements Authenticator {
   }
 
   #isClient(signed: Signed<unknown>, signature: ClientSignature, to: NodeId | undefined): boolean {
-    const { credential, nonce, secret } = signature;
-    if (clientNumber(credential, nonce) !== signed.signer) return false;
-    const key = this.#keyIn(credential);
-    if (key === null || !isSignedBy(signed, signature, key)) return false;
-    if (to === this.#self && secret !== undefined) remember(this.#secrets, signed.signer, secret, clientsMax);
+    const { credential: bytes, nonce, secret } = signature;
+    if (clientNumber(bytes, nonce) !== signed.signer) return false;
+    const name = Buffer.from(bytes).toString("latin1");
+    const credential = this.#credentials.get(name) ?? credentialOf(bytes, this.#trust);
+    if (credential === null || !isSignedBy(signed, signature, credential.key) || !credential.isTrusted(signed.signer))
+      return false;
+    remember(this.#credentials, name, credential, clientsMax);
+    if (to === this.#self && secret !== undefined)
+      remember(this.#secrets, signed.signer, { secret, credential }, clientsMax);
     return true;
-  }
-
-  #keyIn(credential: Uint8Array): KeyObject | null {
-    const name = Buffer.from(credential).toString("latin1");
-    const known = this.#clientKeys.get(name);
-    if (known !== undefined) return known;
-    try {
-      const key = this.#clientKeyOf(credential);
-      if (key !== null) remember(this.#clientKeys, name, key, clientsMax);
-      return key;
-    } catch {
-      return null;
-    }
   }
 }

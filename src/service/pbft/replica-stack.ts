@@ -5,6 +5,7 @@ import { ConfigurationError } from "../configuration-error.ts";
 import type { ConsensusOptions } from "../raft-stack.ts";
 import type { ReplicaConfiguration } from "../replica-configuration.ts";
 import { type StoreMachine, storeApplication } from "./application.ts";
+import type { ClientTrust } from "./client-trust.ts";
 import type { PbftBuild } from "./lying-build.ts";
 import { ReplicaAuthenticator } from "./replica-authenticator.ts";
 import { replicaDesk } from "./replica-desk.ts";
@@ -27,7 +28,7 @@ const resultBytesMax = 32_768;
 const frameBytesMax = 128 * 1024 * 1024;
 
 /**
- * A replica that agrees with the others by PBFT.
+ * A replica that agrees with the others by PBFT. With TLS it needs `trust`.
  *
  * @throws ConfigurationError if the signing key is invalid, or the machine is not the key-value store.
  */
@@ -35,6 +36,7 @@ export const pbftHostOptions = (
   configuration: ReplicaConfiguration,
   machine: StoreMachine,
   build?: PbftBuild,
+  trust?: ClientTrust,
 ): ConsensusOptions => {
   if (machine.name !== keyValueMachine().name)
     throw new ConfigurationError(`a cluster on PBFT runs the key-value store, not "${machine.name}".`);
@@ -57,7 +59,7 @@ export const pbftHostOptions = (
   const honest = stack(replica, { replicas: build?.peers?.(links) ?? links });
   return {
     stack: stack(replicaDesk(machine, replicas), { replica: build?.replica?.(honest) ?? honest }),
-    signing: new ReplicaAuthenticator(configuration),
+    signing: new ReplicaAuthenticator(configuration, trust),
     limits: { frameBytesMax },
     admitsForgetful: true,
   };

@@ -1,0 +1,115 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { type CertificateFiles, issueCertificates } from "../../src/node/index.ts";
+import {
+  type AnyService,
+  connect,
+  makeLocalCluster,
+  ReplicaServer,
+  readReplicaConfiguration,
+} from "../../src/service/index.ts";
+import { ClientAuthenticator } from "../../src/service/pbft/client-authenticator.ts";
+import { ClientTrust } from "../../src/service/pbft/client-trust.ts";
+import { ReplicaAuthenticator } from "../../src/service/pbft/replica-authenticator.ts";
+import { openServer } from "../../src/service/secure-sockets.ts";
+import { keyValueMachine, replicatedService } from "../../src/state-machines/index.ts";
+
+const cluster = "trust";
+const members = [0, 1, 2, 3];
+
+/** The files of a cluster, and the steps that replace its authority. */
+const clusterFiles = async () => {
+  const root = mkdtempSync(join(tmpdir(), "quorate-trust-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const local = await makeLocalCluster({ directory: join(root, "data"), cluster, replicas: 4, consensus: "pbft" });
+  const configurations = [...local.replicaFiles.values()].map((file) => readReplicaConfiguration(file));
+  const { authorityFile } = configurations[0]!.security as CertificateFiles;
+  const issue = (directory: string) => issueCertificates({ cluster, directory, members, clients: ["client"] });
+  const [before, next] = [await issue(dirname(authorityFile)), await issue(join(root, "next"))];
+  const authorities = [before, next].map((one) => readFileSync(one.authorityFile, "utf8"));
+  const steps = [
+    () => writeFileSync(authorityFile, authorities.join("\n")),
+    () =>
+      cpSync(join(root, "next"), dirname(authorityFile), {
+        recursive: true,
+        filter: (file) => file !== next.authorityFile,
+      }),
+    () => writeFileSync(authorityFile, authorities[1]!),
+  ];
+  return { clusterFile: local.clusterFile, configurations, before, next, steps };
+};
+
+it("serves running and new PBFT clients while the authority is replaced, and after they reconnect", async () => {
+  const { clusterFile, configurations, steps } = await clusterFiles();
+  const service = replicatedService(keyValueMachine()) as AnyService;
+  const onFailure = (error: Error) => expect.unreachable(error.message);
+  const start = () =>
+    Promise.all(configurations.map((configuration) => ReplicaServer.start({ configuration, service, onFailure })));
+  let servers = await start();
+  const stop = async () => void (await Promise.all(servers.map((server) => server.close())));
+  onTestFinished(stop);
+  const options = { cluster: clusterFile, timeoutMs: 60_000 };
+  await using running = await connect(options);
+  let revision = await running.put("key", "first");
+  for (const step of steps) {
+    step();
+    for (const server of servers) await server.reloadCertificates();
+    await using fresh = await connect(options);
+    for (const client of [running, fresh]) expect(await client.put("key", "value")).toBe(++revision);
+  }
+  await stop();
+  servers = await start();
+  expect(await running.put("key", "last")).toBe(revision + 1);
+});
+
+describe("a PBFT request of a client without a connection", () => {
+  afterEach(() => void vi.useRealTimers());
+
+  const replica = async () => {
+    const files = await clusterFiles();
+    const configuration = files.configurations[0]!;
+    const { authorities, reload } = await openServer(configuration.security, cluster, 0);
+    const refusals: string[] = [];
+    const trust = new ClientTrust(cluster, authorities!, ({ message }) => refusals.push(message));
+    const authenticator = new ReplicaAuthenticator(configuration, trust);
+    /** Gives a count of the proofs that the replica accepts: a greeting, a signed request, and one with codes. */
+    const proofsOf = async (pair: CertificateFiles | undefined): Promise<() => number> => {
+      const client = await ClientAuthenticator.open({ kind: "tls", ...pair! }, cluster, members);
+      const proofs = [{ to: 0 }, { timestamp: 1 }, { timestamp: 2 }].map((body) =>
+        client.sign({ client: client.self, ...body }),
+      );
+      return () => proofs.filter((proof) => authenticator.verify(proof)).length;
+    };
+    return { ...files, reload, refusals, proofsOf };
+  };
+
+  it("counts exactly while TLS trusts its authority", async () => {
+    const { before, next, steps, reload, refusals, proofsOf } = await replica();
+    const counts = await Promise.all([before, next].map(({ clients }) => proofsOf(clients.get("client"))));
+    const seen = [];
+    for (const step of [() => undefined, ...steps]) {
+      step();
+      await reload();
+      seen.push(counts.map((count) => count()).join());
+    }
+    expect(seen).toEqual(["3,0", "3,3", "3,3", "0,3"]);
+    expect(refusals.at(-1)).toContain("trust/client/client was not issued by an authority that this replica trusts");
+  });
+
+  it("is refused once its certificate has expired", async () => {
+    const { before, refusals, proofsOf } = await replica();
+    const count = await proofsOf(before.clients.get("client"));
+    expect(count()).toBe(3);
+    vi.setSystemTime(Date.now() + 400 * 86_400_000);
+    expect(count()).toBe(0);
+    expect(refusals.at(-1)).toContain("renew it");
+  });
+
+  it("is refused with the certificate of a member", async () => {
+    const { before, refusals, proofsOf } = await replica();
+    expect((await proofsOf(before.members.get(1)))()).toBe(0);
+    expect(refusals.at(-1)).toContain("requests need a client certificate");
+  });
+});
