@@ -53,6 +53,9 @@ export interface CoordinatorState {
   /** The next query of each watch. */
   readonly watches: Map<number, ChangesRequest>;
   readonly claims: Map<number, Claim>;
+  /** Waiters that are on their way into a queue, and those that have not started yet, in their order. */
+  readonly joining: Set<number>;
+  readonly backlog: Set<number>;
   /** Pending calls to the store. */
   readonly calls: Map<number, PendingCall>;
   /** Their numbers, by the id of the watch, claim or command. */
@@ -68,7 +71,7 @@ export type CoordinatorSpec = {
   provides: Coordinator;
   uses: { store: StoreService };
   state: CoordinatorState;
-  timers: { renew: [id: number]; expire: [id: number]; retry: [id: number] };
+  timers: { renew: [id: number]; expire: [id: number]; retry: [id: number]; admit: [] };
 };
 
 /** What its handlers get as `io`. */
@@ -95,10 +98,17 @@ export const endCall = (s: CoordinatorState, call: number): PendingCall | undefi
   return pending;
 };
 
+/** A waiter knows its place in the queue, or has ended: the next one may start. */
+export const endJoining = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
+  if (s.joining.delete(id) && s.backlog.size > 0) io.timers.admit.set(0);
+};
+
 /** Forgets a watch or claim, with its timers and calls. */
 export const forget = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
   s.watches.delete(id);
   s.claims.delete(id);
+  s.backlog.delete(id);
+  endJoining(s, io, id);
   io.timers.renew.cancel(id);
   io.timers.expire.cancel(id);
   io.timers.retry.cancel(id);

@@ -12,7 +12,7 @@ import {
   newCall,
   retryMs,
 } from "./coordinator-state.ts";
-import { contend, onEnqueued, onQueue, onWaited } from "./locks.ts";
+import { admit, contend, onEnqueued, onQueue, onWaited } from "./locks.ts";
 import { endWatch, onChanges, poll } from "./watches.ts";
 
 const onAnswer = (
@@ -76,7 +76,15 @@ export const coordinator = (changed: Partial<CoordinatorRules> = {}): Module<Coo
   return {
     name: "watches, leases and locks",
     source: "Gray and Cheriton 1989; Hunt et al. 2010, 2.4",
-    init: () => ({ watches: new Map(), claims: new Map(), calls: new Map(), callsOf: new Map(), lastCall: 0 }),
+    init: () => ({
+      watches: new Map(),
+      claims: new Map(),
+      joining: new Set(),
+      backlog: new Set(),
+      calls: new Map(),
+      callsOf: new Map(),
+      lastCall: 0,
+    }),
     upon: {
       request: {
         watch(s, io, id, request) {
@@ -86,7 +94,9 @@ export const coordinator = (changed: Partial<CoordinatorRules> = {}): Module<Coo
         pull: poll,
         acquire(s, io, id, ttlMs, lock) {
           s.claims.set(id, { ttlMs, lock, lease: 0, token: 0, awaited: "", isAcquired: false, sentMs: 0, untilMs: 0 });
-          renew(s, io, id);
+          if (lock?.waits !== true) return renew(s, io, id);
+          s.backlog.add(id);
+          admit(s, io);
         },
         release(s, io, id) {
           if (s.watches.has(id)) endWatch(s, io, id, { kind: "released" });
@@ -99,6 +109,7 @@ export const coordinator = (changed: Partial<CoordinatorRules> = {}): Module<Coo
         result: (s, io, call, outcome) => onResult(s, io, rules, call, outcome),
       },
       timer: {
+        admit,
         renew,
         expire: (s, io, id) => (s.claims.has(id) ? endClaim(s, io, id, { kind: "lost" }) : onReleased(s, io, id)),
         retry: (s, io, id) => (s.watches.has(id) ? poll(s, io, id) : contend(s, io, id)),

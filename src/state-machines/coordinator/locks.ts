@@ -8,9 +8,15 @@ import type {
   StoreResult,
 } from "../key-value/index.ts";
 import { prefixKeys } from "../key-value/prefix-keys.ts";
-import { announce, endClaim, keyOf } from "./claims.ts";
+import { announce, endClaim, keyOf, renew } from "./claims.ts";
 import type { Grant } from "./coordinator-port.ts";
-import { type CoordinatorIO, type CoordinatorRules, type CoordinatorState, newCall } from "./coordinator-state.ts";
+import {
+  type CoordinatorIO,
+  type CoordinatorRules,
+  type CoordinatorState,
+  endJoining,
+  newCall,
+} from "./coordinator-state.ts";
 
 /** The condition that a lock is still held. */
 export const fenceOf = ({ key, token }: Grant): KeyValueCompare => ({
@@ -26,6 +32,19 @@ export const holderRequest = (prefix: Bytes): RangeRequest => ({
   sort: { by: "create", descending: false },
   limit: 1,
 });
+
+/** If thousands joined at once, their leases would expire behind each other's requests, and all would start again. */
+const joiningMax = 128;
+
+/** Starts the next waiters, as far as there is room. */
+export const admit = (s: CoordinatorState, io: CoordinatorIO): void => {
+  for (const id of s.backlog) {
+    if (s.joining.size >= joiningMax) return;
+    s.backlog.delete(id);
+    s.joining.add(id);
+    renew(s, io, id);
+  }
+};
 
 /** Joins the queue of a lock, or reads the client's place in it. Both can be repeated. */
 export const contend = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
@@ -66,6 +85,7 @@ const waitForDeletion = (s: CoordinatorState, io: CoordinatorIO, id: number, aft
 export const onQueue = (s: CoordinatorState, io: CoordinatorIO, id: number, result: StoreResult): void => {
   assert(result.kind === "done", "the queue that a client has joined can be read");
   const claim = s.claims.get(id)!;
+  endJoining(s, io, id);
   const [own, predecessor] = result.response.entries;
   if (own?.key !== keyOf(claim)) return endClaim(s, io, id, { kind: "lost" });
   if (predecessor !== undefined && !claim.lock!.waits) return endClaim(s, io, id, { kind: "taken" });
