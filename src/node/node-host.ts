@@ -1,16 +1,6 @@
 import { join } from "node:path";
 import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks";
 import {
-  aDirectory,
-  aFunction,
-  aMap,
-  anObject,
-  aText,
-  checkFields,
-  optional,
-  wholeNumber,
-} from "../model/check-argument.ts";
-import {
   type AnyBound,
   assert,
   type Incarnation,
@@ -20,6 +10,7 @@ import {
   traceFormat,
   traceVersion,
 } from "../model/index.ts";
+import { checkHostOptions } from "./check-host-options.ts";
 import { DiskFullError, HostClosedError } from "./errors.ts";
 import { FoundingGate } from "./founding/founding-gate.ts";
 import type {
@@ -66,17 +57,6 @@ const limitsByDefault: TransportLimits = {
 };
 
 const storageByDefault: StorageOptions = { segmentBytes, stuckMs, files: nodeFiles };
-
-const hostFields = {
-  stack: anObject,
-  cluster: aText,
-  self: wholeNumber(0),
-  addresses: aMap,
-  directory: aDirectory,
-  security: anObject,
-  on: optional(anObject),
-  onFailure: aFunction,
-};
 
 /** Interval between two checks of free disk space. */
 const diskUsageMs = 5_000;
@@ -194,13 +174,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
   static async start<Stack extends AnyBound>(
     options: NodeHostOptions<PortOf<Stack>> & { readonly stack: Stack },
   ): Promise<NodeHost<PortOf<Stack>>> {
-    const onIndication = Object(options).on === undefined ? aFunction : optional(aFunction);
-    checkFields(
-      "NodeHost.start",
-      options,
-      { ...hostFields, onIndication },
-      "NodeHost.start({ stack, cluster, self, addresses, … })",
-    );
+    checkHostOptions(options);
     const { addresses, self, cluster, directory, security, signal } = options;
     const listen = options.listen ?? addresses.get(self);
     assert(listen !== undefined, `member ${self} has no address: give one in addresses, or listen`);

@@ -10,7 +10,6 @@ import type { RaftOptions } from "../raft/index.ts";
 import type {
   MemberAddress,
   OperationRefusal,
-  OperatorAction,
   ReplicaStatus,
   ReplicatedService,
   ToReplica,
@@ -22,6 +21,7 @@ import type { OperatorRequest, ReplicaReport } from "./client-protocol.ts";
 import type { HttpGateway } from "./http/http-gateway.ts";
 import { MemberBook } from "./member-book.ts";
 import { metricsText } from "./metrics.ts";
+import { actionOf } from "./operator-action.ts";
 import { packageVersion } from "./package-version.ts";
 import { ClientTrust } from "./pbft/client-trust.ts";
 import { notOfferedByPbft, pbftMessageBytesMax } from "./pbft/limits.ts";
@@ -495,11 +495,3 @@ export class ReplicaServer implements AsyncDisposable {
 /** Loaded on demand: Node's HTTP server accounts for a tenth of the import time of `quorate/node`. */
 const openAdmin = async (...args: Parameters<typeof AdminListener.open>): Promise<AdminListener> =>
   (await import("./admin-listener.ts")).AdminListener.open(...args);
-
-const actionOf = (request: Exclude<OperatorRequest, { readonly kind: "status" }>): OperatorAction => {
-  if (request.kind === "transfer") return { kind: "transfer", to: request.to };
-  if (request.kind === "address") return { kind: "address", member: request.member, address: request.address };
-  if (request.kind === "enable") return { kind: "enable", feature: request.feature };
-  const { voters, learners, removed } = request;
-  return { kind: "change members", change: { voters, learners, removed } };
-};

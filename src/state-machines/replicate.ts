@@ -1,11 +1,13 @@
 import { type AnyProperty, at, properties } from "../check/index.ts";
 import { among, type Bound, type NodeId, network, type Sessions, type SystemModel, stack } from "../model/index.ts";
+import { warnOfUnknownOptions } from "../model/unknown-options.ts";
 import { type RaftRules, type ReplicatedLog, raft } from "../raft/index.ts";
 import { type AnyScenario, integer, type Setup, scenario } from "../simulate/index.ts";
 import { sessionLink } from "../textbook/links/index.ts";
 import { checkMachine } from "./check-machine.ts";
 import type { Entry } from "./entry.ts";
 import type { ForwardMessage } from "./forwarding.ts";
+import { scenarioOptions } from "./known-options.ts";
 import { appliedAtMostOnce, callsAreAnswered, noAlarm, outcomesAreTrue, sameStateAtIndex } from "./properties.ts";
 import {
   type ReplicatedService,
@@ -217,8 +219,9 @@ export const replicate = <State, Command, Answer, Query = never, Result = never>
   checkMachine("replicate", machine);
   return {
     ...replicatedService(machine, options),
-    scenario: (about) =>
-      scenario({
+    scenario: (about) => {
+      warnOfUnknownOptions("scenario", about, scenarioOptions);
+      return scenario({
         id: about.id,
         rows: about.rows ?? [52],
         title: about.title,
@@ -232,6 +235,7 @@ export const replicate = <State, Command, Answer, Query = never, Result = never>
         },
         setup: ({ replicas, clients, calls, f }, _model, rules: Partial<ReplicationRules>) =>
           setupOf(machine, options, about, { replicas, clients, calls, f, rules }),
-      }),
+      });
+    },
   };
 };

@@ -8,6 +8,7 @@ import {
   stack,
   typed,
 } from "../model/index.ts";
+import { warnOfUnknownOptions } from "../model/unknown-options.ts";
 import type { ReplicatedLog } from "../raft/index.ts";
 import { checkMachine } from "./check-machine.ts";
 import type { Service, ServiceClientOptions, ServiceClientRules } from "./client/client-options.ts";
@@ -17,6 +18,7 @@ import type { Entry } from "./entry.ts";
 import { type ForwardMessage, noSessions } from "./forwarding.ts";
 import type { HashReport } from "./hash-reports.ts";
 import type { HostRules } from "./host/host-options.ts";
+import { serviceOptions } from "./known-options.ts";
 import { machineHost } from "./machine-host.ts";
 import type { ReplicaOptions, ReplicaRules } from "./replica/replica-options.ts";
 import type { ServiceReplica } from "./replica-port.ts";
@@ -79,6 +81,7 @@ export const replicatedService = <State, Command, Answer, Query, Result>(
   options: ServiceOptions = {},
 ): ReplicatedService<State, Command, Answer, Query, Result> => {
   checkMachine("replicatedService", machine);
+  warnOfUnknownOptions("replicate", options, serviceOptions);
   const { hashEvery = 1_024, rules = {} } = options;
   const limits: SessionLimits = { ...defaultLimits, ...options.limits };
   const passMs = options.replica?.passMs ?? Math.ceil(limits.expiryMs / 4);

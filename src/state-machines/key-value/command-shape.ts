@@ -48,7 +48,7 @@ const compare: Shape = (value) => {
 };
 
 /** Transactions may stand inside one another so deep. */
-const depthMax = 8;
+export const depthMax = 8;
 
 const nothing: Shape = () => false;
 
