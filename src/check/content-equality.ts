@@ -1,4 +1,5 @@
 import { hashText, hashWord } from "../model/plain/plain.ts";
+import { isMap, isSet, isUint8Array } from "../model/plain/realm.ts";
 
 /*
  * Equality of plain data by content. The model's own `equal` also compares the order of insertion, because a protocol
@@ -23,15 +24,15 @@ const hashObject = (value: object): number => {
     for (const item of value) hash = hashWord(hash, hashContent(item));
     return hashWord(hash, 3);
   }
-  if (value instanceof Uint8Array) {
+  if (isUint8Array(value)) {
     for (const byte of value) hash = hashWord(hash, byte);
     return hashWord(hash, 4);
   }
-  if (value instanceof Map) {
+  if (isMap(value)) {
     for (const [key, item] of value) hash = (hash + hashWord(hashContent(key), hashContent(item))) | 0;
     return hashWord(hash, 5);
   }
-  if (value instanceof Set) {
+  if (isSet(value)) {
     for (const item of value) hash = (hash + hashWord(9, hashContent(item))) | 0;
     return hashWord(hash, 6);
   }
@@ -85,11 +86,11 @@ const equalTables = (a: object, b: object): boolean => {
 
 const equalObjects = (a: object, b: object): boolean => {
   if (Array.isArray(a) || Array.isArray(b)) return Array.isArray(a) && Array.isArray(b) && equalLists(a, b);
-  if (a instanceof Uint8Array || b instanceof Uint8Array) {
-    return a instanceof Uint8Array && b instanceof Uint8Array && equalLists(a, b);
+  if (isUint8Array(a) || isUint8Array(b)) {
+    return isUint8Array(a) && isUint8Array(b) && equalLists(a, b);
   }
-  if (a instanceof Map || b instanceof Map) return a instanceof Map && b instanceof Map && equalMaps(a, b);
-  if (a instanceof Set || b instanceof Set) return a instanceof Set && b instanceof Set && equalSets(a, b);
+  if (isMap(a) || isMap(b)) return isMap(a) && isMap(b) && equalMaps(a, b);
+  if (isSet(a) || isSet(b)) return isSet(a) && isSet(b) && equalSets(a, b);
   return equalTables(a, b);
 };
 

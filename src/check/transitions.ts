@@ -1,3 +1,4 @@
+import { isMap, isSet } from "../model/plain/realm.ts";
 import { equalContent, hashContent } from "./content-equality.ts";
 import { Patience } from "./patience.ts";
 import { illegal, type Specification, SpecificationError } from "./specification.ts";
@@ -17,7 +18,7 @@ const itemsLookedAt = 8;
 const extentOf = (value: unknown, depth = 3): number => {
   if (typeof value === "string") return value.length >> 4;
   if (typeof value !== "object" || value === null || depth === 0) return 0;
-  const isCounted = value instanceof Map || value instanceof Set;
+  const isCounted = isMap(value) || isSet(value);
   const items = isCounted ? value : Array.isArray(value) ? value : Object.values(value);
   const size = isCounted ? value.size : (items as readonly unknown[]).length;
   let looked = 0;

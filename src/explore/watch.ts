@@ -9,6 +9,7 @@ import type {
   ViewChange,
 } from "../check/index.ts";
 import { clone, freeze, type NodeId } from "../model/index.ts";
+import { isError } from "../model/plain/realm.ts";
 import { PropertyError } from "../simulate/index.ts";
 import type { Atoms } from "./states/atoms.ts";
 import { PairTable } from "./states/pair-table.ts";
@@ -381,7 +382,7 @@ export class Watch {
       return ask();
     } catch (thrown) {
       throw new PropertyError(
-        `property ${this.#watched[at]!.property.id} throws: ${thrown instanceof Error ? thrown.message : String(thrown)}`,
+        `property ${this.#watched[at]!.property.id} throws: ${isError(thrown) ? thrown.message : String(thrown)}`,
         { cause: thrown },
       );
     }

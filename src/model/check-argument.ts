@@ -1,4 +1,5 @@
 import { ArgumentError } from "./argument-error.ts";
+import { isMap } from "./plain/realm.ts";
 
 /** The expected value of an argument: its description for errors, and the test. */
 export interface Expected {
@@ -35,7 +36,7 @@ export const aFunction: Expected = { words: "a function", accepts: (value) => ty
 export const anObject: Expected = { words: "an object", accepts: isObject };
 export const aList: Expected = { words: "an array", accepts: Array.isArray };
 export const aBoolean: Expected = { words: "true or false", accepts: (value) => typeof value === "boolean" };
-export const aMap: Expected = { words: "a Map", accepts: (value) => value instanceof Map };
+export const aMap: Expected = { words: "a Map", accepts: (value) => isMap(value) };
 export const milliseconds: Expected = {
   words: "a number of milliseconds above 0",
   accepts: (value) => typeof value === "number" && value > 0,

@@ -1,4 +1,5 @@
 import type { Signed } from "./module.ts";
+import { isUint8Array } from "./plain/realm.ts";
 
 /**
  * Whether a value looks like a message of a protocol. Static types don't cover the network: if processes or the network
@@ -18,7 +19,7 @@ export const anything: Shape = () => true;
 export const wholeNumber: Shape = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
 
 /** Bytes. */
-export const someBytes: Shape = (value) => value instanceof Uint8Array;
+export const someBytes: Shape = (value) => isUint8Array(value);
 
 /** An array whose items have the same shape. */
 export const listOf =

@@ -8,6 +8,7 @@ import {
   type Signed,
   toHex,
 } from "../model/index.ts";
+import { isMap, isSet, isUint8Array } from "../model/plain/realm.ts";
 import type { Behaviour } from "./fault.ts";
 import type { Setup } from "./scenario.ts";
 
@@ -27,7 +28,7 @@ export const verifySymbolically = (signed: Signed<unknown>): boolean =>
   typeof signed === "object" &&
   signed !== null &&
   typeof signed.signer === "number" &&
-  signed.proof instanceof Uint8Array &&
+  isUint8Array(signed.proof) &&
   signed.proof.length === 1;
 
 const isSigned = (value: object): value is Signed<unknown> => "signer" in value && "body" in value && "proof" in value;
@@ -111,10 +112,10 @@ export class Adversary {
 
   /** Whether a word has parts that the liars could have made: false leaves a forged proof in it. */
   #seal(value: unknown): unknown {
-    if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
+    if (typeof value !== "object" || value === null || isUint8Array(value)) return value;
     if (Array.isArray(value)) return value.map((part) => this.#seal(part));
-    if (value instanceof Map) return new Map([...value].map(([key, part]) => [this.#seal(key), this.#seal(part)]));
-    if (value instanceof Set) return new Set([...value].map((part) => this.#seal(part)));
+    if (isMap(value)) return new Map([...value].map(([key, part]) => [this.#seal(key), this.#seal(part)]));
+    if (isSet(value)) return new Set([...value].map((part) => this.#seal(part)));
     const sealed = Object.fromEntries(
       Object.entries(value).map(([key, part]) => [key, key === "proof" ? part : this.#seal(part)]),
     );
@@ -171,25 +172,24 @@ export class Adversary {
   }
 
   #learnSignatures(value: unknown): void {
-    if (typeof value !== "object" || value === null || value instanceof Uint8Array) return;
+    if (typeof value !== "object" || value === null || isUint8Array(value)) return;
     if (isSigned(value) && verifySymbolically(value))
       this.#signatures.add(keyOf({ signer: value.signer, body: value.body }));
-    const parts =
-      value instanceof Map
-        ? [...value.keys(), ...value.values()]
-        : value instanceof Set
-          ? [...value]
-          : Object.values(value);
+    const parts = isMap(value)
+      ? [...value.keys(), ...value.values()]
+      : isSet(value)
+        ? [...value]
+        : Object.values(value);
     for (const part of parts) this.#learnSignatures(part);
   }
 }
 
 /** Visits the scalar values of a message; positions in arrays are one place. */
 const walk = (value: unknown, at: string, visit: (at: string, value: unknown) => void): void => {
-  if (typeof value !== "object" || value === null || value instanceof Uint8Array) visit(at, value);
+  if (typeof value !== "object" || value === null || isUint8Array(value)) visit(at, value);
   else if (Array.isArray(value)) for (const part of value) walk(part, `${at}[]`, visit);
-  else if (value instanceof Map) for (const part of value.values()) walk(part, `${at}[]`, visit);
-  else if (!(value instanceof Set))
+  else if (isMap(value)) for (const part of value.values()) walk(part, `${at}[]`, visit);
+  else if (!isSet(value))
     // The kind of a message says what else is in it: with another one it would be no message of the protocol at all.
     for (const [key, part] of Object.entries(value))
       if (key !== "proof" && key !== "kind") walk(part, `${at}.${key}`, visit);
@@ -197,10 +197,9 @@ const walk = (value: unknown, at: string, visit: (at: string, value: unknown) =>
 
 const replaceAt = (value: unknown, here: string, at: string, other: unknown): unknown => {
   if (here === at) return other;
-  if (typeof value !== "object" || value === null || value instanceof Uint8Array || value instanceof Set) return value;
+  if (typeof value !== "object" || value === null || isUint8Array(value) || isSet(value)) return value;
   if (Array.isArray(value)) return value.map((part) => replaceAt(part, `${here}[]`, at, other));
-  if (value instanceof Map)
-    return new Map([...value].map(([key, part]) => [key, replaceAt(part, `${here}[]`, at, other)]));
+  if (isMap(value)) return new Map([...value].map(([key, part]) => [key, replaceAt(part, `${here}[]`, at, other)]));
   return Object.fromEntries(
     Object.entries(value).map(([key, part]) => [key, replaceAt(part, `${here}.${key}`, at, other)]),
   );

@@ -1,4 +1,5 @@
 import { hashPlain, hashText, hashWord } from "../model/index.ts";
+import { prototypeOf } from "../model/plain/realm.ts";
 
 /** What kind of thing a part is; the end mark keeps a body of one field apart from the beginning of a longer one. */
 const OBJECT = 0x3f84_d5b5;
@@ -86,7 +87,7 @@ export class BodyHash {
   #container(hash: number, value: object, depth: number): number {
     // Asking for the prototype is a call into the runtime.
     if (Array.isArray(value) && value.constructor === Array) return this.#array(hash, value, depth);
-    const prototype: unknown = Object.getPrototypeOf(value);
+    const prototype = prototypeOf(value);
     if (prototype === Object.prototype) return this.#object(hash, value as Fields, depth);
     if (prototype === Array.prototype) return this.#array(hash, value as readonly unknown[], depth);
     return hashPlain(hash, value);

@@ -18,6 +18,7 @@ import {
   type TraceEvent,
   type TraceKind,
 } from "../model/index.ts";
+import { isError } from "../model/plain/realm.ts";
 import { BodyHash } from "./body-hash.ts";
 
 /** How a run was broken, with the events at fault. */
@@ -59,7 +60,7 @@ export class PropertyError extends Error {
 }
 
 const failureOf = ({ property }: Watcher, thrown: unknown): PropertyError =>
-  new PropertyError(`property ${property.id} throws: ${thrown instanceof Error ? thrown.message : String(thrown)}`, {
+  new PropertyError(`property ${property.id} throws: ${isError(thrown) ? thrown.message : String(thrown)}`, {
     cause: thrown,
   });
 

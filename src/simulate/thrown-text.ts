@@ -1,3 +1,5 @@
+import { isError, isTypeError } from "../model/plain/realm.ts";
+
 /** What engines say when code changes a frozen value; `freeze` says it itself for a Map or a Set. */
 const frozenChange = /object is not extensible|read only property|Cannot delete property|Cannot redefine|is frozen:/;
 
@@ -32,8 +34,8 @@ const changeAfterSending = "what was sent, written or indicated must not change,
 
 /** What a handler threw, with the line of the author's code that did it. */
 export const thrownText = (thrown: unknown): string => {
-  if (!(thrown instanceof Error)) return String(thrown);
+  if (!isError(thrown)) return String(thrown);
   const place = sourceLineOf(thrown.stack ?? "");
   const text = place === "" ? thrown.message : `${thrown.message} (${place})`;
-  return thrown instanceof TypeError && frozenChange.test(thrown.message) ? `${text}: ${changeAfterSending}` : text;
+  return isTypeError(thrown) && frozenChange.test(thrown.message) ? `${text}: ${changeAfterSending}` : text;
 };

@@ -2,7 +2,9 @@
  * What a message says, as people would say it: `prepare(3)`, `vote yes`, `"m1"`. The layers of a stack put each message
  * into one of their own, with tags and counters by which they find it again; these envelopes are left out.
  */
+
 import { describe } from "../model/index.ts";
+import { prototypeOf } from "../model/plain/realm.ts";
 
 interface Fields {
   readonly [field: string]: unknown;
@@ -27,8 +29,8 @@ const STEM_LENGTH = 4;
 
 const fieldsOf = (value: unknown): Fields | undefined => {
   if (typeof value !== "object" || value === null) return undefined;
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === Object.prototype || prototype === null ? (value as Fields) : undefined;
+  const prototype = prototypeOf(value);
+  return prototype === Object.prototype ? (value as Fields) : undefined;
 };
 
 const carriedIn = (fields: Fields): string | undefined => carried.find((name) => fields[name] !== undefined);

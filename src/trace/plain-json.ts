@@ -11,6 +11,7 @@
  *
  * In objects, a key of the data's own that begins with `#` is written with one `#` more.
  */
+import { isMap, isSet, isUint8Array, prototypeOf } from "../model/plain/realm.ts";
 import { TraceError } from "./trace-error.ts";
 
 /** What `JSON.stringify` writes and `JSON.parse` reads without loss. */
@@ -57,11 +58,11 @@ const objectToJson = (value: object, path: string, depth: number): Json => {
   }
   const below = (item: unknown, index: number): Json => valueToJson(item, `${path}[${index}]`, depth);
   if (Array.isArray(value)) return Array.from(value, below);
-  if (value instanceof Map) return { "#map": Array.from(value, (entry, index) => entry.map((it) => below(it, index))) };
-  if (value instanceof Set) return { "#set": Array.from(value, below) };
-  if (value instanceof Uint8Array) return { "#bytes": bytesToHex(value) };
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype === Object.prototype || prototype === null) return tableToJson(value, path, depth);
+  if (isMap(value)) return { "#map": Array.from(value, (entry, index) => entry.map((it) => below(it, index))) };
+  if (isSet(value)) return { "#set": Array.from(value, below) };
+  if (isUint8Array(value)) return { "#bytes": bytesToHex(value) };
+  const prototype = prototypeOf(value);
+  if (prototype === Object.prototype) return tableToJson(value, path, depth);
   throw new TraceError(`${path}: an instance of a class is not plain data; keep its fields in a plain object`);
 };
 

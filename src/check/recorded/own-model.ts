@@ -1,4 +1,5 @@
 import { describe } from "../../model/plain/plain.ts";
+import { isError } from "../../model/plain/realm.ts";
 import { illegal, type Specification } from "../specification.ts";
 import type { HistoryModel } from "./history-model.ts";
 import type { RecordedHistory, RecordedOperation } from "./recorded-history.ts";
@@ -89,7 +90,7 @@ class Guard {
   }
 }
 
-const wordsOf = (thrown: unknown): string => (thrown instanceof Error ? thrown.message : String(thrown));
+const wordsOf = (thrown: unknown): string => (isError(thrown) ? thrown.message : String(thrown));
 
 const told = ({ f, key, value }: RecordedInput, output: unknown): string => {
   const words = [key, value].filter((part) => part !== null).map((part) => describe(part));

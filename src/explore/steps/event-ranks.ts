@@ -1,3 +1,5 @@
+import { isMap, isSet, isUint8Array } from "../../model/plain/realm.ts";
+
 /*
  * Properties remember events by their numbers, to name those at fault. In a search a number would tell apart states that
  * differ only in how many steps led to them. So a property sees numbers from a band that nothing else uses, and between
@@ -15,17 +17,17 @@ const visit = (value: unknown, found: number[]): void => {
   if (isRank(value)) found.push((value - bandStart) | 0);
   if (typeof value !== "object" || value === null) return;
   if (Array.isArray(value)) for (const item of value) visit(item, found);
-  else if (value.constructor !== Object && (value instanceof Map || value instanceof Set)) visit([...value], found);
+  else if (value.constructor !== Object && (isMap(value) || isSet(value))) visit([...value], found);
   else if (!ArrayBuffer.isView(value)) for (const key in value) visit(value[key as keyof typeof value], found);
 };
 
 const renamed = (value: unknown, ranks: ReadonlyMap<number, number>): unknown => {
   if (isRank(value)) return ranks.get(value) ?? value;
-  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
+  if (typeof value !== "object" || value === null || isUint8Array(value)) return value;
   const again = (part: unknown): unknown => renamed(part, ranks);
   if (Array.isArray(value)) return value.map(again);
-  if (value instanceof Map) return new Map([...value].map(([key, item]) => [again(key), again(item)]));
-  if (value instanceof Set) return new Set([...value].map(again));
+  if (isMap(value)) return new Map([...value].map(([key, item]) => [again(key), again(item)]));
+  if (isSet(value)) return new Set([...value].map(again));
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, again(item)]));
 };
 

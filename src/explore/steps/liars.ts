@@ -1,4 +1,5 @@
 import { type ChannelTable, following, type NodeId } from "../../model/index.ts";
+import { isMap, isSet, isUint8Array } from "../../model/plain/realm.ts";
 import { Adversary, type Setup, type Word, wordsOf } from "../../simulate/index.ts";
 import type { Atoms } from "../states/atoms.ts";
 import type { CarriedMessage } from "../states/node-image.ts";
@@ -22,9 +23,9 @@ export interface LiarsInput {
 }
 
 const holdsProof = (value: unknown): boolean => {
-  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
+  if (typeof value !== "object" || value === null || isUint8Array(value)) return false;
   if (!Array.isArray(value) && "proof" in value && "signer" in value) return true;
-  const parts = value instanceof Map || value instanceof Set ? [...value.values()] : Object.values(value);
+  const parts = isMap(value) || isSet(value) ? [...value.values()] : Object.values(value);
   return parts.some(holdsProof);
 };
 

@@ -1,3 +1,4 @@
+import { isMap, isSet } from "../../model/plain/realm.ts";
 import type { Configuration, Configurations } from "./configuration.ts";
 
 /** By how much the numbers of one name are higher later, such as all ballots by 3. */
@@ -23,8 +24,8 @@ class Comparison {
       return;
     }
     if (typeof before === "number" && typeof after === "number") return this.#note(name, before, after - before);
-    if (before instanceof Map && after instanceof Map) return this.#entries([...before], [...after], name);
-    if (before instanceof Set && after instanceof Set) return this.#walk([...before], [...after], name);
+    if (isMap(before) && isMap(after)) return this.#entries([...before], [...after], name);
+    if (isSet(before) && isSet(after)) return this.#walk([...before], [...after], name);
     if (typeof before !== "object" || typeof after !== "object" || before === null || after === null) {
       this.#isSame = false;
       return;

@@ -1,3 +1,4 @@
+import { prototypeOf } from "./realm.ts";
 import { located, stumbled } from "./refusal.ts";
 
 /** Whether this part can't simply be shared: it must be copied or rejected. */
@@ -38,9 +39,9 @@ const copySet = (value: ReadonlySet<unknown>): Set<unknown> => {
 const copy = (value: unknown): unknown => {
   if (typeof value === "function" || typeof value === "symbol") throw stumbled;
   if (typeof value !== "object" || value === null) return value;
-  const prototype: unknown = Object.getPrototypeOf(value);
+  const prototype = prototypeOf(value);
   if (prototype === Array.prototype) return copyArray(value as readonly unknown[]);
-  if (prototype === Object.prototype || prototype === null) return copyObject(value);
+  if (prototype === Object.prototype) return copyObject(value);
   if (prototype === Map.prototype) return copyMap(value as ReadonlyMap<unknown, unknown>);
   if (prototype === Set.prototype) return copySet(value as ReadonlySet<unknown>);
   if (prototype === Uint8Array.prototype) return (value as Uint8Array).slice();

@@ -1,5 +1,6 @@
 import { decode } from "./decode.ts";
 import { COMPACT_FORMAT, FORMAT } from "./format.ts";
+import { prototypeOf } from "./realm.ts";
 import { DEPTH_MAX } from "./refusal.ts";
 
 const ELLIPSIS = "…";
@@ -98,7 +99,7 @@ const addInstance = (line: Line, prototype: object): boolean => {
 };
 
 const addContainer = (line: Line, value: object): boolean => {
-  const prototype: object = Object.getPrototypeOf(value) ?? Object.prototype;
+  const prototype = prototypeOf(value);
   if (prototype === Object.prototype) return addTable(line, value);
   if (prototype === Array.prototype) return addArray(line, value as readonly unknown[]);
   if (prototype === Map.prototype) return addMap(line, value as ReadonlyMap<unknown, unknown>);

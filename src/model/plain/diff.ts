@@ -1,6 +1,7 @@
 import { describe } from "./describe.ts";
 import { encode } from "./encode.ts";
 import { equal } from "./equal.ts";
+import { prototypeOf } from "./realm.ts";
 import { propertyPath } from "./refusal.ts";
 
 /**
@@ -108,8 +109,8 @@ const diffArrays = (
 /** The common prototype of both values, or undefined. */
 const commonShape = (before: unknown, after: unknown): unknown => {
   if (typeof before !== "object" || typeof after !== "object" || before === null || after === null) return undefined;
-  const shape: unknown = Object.getPrototypeOf(before) ?? Object.prototype;
-  return shape === (Object.getPrototypeOf(after) ?? Object.prototype) ? shape : undefined;
+  const shape = prototypeOf(before);
+  return shape === prototypeOf(after) ? shape : undefined;
 };
 
 const diffParts = (found: PlainDifference[], path: string, before: unknown, after: unknown): void => {

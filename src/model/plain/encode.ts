@@ -1,6 +1,7 @@
 import { PlainDataError } from "./error.ts";
 import * as tag from "./format.ts";
 import { writeLatin1 } from "./latin1.ts";
+import { prototypeOf } from "./realm.ts";
 import { BIGINT_MAGNITUDE_END, DEPTH_MAX, keyRefusal, located, numberRefusal, stumbled } from "./refusal.ts";
 import { Shapes } from "./shapes.ts";
 import { utf8Length, writeAscii, writeUtf8 } from "./utf8.ts";
@@ -206,11 +207,11 @@ const putBytes = (value: Uint8Array): void => {
 };
 
 const putContainer = (value: object, depth: number): void => {
-  const prototype: unknown = Object.getPrototypeOf(value);
+  const prototype = prototypeOf(value);
   if (prototype === Uint8Array.prototype) putBytes(value as Uint8Array);
   else if (depth > DEPTH_MAX) throw stumbled;
   else if (prototype === Array.prototype && Array.isArray(value)) putArray(value, depth);
-  else if (prototype === Object.prototype || prototype === null) putObject(value, depth);
+  else if (prototype === Object.prototype) putObject(value, depth);
   else if (prototype === Map.prototype) putMap(value as ReadonlyMap<unknown, unknown>, depth);
   else if (prototype === Set.prototype) putSet(value as ReadonlySet<unknown>, depth);
   else throw stumbled;

@@ -1,3 +1,5 @@
+import { prototypeOf } from "./realm.ts";
+
 type Table = { readonly [key: string]: unknown };
 
 const sameArrays = (a: readonly unknown[], b: readonly unknown[]): boolean => {
@@ -40,9 +42,6 @@ const sameBytes = (a: Uint8Array, b: Uint8Array): boolean => {
   return true;
 };
 
-/** An object without a prototype counts as an ordinary one, because `encode` doesn't distinguish them. */
-const shapeOf = (value: object): unknown => Object.getPrototypeOf(value) ?? Object.prototype;
-
 /**
  * Whether two plain values have the same encoding: the same structure, with object keys, Maps and Sets in the same
  * insertion order, because a protocol can observe the order by iterating. A value that isn't plain data only equals
@@ -51,8 +50,8 @@ const shapeOf = (value: object): unknown => Object.getPrototypeOf(value) ?? Obje
 export const equal = (a: unknown, b: unknown): boolean => {
   if (a === b) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
-  const shape = shapeOf(a);
-  if (shape !== shapeOf(b)) return false;
+  const shape = prototypeOf(a);
+  if (shape !== prototypeOf(b)) return false;
   if (shape === Array.prototype) return sameArrays(a as readonly unknown[], b as readonly unknown[]);
   if (shape === Object.prototype) return sameObjects(a as Table, b as Table);
   if (shape === Map.prototype) return sameMaps(a as ReadonlyMap<unknown, unknown>, b as ReadonlyMap<unknown, unknown>);

@@ -1,4 +1,5 @@
 import { PlainDataError } from "./error.ts";
+import { isMap, isSet, isUint8Array } from "./realm.ts";
 
 const refuse = (what: string): PropertyDescriptor => ({
   value: (): never => {
@@ -10,7 +11,7 @@ const FROZEN_MAP: PropertyDescriptorMap = { set: refuse("Map"), delete: refuse("
 const FROZEN_SET: PropertyDescriptorMap = { add: refuse("Set"), delete: refuse("Set"), clear: refuse("Set") };
 
 const isOpen = (value: unknown): value is object =>
-  typeof value === "object" && value !== null && !Object.isFrozen(value) && !(value instanceof Uint8Array);
+  typeof value === "object" && value !== null && !Object.isFrozen(value) && !isUint8Array(value);
 
 const freezeCollection = (value: object, refusals: PropertyDescriptorMap): void => {
   if (Object.hasOwn(value, "clear")) return;
@@ -51,8 +52,8 @@ const freezeTable = (value: { readonly [key: string]: unknown }): void => {
 
 const freezeObject = (value: object): void => {
   if (Array.isArray(value)) freezeArray(value);
-  else if (value instanceof Map) freezeMap(value);
-  else if (value instanceof Set) freezeSet(value);
+  else if (isMap(value)) freezeMap(value);
+  else if (isSet(value)) freezeSet(value);
   else freezeTable(value as { readonly [key: string]: unknown });
 };
 
@@ -67,6 +68,6 @@ const freezeObject = (value: object): void => {
  * @throws PlainDataError for a Map or Set under `Object.freeze`, whose mutators can no longer be replaced.
  */
 export const freeze = <T>(value: T): T => {
-  if (typeof value === "object" && value !== null && !(value instanceof Uint8Array)) freezeObject(value);
+  if (typeof value === "object" && value !== null && !isUint8Array(value)) freezeObject(value);
   return value;
 };

@@ -1,3 +1,4 @@
+import { prototypeOf } from "./realm.ts";
 import { located, stumbled } from "./refusal.ts";
 
 /*
@@ -142,8 +143,8 @@ const hashSet = (hash: number, value: ReadonlySet<unknown>): number => {
 };
 
 const hashContainer = (hash: number, value: object): number => {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype === Object.prototype || prototype === null) return hashObject(hash, value as Record<string, unknown>);
+  const prototype = prototypeOf(value);
+  if (prototype === Object.prototype) return hashObject(hash, value as Record<string, unknown>);
   if (prototype === Array.prototype) return hashArray(hash, value as readonly unknown[]);
   if (prototype === Map.prototype) return hashMap(hash, value as ReadonlyMap<unknown, unknown>);
   if (prototype === Set.prototype) return hashSet(hash, value as ReadonlySet<unknown>);

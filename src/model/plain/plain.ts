@@ -1,5 +1,5 @@
 /*
- * Plain data: the one kind of value that states, messages and disk records are made of (design.md 5). Any host can
+ * Plain data: the one kind of value that states, messages and disk records are made of. Any host can
  * copy, compare, hash, encode, freeze, show and diff it without knowing the protocol.
  */
 

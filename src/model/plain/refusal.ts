@@ -1,4 +1,5 @@
 import { PlainDataError } from "./error.ts";
+import { isRangeError, isUint8Array, prototypeOf } from "./realm.ts";
 
 /** Maximum nesting depth of containers. Deeper values are rejected, and so are cycles. */
 export const DEPTH_MAX: number = 100;
@@ -47,7 +48,7 @@ const className = (value: object): string => {
 };
 
 const instanceRefusal = (value: object): string => {
-  if (value instanceof Uint8Array) {
+  if (isUint8Array(value)) {
     return `an instance of ${className(value)} is not plain data; copy its bytes with new Uint8Array(…)`;
   }
   return `an instance of ${className(value)} is not plain data; keep its fields in a plain object, a Map or an array`;
@@ -118,12 +119,12 @@ const setRefusal = (value: ReadonlySet<unknown>, path: string, depth: number): s
 };
 
 const containerRefusal = (value: object, path: string, depth: number): string | undefined => {
-  const prototype: unknown = Object.getPrototypeOf(value);
+  const prototype = prototypeOf(value);
   if (prototype === Uint8Array.prototype) return undefined;
   if (depth > DEPTH_MAX)
     return `${path.slice(0, PATH_SHOWN_MAX)}…: deeper than ${DEPTH_MAX} levels, or a cycle; refer by an id instead`;
   if (Array.isArray(value) && prototype === Array.prototype) return arrayRefusal(value, path, depth);
-  if (prototype === Object.prototype || prototype === null) return objectRefusal(value, path, depth);
+  if (prototype === Object.prototype) return objectRefusal(value, path, depth);
   if (prototype === Map.prototype) return mapRefusal(value as ReadonlyMap<unknown, unknown>, path, depth);
   if (prototype === Set.prototype) return setRefusal(value as ReadonlySet<unknown>, path, depth);
   return `${path}: ${instanceRefusal(value)}`;
@@ -162,7 +163,7 @@ export const stumbled: PlainDataError = new PlainDataError("the value contains s
  * cycle, or a value that is too deep. Any other error is an internal error, and is passed on unchanged.
  */
 export const located = (error: unknown, value: unknown, name: string): unknown => {
-  if (error !== stumbled && !(error instanceof RangeError)) return error;
+  if (error !== stumbled && !isRangeError(error)) return error;
   const found = refusalOf(value, name);
   return found === undefined ? error : new PlainDataError(found);
 };
