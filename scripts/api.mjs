@@ -11,7 +11,7 @@ if (!build()) refuse(70, "the sources do not compile, the errors stand above.");
 const { CompilerState, Extractor, ExtractorConfig } = await import("@microsoft/api-extractor");
 
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
-const entries = Object.values(manifest.exports).filter((path) => path.endsWith(".js"));
+const entries = Object.values(manifest.exports).flatMap((target) => target.default ?? []);
 const folderOption = process.argv.find((argument) => argument.startsWith("--folder="));
 const folder = resolve(root, folderOption?.slice("--folder=".length) ?? "api");
 const temporary = join(root, ".cache", "api");

@@ -2,14 +2,12 @@
 // declarations too, from what the compiler wrote to .cache/types/.
 
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
+import { isAbsolute, join, relative, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
-import { compactCode } from "./compact-code.mjs";
 import { markDeprecated } from "./deprecations.mjs";
 import { entries, root, typedEntries } from "./entries.mjs";
-import { shippedMap } from "./source-maps.mjs";
 
 const dist = join(root, "dist");
 
@@ -57,6 +55,12 @@ const lineNumbers = {
   },
 };
 
+/** Preact is bundled into the page. Its files are not in the package, so no source map may point to them. */
+const unmappedPackages = {
+  name: "unmapped-packages",
+  transform: { filter: { id: /node_modules.@?preact/ }, handler: (code) => ({ code, map: { mappings: "" } }) },
+};
+
 const serviceIndex = join(root, "src", "service", "index.ts");
 const serviceFacade = "\0service";
 
@@ -67,43 +71,35 @@ const serviceEntry = {
   load: { filter: { id: /^\0service$/ }, handler: () => `export * from ${JSON.stringify(serviceIndex)};` },
 };
 
-/** Small modules that most entries share: each would be a file of its own, since each has another set of users. */
-const groups = Object.entries({
-  basics: "model/(activity|assert|by-key|edit-distance|ids|system-model|trace-event)",
-  plain: "model/(check-argument|shape|plain/(clone|decode|encode|equal|freeze|hash))",
-  files: "node/(errors|security/(credentials|member-name)|storage/(directory-lock|node-files|socket-file-lock))",
-  configuration: "service/(cluster-file|json-file|replica-configuration)",
-}).map(([name, paths]) => ({ name, test: new RegExp(`src/${paths}\\.ts$`.replaceAll("/", "[\\\\/]")) }));
-
-async function bundleCode() {
+async function bundleCode(input, platform, options) {
   const bundle = await rolldown({
-    input: { ...inputOf(entries, join(root, "src"), ".ts"), "service/index": serviceFacade },
+    input,
     cwd: root,
-    platform: "neutral",
+    platform,
     external,
     transform: { target: "es2023" },
-    plugins: [lineNumbers, serviceEntry],
+    plugins: [lineNumbers, serviceEntry, unmappedPackages],
     // As package.json says of the whole package.
     treeshake: { moduleSideEffects: false },
   });
-  const written = { ...output, comments: { jsdoc: false }, sourcemap: "hidden", codeSplitting: { groups } };
-  const chunks = (await bundle.generate(written)).output.filter(({ type }) => type === "chunk");
-  return chunks.flatMap(writeChunk);
+  // The maps point to src/, which is in the package.
+  return (await bundle.write({ ...output, sourcemap: true, sourcemapExcludeSources: true, ...options })).output;
 }
 
-/** Writes a chunk and its source map, and returns their names. */
-function writeChunk({ fileName, code, map }) {
-  const path = join(dist, fileName);
-  const shipped = shippedMap(path, map);
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(
-    path,
-    shipped === undefined ? compactCode(fileName, code) : `${code}//# sourceMappingURL=${basename(path)}.map\n`,
-  );
-  if (shipped === undefined) return [{ fileName }];
-  writeFileSync(`${path}.map`, shipped);
-  return [{ fileName }, { fileName: `${fileName}.map` }];
-}
+const sourcesOf = (names) => inputOf(names, join(root, "src"), ".ts");
+const exportedEntries = typedEntries.filter((entry) => entry.startsWith("entries/"));
+
+const bundleModules = () => bundleCode({ ...sourcesOf(entries), "service/index": serviceFacade }, "neutral");
+
+/** For loaders that cannot require an ES module, such as Jest's. Node can, so a program never gets both copies. */
+const bundleCommonJs = () =>
+  bundleCode(sourcesOf(exportedEntries), "node", {
+    format: "cjs",
+    strict: true,
+    dynamicImportInCjs: false,
+    entryFileNames: "commonjs/[name].cjs",
+    chunkFileNames: "commonjs/chunks/[name].cjs",
+  });
 
 async function bundleTypes() {
   const bundle = await rolldown({
@@ -112,7 +108,7 @@ async function bundleTypes() {
     external,
     plugins: [dts({ dtsInput: true, tsconfig: false })],
   });
-  return (await bundle.write({ ...output, chunkFileNames: "chunks/[name].js" })).output;
+  return (await bundle.write(output)).output;
 }
 
 /** Removes what an earlier build left and this one did not write. */
@@ -134,12 +130,16 @@ function writePage(version) {
 
 mkdirSync(dist, { recursive: true });
 const withTypes = process.argv.includes("--types");
-const [code, types] = await Promise.all([bundleCode(), withTypes ? bundleTypes() : []]);
+const [modules, commonJs, types] = await Promise.all([
+  bundleModules(),
+  bundleCommonJs(),
+  withTypes ? bundleTypes() : [],
+]);
 const namesOf = (files) => new Set(files.map(({ fileName }) => fileName));
-removeOthers(namesOf(code), (name) => !name.endsWith(".d.ts"));
+removeOthers(namesOf([...modules, ...commonJs]), (name) => !name.endsWith(".d.ts"));
 if (withTypes) {
   removeOthers(namesOf(types), (name) => name.endsWith(".d.ts"));
-  for (const entry of typedEntries) if (entry.startsWith("entries/")) markDeprecated(entry.slice("entries/".length));
+  for (const entry of exportedEntries) markDeprecated(entry.slice("entries/".length));
 }
 const { codeHash } = await import(pathToFileURL(join(dist, "cli", "code-version.js")).href);
 const version = codeHash(join(root, "src"));

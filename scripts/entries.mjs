@@ -9,11 +9,11 @@ const { exports, imports } = JSON.parse(readFileSync(join(root, "package.json"),
 
 /** What package.json names: these have types. */
 export const publicEntries = Object.values({ ...exports, ...imports }).flatMap(
-  (path) => /^\.\/dist\/(.+)\.js$/.exec(path)?.[1] ?? [],
+  (target) => /^\.\/dist\/(.+)\.js$/.exec(target.default ?? target)?.[1] ?? [],
 );
 
-/** The command, and what it loads by path: workers and module hooks. */
-const commandEntries = ["cli/main", "cli/search/search-worker", "cli/search/user-file-hooks"];
+/** The command, and what it loads by path: workers and child processes. */
+const commandEntries = ["cli/main", "cli/search/search-worker", "cli/user-files/bundler-process"];
 
 /** What tests and scripts of this repository call in their own process, so that it shares its modules with the entries above. */
 const testedEntries = ["cli/command-line", "cli/code-version"];

@@ -16,7 +16,7 @@ const typesStamp = join(types, ".bundled");
 const nodeMinimum = [20, 19];
 
 /** What decides, beside the sources, how they are bundled. */
-const bundlers = ["scripts/bundle.mjs", "scripts/compact-code.mjs", "scripts/entries.mjs", "scripts/source-maps.mjs"];
+const bundlers = ["scripts/bundle.mjs", "scripts/entries.mjs"];
 
 /** Ends the process with one sentence and a code: 64 bad usage, 69 something missing on the machine. */
 export function refuse(code, sentence) {

@@ -1,25 +1,24 @@
 // Writes the studio as a folder for any web server: site/. It has the modules of dist/ that the page loads, minified.
+
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
+import { ImportType, init, parse } from "es-module-lexer";
 import { minifySync } from "rolldown/experimental";
 import { pageEntries, root } from "./entries.mjs";
 
 const dist = join(root, "dist");
 const site = join(root, "site");
 
-/** Modules that a module imports: by a declaration at the top, or only when it needs them. */
-const importsOf = (code) => ({
-  eager: [...code.matchAll(/^(?:import|export)\b[^"']*["'](\.[^"']+)["']/gm)].map(([, path]) => path),
-  lazy: [...code.matchAll(/\bimport\(["'](\.[^"']+)["']\)/g)].map(([, path]) => path),
-});
+await init;
 
 /** The modules that entries load, and those that come later. */
 export function modulesOf(entries, { lazy }) {
   const found = new Set(entries.map((entry) => join(dist, `${entry}.js`)));
   for (const path of found) {
-    const imports = importsOf(readFileSync(path, "utf8"));
-    for (const other of [...imports.eager, ...(lazy ? imports.lazy : [])]) found.add(join(dirname(path), other));
+    const [imports] = parse(readFileSync(path, "utf8"));
+    for (const { n: specifier, t: type } of imports)
+      if (specifier !== undefined && (lazy || type === ImportType.Static)) found.add(join(dirname(path), specifier));
   }
   return [...found];
 }

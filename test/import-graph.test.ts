@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
@@ -6,12 +6,14 @@ import { importsOf } from "./import-graph.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
-  readonly exports: Readonly<Record<string, string>>;
+  readonly exports: Readonly<Record<string, { readonly default: string }>>;
   readonly dependencies: Readonly<Record<string, string>>;
 };
 /** The server, its client and the test cluster have sockets. */
 const withHost = ["./node", "./client", "./testing"];
-const entries = Object.entries(manifest.exports).filter(([name]) => name !== "./package.json");
+const entries = Object.entries(manifest.exports)
+  .filter(([name]) => name !== "./package.json")
+  .map(([name, target]) => [name, target.default] as const);
 const pure = entries.filter(([name]) => !withHost.includes(name));
 
 /** The source of a built entry. */
@@ -30,7 +32,7 @@ describe("the import graph of the built package", () => {
   });
 
   it("quorate/node reaches no package but the library that issues certificates, and that from one file, when asked", () => {
-    const { foreign, files } = importsOf(join(root, manifest.exports["./node"]!));
+    const { foreign, files } = importsOf(join(root, manifest.exports["./node"]!.default));
     expect([...foreign].filter((name) => !name.startsWith("node:")).sort()).toEqual([
       "@peculiar/x509",
       "reflect-metadata",
@@ -38,6 +40,15 @@ describe("the import graph of the built package", () => {
     const importers = [...files].filter((file) => /@peculiar\/x509|reflect-metadata/.test(readFileSync(file, "utf8")));
     expect(importers.map((file) => relative(root, file))).toEqual([join("dist", "chunks", "issue-certificates.js")]);
     expect(readFileSync(importers[0]!, "utf8")).not.toMatch(/^import .*(@peculiar|reflect-metadata)/m);
+  });
+
+  it("quorate/client reaches neither the server nor the lab", () => {
+    const maps = [...importsOf(join(root, manifest.exports["./client"]!.default)).files].map((file) => `${file}.map`);
+    const sources = maps.filter(existsSync).flatMap((map): string[] => JSON.parse(readFileSync(map, "utf8")).sources);
+    expect(sources).toContain("../../src/service/key-value-client.ts");
+    const unwanted =
+      /src\/(lab|simulate|explore|cli)\/|\.scenario\.ts|replica-server|write-ahead-log|raft\/replication/;
+    expect(sources.filter((source) => unwanted.test(source))).toEqual([]);
   });
 
   it("the command reaches no package that is not a dependency", () => {

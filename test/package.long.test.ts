@@ -1,10 +1,11 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { runExamples } from "./readme-examples.ts";
+import { writeFiles } from "./support/project.ts";
 
 // Every way to the package that begins with the committed sources, not with a build that is there, with each version of Node and
 // npm that is supported. It needs the package registry.
@@ -94,4 +95,28 @@ it.each(npmVersions)("npm %s publishes the build from a fresh clone", (npm) => {
   const listed = run(process.execPath, [npms.get(npm)!, "publish", "--dry-run", "--json", "--tag", "next"], source);
   expect(listed).toContain("dist/entries/quorate.js");
   expect(existsSync(join(source, "dist", "entries", "quorate.js"))).toBe(true);
+});
+
+const realmTest = `const { replicate } = require("quorate");
+const { assertHolds, testCluster } = require("quorate/testing");
+const echo = replicate({ name: "echo", version: 1, init: () => ({}), query: () => null, apply: (_state, value) => structuredClone(value) });
+const value = { list: [1], map: new Map([[1, new Set([2])]]), bytes: Uint8Array.of(3) };
+test("values of Node's realm", async () => {
+  const cluster = await testCluster(echo);
+  expect(await cluster.client.execute(structuredClone(value))).toStrictEqual(value);
+  expect(await cluster.client.execute(await new Response('{"by":1}').json())).toStrictEqual({ by: 1 });
+  await cluster.close();
+  const calls = () => ({ kind: "execute", command: structuredClone(value) });
+  assertHolds(echo.scenario({ id: "my/echo", title: "Echo", calls }), { runs: 3 });
+});`;
+
+it("Jest runs the manual's example with its default setup, on each Node", () => {
+  const user = project("jest");
+  const [, example] = /## Jest\n.*?```js\n(.*?)```/s.exec(readFileSync(join(root, "docs", "testing.md"), "utf8"))!;
+  writeFiles(user, { "package.json": "{}", "manual.test.js": example!, "realm.test.js": realmTest });
+  run("npm", ["install", "--ignore-scripts", "--install-links", root, "jest@30.5.2"], user);
+  for (const node of nodes.values()) {
+    const report = run(node, ["node_modules/jest/bin/jest.js", "--json", "--testTimeout=600000"], user, node);
+    expect(JSON.parse(report)).toMatchObject({ numPassedTests: 2, success: true });
+  }
 });

@@ -5,6 +5,7 @@ import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runExamples } from "./readme-examples.ts";
+import { ordinaryProject, ordinaryWords, writeFiles } from "./support/project.ts";
 
 // The package as a user gets it: packed, installed in an empty folder, imported, compiled against, run.
 
@@ -12,14 +13,13 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 const tsc = join(root, "node_modules/@typescript/native/bin/tsc");
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
   readonly version: string;
-  readonly exports: Readonly<Record<string, string>>;
+  readonly exports: Readonly<Record<string, Readonly<Record<string, string>>>>;
   readonly dependencies: Readonly<Record<string, string>>;
 };
 const entries = Object.keys(manifest.exports).filter((name) => name !== "./package.json");
 const specifier = (name: string): string => `quorate${name.slice(1)}`;
 const consumer = mkdtempSync(join(tmpdir(), "quorate-consumer-"));
 let packed: readonly string[] = [];
-let packedBytes = 0;
 
 function run(command: string, args: readonly string[], cwd: string): string {
   const shell = process.platform === "win32" && command === "npm";
@@ -31,11 +31,10 @@ function run(command: string, args: readonly string[], cwd: string): string {
 
 beforeAll(() => {
   const listed = run("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", consumer], root);
-  const [{ filename, files, unpackedSize }] = JSON.parse(listed) as [
-    { filename: string; files: readonly { readonly path: string }[]; unpackedSize: number },
+  const [{ filename, files }] = JSON.parse(listed) as [
+    { filename: string; files: readonly { readonly path: string }[] },
   ];
   packed = files.map(({ path }) => path);
-  packedBytes = unpackedSize;
   writeFileSync(join(consumer, "package.json"), `{ "name": "consumer", "private": true, "type": "module" }`);
   run("npm", ["install", `./${filename}`, "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"], consumer);
 });
@@ -73,17 +72,31 @@ describe("the packed package", () => {
     expect(packed.filter((path) => /\.test|\.stamp|tsbuildinfo|tsconfig|^(test|scripts|bench)\//.test(path))).toEqual(
       [],
     );
-    for (const path of Object.values(manifest.exports)) expect(packed).toContain(path.slice("./".length));
+    for (const path of entries.flatMap((name) => Object.values(manifest.exports[name]!)))
+      expect(packed).toContain(path.slice("./".length));
   });
 
-  it("has at most 4 MB in 400 files", () => {
-    expect(packedBytes).toBeGreaterThan(1e6);
-    expect(packedBytes).toBeLessThanOrEqual(4e6);
-    expect(packed.length).toBeLessThanOrEqual(400);
+  it("has every file that its pages link to", () => {
+    const targets = packed
+      .filter((path) => path.endsWith(".md"))
+      .flatMap((page) =>
+        [...readFileSync(join(root, page), "utf8").matchAll(/\]\((?!https?:)([^)#]+)[^)]*\)/g)].map(([, to]) =>
+          posix.join(posix.dirname(page), to!),
+        ),
+      );
+    expect(targets).toContain("docs/testing.md");
+    expect(targets.filter((target) => !packed.includes(target))).toEqual([]);
+  });
+
+  it("has readable code: Raft keeps its names and lines, and has a source map", () => {
+    const codes = packed.filter((path) => path.endsWith(".js")).map((path) => readFileSync(join(root, path), "utf8"));
+    const raft = codes.find((code) => code.includes("// src/raft/replication.ts"));
+    expect(raft).toMatch(/^const commitByCounting = \(.*\) => \{$/m);
+    expect(raft).toContain("//# sourceMappingURL=");
   });
 
   it("has every source that a source map names", () => {
-    const maps = packed.filter((path) => path.endsWith(".js.map"));
+    const maps = packed.filter((path) => path.endsWith(".map"));
     const sources = maps.flatMap((path) => {
       const map = JSON.parse(readFileSync(join(root, path), "utf8")) as { readonly sources: readonly string[] };
       return map.sources.map((source) => posix.join(posix.dirname(path), source));
@@ -118,6 +131,28 @@ describe("the packed package", () => {
     );
   });
 
+  it("gives Node one copy for require and import", () => {
+    const script = 'import("quorate").then(({ encode }) => console.log(String(encode === require("quorate").encode)))';
+    expect(run(process.execPath, ["--input-type=commonjs", "-e", script], consumer)).toBe("true\n");
+  });
+
+  it("runs a cluster under a loader that cannot require ES modules", () => {
+    const script = `for (const name of ${JSON.stringify(entries.map(specifier))}) require(name);
+      require("quorate/testing").testCluster().then(async (cluster) => {
+        await cluster.client.put("a", "1");
+        console.log(require.resolve("quorate"));
+        await cluster.close();
+      });`;
+    const flags = ["--no-experimental-require-module", "--input-type=commonjs"];
+    expect(run(process.execPath, [...flags, "-e", script], consumer)).toContain("quorate.cjs");
+  });
+
+  it("loads a TypeScript project without tsx, and although no install script ran", () => {
+    writeFiles(join(consumer, "project"), ordinaryProject);
+    const command = join(consumer, "node_modules", "quorate", "bin", "quorate.mjs");
+    expect(run(process.execPath, [command, "lab", "project/mine.ts"], consumer)).toContain(ordinaryWords);
+  });
+
   it("compiles for a consumer that has no types of any host, but for the entries with sockets", () => {
     const withHost = ["./node", "./client", "./testing"];
     compileConsumer(
@@ -137,7 +172,7 @@ describe("the packed package", () => {
     expect(readdirSync(join(consumer, "node_modules", ".bin")).some((name) => name.startsWith("quorate"))).toBe(true);
   });
 
-  it("brings only what docs/platforms.md lists, with its licence, and nothing with an install script", () => {
+  it("brings only what docs/platforms.md lists, with its licence, and no install script but that of esbuild", () => {
     const lock = JSON.parse(readFileSync(join(consumer, "package-lock.json"), "utf8")) as {
       readonly packages: Readonly<
         Record<string, { readonly version: string; readonly license?: string; readonly hasInstallScript?: boolean }>
@@ -151,7 +186,7 @@ describe("the packed package", () => {
       const name = path.slice("node_modules/".length);
       if (name in manifest.dependencies) expect(page).toContain(`| ${name} | ${version} | ${license} |`);
       else expect(licencesOfOthers).toContain(license);
-      expect(hasInstallScript ?? false).toBe(false);
+      expect(hasInstallScript ?? false).toBe(name === "esbuild");
     }
   });
 });

@@ -39,6 +39,12 @@ describe("the code version", () => {
     expect(codeHash(copy)).toBe(codeVersion());
   });
 
+  it("ignores line ends", () => {
+    const path = join(copy, "simulate/run.ts");
+    writeFileSync(path, readFileSync(path, "utf8").replaceAll("\n", "\r\n"));
+    expect(codeHash(copy)).toBe(codeVersion());
+  });
+
   it("changes with what decides how a run goes, and not with what only shows it", () => {
     const version = codeHash(copy);
     const changed = (path: string): boolean => {

@@ -1,7 +1,7 @@
-import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join } from "node:path";
 import { builtFile } from "./built-files.ts";
+import { readSource, sourceHash } from "./source-hash.ts";
 
 /**
  * Everything that determines the course of a run, as paths below `src`: the simulated code, the entries that users'
@@ -13,7 +13,8 @@ export const codeParts: readonly string[] = [
   "cli/search/load-scenario.ts",
   "cli/search/mutants.ts",
   "cli/search/replay-search.ts",
-  "cli/search/user-file-hooks.ts",
+  "cli/user-files/build-bundle.ts",
+  "cli/user-files/import-user-file.ts",
   "entries/check.ts",
   "entries/explore.ts",
   "entries/machines.ts",
@@ -56,11 +57,8 @@ const modulesIn = (path: string): string[] => {
 
 /** A hash of the sources that determine the course of a run: twelve hexadecimal digits, the same on every machine. */
 export const codeHash = (folder: string): string => {
-  const hash = createHash("sha256");
-  for (const part of codeParts)
-    for (const path of modulesIn(join(folder, part)).sort())
-      hash.update(`${relative(folder, path).replaceAll("\\", "/")}\n`).update(readFileSync(path));
-  return hash.digest("hex").slice(0, 12);
+  const sources = codeParts.flatMap((part) => modulesIn(join(folder, part))).map((path) => readSource(folder, path));
+  return sourceHash(sources.sort((one, other) => (one.name < other.name ? -1 : 1)));
 };
 
 let version: string | undefined;

@@ -1,13 +1,12 @@
-import { extname, resolve } from "node:path";
+import { resolve } from "node:path";
 import { usage } from "./cli-error.ts";
 import type { ScenarioReference } from "./search/search-task.ts";
-
-const extensions: ReadonlySet<string> = new Set([".ts", ".mts", ".js", ".mjs"]);
+import { isModulePath } from "./user-files/module-path.ts";
 
 /** An id of the lab or the path of a file, told apart by the extension. `#NAME` selects one of several exports. */
 export const scenarioArgument = (text: string): ScenarioReference => {
   const [path = "", name] = text.split("#", 2);
-  const isPath = extensions.has(extname(path)) || /^(\.{0,2}\/|\.{1,2}$|[a-zA-Z]:\\)/.test(path);
+  const isPath = isModulePath(path) || /^(\.{0,2}\/|\.{1,2}$|[a-zA-Z]:\\)/.test(path);
   return isPath ? { kind: "file", path, name } : { kind: "id", id: text };
 };
 

@@ -66,8 +66,7 @@ const builtContent = (path: string): Content => {
 const answering = ({ trace, scenario }: UserFiles): ((request: IncomingMessage, response: ServerResponse) => void) => {
   let compiled: CompiledFile | undefined;
   const contentOf = (path: string): Content => {
-    const code = compiled?.modules.get(path);
-    if (code !== undefined) return { type: "js", body: code };
+    if (path === compiled?.description.url) return { type: "js", body: compiled.code };
     if (path !== "/file" || scenario === undefined) return builtContent(path);
     try {
       compiled = scenario();

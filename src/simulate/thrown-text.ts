@@ -15,7 +15,7 @@ const placesIn = (trace: string): readonly (readonly [file: string, line: string
 /** The folder of this package's own code, as stack traces name it; the file itself where everything is in one. */
 const ownCode = (): string => {
   const [own = ""] = placesIn(new Error("here").stack ?? "")[0] ?? [];
-  return /^.*[\\/](?:src|dist)[\\/]/.exec(own)?.[0] ?? own;
+  return /^.*[\\/](?:src|dist)[\\/]/.exec(own)?.[0] ?? /^https?:.*\/chunks\//.exec(own)?.[0] ?? own;
 };
 
 let own: string | null = null;

@@ -413,36 +413,19 @@ describe("a file where an ID may stand", () => {
   });
 });
 
-describe("where neither Node nor tsx reads TypeScript", () => {
-  it("one sentence names the command that installs it, and the exit code is 69", () => {
+describe("where esbuild is missing", () => {
+  it("one sentence names the remedy, and the exit code is 69", () => {
     const installed = join(folder, "installed", "node_modules");
     mkdirSync(join(installed, "quorate"), { recursive: true });
     for (const part of ["dist", "package.json"])
       cpSync(join(root, part), join(installed, "quorate", part), { recursive: true });
     symlinkSync(join(root, "node_modules", "commander"), join(installed, "commander"), "junction");
-    const { status, stderr, stdout } = spawnSync(
+    const { status, stderr } = spawnSync(
       process.execPath,
       [join(installed, "quorate", "dist", "cli", "main.js"), "run", save(source("")), "--runs", "5"],
       { cwd: folder, encoding: "utf8" },
     );
-    const strips = Boolean((process.features as { readonly typescript?: unknown }).typescript);
-    if (strips) expect([status, stderr]).toEqual([0, ""]);
-    else {
-      expect(stdout).toBe("");
-      expect(stderr).toMatch(/npm install --save-dev tsx/);
-      expect(status).toBe(69);
-    }
-  });
-});
-
-describe("a file in a project that npm init made", () => {
-  it("the error names the two remedies where Node takes an ES module for CommonJS", () => {
-    const project = join(folder, "commonjs");
-    mkdirSync(project);
-    writeFileSync(join(project, "package.json"), '{ "type": "commonjs" }');
-    writeFileSync(join(project, "bank.js"), 'import { scenario } from "quorate";\nexport { scenario };\n');
-    const { status, stderr } = quorate(["run", "bank.js"], { cwd: project });
-    expect(stderr).toContain('Write "type": "module" there, or name the file bank.mjs.');
-    expect(status).toBe(64);
+    expect(stderr).toMatch(/esbuild does not run: .* Install quorate on this machine/);
+    expect(status).toBe(69);
   });
 });

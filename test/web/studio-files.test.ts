@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, describe, expect, it } from "vitest";
 import { scratchFolder } from "../cli/command.ts";
+import { ordinaryProject, ordinaryWords, writeFiles } from "../support/project.ts";
 import { click, hashOf, open, quorate, replayedHash, serve } from "./browser.ts";
 
 const folder = scratchFolder();
@@ -52,6 +53,14 @@ describe("a scenario file", () => {
     expect(await page.locator(".notice").textContent()).toMatch(/has changed.*no longer violates Q/);
   });
 
+  it("of an ordinary project with packages gives the same run as in the command", async () => {
+    writeFiles(join(folder, "project"), ordinaryProject);
+    const page = await open(await serve(join(folder, "project", "mine.ts")));
+    await click(page, run);
+    expect(await page.locator(".violation").textContent()).toContain(ordinaryWords);
+    expect(await hashOf(page)).toBe(await replayedHash(page));
+  });
+
   it("has no network, storage or chance, and what it throws is a sentence", async () => {
     const url = await serve(scenarioWith(""));
     const page = await open(url);
@@ -85,7 +94,8 @@ describe("a scenario file", () => {
   });
 
   it.each([
-    ['import "node:fs";', "only loads the pure entries"],
+    ['import "node:fs";', "needs Node"],
+    ['import "quorate/client";', "needs Node"],
     ['import "./gone.ts";', "no such file"],
     ["const = ;", "cannot be loaded"],
   ])("with %j is refused by the command", (source, sentence) => {

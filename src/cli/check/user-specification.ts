@@ -2,10 +2,11 @@ import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import type { RecordedSpecification } from "../../check/index.ts";
 import { usage } from "../cli-error.ts";
-import { importUserFile } from "../search/import-user-file.ts";
+import { importUserFile } from "../user-files/import-user-file.ts";
+import { isModulePath } from "../user-files/module-path.ts";
 
 /** Whether a model is the path of a file. */
-export const isSpecificationFile = (model: string): boolean => /\.[cm]?[jt]s$/.test(model);
+export const isSpecificationFile = (model: string): boolean => isModulePath(model);
 
 const isSpecification = (value: unknown): value is RecordedSpecification =>
   typeof value === "object" &&
@@ -19,7 +20,7 @@ const isSpecification = (value: unknown): value is RecordedSpecification =>
 export const loadSpecification = async (path: string): Promise<RecordedSpecification> => {
   const full = resolve(path);
   if (!existsSync(full)) throw usage(`there is no file ${path}: give a file that exports a specification.`);
-  const exported = Object.values(await importUserFile(full, basename(path))).find(isSpecification);
+  const exported = Object.values((await importUserFile(full, basename(path))).exports).find(isSpecification);
   if (exported !== undefined) return exported;
   throw usage(
     `${path} exports no specification: write \`export const mine = { name, init: () => state, step: (state, { f, key, value }, output) => … }\`.`,

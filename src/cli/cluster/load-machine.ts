@@ -1,7 +1,7 @@
 import type { AnyService, ReplicaConfiguration } from "../../service/index.ts";
 import { keyValueMachine, replicatedService, type StateMachine } from "../../state-machines/index.ts";
 import { usage } from "../cli-error.ts";
-import { importUserFile } from "../search/import-user-file.ts";
+import { importUserFile } from "../user-files/import-user-file.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the types of a user's state machine are unknown here.
 type AnyMachine = StateMachine<any, any, any, any, any>;
@@ -29,5 +29,5 @@ export const loadService = async ({
   quotaBytes,
 }: Pick<ReplicaConfiguration, "machine" | "quotaBytes">): Promise<AnyService> => {
   if (file === undefined) return replicatedService(keyValueMachine({ storeBytesMax: quotaBytes })) as AnyService;
-  return serviceIn(await importUserFile(file, file), file);
+  return serviceIn((await importUserFile(file, file)).exports, file);
 };

@@ -1,5 +1,4 @@
 import { existsSync } from "node:fs";
-import { basename } from "node:path";
 import { findScenario } from "../../lab/index.ts";
 import { parseReplay, type Replay } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
@@ -10,7 +9,6 @@ import { fileArguments } from "../report.ts";
 import { scenarioArgument, stepSecondsFor, upgradedFrom } from "../scenario-argument.ts";
 import { search } from "../search/search.ts";
 import type { ScenarioReference } from "../search/search-task.ts";
-import { sourceHash } from "../search/source-hash.ts";
 import { complain, drawingOf } from "../terminal.ts";
 import { finishReport } from "./run.ts";
 
@@ -53,8 +51,8 @@ const readReplay = (text: string): Replay => {
   return replay;
 };
 
-/** The scenario of a replay string. A run of a user's file needs that file, unchanged unless `anyway` is set. */
-const referenceOf = (scenario: string, file: string | undefined, anyway: boolean): ScenarioReference => {
+/** The scenario of a replay string. A run of a user's file needs that file. */
+const referenceOf = (scenario: string, file: string | undefined): ScenarioReference => {
   const isOfTheLab = findScenario(scenario) !== undefined;
   if (isOfTheLab && file !== undefined)
     throw usage(`this replay string is for scenario ${scenario}: leave out the file ${file}.`);
@@ -67,24 +65,16 @@ const referenceOf = (scenario: string, file: string | undefined, anyway: boolean
   const reference = scenarioArgument(file);
   const path = reference.kind === "file" ? reference.path : file;
   if (!existsSync(path)) throw usage(`there is no file ${path}: pass the path of the file that was run.`);
-  const found = { kind: "file", path, name: reference.kind === "file" ? reference.name : undefined } as const;
-  // Strings from programs and tests have an id but no file hash. The worker compares the id.
-  if (!isByHash) return found;
-  const hash = sourceHash(path);
-  if (`file:${hash}` !== scenario && !anyway)
-    throw usage(
-      `${basename(path)} has changed since this run (its hash is ${hash}, the string has ${scenario.slice(5)}): restore it, or add --anyway to run it as it is now.`,
-    );
-  return found;
+  return { kind: "file", path, name: reference.kind === "file" ? reference.name : undefined };
 };
 
 /** The string of an upgrade names the new file and the old one. */
 const referenceWithUpgrade = (
   { scenario }: Replay,
   file: string | undefined,
-  { upgradeFrom, anyway = false }: ReplayFlags,
+  { upgradeFrom }: ReplayFlags,
 ): ScenarioReference => {
-  if (!scenario.startsWith("file:")) return upgradedFrom(referenceOf(scenario, file, anyway), upgradeFrom);
+  if (!scenario.startsWith("file:")) return upgradedFrom(referenceOf(scenario, file), upgradeFrom);
   const [next = "", old] = scenario.split(" ");
   if (old === undefined && upgradeFrom !== undefined)
     throw usage("this replay string is not for an upgrade: leave out --upgrade-from.");
@@ -92,8 +82,8 @@ const referenceWithUpgrade = (
     throw usage(
       "this replay string is for an upgrade: pass both files, `quorate replay STRING NEW.ts --upgrade-from OLD.ts`.",
     );
-  if (old !== undefined) referenceOf(old, upgradeFrom, anyway);
-  return upgradedFrom(referenceOf(next, file, anyway), upgradeFrom);
+  if (old !== undefined) referenceOf(old, upgradeFrom);
+  return upgradedFrom(referenceOf(next, file), upgradeFrom);
 };
 
 const checkCode = ({ code }: Replay, anyway: boolean): void => {
@@ -118,6 +108,7 @@ export const replay = async (text: string, file: string | undefined, flags: Repl
       scenario,
       code: codeVersion(),
       replay: parsed,
+      anyway,
       text: text.trim(),
       drawing: drawingOf(),
       trace: flags.trace !== undefined,

@@ -10,6 +10,7 @@ import { compileScenarioFile } from "../studio-modules.ts";
 import { studioPort } from "../studio-port.ts";
 import { startStudio, type UserFiles } from "../studio-server.ts";
 import { print, printJson } from "../terminal.ts";
+import { isModulePath } from "../user-files/module-path.ts";
 
 /** Options of `quorate studio`. */
 export interface StudioFlags {
@@ -75,7 +76,7 @@ const startOf = (text: string | undefined, file: string | undefined): Start => {
     throw usage("a second argument is only for a replay string: `quorate studio STRING FILE.ts`.");
   if (findScenario(text) !== undefined) return { hash: text };
   const reference = scenarioArgument(text);
-  if (reference.kind === "file" && /\.m?[jt]s$/.test(reference.path)) return fileStart(text, "file");
+  if (reference.kind === "file" && isModulePath(reference.path)) return fileStart(text, "file");
   if (existsSync(text)) return traceStart(text);
   throw usage(
     `${quoteBack(text)} is not a scenario of the lab, a replay string or a file: \`quorate lab\` lists the scenarios.`,

@@ -5,10 +5,10 @@ import type { AnyScenario, RunOptions, Scenario, Setup } from "../../simulate/in
 import { upgradeScenario } from "../../state-machines/upgrade/upgrade.scenario.ts";
 import { usage } from "../cli-error.ts";
 import { nearest, quoteBack } from "../nearest.ts";
+import { importUserFile } from "../user-files/import-user-file.ts";
+import { isModulePath } from "../user-files/module-path.ts";
 import { forbidGlobals } from "./forbidden-globals.ts";
-import { importUserFile, registerHooks } from "./import-user-file.ts";
 import type { ScenarioReference } from "./search-task.ts";
-import { sourceHash } from "./source-hash.ts";
 
 /** A scenario and its name in replay strings. */
 export interface Loaded {
@@ -26,14 +26,6 @@ export const scenarioOf = (id: string): Scenario => {
   const near = nearest(id, ids);
   const hint = near === undefined ? "" : ` Did you mean "${near}"?`;
   throw usage(`there is no scenario ${quoteBack(id)}.${hint} \`quorate lab\` lists all ${ids.length}.`);
-};
-
-const importProtocol = (path: string, shown: string): Promise<{ readonly [name: string]: unknown }> => {
-  registerHooks(path);
-  // Errors of handlers name the line of the source file, not that of the compiled code.
-  process.setSourceMapsEnabled(true);
-  forbidGlobals();
-  return importUserFile(path, shown);
 };
 
 const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
@@ -86,13 +78,15 @@ const loadFile = async (path: string, name: string | undefined): Promise<Loaded>
     throw usage(`there is no file ${path}: give the path of a file, or an id from \`quorate lab\`.`);
   if (!statSync(full).isFile())
     throw usage(`${path} is not a file: give the path of a .ts file that exports a scenario.`);
-  if (!/\.[cm]?[jt]s$/.test(full) && extname(full) !== "")
+  if (!isModulePath(full) && extname(full) !== "")
     throw usage(`${path} is not a module: give the path of a .ts, .mts, .js or .mjs file that exports a scenario.`);
-  const exported = chooseExport(await importProtocol(full, basename(path)), name, path);
+  forbidGlobals();
+  const { exports, hash } = await importUserFile(full, basename(path));
+  const exported = chooseExport(exports, name, path);
   const wrong = complaint(exported);
   if (wrong !== undefined) throw usage(`the scenario in ${path} is incomplete: ${wrong}.`);
   const scenario = { title: exported["id"], rows: [], ...exported } as unknown as Scenario;
-  return { scenario, replayId: `file:${sourceHash(full)}`, file: path };
+  return { scenario, replayId: `file:${hash}`, file: path };
 };
 
 /** Finds a scenario of the lab, or loads a user's file. Errors are written for the command line. */

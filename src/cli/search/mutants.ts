@@ -2,12 +2,13 @@ import { mutants } from "../../lab/index.ts";
 import type { Mutant } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
 import { nearest, quoteBack } from "../nearest.ts";
+import { isModulePath } from "../user-files/module-path.ts";
 
 /** The known bug with an id. Throws a usage error that names the nearest one. */
 export const mutantOf = (id: string): Mutant => {
   const found = mutants.find((mutant) => mutant.id === id);
   if (found !== undefined) return found;
-  if (/\.[cm]?[jt]s$/.test(id))
+  if (isModulePath(id))
     throw usage(
       `${quoteBack(id)}: only known bugs of the lab have an id here. docs/writing-a-protocol.md shows how to search for those of your own file`,
     );

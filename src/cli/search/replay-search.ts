@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import type { Verdict } from "../../check/index.ts";
 import type { Trace } from "../../model/index.ts";
 import { withoutUnfairVerdicts } from "../../simulate/fairness.ts";
@@ -22,6 +23,19 @@ import { drawnOptions } from "./drawn-options.ts";
 import { asReplayable, type Loaded } from "./load-scenario.ts";
 import { noteOf } from "./run-search.ts";
 import type { DrawnViolation, ReplayTask, RunReport, SearchNote } from "./search-task.ts";
+
+/** Strings from programs and tests have an id in place of a hash. The string of an upgrade has two hashes. */
+const checkUnchanged = ({ replayId }: Loaded, { scenario, replay, anyway }: ReplayTask): void => {
+  if (anyway === true || scenario.kind !== "file" || !replay.scenario.startsWith("file:")) return;
+  const hashesIn = (id: string): readonly string[] => id.replaceAll("file:", "").split(" ");
+  for (const [at, file] of [scenario, scenario.upgradeFrom].entries()) {
+    const [hash, wanted] = [hashesIn(replayId)[at], hashesIn(replay.scenario)[at]];
+    if (file === undefined || hash === wanted) continue;
+    throw usage(
+      `${basename(file.path)} has changed since this run (with its imports, its hash is ${hash}, the string has ${wanted}): restore it, or add --anyway to run it as it is now.`,
+    );
+  }
+};
 
 const prepareReplay = (loaded: Loaded, { replay }: ReplayTask): Prepared => {
   const { mutant, parameters, model, faults = [] } = replay;
@@ -133,6 +147,7 @@ export const searchReplay = (
   pulse: Int32Array,
   note: (note: SearchNote) => void,
 ): RunReport => {
+  checkUnchanged(loaded, task);
   const { scenario: wanted } = task.replay;
   if (loaded.file !== undefined && !wanted.startsWith("file:") && loaded.scenario.id !== wanted)
     throw usage(

@@ -94,6 +94,8 @@ export interface AheadTask {
 /** Replays one run. */
 export interface ReplayTask extends Common {
   readonly kind: "replay";
+  /** Run a user's file even if it has changed since the string was created. */
+  readonly anyway?: boolean;
   readonly replay: Replay;
   /** The replay string itself. */
   readonly text: string;

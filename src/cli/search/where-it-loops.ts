@@ -28,8 +28,8 @@ const traceLine = ({ location }: Frame, scripts: ReadonlyMap<string, Script>): s
   if (!inline.test(sourceMapURL)) return `at (${url}:${lineNumber + 1}:1)`;
   const payload = Buffer.from(sourceMapURL.replace(inline, ""), "base64").toString();
   const entry = new SourceMap(JSON.parse(payload) as SourceMapPayload).findEntry(lineNumber, columnNumber);
-  const line = "originalLine" in entry ? entry.originalLine : lineNumber;
-  return `at (${url}:${line + 1}:1)`;
+  if (!("originalLine" in entry)) return "";
+  return `at (${decodeURIComponent(entry.originalSource)}:${entry.originalLine + 1}:1)`;
 };
 
 /**

@@ -9,8 +9,8 @@ export interface ScenarioFile {
   readonly url: string;
   /** Which of its exports is meant. */
   readonly name?: string | undefined;
-  /** For each module whose lines moved when it was compiled, the line in its source of each line. */
-  readonly sourceLines: { readonly [url: string]: readonly number[] };
+  /** The source of each line of the bundle, as `file.ts:12`; null for lines that the bundler added. */
+  readonly sourceLines: readonly (string | null)[];
 }
 
 const outside = `fetch XMLHttpRequest WebSocket WebSocketStream WebTransport EventSource BroadcastChannel Worker
@@ -45,10 +45,7 @@ const lockDown = (): void => {
 /** Makes V8's stack traces name the lines that the user wrote. */
 const mapStackTraces = (sourceLines: ScenarioFile["sourceLines"]): void => {
   const mapped = (frame: unknown): string =>
-    String(frame).replace(
-      /(\/file\/[^:]+):(\d+)/,
-      (_all, url, line) => `${url}:${sourceLines[url]?.[line - 1] ?? line}`,
-    );
+    String(frame).replace(/\/file\/[^:]+:(\d+)/, (place, line) => `/file/${sourceLines[line - 1] ?? place}`);
   Reflect.set(Error, "prepareStackTrace", (error: Error, frames: readonly unknown[]) =>
     [error, ...frames.map(mapped)].join("\n    at "),
   );
@@ -61,9 +58,13 @@ const isScenario = (value: unknown): value is AnyScenario =>
 export const loadUserScenario = async ({ path, id, url, name, sourceLines }: ScenarioFile): Promise<AnyScenario> => {
   lockDown();
   mapStackTraces(sourceLines);
-  const exports: { readonly [name: string]: unknown } = await import(url).catch((thrown: unknown) => {
+  const module: { readonly default?: unknown } = await import(url).catch((thrown: unknown) => {
     throw new Error(`${path} cannot be loaded: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
   });
+  // The exports of a CommonJS file are in its default export.
+  const exports: { readonly [name: string]: unknown } = Object.values(module).some(isScenario)
+    ? module
+    : Object(module.default);
   const names = Object.keys(exports).filter((key) => isScenario(exports[key]));
   const found = exports[name ?? (names.length === 1 ? names[0]! : "scenario")];
   if (isScenario(found)) return { ...found, title: found.title ?? found.id, id };

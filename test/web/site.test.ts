@@ -1,0 +1,47 @@
+import { execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { readFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { extname, join } from "node:path";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { hashOf, idle, open, replayedHash } from "./browser.ts";
+
+const types: Record<string, string> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
+const missing: string[] = [];
+
+/** An ordinary web server with site/ in a subfolder. */
+const server = createServer(({ url = "" }, response) => {
+  readFile(url.startsWith("/course/") ? join("site", url.slice("/course/".length)) : "").then(
+    (body) => response.writeHead(200, { "Content-Type": types[extname(url)]! }).end(body),
+    () => {
+      missing.push(url);
+      response.writeHead(404).end();
+    },
+  );
+});
+
+beforeAll(async () => {
+  execFileSync(process.execPath, ["scripts/build.mjs", "--site"]);
+  await once(server.listen(0, "127.0.0.1"), "listening");
+});
+afterAll(() => void server.close());
+
+const urlOf = (hash: string): string =>
+  `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/index.html#${hash}`;
+
+it.each([
+  ["", "canvas"],
+  ["lab", 'a[href="#consensus/paxos"]'],
+  ["models", "main table"],
+])("the built site shows the page #%s", async (hash, content) => {
+  const page = await open(urlOf(hash));
+  await page.locator(content).or(page.getByRole("alert")).first().waitFor();
+  await idle(page);
+  expect([...missing, ...(await page.getByRole("alert").allTextContents())]).toEqual([]);
+});
+
+it("the built site computes the same run as the command", async () => {
+  const page = await open(urlOf("consensus/paxos"));
+  expect(await hashOf(page)).toBe(await replayedHash(page));
+});
