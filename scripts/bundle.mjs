@@ -141,6 +141,8 @@ if (withTypes) {
   removeOthers(namesOf(types), (name) => name.endsWith(".d.ts"));
   for (const entry of exportedEntries) markDeprecated(entry.slice("entries/".length));
 }
+for (const entry of exportedEntries)
+  writeFileSync(join(dist, "commonjs", `${entry}.d.cts`), `export * from "../../${entry}.js";\n`);
 const { codeHash } = await import(pathToFileURL(join(dist, "cli", "code-version.js")).href);
 const version = codeHash(join(root, "src"));
 writeFileSync(join(dist, "code-version"), version);

@@ -7,7 +7,7 @@ import { root } from "./setup.mjs";
 const folder = resolve(process.argv[2] ?? root);
 const tools = [
   ["publint/src/cli.js", "run", folder, "--strict"],
-  ["@arethetypeswrong/cli/dist/index.js", "--pack", folder, "--profile", "esm-only", "--format", "ascii", "--no-emoji"],
+  ["@arethetypeswrong/cli/dist/index.js", "--pack", folder, "--format", "ascii", "--no-emoji"],
 ];
 for (const [script, ...args] of tools) {
   const path = join(root, "node_modules", script);
