@@ -22,6 +22,12 @@ export class CallTable<T> {
     this.#calls[slot] = call;
   }
 
+  /** Whether a call is pending. */
+  has(number: number): boolean {
+    const slot = number % slots;
+    return (this.#calls[slot] !== undefined && this.#numbers[slot] === number) || this.#others.has(number);
+  }
+
   /** Removes and returns a call; undefined if it is not pending. */
   take(number: number): T | undefined {
     const slot = number % slots;

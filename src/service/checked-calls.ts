@@ -5,10 +5,18 @@ import type { Consistency } from "../state-machines/index.ts";
  * CPU time. Only for clients of this package that build plain data from validated arguments and never modify it.
  */
 export interface CheckedCalls<Command, Answer, Query, Result> {
-  readonly execute: (command: Command, signal: AbortSignal | undefined) => Promise<Answer>;
+  /** A command that `waits` has no timeout. */
+  readonly execute: (command: Command, signal: AbortSignal | undefined, waits?: boolean) => Promise<Answer>;
   readonly query: (query: Query, consistency: Consistency, signal: AbortSignal | undefined) => Promise<Result>;
+  /**
+   * The parts of a result, all from one state. A slow reader pauses the connection to that replica, so other calls of the
+   * client have to fail over. On PBFT there is one part, since f + 1 replicas have to agree on it.
+   */
+  readonly stream: (query: Query, consistency: Consistency) => AsyncIterable<Result>;
   /** Asks the leader to enable a feature of the state machine; null on PBFT. @throws OperatorError. */
   readonly enable: ((feature: string) => Promise<void>) | null;
+  /** Whether every connected replica has all features of this release. */
+  readonly isUpgraded: () => boolean;
   /** Aborted when the connection has closed. */
   readonly stopped: AbortSignal;
 }

@@ -1,24 +1,10 @@
-import type { Socket } from "node:net";
-import { setTimeout as sleep } from "node:timers/promises";
-import type { NodeId } from "../model/index.ts";
-import { errorText } from "../node/error-text.ts";
-import type {
-  Consistency,
-  KeyValueResult,
-  QueryFailure,
-  RangeRequest,
-  RangeResponse,
-  ToClient,
-} from "../state-machines/index.ts";
-import { clientProtocol, type ReplicaHello } from "./client-protocol.ts";
-import type { ClusterFile, ClusterMember } from "./cluster-file.ts";
-import { ConfigurationError } from "./configuration-error.ts";
-import { FrameSocket } from "./frame-socket.ts";
-import { addressText } from "./replica-configuration.ts";
-import { dialerOf } from "./secure-sockets.ts";
-import { ServiceConnection } from "./service-connection.ts";
+import type { Bytes, Consistency, Keys, RangeRequest, StoreResult } from "../state-machines/index.ts";
+import { checkedCalls } from "./checked-calls.ts";
+import type { KeyValueClient } from "./key-value-client.ts";
 import { QueryError } from "./service-errors.ts";
-import { KeyValueError } from "./store/store-errors.ts";
+import { type Entry, entryOf } from "./store/entries.ts";
+import type { RawCalls } from "./store/store-calls.ts";
+import { replyOf } from "./store/store-errors.ts";
 
 /** A replica stopped in the middle of a long result. What was read is consistent, but incomplete. */
 export class RangeBrokenError extends Error {
@@ -31,201 +17,90 @@ export class RangeBrokenError extends Error {
   }
 }
 
-/** Whether another replica could not help either. */
-const isFinal = (error: Error): boolean =>
-  [RangeBrokenError, QueryError, KeyValueError, ConfigurationError].some((type) => error instanceof type);
-
-/** Options for reading a long range. */
-export interface RangeStreamOptions {
-  readonly cluster: ClusterFile;
-  readonly request: RangeRequest;
-  readonly consistency: Consistency;
-  /** Fails after this time without any response. */
-  readonly timeoutMs: number;
-}
-
-type Message = ToClient<unknown, KeyValueResult>;
-
-/** A response to the request: a part of the result, or a redirect to another replica. */
-type Heard =
-  | { readonly kind: "part"; readonly result: KeyValueResult; readonly isLast: boolean }
-  | { readonly kind: "elsewhere"; readonly leader: NodeId | null }
-  | { readonly kind: "failed"; readonly why: QueryFailure }
-  | { readonly kind: "ended"; readonly why: string };
-
-const limits = { frameBytesMax: 64 * 1024 * 1024, queueBytesMax: 1024 * 1024 };
-/** Parts buffered for the reader. A part has about 256 KiB, or a single value. Beyond this, the socket is paused. */
-const partsWaitingMax = 32;
-/** Delay between two attempts. */
-const pauseMs = 100;
-const questionId = 1;
-
-const heardIn = (message: Message): Heard | null => {
-  if (message.kind === "part") return { kind: "part", result: message.result, isLast: message.isLast };
-  if (message.kind === "results") return { kind: "part", result: message.results[0]!, isLast: true };
-  if (message.kind === "redirect") return { kind: "elsewhere", leader: message.leader };
-  if (message.kind !== "queries refused") return null;
-  if (message.why === "not leader" || message.why === "overloaded")
-    return { kind: "elsewhere", leader: message.leader };
-  return { kind: "failed", why: message.why };
-};
+/** Keys to read in ascending order. */
+type StreamedRange = Keys & Pick<RangeRequest, "limit" | "revision">;
 
 /** Some keys of a range. */
-export interface RangePart extends Pick<RangeResponse, "entries" | "count"> {
-  /** The revision of the store, the same for all parts. */
+export interface RangePart {
+  readonly entries: readonly Entry[];
+  /** The number of keys in the whole range. */
+  readonly count: number;
+  /** The revision that is read, the same for all parts. */
   readonly revision: number;
 }
 
-/** One request to one replica, on a separate connection. */
-class Question {
-  readonly #waiting: Heard[] = [];
-  readonly #frames: FrameSocket;
-  #wake: () => void = () => undefined;
-  /**
-   * Whether the replica tolerates back-pressure. Release 0.1.0, which announces no features, disconnects slow readers.
-   */
-  #mayPause = false;
-  #isPaused = false;
-
-  constructor(socket: Socket, { cluster, request, consistency }: RangeStreamOptions) {
-    let isWelcome = false;
-    this.#frames = new FrameSocket(socket, limits, {
-      onValue: (value) => {
-        if (isWelcome) return this.#hear(heardIn(value as Message));
-        const hello = value as ReplicaHello;
-        if (hello.kind === "refused") throw new Error(`refused: ${hello.why}`);
-        isWelcome = true;
-        this.#mayPause = hello.features !== undefined;
-        this.#frames.send({ kind: "query", consistency, ids: [questionId], queries: [request] });
-      },
-      onEnd: (error) =>
-        this.#hear({ kind: "ended", why: error === null ? "the replica closed the connection" : errorText(error) }),
-    });
-    this.#frames.greet({ protocol: clientProtocol, cluster: cluster.cluster });
-  }
-
-  /** The next response; null after a timeout. */
-  async next(timeoutMs: number): Promise<Heard | null> {
-    if (this.#waiting.length === 0)
-      await new Promise<void>((resolve) => {
-        const late = setTimeout(resolve, timeoutMs);
-        this.#wake = () => {
-          clearTimeout(late);
-          resolve();
-        };
-      });
-    const heard = this.#waiting.shift() ?? null;
-    if (this.#isPaused && this.#waiting.length < partsWaitingMax / 2) {
-      this.#isPaused = false;
-      this.#frames.resume();
-    }
-    return heard;
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    this.#frames.destroy();
-  }
-
-  #hear(heard: Heard | null): void {
-    if (heard === null) return;
-    this.#waiting.push(heard);
-    if (this.#waiting.length >= partsWaitingMax && this.#mayPause && !this.#isPaused) {
-      this.#isPaused = true;
-      this.#frames.pause();
-    }
-    this.#wake();
-  }
+/** How far a range was read. */
+interface Progress {
+  readonly revision: number;
+  readonly count: number;
+  readonly read: number;
+  readonly lastKey: Bytes;
 }
 
-/** The next replica to ask: the named leader, or else the next one in the list. */
-class Candidates {
-  readonly #members: readonly ClusterMember[];
-  #at = -1;
+/** Attempts in a row that bring no new key. */
+const attemptsMax = 3;
 
-  constructor({ members }: ClusterFile) {
-    this.#members = members;
-  }
+const revisionGone = ({ revision }: Progress): Error =>
+  new RangeBrokenError(`the replica that took over does not have revision ${revision}`);
 
-  next(leader: NodeId | null): ClusterMember {
-    const named = this.#members.findIndex(({ id }) => id === leader);
-    this.#at = named >= 0 ? named : (this.#at + 1) % this.#members.length;
-    return this.#members[this.#at]!;
-  }
-}
-
-/** @throws KeyValueError if the store rejects the request, ConfigurationError if a custom state machine responds. */
-const storeAnswer = (result: KeyValueResult): Extract<KeyValueResult, { readonly kind: "done" }> => {
-  if (result?.kind === "refused") throw new KeyValueError(result.why);
-  if (result?.kind === "done") return result;
-  throw new ConfigurationError("this cluster runs a custom state machine, not the key-value store");
+/** The request for the rest of a range. It starts at the last key, whose successor may be longer than a key can be. */
+const restOf = async (
+  calls: RawCalls,
+  range: StreamedRange,
+  consistency: Consistency,
+  progress: Progress,
+): Promise<StreamedRange> => {
+  const { lastKey: key, read, revision } = progress;
+  const { limit = 0 } = range;
+  const rest = { ...range, key, limit: limit === 0 ? 0 : limit - read + 1 };
+  // A store without a history refuses every revision, but can continue if it has not changed.
+  const probe = await calls.query({ key, revision, countOnly: true }, consistency, undefined);
+  return probe.kind === "done" ? { ...rest, revision } : rest;
 };
 
-/** A range of a cluster on PBFT: a whole result, since f + 1 replicas have to agree on it. */
-const wholeRange = async (options: RangeStreamOptions): Promise<RangePart> => {
-  const { request, consistency, ...connect } = options;
-  await using connection = await ServiceConnection.open<never, never, RangeRequest, KeyValueResult>(connect);
-  const { revision, response } = storeAnswer(await connection.query(request, consistency));
-  return { revision, entries: response.entries, count: response.count };
+/** The new entries of a part, and the progress after them. @throws RangeBrokenError if it is of another revision. */
+const advance = (
+  before: Progress | null,
+  request: StreamedRange,
+  result: StoreResult,
+): { readonly entries: Entry[]; readonly progress: Progress } => {
+  if (before !== null && (result.kind !== "done" || (request.revision ?? result.revision) !== before.revision))
+    throw revisionGone(before);
+  const { response, revision } = replyOf("done", result);
+  const start = before ?? { revision: request.revision ?? revision, count: response.count, read: 0, lastKey: "" };
+  const fresh = response.entries.filter(({ key }) => key !== start.lastKey);
+  const progress = { ...start, read: start.read + fresh.length, lastKey: fresh.at(-1)?.key ?? start.lastKey };
+  return { entries: fresh.map(entryOf), progress };
 };
 
-type Refusal = Extract<Heard, { readonly kind: "elsewhere" | "ended" }>;
-
 /**
- * The parts of a result. Returns the reason if there is none.
+ * Reads a range in parts at a single revision, in bounded memory: a replica produces parts only as fast as they are read.
+ * If it fails in the middle, another one continues at the same revision.
  *
- * @throws RangeBrokenError.
+ * @throws QueryError if no replica responds; RangeBrokenError if the result is incomplete; KeyValueError, CompactedError.
  */
-async function* partsOf(
-  question: Question,
-  firstMs: number,
-  timeoutMs: number,
-): AsyncGenerator<RangePart, Refusal | null> {
-  for (let parts = 0; ; ) {
-    const heard = await question.next(parts === 0 ? firstMs : timeoutMs);
-    if (heard?.kind === "part") {
-      parts++;
-      const { revision, response } = storeAnswer(heard.result);
-      yield { revision, entries: response.entries, count: response.count };
-      if (heard.isLast) return null;
-    } else if (heard?.kind === "failed") throw new QueryError(heard.why);
-    else if (parts === 0) return heard ?? { kind: "ended", why: "no response" };
-    // A redirect does not affect a result that has already started.
-    else if (heard?.kind !== "elsewhere") throw new RangeBrokenError(heard?.why ?? "no further data arrived in time");
-  }
-}
-
-/**
- * Reads a range in parts at a single revision, in bounded memory. A replica produces further parts only as fast as they
- * are read. Replicas are tried in turn until one responds. Separate connections are used, so that a slow reader does
- * not delay other requests.
- *
- * The first part has the `count` of all keys in the range.
- *
- * @throws QueryError if no replica responds; RangeBrokenError if the result is incomplete; KeyValueError;
- * CertificateError.
- */
-export async function* streamRange(options: RangeStreamOptions): AsyncGenerator<RangePart, void> {
-  const { cluster, timeoutMs } = options;
-  if (cluster.consensus === "pbft") return yield await wholeRange(options);
-  const dial = await dialerOf(cluster.security, cluster.cluster);
-  const until = performance.now() + timeoutMs;
-  const candidates = new Candidates(cluster);
-  const failures = new Map<NodeId, string>();
-  let leader: NodeId | null = null;
-  for (let leftMs = timeoutMs; leftMs > 0; leftMs = until - performance.now()) {
-    const { id, client } = candidates.next(leader);
-    leader = null;
+export async function* streamRange(
+  { connection }: KeyValueClient,
+  range: StreamedRange,
+  consistency: Consistency,
+): AsyncGenerator<RangePart, void> {
+  const calls: RawCalls = checkedCalls.get(connection)!;
+  let progress = null as Progress | null;
+  for (let attempts = 1; ; attempts++) {
+    let hasBegun = false;
     try {
-      await using question = new Question(await dial(id, client, AbortSignal.timeout(Math.ceil(leftMs))), options);
-      const refusal = yield* partsOf(question, leftMs, timeoutMs);
-      if (refusal === null) return;
-      if (refusal.kind === "elsewhere") leader = refusal.leader;
-      else failures.set(id, `${addressText(client)} (${refusal.why})`);
+      const request = progress === null ? range : await restOf(calls, range, consistency, progress);
+      for await (const result of calls.stream({ ...request, asArrays: true }, consistency)) {
+        hasBegun = true;
+        const part = advance(progress, request, result);
+        progress = part.progress;
+        if (part.entries.length > 0) attempts = 0;
+        yield { revision: progress.revision, count: progress.count, entries: part.entries };
+      }
+      return;
     } catch (error) {
-      if (!(error instanceof Error) || isFinal(error)) throw error;
-      failures.set(id, `${addressText(client)} (${errorText(error)})`);
+      if (progress === null || !(error instanceof QueryError)) throw error;
+      if (!hasBegun || attempts === attemptsMax) throw new RangeBrokenError("no other replica took over in time");
     }
-    if (leader === null) await sleep(pauseMs);
   }
-  throw new QueryError("timeout", failures.size === 0 ? "" : ` Unreachable: ${[...failures.values()].join(", ")}.`);
 }

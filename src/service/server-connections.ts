@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { NodeId } from "../model/index.ts";
 import type { Address, SessionNews } from "../node/index.ts";
-import { signsOfLife } from "../node/transport/features.ts";
+import { featureNames, signsOfLife } from "../node/transport/features.ts";
 import { handshakeFailureText } from "../node/transport/handshake-failure.ts";
 import { clientProtocol, type OperatorAnswer, type ReplicaHello } from "./client-protocol.ts";
 import { FrameSocket, tendMs } from "./frame-socket.ts";
@@ -139,6 +139,21 @@ export class ServerConnections {
     return true;
   }
 
+  /** Stops reading from a replica, unless it runs release 0.1.0: that announces no features, and disconnects slow readers. */
+  pause(member: NodeId): void {
+    if (this.featuresOf(member).length > 0) this.#servers.get(member)?.socket?.pause();
+  }
+
+  /** Continues reading from a replica. */
+  resume(member: NodeId): void {
+    this.#servers.get(member)?.socket?.resume();
+  }
+
+  /** Ends the connection to a replica, and opens a new one. */
+  reconnect(member: NodeId): void {
+    this.#servers.get(member)?.socket?.destroy(new Error("reconnecting"));
+  }
+
   /** Sends buffered messages now, at the end of a turn. */
   flush(): void {
     for (const { socket } of this.#servers.values()) socket?.flush();
@@ -155,6 +170,11 @@ export class ServerConnections {
    */
   featuresOf(member: NodeId): readonly string[] {
     return this.#servers.get(member)?.features ?? [];
+  }
+
+  /** Whether every connected replica has all features of this release. */
+  get isUpgraded(): boolean {
+    return this.open.every((member) => featureNames.every((name) => this.featuresOf(member).includes(name)));
   }
 
   /** Why replicas could not be reached, for the text of an error. */

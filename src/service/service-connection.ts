@@ -34,6 +34,7 @@ import { ConfigurationError } from "./configuration-error.ts";
 import { ConnectedCluster } from "./connected-cluster.ts";
 import type { PbftClientParts } from "./pbft/client-stack.ts";
 import { memberMax } from "./replica-configuration.ts";
+import { ResultStreams } from "./result-streams.ts";
 import { dialerOf } from "./secure-sockets.ts";
 import { ClientClosedError, CommandError, QueryError } from "./service-errors.ts";
 
@@ -145,6 +146,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
   readonly #cluster: ConnectedCluster;
   readonly #commands = new CallTable<Pending<Answer>>();
   readonly #queries = new CallTable<Pending<Result>>();
+  readonly #streams: ResultStreams<Result>;
   readonly #join: ((parts: readonly Result[]) => Result) | undefined;
   readonly #stopped = new AbortController();
   #last = 0;
@@ -167,16 +169,19 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
   ) {
     this.#join = join;
     checkedCalls.set(this, {
-      execute: (command: Command, signal) => this.#execute(command, signal),
+      execute: (command: Command, signal, waits) => this.#execute(command, signal, waits),
       query: (query: Query, consistency, signal) => this.#query(query, consistency, signal),
+      stream: (query: Query, consistency) => this.#stream(query, consistency),
       enable: pbft === null ? (feature) => this.#cluster.lead({ kind: "enable", feature }) : null,
+      isUpgraded: () => this.#cluster.connections.isUpgraded,
       stopped: this.#stopped.signal,
     });
     this.#cluster = new ConnectedCluster(file, dial, {
       onNews: (news) => this.#host.news(news),
-      onMessage: (from, message) => this.#host.deliver(from, message),
+      onMessage: (from, message) => this.#onMessage(from, message as ServiceMessage<Answer, Query, Result>),
     });
     const { members, connections } = this.#cluster;
+    this.#streams = new ResultStreams(connections, timeoutMs);
     this.#host = new ClientHost({
       stack: (pbft?.stack as ClientStack<Command, Answer, Query, Result>) ?? raftClientStack(members, timeoutMs),
       self: pbft?.authenticator.self ?? clientId,
@@ -188,7 +193,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       },
       on: {
         outcome: (id, outcome) => this.#onOutcome(id, outcome),
-        result: (id, outcome) => this.#onResult(id, outcome),
+        result: (id, outcome, moreFrom) => this.#onResult(id, outcome, moreFrom),
       },
       onFailure: (error) => this.#fail(error as Error),
       onMark: onMark && outside(onMark),
@@ -323,14 +328,28 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     return !this.#commands.isEmpty || !this.#queries.isEmpty;
   }
 
-  #execute(command: Command, signal: AbortSignal | undefined): Promise<Answer> {
+  #execute(command: Command, signal: AbortSignal | undefined, waits = false): Promise<Answer> {
     if (signal?.aborted === true) return Promise.reject(new CommandError("cancelled", "no"));
-    return this.#ask(this.#commands, signal, (id) => this.#host.requests.execute(id, command));
+    return this.#ask(this.#commands, signal, (id) => this.#host.requests.execute(id, command, waits));
   }
 
   #query(query: Query, consistency: Consistency, signal: AbortSignal | undefined): Promise<Result> {
     if (signal?.aborted === true) return Promise.reject(new QueryError("cancelled"));
     return this.#ask(this.#queries, signal, (id) => this.#host.requests.query(id, query, consistency));
+  }
+
+  async *#stream(query: Query, consistency: Consistency): AsyncGenerator<Result, void> {
+    const left = new AbortController();
+    let call = 0;
+    const last = this.#ask(this.#queries, left.signal, (id) => {
+      call = id;
+      this.#host.requests.query(id, query, consistency, true);
+    });
+    try {
+      yield* this.#streams.read(call, last);
+    } finally {
+      left.abort();
+    }
   }
 
   #ask<T>(pending: CallTable<Pending<T>>, signal: AbortSignal | undefined, send: (id: number) => void): Promise<T> {
@@ -344,13 +363,20 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     return ended.finally(onAbort(signal, () => this.#host.requests.cancel(id)));
   }
 
+  #onMessage(from: NodeId, message: ServiceMessage<Answer, Query, Result>): void {
+    this.#host.deliver(from, message);
+    if (message.kind === "part" && !message.isLast)
+      this.#streams.stopUnwanted(from, message, this.#queries.has(message.id));
+  }
+
   #onOutcome(id: number, outcome: CommandOutcome<Answer>): void {
     const pending = this.#commands.take(id);
     if (outcome.kind === "answer") pending?.resolve(outcome.answer);
     else pending?.reject(this.#commandError(outcome.why, outcome.happened));
   }
 
-  #onResult(id: number, outcome: QueryOutcome<Result>): void {
+  #onResult(id: number, outcome: QueryOutcome<Result>, moreFrom: NodeId | undefined): void {
+    if (moreFrom !== undefined && outcome.kind === "answer") return this.#streams.add(id, outcome.result, moreFrom);
     const pending = this.#queries.take(id);
     if (outcome.kind === "failed") pending?.reject(new QueryError(outcome.why, this.#unreachable(outcome.why)));
     else if (outcome.result instanceof Parts) this.#joined(outcome.result.parts as readonly Result[], pending);

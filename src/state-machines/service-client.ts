@@ -19,10 +19,7 @@ const cancel = (s: Client, io: ClientIO, { rules }: Settings, call: number): voi
   const command = s.commands.get(call);
   if (command !== undefined)
     failCommand(s, io, call, "cancelled", rules.isCertain(command.copiesAtLarge) ? "no" : "maybe");
-  else if (s.queries.delete(call)) {
-    s.toAsk = s.toAsk.filter((asked) => asked.call !== call);
-    io.up.result(call, { kind: "failed", why: "cancelled" });
-  }
+  else if (s.queries.delete(call)) io.up.result(call, { kind: "failed", why: "cancelled" });
 };
 
 const onTick = (s: Client, io: ClientIO, settings: Settings): void => {
@@ -61,12 +58,12 @@ export const serviceClient = <Command, Answer, Query, Result>(
     },
     upon: {
       request: {
-        execute(s, io, call, command) {
-          execute(s, io, settings, call, command);
+        execute(s, io, call, command, waits) {
+          execute(s, io, settings, call, command, waits === true);
           startTicking(s, io, settings);
         },
-        query(s, io, call, content, consistency) {
-          if (query(s, io, settings, call, content, consistency)) startTicking(s, io, settings);
+        query(s, io, call, content, consistency, streams) {
+          if (query(s, io, settings, call, content, consistency, streams === true)) startTicking(s, io, settings);
           // A batch of queries costs the replicas less than one of commands, so it may be smaller.
           if (2 * s.toAsk.length >= settings.togetherMax) sendQueries(s, io);
         },

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { KeyValueClient, readClusterFile } from "../../src/service/index.ts";
+import { KeyValueClient } from "../../src/service/index.ts";
 import { streamRange } from "../../src/service/range-stream.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
@@ -18,10 +18,9 @@ it("a replica makes the parts of a long answer only as fast as they are read", a
   const { clusterFile } = local.cluster;
   await using client = await KeyValueClient.open({ cluster: clusterFile, timeoutMs: 60_000 });
   for (let at = 0; at < values; at++) await client.put(`${1_000 + at}`, new Uint8Array(valueBytes).fill(at));
-  const request = { key: "1", end: "\0", asArrays: true };
-  const options = { cluster: readClusterFile(clusterFile), request, timeoutMs: 60_000 } as const;
+  await using reader = await KeyValueClient.open({ cluster: clusterFile, timeoutMs: 60_000 });
   let read = 0;
-  for await (const { entries, revision } of streamRange({ ...options, consistency: "linearizable" })) {
+  for await (const { entries, revision } of streamRange(reader, { key: "1", end: "\0" }, "linearizable")) {
     if (read === 0) {
       // Until nothing more is made: what was is in the buffers between.
       for (let before = -1; before !== made; await sleep(1_000)) before = made;

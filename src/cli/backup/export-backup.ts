@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import type { ClusterFile } from "../../service/index.ts";
-import { arrayOf, bytesOf } from "../../service/latin1-bytes.ts";
+import { type ClusterFile, KeyValueClient } from "../../service/index.ts";
+import { bytesOf } from "../../service/latin1-bytes.ts";
 import { streamRange } from "../../service/range-stream.ts";
 import type { Consistency } from "../../state-machines/index.ts";
 import { prefixKeys } from "../../state-machines/key-value/prefix-keys.ts";
@@ -29,17 +29,16 @@ export interface Exported {
  */
 export const exportBackup = async (options: ExportOptions, output: Output): Promise<Exported> => {
   const { cluster, prefix, consistency, timeoutMs } = options;
-  const request = { ...prefixKeys(bytesOf(Buffer.from(prefix))), asArrays: true };
+  await using client = await KeyValueClient.open({ cluster, timeoutMs });
+  const keys = prefixKeys(bytesOf(Buffer.from(prefix)));
   const hash = createHash("sha256");
   let revision: number | null = null;
   let count = 0;
-  for await (const part of streamRange({ cluster, request, consistency, timeoutMs })) {
+  for await (const part of streamRange(client, keys, consistency)) {
     const { entries, count: total } = part;
     let text = revision === null ? headerLine({ cluster: cluster.cluster, revision: part.revision, count: total }) : "";
     revision = part.revision;
-    // With `asArrays`, values are arrays.
-    for (const { key, value, lease } of entries)
-      text += entryLine({ key: arrayOf(key), value: value as Uint8Array, lease });
+    for (const entry of entries) text += entryLine(entry);
     count += entries.length;
     const bytes = Buffer.from(text);
     hash.update(bytes);

@@ -21,7 +21,7 @@ export interface ImportFlags extends ClusterFlags {
   readonly timeout: number;
 }
 
-/** Attempts of an export to a file. It starts again if its replica stops. */
+/** Attempts of an export to a file. It starts again if its replica stops and no other one can continue. */
 const attemptsMax = 5;
 
 const exportToFile = async (options: ExportOptions, path: string): Promise<Exported> => {

@@ -1,10 +1,11 @@
 import { createReadStream } from "node:fs";
 import { entryJson } from "../../service/entry-json.ts";
-import { type Entry, KeyValueClient, readClusterFile } from "../../service/index.ts";
+import { type Entry, KeyValueClient } from "../../service/index.ts";
 import { JsonFields } from "../../service/json-fields.ts";
 import { parseJsonFile } from "../../service/json-file.ts";
-import { arrayOf, bytesOf } from "../../service/latin1-bytes.ts";
+import { bytesOf } from "../../service/latin1-bytes.ts";
 import { streamRange } from "../../service/range-stream.ts";
+import { keyValueLimits } from "../../state-machines/index.ts";
 import { prefixKeys } from "../../state-machines/key-value/prefix-keys.ts";
 import { type Output, standardOutput, writeNewFile } from "../backup/new-file.ts";
 import { usage } from "../cli-error.ts";
@@ -70,7 +71,10 @@ const bytesOfFile = async (path: string): Promise<Uint8Array> => {
   } catch (error) {
     throw usage(`${path} cannot be read: ${(error as Error).message}`);
   }
-  if (bytes > fileBytesMax) throw usage(`${path} is larger than the limit for values`);
+  if (bytes > fileBytesMax)
+    throw usage(
+      `${path} is too large: a value has at most ${keyValueLimits.valueBytesMax} bytes, and a transaction file ${fileBytesMax}`,
+    );
   return Buffer.concat(pieces);
 };
 
@@ -110,29 +114,17 @@ const tab = Buffer.from("\t");
 const newline = Buffer.from("\n");
 
 /** Lists all keys with a prefix at one revision, in bounded memory. */
-const listKeys = async (prefix: string, flags: GetFlags): Promise<number> => {
+const listKeys = async (client: KeyValueClient, prefix: string, flags: GetFlags): Promise<number> => {
   const { revision } = flags;
-  // A client checks that the cluster has old revisions. Release 0.1.0 would ignore the field, and list current values.
-  if (revision !== undefined)
-    await withClient(flags, async (client) => (await client.range("\0", { revision, countOnly: true })).count);
+  // This enables old revisions, or says why the cluster has none.
+  if (revision !== undefined) await client.range("\0", { revision, countOnly: true });
   const request = {
     ...prefixKeys(bytesOf(Buffer.from(prefix))),
     limit: flags.limit ?? 0,
-    asArrays: true,
     ...(revision === undefined ? {} : { revision }),
   };
-  const cluster = readClusterFile(clusterFileOf(flags));
-  const options = { cluster, request, consistency: consistencyOf(flags), timeoutMs: timeoutOf(flags) };
   const json = flags.json === true ? new EntriesJson() : null;
-  for await (const part of streamRange(options)) {
-    // With `asArrays`, values are arrays.
-    const entries = part.entries.map(
-      (entry): Entry => ({
-        ...entry,
-        key: arrayOf(entry.key),
-        value: entry.value as Uint8Array,
-      }),
-    );
+  for await (const { entries } of streamRange(client, request, consistencyOf(flags))) {
     await standardOutput.write(
       json?.piece(entries) ?? Buffer.concat(entries.flatMap(({ key, value }) => [key, tab, value, newline])),
     );
@@ -160,8 +152,8 @@ export const get = async (key: string, flags: GetFlags): Promise<number> => {
   const isRaw = flags.raw === true || flags.out !== undefined;
   if (isRaw && (flags.prefix === true || flags.json === true))
     throw usage("--raw and --out write the bytes of a single value: leave out --prefix and --json");
-  if (flags.prefix === true) return listKeys(key, flags);
   return withClient(flags, async (client) => {
+    if (flags.prefix === true) return listKeys(client, key, flags);
     if (isRaw) return getRaw(client, key, flags);
     const entry = await read(client, key, flags);
     if (flags.json === true) printJson({ found: entry !== null, ...(entry === null ? {} : entryJson(entry)) });

@@ -7,8 +7,12 @@ import type { ClusterFile, ClusterMember } from "../cluster-file.ts";
 import { KeyValueClient } from "../key-value-client.ts";
 import type { ReplicaConfiguration } from "../replica-configuration.ts";
 import { KeyValueError } from "../store/store-errors.ts";
-import { keyRequestOf, type Reply, refusal } from "./http-request.ts";
+import { headerRefusalOf } from "./header-refusal.ts";
+import { keyRequestOf, toOriginForm } from "./http-request.ts";
 import { getKey, listKeys, writeKey } from "./key-routes.ts";
+import { conditionalRead } from "./preconditions.ts";
+import { closingText, malformed, type Reply, refusal, send } from "./reply.ts";
+import { RequestOrder } from "./request-order.ts";
 
 const { keyBytesMax, valueBytesMax } = keyValueLimits;
 /** Requests under way at one replica. Each may hold a value in memory. */
@@ -27,14 +31,17 @@ const statusByRefusal: { readonly [why: string]: number } = {
 const failureOf = (error: Error, isWrite: boolean): Reply => {
   if (error instanceof KeyValueError) return refusal(statusByRefusal[error.why] ?? 400, error.why, error.message);
   const { why = "unavailable", happened = isWrite ? "maybe" : "no" } = error as { why?: string; happened?: string };
-  // Many libraries retry a 503 by themselves, which is only safe if nothing happened.
-  return { status: happened === "no" ? 503 : 504, body: { why, message: errorText(error), happened } };
+  const body = { why, message: errorText(error), happened };
+  // Many libraries retry a 503 by themselves, which is only safe if nothing happened. A write that may still take effect ends
+  // the connection, since later requests could overtake it.
+  return happened === "no" ? { status: 503, body } : { status: 504, body, headers: { connection: "close" } };
 };
 
 /** Null as soon as it is too large. The rest is discarded, so that the client gets to read the refusal. */
-const bodyOf = (request: IncomingMessage): Promise<Buffer | null> =>
+const bodyOf = (request: IncomingMessage, response: ServerResponse): Promise<Buffer | null> =>
   new Promise((resolve, reject) => {
     if (Number(request.headers["content-length"]) > valueBytesMax) return resolve(null);
+    if (request.headers.expect && request.httpVersion === "1.1") response.writeContinue();
     const pieces: Buffer[] = [];
     let bytes = 0;
     request.on("data", (piece: Buffer) => {
@@ -46,29 +53,30 @@ const bodyOf = (request: IncomingMessage): Promise<Buffer | null> =>
     request.on("end", () => resolve(Buffer.concat(pieces))).on("error", reject);
   });
 
-const send = (response: ServerResponse, { status, body, headers }: Reply): void => {
-  const isRaw = body instanceof Uint8Array;
-  const bytes = isRaw ? body : Buffer.from(`${JSON.stringify(body)}\n`);
-  response.writeHead(status, {
-    ...headers,
-    "content-type": isRaw ? "application/octet-stream" : "application/json",
-    "content-length": bytes.length,
-    "x-content-type-options": "nosniff",
-    "cache-control": "no-store",
-  });
-  response.end(bytes);
-};
+const unparsable = (error: NodeJS.ErrnoException): Reply =>
+  error.code === "HPE_HEADER_OVERFLOW"
+    ? refusal(431, "too large", `URL and headers have at most ${maxHeaderSize} bytes, and a key ${keyBytesMax}`)
+    : malformed(`the request is incomplete or not valid HTTP/1.1 (${error.message})`);
+
+interface Connection {
+  readonly idle: NodeJS.Timeout;
+  readonly order: RequestOrder;
+  requests: number;
+}
+
+/** Lists have a separate client: it reconnects to stop a long result, which would make pending writes retry. */
+type Purpose = "keys" | "lists";
 
 /** Serves the key-value store over HTTP, on connections that a replica has accepted. It is a client of its own cluster. */
 export class HttpGateway {
-  readonly #server = createServer({ maxHeaderSize }, (request, response) => void this.#serve(request, response));
-  readonly #connections = new Map<Socket, { readonly idle: NodeJS.Timeout; requests: number }>();
+  readonly #server = createServer({ maxHeaderSize, requireHostHeader: false });
+  readonly #connections = new Map<Socket, Connection>();
   readonly #configuration: ReplicaConfiguration;
   readonly #isStore: boolean;
   readonly #members: () => readonly ClusterMember[];
   /** Null with TLS, where the certificate verifies the name. */
   readonly #hostNames: ReadonlySet<string> | null;
-  #client: Promise<KeyValueClient> | null = null;
+  readonly #clients = new Map<Purpose, Promise<KeyValueClient>>();
   #requests = 0;
   #isClosed = false;
 
@@ -78,12 +86,18 @@ export class HttpGateway {
     this.#members = members;
     const names = ["localhost", ...members().map(({ client }) => client.host), ...(configuration.adminNames ?? [])];
     this.#hostNames = configuration.security.kind === "tls" ? null : new Set(names.map((name) => name.toLowerCase()));
+    // By default Node drops headers beyond a count, and responses to a client that has closed its sending side.
+    Object.assign(this.#server, { maxHeadersCount: 0, httpAllowHalfOpen: true });
+    for (const event of ["request", "checkContinue", "checkExpectation"])
+      this.#server.on(event, (request, response) => void this.#serve(request, response));
+    this.#server.on("clientError", (error, socket) => void this.#endInvalid(socket as Socket, error));
   }
 
   /** Takes over a paused connection. */
   accept(socket: Socket): void {
     if (this.#isClosed || socket.destroyed) return void socket.destroy();
-    const connection = { idle: setTimeout(() => socket.destroy(), idleMsMax), requests: 0 };
+    const connection = { idle: setTimeout(() => socket.destroy(), idleMsMax), order: new RequestOrder(), requests: 0 };
+    socket.allowHalfOpen = true;
     this.#connections.set(socket, connection);
     socket.once("close", () => {
       clearTimeout(connection.idle);
@@ -98,7 +112,7 @@ export class HttpGateway {
   /** Fails pending requests, and closes the connections. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    await (await this.#client?.catch(() => null))?.close();
+    await Promise.allSettled([...this.#clients.values()].map(async (client) => (await client).close()));
     for (const socket of this.#connections.keys()) socket.destroy();
   }
 
@@ -110,10 +124,21 @@ export class HttpGateway {
       this.#connections.get(socket)?.idle.refresh();
     });
     const isWrite = method === "PUT" || method === "DELETE";
-    send(
-      response,
-      this.#refusalOf(request) ?? (await this.#answer(request).catch((error) => failureOf(error, isWrite))),
-    );
+    const turn = this.#connections.get(socket)?.order.add(request, response, isWrite);
+    toOriginForm(request);
+    // Refusals do not wait for their turn: unsent responses make Node stop reading, which bounds the queue.
+    const refused = headerRefusalOf(request) ?? this.#refusalOf(request);
+    if (refused !== null) return send(response, refused);
+    await turn;
+    if (!socket.writable || this.#isClosed) return;
+    send(response, await this.#answer(request, response).catch((error) => failureOf(error, isWrite)));
+  }
+
+  /** Earlier requests are answered first, or the client would take the refusal for the response to a write that was applied. */
+  async #endInvalid(socket: Socket, error: Error): Promise<void> {
+    await this.#connections.get(socket.pause())?.order.answered();
+    if (socket.writable) socket.write(closingText(unparsable(error)));
+    socket.destroySoon();
   }
 
   #count(socket: Socket, change: number): void {
@@ -140,14 +165,15 @@ export class HttpGateway {
     return null;
   }
 
-  async #answer(request: IncomingMessage): Promise<Reply> {
+  async #answer(request: IncomingMessage, response: ServerResponse): Promise<Reply> {
     const asked = keyRequestOf(request);
     if ("status" in asked) return asked;
-    if (asked.flags.has("prefix")) return listKeys(this.#cluster(), asked);
-    const client = await this.#connected();
-    if (asked.method === "GET") return getKey(client, asked);
+    const isList = asked.flags.has("prefix");
+    const client = await this.#connected(isList ? "lists" : "keys");
+    if (asked.method === "GET")
+      return conditionalRead(request.headers, await (isList ? listKeys : getKey)(client, asked));
     if (asked.method === "DELETE") return writeKey(client, asked, null);
-    const value = await bodyOf(request);
+    const value = await bodyOf(request, response);
     if (value === null) return refusal(413, "value too large", `a value has at most ${valueBytesMax} bytes: split it`);
     return writeKey(client, asked, value);
   }
@@ -157,12 +183,15 @@ export class HttpGateway {
     return { file, cluster, security, members: this.#members() };
   }
 
-  #connected(): Promise<KeyValueClient> {
-    this.#client ??= KeyValueClient.open({ cluster: this.#cluster() }).catch((error: unknown) => {
-      // The certificate files may just be changing.
-      this.#client = null;
-      throw error;
-    });
-    return this.#client;
+  #connected(purpose: Purpose): Promise<KeyValueClient> {
+    const client =
+      this.#clients.get(purpose) ??
+      KeyValueClient.open({ cluster: this.#cluster() }).catch((error: unknown) => {
+        // The certificate files may just be changing.
+        this.#clients.delete(purpose);
+        throw error;
+      });
+    this.#clients.set(purpose, client);
+    return client;
   }
 }

@@ -1,11 +1,6 @@
 import type { IncomingMessage } from "node:http";
-
-/** A response with JSON, or with the bytes of a value. */
-export interface Reply {
-  readonly status: number;
-  readonly body: object;
-  readonly headers?: { readonly [name: string]: string };
-}
+import { type WriteCondition, writeConditionOf } from "./preconditions.ts";
+import { malformed, type Reply, refusal } from "./reply.ts";
 
 /** A valid request for `/kv/KEY`. */
 export interface KeyRequest {
@@ -15,8 +10,7 @@ export interface KeyRequest {
   readonly limit: number;
   /** A list continues after this key. */
   readonly after: Buffer | null;
-  /** The `modRevision` that the key must have, 0 if it must not exist; `any` if it must exist. */
-  readonly condition: number | "any" | null;
+  readonly condition: WriteCondition;
 }
 
 /** Keys in one page of a list. */
@@ -28,14 +22,6 @@ const parametersOf: ReadonlyMap<string, readonly string[]> = new Map([
   ["DELETE", []],
 ]);
 
-/** The response to a request that had no effect. */
-export const refusal = (status: number, why: string, message: string): Reply => ({
-  status,
-  body: { why, message, happened: "no" },
-});
-
-const malformed = (message: string): Reply => refusal(400, "malformed", message);
-
 /** Keys are bytes, and `decodeURIComponent` would refuse those that are not UTF-8. */
 const percentDecoded = (text: string): Buffer =>
   Buffer.from(
@@ -44,24 +30,39 @@ const percentDecoded = (text: string): Buffer =>
   );
 
 /** A key as a part of a URL. */
-export const percentEncoded = (key: Uint8Array): string =>
+const percentEncoded = (key: Uint8Array): string =>
   Buffer.from(key)
     .toString("latin1")
     .replace(/[^\w/-]/g, (char) => `%${char.charCodeAt(0).toString(16).padStart(2, "0")}`);
 
+/** Marks a cursor in base64url. `percentEncoded` leaves no dot, so no other cursor begins like this. */
+const cursorMark = ".b64.";
+
+/**
+ * The cursor after a key. It has no percent sign, so it means the same whether or not a client encodes it. Replicas of 0.2.0
+ * would take that form for a key: while there are any, `isUpgraded` is false.
+ */
+export const cursorOf = (key: Uint8Array, isUpgraded: boolean): string => {
+  const encoded = percentEncoded(key);
+  return isUpgraded && encoded.includes("%") ? cursorMark + Buffer.from(key).toString("base64url") : encoded;
+};
+
+const keyOfCursor = (cursor: string): Buffer =>
+  cursor.startsWith(cursorMark)
+    ? Buffer.from(cursor.slice(cursorMark.length), "base64url")
+    : percentDecoded(cursor.replaceAll("+", " "));
+
+/** Rewrites a target in absolute form, whose host replaces the Host header (RFC 9112, section 3.2.2). */
+export const toOriginForm = (request: IncomingMessage): void => {
+  const [, host, rest] = /^https?:\/\/([^/?]*)(.*)$/i.exec(request.url ?? "") ?? [];
+  if (host === undefined) return;
+  request.headers.host = host;
+  request.url = rest;
+};
+
 const splitAt = (text: string, separator: string): readonly [string, string] => {
   const at = text.indexOf(separator);
   return at < 0 ? [text, ""] : [text.slice(0, at), text.slice(at + 1)];
-};
-
-/** Undefined if the headers ask for a condition that the store cannot test: ignoring it would lose updates. */
-const conditionOf = ({ headers }: IncomingMessage): KeyRequest["condition"] | undefined => {
-  const { "if-match": match, "if-none-match": noMatch } = headers;
-  if (noMatch !== undefined) return noMatch === "*" && match === undefined ? 0 : undefined;
-  if (match === undefined) return null;
-  if (match === "*") return "any";
-  const revision = /^("?)([1-9]\d{0,14})\1$/.exec(match)?.[2];
-  return revision === undefined ? undefined : Number(revision);
 };
 
 const parameterFault = (name: string, value: string, allowed: readonly string[], isList: boolean): string | null => {
@@ -93,15 +94,16 @@ export const keyRequestOf = (request: IncomingMessage): KeyRequest | Reply => {
     const fault = parameterFault(name, value, allowed, parameters.has("prefix"));
     if (fault !== null) return malformed(fault);
   }
-  const condition = method === "GET" ? null : conditionOf(request);
-  if (condition === undefined) return malformed("send either If-Match with one ETag or *, or If-None-Match: *");
+  const condition = method === "GET" ? null : writeConditionOf(request.headers);
+  if (condition === undefined)
+    return malformed("send either If-Match with one ETag or *, or If-None-Match: *; keys have no dates");
   const after = parameters.get("after");
   return {
     method,
     key: percentDecoded(path.slice("/kv/".length)),
     flags: new Set(parameters.keys()),
     limit: Number(parameters.get("limit") ?? limitMax),
-    after: after === undefined ? null : percentDecoded(after.replaceAll("+", " ")),
+    after: after === undefined ? null : keyOfCursor(after),
     condition,
   };
 };

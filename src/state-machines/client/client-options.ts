@@ -6,10 +6,13 @@ import type { ClientState } from "./client-state.ts";
 /** A replicated service as its user sees it. The user numbers its calls; the number is unique among its pending calls. */
 export interface Service<Command, Answer, Query, Result> extends Port {
   readonly requests: {
-    /** Executes a command at most once. An `outcome` always follows. */
-    readonly execute: (call: number, command: Command) => void;
-    /** Asks without changing anything. */
-    readonly query: (call: number, query: Query, consistency: Consistency) => void;
+    /** Executes a command at most once. An `outcome` always follows, unless it `waits`: then it has no timeout. */
+    readonly execute: (call: number, command: Command, waits?: boolean) => void;
+    /**
+     * Asks without changing anything. If it `streams`, each part of a long answer is a `result`. Once the first has come, the
+     * query has no timeout, and fails if the connection to that server ends.
+     */
+    readonly query: (call: number, query: Query, consistency: Consistency, streams?: boolean) => void;
     /** Ends a call at once. What was sent may take effect all the same. */
     readonly cancel: (call: number) => void;
     /** No more commands will follow: the replicas need not remember this client until its session expires. */
@@ -18,8 +21,8 @@ export interface Service<Command, Answer, Query, Result> extends Port {
   readonly indications: {
     /** The end of a command. */
     readonly outcome: (call: number, outcome: CommandOutcome<Answer>) => void;
-    /** The end of a query. */
-    readonly result: (call: number, outcome: QueryOutcome<Result>) => void;
+    /** The end of a query, unless more parts of its stream will come from the server `moreFrom`. */
+    readonly result: (call: number, outcome: QueryOutcome<Result>, moreFrom?: NodeId) => void;
   };
 }
 

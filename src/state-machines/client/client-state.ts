@@ -10,6 +10,9 @@ interface Open {
   next: number;
 }
 
+/** A tick that never comes. */
+export const neverTick: number = Number.MAX_SAFE_INTEGER;
+
 /** A command that has no end yet. */
 export interface Command<C> {
   readonly call: number;
@@ -36,14 +39,16 @@ export interface Asked<Q> {
   /** About how many bytes it takes in a message. */
   readonly bytes: number;
   readonly consistency: Consistency;
+  /** Parts go to the user as they come. */
+  readonly streams: boolean;
   readonly dueTick: number;
-  /** The one that was asked last. */
+  /** The one that was asked last, or whose answer has begun. */
   server: NodeId | null;
   why: QueryFailure;
   /** Until this tick the server holds the query, so its silence means nothing. */
   heldUntil: number;
-  /** Parts of the answer that came, of one replica and of one of its states. */
-  parts: unknown[];
+  /** The answer that has begun: the index of its state, how many parts came, and those that the user did not get yet. */
+  partial: { readonly index: number; count: number; readonly parts: unknown[] } | null;
 }
 
 /** All that a client knows. */

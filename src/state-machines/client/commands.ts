@@ -1,6 +1,14 @@
 import type { CommandFailure, CommandOutcome, Happened } from "../outcome.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
-import { type Command, commandBytesMax, doneBelow, encodingOf, runBytesMax, runsOf } from "./client-state.ts";
+import {
+  type Command,
+  commandBytesMax,
+  doneBelow,
+  encodingOf,
+  neverTick,
+  runBytesMax,
+  runsOf,
+} from "./client-state.ts";
 import { openSession, send } from "./session.ts";
 
 /** A command ends. */
@@ -68,8 +76,15 @@ export const sendNew = (s: Client, io: ClientIO): void => {
 };
 
 /** Takes a command of the user. It is sent with the others of its turn. */
-export const execute = (s: Client, io: ClientIO, settings: Settings, call: number, command: unknown): void => {
-  const dueTick = s.ticks + settings.timeoutTicks;
+export const execute = (
+  s: Client,
+  io: ClientIO,
+  settings: Settings,
+  call: number,
+  command: unknown,
+  waits: boolean,
+): void => {
+  const dueTick = waits ? neverTick : s.ticks + settings.timeoutTicks;
   s.commands.set(call, { call, command, dueTick, session: null, sequence: 0, copiesAtLarge: 0, why: "timeout" });
   s.unsent.push(call);
   if (s.unsent.length >= settings.togetherMax && s.session !== null) sendNew(s, io);
@@ -104,6 +119,7 @@ export const sendRefusedCommands = (s: Client, io: ClientIO): void =>
 /** Ends the commands that have timed out; the oldest are due first. */
 export const endLateCommands = (s: Client, io: ClientIO, { rules }: Settings): void => {
   for (const [call, { dueTick, copiesAtLarge, why }] of s.commands) {
+    if (dueTick === neverTick) continue;
     if (dueTick > s.ticks) break;
     failCommand(s, io, call, why, rules.isCertain(copiesAtLarge) ? "no" : "maybe");
   }

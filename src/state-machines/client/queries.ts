@@ -2,10 +2,15 @@ import type { NodeId } from "../../model/index.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import type { Consistency, ToClient } from "../service-messages.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
-import { type Asked, isTooLarge, messagesOf } from "./client-state.ts";
+import { type Asked, isTooLarge, messagesOf, neverTick } from "./client-state.ts";
 
-/** The query leaves with the next message to a server. */
+/** Time for the next part of an answer. Another server would have to start again, so this is longer than a tick. */
+const partMs = 1_000;
+
+/** The query leaves with the next message to a server, unless the parts of an answer keep coming. */
 export const ask = (s: Client, asked: Asked<unknown>, server: NodeId | null): void => {
+  if (asked.partial !== null && asked.heldUntil >= s.ticks) return;
+  asked.partial = null;
   asked.server = server;
   asked.heldUntil = 0;
   if (server !== null) s.toAsk.push(asked);
@@ -19,6 +24,7 @@ export const query = (
   call: number,
   content: unknown,
   consistency: Consistency,
+  streams: boolean,
 ): boolean => {
   const bytes = plainBytes(content);
   // Replicas close a connection that sends too much, so retrying elsewhere would look like a cluster that is down.
@@ -32,11 +38,12 @@ export const query = (
     query: content,
     bytes,
     consistency,
+    streams,
     dueTick,
     server: null,
     why: "timeout",
     heldUntil: 0,
-    parts: [],
+    partial: null,
   };
   s.queries.set(call, asked);
   ask(s, asked, spreadsQueries ? (s.connected[call % s.connected.length] ?? null) : s.target);
@@ -45,7 +52,7 @@ export const query = (
 
 /** Queries that came together go together. */
 export const sendQueries = (s: Client, io: ClientIO): void => {
-  const { toAsk } = s;
+  const toAsk = s.toAsk.filter(({ call }) => s.queries.has(call));
   s.toAsk = [];
   for (const { server, message } of messagesOf(toAsk)) if (server !== null) io.servers.send(server, message);
 };
@@ -60,6 +67,21 @@ export const askAgain = (s: Client): void => {
 export const askRefused = (s: Client): void => {
   for (const asked of s.queries.values())
     if (asked.why === "overloaded" || asked.server !== s.target) ask(s, asked, s.target);
+};
+
+/** Whether the user has some parts of the answer, so that no other answer can replace it. */
+const isStreaming = ({ streams, partial }: Asked<unknown>): boolean => streams && partial !== null;
+
+/** The connection to a server has ended, and with it the answers that it had begun. */
+export const endPartialAnswers = (s: Client, io: ClientIO, server: NodeId): void => {
+  for (const asked of s.queries.values()) {
+    if (asked.server !== server) continue;
+    if (isStreaming(asked)) {
+      s.queries.delete(asked.call);
+      io.up.result(asked.call, { kind: "failed", why: "timeout" });
+    }
+    asked.partial = null;
+  }
 };
 
 /** A server holds queries until it has news for them. */
@@ -81,32 +103,50 @@ export const isOnlyHeld = (s: Client): boolean => {
 
 /** A whole answer. */
 export const takeResult = (s: Client, io: ClientIO, call: number, result: unknown, index: number): void => {
-  if (!s.queries.delete(call)) return io.note("an answer that nobody waits for");
+  const asked = s.queries.get(call);
+  if (asked === undefined || isStreaming(asked)) return io.note("an answer that nobody waits for");
+  s.queries.delete(call);
   io.up.result(call, { kind: "answer", result, index });
 };
 
-/** A part of an answer. Parts from a server that was asked before come from another state, so they don't count. */
+/**
+ * A part of an answer. A query that was retried may get several answers, even from one server, each of another state. The
+ * first to begin counts.
+ */
 export const takePart = (
   s: Client,
   io: ClientIO,
-  { join }: Settings,
+  { join, tickMs }: Settings,
   from: NodeId,
   part: ToClient<unknown, unknown> & { readonly kind: "part" },
 ): void => {
   const asked = s.queries.get(part.id);
   if (asked === undefined) return io.note("an answer that nobody waits for");
-  if (from !== asked.server) return io.note("a part of an answer of a server that was left", from);
-  if (part.number === 0) asked.parts = [];
-  if (part.number !== asked.parts.length) return io.note("a part that does not follow", part.number);
-  asked.parts.push(part.result);
-  if (part.isLast) takeResult(s, io, part.id, join(asked.parts), part.index);
+  const { id, index, number, result, isLast } = part;
+  if (number === 0 && asked.partial === null) {
+    asked.partial = { index, count: 0, parts: [] };
+    asked.server = from;
+    asked.why = "timeout";
+  }
+  const { partial, streams } = asked;
+  if (from !== asked.server || partial?.index !== index || number !== partial.count)
+    return io.note("a part of another answer", from);
+  partial.count++;
+  // A stream may be silent because its reader is slow.
+  asked.heldUntil = streams ? neverTick : s.ticks + 1 + Math.ceil(partMs / tickMs);
+  if (!streams) partial.parts.push(result);
+  if (isLast) {
+    s.queries.delete(id);
+    io.up.result(id, { kind: "answer", result: streams ? result : join(partial.parts), index });
+  } else if (streams) io.up.result(id, { kind: "answer", result, index }, from);
 };
 
 /** Ends the queries that have timed out; the oldest are due first. */
 export const endLateQueries = (s: Client, io: ClientIO): void => {
-  for (const [call, { dueTick, why }] of s.queries) {
-    if (dueTick > s.ticks) break;
+  for (const [call, asked] of s.queries) {
+    if (asked.dueTick > s.ticks) break;
+    if (isStreaming(asked)) continue;
     s.queries.delete(call);
-    io.up.result(call, { kind: "failed", why });
+    io.up.result(call, { kind: "failed", why: asked.why });
   }
 };

@@ -3,7 +3,7 @@ import type { LeaderHint } from "../service-messages.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
 import { isReachable, nextServer, noteSilence } from "./client-state.ts";
 import { sendCommandsAgain, sendRefusedCommands } from "./commands.ts";
-import { ask, askAgain, askRefused, isOnlyHeld } from "./queries.ts";
+import { ask, askAgain, askRefused, endPartialAnswers, isOnlyHeld } from "./queries.ts";
 import { openSession, send } from "./session.ts";
 
 /** Sends everything that is pending to the target. */
@@ -60,6 +60,7 @@ export const onSession = (s: Client, io: ClientIO, settings: Settings, server: N
 /** A server can no longer be reached. */
 export const onSessionEnd = (s: Client, io: ClientIO, settings: Settings, server: NodeId): void => {
   s.connected = s.connected.filter((other) => other !== server);
+  endPartialAnswers(s, io, server);
   if (s.target === server) retarget(s, io, settings, nextServer(s, settings.servers));
   for (const asked of s.queries.values()) if (asked.server === server) ask(s, asked, s.target);
 };
