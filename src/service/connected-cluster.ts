@@ -1,5 +1,7 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../model/index.ts";
 import type { Address, SessionNews } from "../node/index.ts";
+import type { Happened } from "../state-machines/index.ts";
 import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "./client-protocol.ts";
 import type { ClusterFile } from "./cluster-file.ts";
 import { ConfigurationError } from "./configuration-error.ts";
@@ -13,6 +15,8 @@ const operatorMs = 15_000;
 const statusMs = 3_000;
 /** Time for the other replicas to respond once one has. */
 const othersMs = 1_000;
+/** Interval between two checks whether a leader that has not answered was replaced. */
+const successorMs = 1_000;
 /** Interval between two requests for the member list. */
 const refreshMs = 10_000;
 /**
@@ -49,6 +53,10 @@ export const leaderIn = (reports: readonly (ReplicaReport | null)[]): ReplicaRep
   for (const report of reports) if (report?.role === "leader" && report.term > (latest?.term ?? -1)) latest = report;
   return latest;
 };
+
+/** Whether to retry after a refusal. The change that is in progress may be an earlier copy of this request. */
+const isPassing = (why: string, happened: Happened): boolean =>
+  why === "not leader" || why === "too early" || (why === "busy" && happened === "maybe");
 
 /** A client's view of the cluster: its members, their addresses, and operator requests. */
 export class ConnectedCluster {
@@ -112,20 +120,26 @@ export class ConnectedCluster {
   async lead(request: LeaderRequest): Promise<void> {
     if (this.#isFixed) throw new ConfigurationError(`${notOfferedByPbft}.`);
     const until = performance.now() + operatorMs;
+    let happened: Happened = "no";
     for (;;) {
-      const leader = leaderIn([...(await this.status()).values()]);
+      const leader: ReplicaReport | null =
+        happened === "no" ? leaderIn([...(await this.status()).values()]) : await this.#leaderIfAny();
       if (leader !== null) {
-        // An older release would close the connection.
-        if (request.kind === "enable" && !this.connections.featuresOf(leader.member).includes(request.feature))
-          throw new OperatorError("unsupported", refusalText("unsupported"));
-        const answer = await this.#ask(leader.member, request, until - performance.now());
-        if (answer.kind === "done") return;
-        if (answer.kind === "failed" && answer.why !== "not leader" && answer.why !== "too early")
-          throw new OperatorError(answer.why, `the leader rejected the request: ${refusalText(answer.why)}`);
+        if (happened === "maybe" && request.kind === "transfer" && request.to === leader.member) return;
+        const answer = await this.#askLeader(leader, request, until);
+        if (answer === null) happened = "maybe";
+        else if (answer.kind === "done") return;
+        else if (answer.kind === "failed" && !isPassing(answer.why, happened))
+          throw new OperatorError(answer.why, `the leader rejected the request: ${refusalText(answer.why)}`, happened);
       }
+      if (this.#closed !== null) throw new ClientClosedError(happened);
       if (performance.now() > until)
-        throw new OperatorError("no leader", "the cluster has no leader: is a majority of the replicas running?");
-      await new Promise((resolve) => setTimeout(resolve, 100));
+        throw new OperatorError(
+          "no leader",
+          "the cluster has no leader: is a majority of the replicas running?",
+          happened,
+        );
+      await sleep(100);
     }
   }
 
@@ -142,6 +156,31 @@ export class ConnectedCluster {
     for (const { reject } of this.#pending.values()) reject(new ClientClosedError("maybe", failure));
     this.#pending.clear();
     await this.connections.close();
+  }
+
+  #leaderIfAny(): Promise<ReplicaReport | null> {
+    return this.status().then(
+      (reports) => leaderIn([...reports.values()]),
+      () => null,
+    );
+  }
+
+  /** Null if the leader was replaced before it answered. Operator requests are idempotent, so its successor can be asked. */
+  async #askLeader(
+    { member, term }: ReplicaReport,
+    request: LeaderRequest,
+    untilMs: number,
+  ): Promise<OperatorAnswer | null> {
+    // An older release would close the connection.
+    if (request.kind === "enable" && !this.connections.featuresOf(member).includes(request.feature))
+      throw new OperatorError("unsupported", refusalText("unsupported"));
+    const asked = this.#ask(member, request, Math.max(1, untilMs - performance.now()));
+    for (;;) {
+      const answer = await Promise.race([asked, sleep(successorMs, null, { ref: false })]);
+      if (answer !== null) return answer;
+      // An answer that has come in the meantime wins the race.
+      if (((await this.#leaderIfAny())?.term ?? term) > term) return Promise.race([asked, null]);
+    }
   }
 
   async #statusOf(members: readonly NodeId[]): Promise<Map<NodeId, ReplicaReport | null>> {

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { KnownOptions } from "../model/unknown-options.ts";
 import {
   type Consistency,
@@ -58,7 +59,7 @@ const deleteOptions: KnownOptions<NonNullable<Parameters<KeyValueClient["deleteR
 
 const { join: joinParts } = keyValueMachine().parts!;
 
-/** Time for a closing client to revoke its leases. After that they expire. */
+/** A closing client leaves its leases to expire once none was revoked for this long. */
 const revokeMs = 1_000;
 
 /**
@@ -247,7 +248,7 @@ export class KeyValueClient implements AsyncDisposable {
   }
 
   /**
-   * Waits for a lock. Clients get it in the order in which they asked. It is not reentrant.
+   * Waits for a lock, also through an outage. Clients get it in the order in which they asked. It is not reentrant.
    *
    * @throws CommandError, QueryError, KeyValueError, UnsupportedError, ArgumentError, or the reason of the signal.
    */
@@ -282,7 +283,17 @@ export class KeyValueClient implements AsyncDisposable {
   /** Ends all watches, releases all leases and locks, and closes the underlying connection. */
   async close(options?: CloseOptions): Promise<void> {
     const drainMs = drainMsOf(options);
-    await this.connection.close({ drainMs: this.#coordinator.releaseAll() ? Math.max(drainMs, revokeMs) : drainMs });
+    const coordinator = this.#coordinator;
+    coordinator.releaseAll();
+    if (coordinator.pendingCalls === 0) return this.connection.close({ drainMs });
+    const untilMs = performance.now() + drainMs;
+    const drained = this.connection.close({ drainMs: Number.POSITIVE_INFINITY });
+    let before: number;
+    do {
+      before = coordinator.pendingCalls;
+      await Promise.race([drained, sleep(revokeMs, undefined, { ref: false })]);
+    } while (coordinator.pendingCalls > 0 && coordinator.pendingCalls < before);
+    await this.connection.close({ drainMs: Math.max(0, untilMs - performance.now()) });
   }
 
   /** Same as `close`. */

@@ -4,18 +4,19 @@ export { ArgumentError } from "../model/argument-error.ts";
 
 const commandTexts: { readonly [K in CommandFailure]: string } = {
   timeout: "no replica responded in time",
-  "session expired": "the session expired, so the replicas no longer know which of its commands were applied",
+  "session expired":
+    "the session expired (expiryMs, 60 s by default), so the replicas no longer know which of its commands were applied",
   "answer forgotten": "it was applied, but its answer is no longer stored",
-  overloaded: "the replicas are overloaded; try again later",
+  overloaded: "the replicas are overloaded (at most 10000 commands wait by default, see waitingMax); try again later",
   "disk full": "the disk of the leader is full; writes work again once there is space",
   "too many sessions":
-    "the limit of sessions is reached, and all of them are in use; close some clients, or try again later",
-  "too many commands": "too many commands of this session are pending",
+    "the limit of sessions is reached (sessionsMax, 10000 by default), and all of them are in use; close some clients, or try again later",
+  "too many commands": "too many commands of this session are pending (commandsMax, 1024 by default)",
   malformed: "it is malformed",
   "too large": `it is larger than ${commandBytesMax} bytes, the limit for a command; split it`,
   cancelled: "it was cancelled by its signal",
   "machine failed":
-    "the state machine threw an error while applying it, or its answer is not plain data; changes made before that remain",
+    "the state machine threw an error while applying it, or its answer is not plain data or larger than 48 MiB; changes made before that remain",
 };
 
 const happenedTexts: { readonly [K in Happened]: string } = {
@@ -43,9 +44,9 @@ export class CommandError extends Error {
 
 const queryTexts: { readonly [K in QueryFailure]: string } = {
   timeout: "no replica responded in time",
-  overloaded: "the replicas are overloaded; try again later",
+  overloaded: "the replicas are overloaded (at most 100000 queries wait by default, see queriesMax); try again later",
   "machine failed": "the state machine threw an error while answering it, or its result is not plain data",
-  "too large": `it is larger than ${commandBytesMax} bytes, the limit for a query`,
+  "too large": `it is larger than ${commandBytesMax} bytes, the limit for a query, or its result is larger than 48 MiB; ask for less`,
   cancelled: "it was cancelled by its signal",
 };
 

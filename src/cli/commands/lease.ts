@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { bytesJson } from "../../service/entry-json.ts";
 import { KeyValueError } from "../../service/index.ts";
+import { throughOutages } from "../../service/store/outages.ts";
 import { CliError } from "../cli-error.ts";
 import { quotedBytes } from "../store/quoted-bytes.ts";
 import { untilStopped } from "../store/until-stopped.ts";
-import { counted, printJson } from "../terminal.ts";
+import { complain, counted, printJson } from "../terminal.ts";
 import { exitNot, type KeyValueFlags, withClient } from "./kv.ts";
 
 const done = ({ json }: KeyValueFlags, value: object, ...lines: readonly (string | readonly unknown[])[]): number => {
@@ -38,11 +39,14 @@ export const grant = (seconds: number, flags: KeyValueFlags): Promise<number> =>
 /** `quorate lease renew ID`. */
 export const renew = (lease: number, flags: KeyValueFlags & { readonly keep?: boolean }): Promise<number> =>
   untilStopped(flags, async ({ leases }, signal) => {
-    const ttlMs = await onLease(lease, leases.renew(lease, { signal }));
+    const once = () => onLease(lease, leases.renew(lease, { signal }));
+    // A lease does not age while the cluster has no leader.
+    const keep = () => throughOutages(once, ({ message }) => complain(`quorate: retrying the renewal: ${message}`));
+    const ttlMs = await (flags.keep === true ? keep() : once());
     done(flags, { lease, ttlMs }, `renewed for ${ttlMs / 1_000} s`);
     while (flags.keep === true) {
       await sleep(ttlMs / 3, undefined, { signal });
-      await onLease(lease, leases.renew(lease, { signal }));
+      await keep();
     }
     return 0;
   });

@@ -17,7 +17,8 @@ import { complain, print, printJson, terminalOf } from "../terminal.ts";
 const hashText = (hash: number): string => hash.toString(16).padStart(14, "0");
 
 const pauseMs = 50;
-const looksMax = 20;
+/** Under load the replicas may never be at one index, and a silent replica makes each attempt slow. */
+const lookMsMax = 1_000;
 
 const areAtOneIndex = (reports: readonly (ReplicaReport | null)[]): boolean =>
   new Set(reports.filter((report) => report !== null).map(({ hashedAt }) => hashedAt)).size <= 1;
@@ -28,9 +29,10 @@ const areAtOneIndex = (reports: readonly (ReplicaReport | null)[]): boolean =>
 const look = async (
   connection: ServiceConnection<unknown, unknown, unknown, unknown>,
 ): Promise<ReadonlyMap<NodeId, ReplicaReport | null>> => {
-  for (let looks = 1; ; looks++) {
+  for (let untilMs: number | undefined; ; ) {
     const status = await connection.status();
-    if (looks === looksMax || areAtOneIndex([...status.values()])) return status;
+    untilMs ??= performance.now() + lookMsMax;
+    if (performance.now() >= untilMs || areAtOneIndex([...status.values()])) return status;
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
 };

@@ -15,6 +15,7 @@ import type {
 } from "../../state-machines/index.ts";
 import { ClientHost, sessionsOfClient } from "../client-host.ts";
 import { ClientClosedError, CommandError } from "../service-errors.ts";
+import { throughOutages } from "./outages.ts";
 import type { StoreCalls } from "./store-calls.ts";
 import { errorOf } from "./store-errors.ts";
 
@@ -85,6 +86,7 @@ export class CoordinatorHost {
   readonly #listeners = new Map<number, Listener>();
   readonly #pending = new Map<number, AbortController>();
   #last = 0;
+  #hasWarned = false;
   #closed: Error | null = null;
 
   constructor(store: StoreCalls) {
@@ -95,6 +97,28 @@ export class CoordinatorHost {
   /** The requests of the module, for ids that `listen` has returned. */
   get requests(): Coordinator["requests"] {
     return this.#host!.requests;
+  }
+
+  /** Whether the client is closing or closed. */
+  get isClosed(): boolean {
+    return this.#closed !== null;
+  }
+
+  /** The number of pending calls. After `releaseAll`, these are revocations. */
+  get pendingCalls(): number {
+    return this.#pending.size;
+  }
+
+  /** Waits through outages until the store is ready for a waiting call, or the signal is aborted. @throws UnsupportedError. */
+  ready(signal: AbortSignal | undefined): Promise<void> {
+    return throughOutages(
+      () => this.store.enabled(signal),
+      ({ message }) => {
+        // A wrong address or certificate looks like an outage, and must not make a program hang in silence.
+        if (!this.#hasWarned) process.emitWarning(`waiting for the cluster: ${message}`, { code: "QUORATE_WAITING" });
+        this.#hasWarned = true;
+      },
+    );
   }
 
   /** Returns a new id. @throws ClientClosedError. */
@@ -108,11 +132,10 @@ export class CoordinatorHost {
     return this.#last;
   }
 
-  /** Releases everything. Returns whether leases are being revoked. */
-  releaseAll(): boolean {
+  /** Releases everything. */
+  releaseAll(): void {
     this.#closed ??= new ClientClosedError("no");
     for (const { closing } of this.#listeners.values()) closing();
-    return this.#pending.size > 0;
   }
 
   #start(): ClientHost<Bound<Coordinator>> {

@@ -3,11 +3,12 @@ import { holderRequest } from "../../state-machines/coordinator/locks.ts";
 import { prefixKeys } from "../../state-machines/key-value/prefix-keys.ts";
 import { signalOf } from "../argument-checks.ts";
 import type { CallOptions } from "../service-connection.ts";
-import { ClientClosedError, QueryError } from "../service-errors.ts";
+import { ClientClosedError } from "../service-errors.ts";
 import type { CoordinatorHost } from "./coordinator-host.ts";
 import { type BytesLike, entryOf, toBytes } from "./entries.ts";
 import { type LeaseOptions, leaseSettings } from "./lease.ts";
 import { headOfQueue, type Lock, queuePrefix } from "./lock.ts";
+import { throughOutages } from "./outages.ts";
 import type { StoreCalls } from "./store-calls.ts";
 import { CompactedError, replyOf } from "./store-errors.ts";
 import { startWatch } from "./watch.ts";
@@ -36,7 +37,7 @@ export const campaign = async (
   return Object.assign(lock, {
     async proclaim(next: BytesLike, own?: CallOptions) {
       const signal = signalOf("proclaim", own);
-      await lock.put(lock.key, next, { ...(signal && { signal }), lease: lock.lease });
+      await lock.put(lock.key, next, signal && { signal });
     },
   });
 };
@@ -61,19 +62,20 @@ export async function* observeLeader(
 ): AsyncGenerator<Leader | null> {
   const signal = signalOf("observe", options);
   const keys = prefixKeys(queuePrefix("_elections", name));
+  if (host.isClosed) throw new ClientClosedError("no");
   let last: Leader | null | undefined;
   for (;;) {
     try {
-      const { leader, revision } = await readLeader(host.store, name, signal);
+      await host.ready(signal);
+      const { leader, revision } = await throughOutages(() => readLeader(host.store, name, signal));
       if (!isDeepStrictEqual(leader, last)) yield leader;
       last = leader;
       for await (const _change of startWatch(host, keys, { ...(signal && { signal }), fromRevision: revision + 1 }))
         break;
     } catch (error) {
       if (signal?.aborted === true) return;
-      if (last === undefined) throw error;
       if (error instanceof ClientClosedError && error.cause === undefined) return;
-      if (!(error instanceof CompactedError || error instanceof QueryError)) throw error;
+      if (!(error instanceof CompactedError)) throw error;
     }
   }
 }

@@ -1,7 +1,8 @@
 import { onAbort } from "../../node/abort-actions.ts";
 import type { Grant, LockRequest } from "../../state-machines/coordinator/coordinator-port.ts";
-import { ClientClosedError, CommandError } from "../service-errors.ts";
+import { ClientClosedError } from "../service-errors.ts";
 import type { CoordinatorHost, End } from "./coordinator-host.ts";
+import { throughOutages } from "./outages.ts";
 
 /** A lease, with or without a lock, that this client has acquired. */
 export interface Holding {
@@ -67,15 +68,19 @@ const attemptsMax = 3;
 /** Acquires a lease or lock; null if the lock is taken. A waiter that loses its place in an outage queues up again. */
 export const acquire = async (host: CoordinatorHost, wanted: Wanted): Promise<Holding | null> => {
   const { signal, lock } = wanted;
-  await host.store.enabled(signal);
   const waits = lock?.waits === true;
-  for (let attempt = 0; waits || attempt < attemptsMax; attempt++) {
-    signal?.throwIfAborted();
+  const once = async (): Promise<Holding | Exclude<End, Error>> => {
+    await (waits ? host.ready(signal) : host.store.enabled(signal));
+    if (signal?.aborted === true) return "released";
     const end = await tryToAcquire(host, wanted);
+    if (end instanceof Error) throw end;
+    return end;
+  };
+  for (let attempt = 0; waits || attempt < attemptsMax; attempt++) {
+    const end = await (waits ? throughOutages(once) : once());
     if (end === "taken") return null;
-    if (typeof end === "string") continue;
-    if (!(end instanceof Error)) return end;
-    if (!(waits && attempt > 0 && end instanceof CommandError && end.why === "timeout")) throw end;
+    if (typeof end !== "string") return end;
+    signal?.throwIfAborted();
   }
   throw wanted.lostError("the cluster responds too slowly for this ttlMs");
 };

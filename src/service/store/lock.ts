@@ -1,6 +1,6 @@
-import type { LockRequest } from "../../state-machines/coordinator/coordinator-port.ts";
+import type { Grant, LockRequest } from "../../state-machines/coordinator/coordinator-port.ts";
 import { fenceOf } from "../../state-machines/coordinator/locks.ts";
-import type { Bytes } from "../../state-machines/index.ts";
+import type { Bytes, KeyValueOperation } from "../../state-machines/index.ts";
 import { check, signalOf } from "../argument-checks.ts";
 import { arrayOf } from "../latin1-bytes.ts";
 import type { CallOptions } from "../service-connection.ts";
@@ -47,6 +47,18 @@ export const queuePrefix = (folder: "_locks" | "_elections", name: string): Byte
   return toBytes(`${folder}/${name.replace(/[%/]/g, encodeURIComponent)}/`, "name");
 };
 
+/** Keeps the key of a holder on its lease. Without it the key would stay first in the queue forever. @throws ArgumentError. */
+const keepingLease = (operation: KeyValueOperation, grant: Grant): KeyValueOperation => {
+  if (operation.kind === "transaction") {
+    const keep = (inner: KeyValueOperation) => keepingLease(inner, grant);
+    return { ...operation, success: operation.success.map(keep), failure: operation.failure.map(keep) };
+  }
+  if (operation.kind !== "put" || operation.key !== grant.key) return operation;
+  const { lease = grant.lease } = operation;
+  check(lease === grant.lease, "lease", "left out for the key of the lock itself", lease);
+  return { ...operation, lease };
+};
+
 /** Becomes the first in a queue; null if another client is, and the request does not wait. */
 export const headOfQueue = async (
   host: CoordinatorHost,
@@ -63,7 +75,7 @@ export const headOfQueue = async (
   const { grant, isHeld, release } = holding;
   const fenced: Perform = async (request, signal) => {
     const { response, revision } = await host.store.perform(
-      { kind: "transaction", compare: [fenceOf(grant)], success: [request], failure: [] },
+      { kind: "transaction", compare: [fenceOf(grant)], success: [keepingLease(request, grant)], failure: [] },
       signal,
     );
     if (response.kind === "transaction" && response.succeeded)

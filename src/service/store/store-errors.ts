@@ -9,10 +9,10 @@ import {
 import { ConfigurationError } from "../configuration-error.ts";
 
 const refusalTexts: { readonly [K in KeyValueRefusal]: string } = {
-  malformed: "the request is malformed",
+  malformed: "the request is malformed, or nests transactions more than 8 deep",
   "empty key": "the key is empty",
-  "key too large": "the key is too large",
-  "value too large": "the value is too large",
+  "key too large": `the key is too large: the limit is ${keyValueLimits.keyBytesMax} bytes by default`,
+  "value too large": `the value is too large: the limit is ${keyValueLimits.valueBytesMax} bytes by default, so split it`,
   "too many operations": `the transaction has too many operations: split it into parts of at most ${keyValueLimits.operationsMax}`,
   "too large":
     "a command may read at most 16 MiB, and a range may sort at most 64 MiB (64 bytes a key, plus values to sort by): set a limit, or select fewer keys",
@@ -21,7 +21,7 @@ const refusalTexts: { readonly [K in KeyValueRefusal]: string } = {
   "too many leases": `the store has too many leases, by default ${coordinationLimits.leasesMax}: revoke some, or let keys share one`,
   compacted: "the revision is compacted: read the current keys",
   "future revision": "the store has not reached that revision: use one that a read or write has returned",
-  "no space": "the store is full: delete something, or raise its quota",
+  "no space": `the store is full: delete something, or raise its quota (quotaBytes, ${keyValueLimits.storeBytesMax} by default)`,
 };
 
 /** The store rejected a command or query. Nothing was changed. */

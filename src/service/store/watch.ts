@@ -6,6 +6,7 @@ import { arrayOf } from "../latin1-bytes.ts";
 import { ClientClosedError, CommandError } from "../service-errors.ts";
 import type { CoordinatorHost } from "./coordinator-host.ts";
 import { type Entry, entryOf } from "./entries.ts";
+import { throughOutages } from "./outages.ts";
 import { replyOf } from "./store-errors.ts";
 
 /** Options of a watch. */
@@ -71,6 +72,8 @@ class BufferedWatch implements Watch {
   readonly #host: CoordinatorHost;
   readonly #closed = new AbortController();
   readonly #buffer: WatchBatch[] = [];
+  /** A watch of a client that was closed before is a mistake, and fails. */
+  readonly #wasClientOpen: boolean;
   #bytes = 0;
   #id = 0;
   #isPaused = false;
@@ -85,6 +88,7 @@ class BufferedWatch implements Watch {
     signal: AbortSignal | undefined,
   ) {
     this.#host = host;
+    this.#wasClientOpen = !host.isClosed;
     if (signal !== undefined)
       onAbort(
         this.#closed.signal,
@@ -137,8 +141,9 @@ class BufferedWatch implements Watch {
     const { signal } = this.#closed;
     const read = { ...keys, countOnly: true };
     try {
-      // As a command it precedes the writes that this client makes after `watch()`, and starts the history.
-      if (isOrdered) return replyOf("done", await execute({ kind: "range", ...read }, signal)).revision;
+      // As a command it precedes the writes that this client makes after `watch()`. A retry would come after
+      // them, so it waits without a timeout.
+      if (isOrdered) return replyOf("done", await execute({ kind: "range", ...read }, signal, true)).revision;
     } catch (error) {
       if (!(error instanceof CommandError && error.why === "disk full")) throw error;
     }
@@ -148,8 +153,8 @@ class BufferedWatch implements Watch {
   async #start(request: Omit<ChangesRequest, "after">, fromRevision: number | undefined): Promise<number> {
     const { signal } = this.#closed;
     const [revision] = await Promise.all([
-      this.#revision(request.keys, fromRevision === undefined),
-      this.#host.store.enabled(signal),
+      throughOutages(() => this.#revision(request.keys, fromRevision === undefined)),
+      this.#host.ready(signal),
     ]);
     const first = fromRevision ?? revision + 1;
     if (signal.aborted) return first;
@@ -179,7 +184,7 @@ class BufferedWatch implements Watch {
   }
 
   #fail(error: Error): void {
-    if (this.#id !== 0 && error instanceof ClientClosedError && error.cause === undefined) this.close();
+    if (this.#wasClientOpen && error instanceof ClientClosedError && error.cause === undefined) this.close();
     this.#failure = error;
     this.#wake();
   }

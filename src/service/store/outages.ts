@@ -1,0 +1,38 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { CommandError, OperatorError, QueryError } from "../service-errors.ts";
+
+const passingCauses: ReadonlySet<string> = new Set([
+  "timeout",
+  "overloaded",
+  "session expired",
+  "answer forgotten",
+  "too many sessions",
+  "too many commands",
+  "no leader",
+  "unreachable",
+  "transferring",
+]);
+
+/** Some calls fail at once. */
+const retryMs = 100;
+
+/** Whether a call failed for a reason that passes when the cluster is available again. */
+const isOutage = (error: unknown): error is Error =>
+  (error instanceof CommandError || error instanceof QueryError || error instanceof OperatorError) &&
+  passingCauses.has(error.why);
+
+/**
+ * Retries a call for as long as the cluster is unavailable. The call must be safe to repeat, and must end differently once its
+ * signal is aborted or its client is closed: only that limits the attempts.
+ */
+export const throughOutages = async <T>(call: () => Promise<T>, onOutage?: (error: Error) => void): Promise<T> => {
+  for (;;) {
+    try {
+      return await call();
+    } catch (error) {
+      if (!isOutage(error)) throw error;
+      onOutage?.(error);
+      await sleep(retryMs);
+    }
+  }
+};
