@@ -50,7 +50,7 @@ const warn = (call: string, path: string, name: string, known: object): void => 
  * such an option must keep running. `known` is a `KnownOptions`.
  */
 export const warnOfUnknownOptions = (call: string, options: unknown, known: object, path = ""): void => {
-  if (typeof options !== "object" || options === null || Array.isArray(options)) return;
+  if (typeof options !== "object" || options === null || Array.isArray(options) || ArrayBuffer.isView(options)) return;
   for (const name in options) {
     const nested = (known as Record<string, object | true>)[name]!;
     if (nested === true) continue;

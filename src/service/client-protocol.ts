@@ -1,4 +1,5 @@
 import { fieldsOf, kindsOf, optional, type Shape, wholeNumber } from "../model/index.ts";
+import { isUint8Array } from "../model/plain/realm.ts";
 import type { CommandRun, MemberAddress, ReplicaStatus, ToReplica } from "../state-machines/index.ts";
 
 /**
@@ -91,7 +92,7 @@ const runFields: Shape = fieldsOf<CommandRun>({
   doneBelow: wholeNumber,
   first: wholeNumber,
   count: wholeNumber,
-  commands: (value) => value instanceof Uint8Array,
+  commands: (value) => isUint8Array(value),
 });
 
 /** Each command takes at least one byte. This limits the outcomes that a replica has to create for a run. */

@@ -1,12 +1,11 @@
+import { isError } from "../model/plain/realm.ts";
 import type { HostEvent } from "../node/index.ts";
 import type { ReplicaEvent } from "./replica-server.ts";
 import { waitingText } from "./waiting-replica.ts";
 
 /** The message of an error in the user's code, with its position. */
 const thrownText = (error: unknown): string =>
-  error instanceof Error
-    ? `${error.message} (${/\n\s*(at .*)/.exec(error.stack ?? "")?.[1] ?? error.name})`
-    : String(error);
+  isError(error) ? `${error.message} (${/\n\s*(at .*)/.exec(error.stack ?? "")?.[1] ?? error.name})` : String(error);
 
 /** The log line for an event; null for events of normal operation. */
 export const eventText = (event: HostEvent | ReplicaEvent): string | null => {

@@ -57,7 +57,10 @@ describe("JSON over HTTPS", () => {
     const path = `/kv/${"%ff".repeat(keyBytesMax)}`;
     const value = Buffer.alloc(valueBytesMax, "fe0001020304ff", "hex");
     expect((await ask(`PUT ${path}`, value)).status).toBe(200);
-    expect((await ask(`PUT ${path}x`, "")).status).toBe(414);
+    expect(await ask(`PUT ${path}x`, "")).toMatchObject({
+      status: 414,
+      message: expect.stringContaining(`${keyBytesMax}`),
+    });
     for (const headers of [{}, { "transfer-encoding": "chunked" }])
       expect((await ask(`PUT ${path}`, Buffer.alloc(valueBytesMax + 1), { headers })).status).toBe(413);
     expect(value.equals((await ask(`GET ${path}?raw`)).bytes)).toBe(true);

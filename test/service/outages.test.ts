@@ -1,7 +1,9 @@
+import { once } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
 import { op } from "../../src/service/index.ts";
 import { ServerConnections } from "../../src/service/server-connections.ts";
 import { testCluster } from "../../src/testing/start-cluster.ts";
+import { startQuorate } from "../cli/command.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -54,6 +56,20 @@ it.each(["signal", "close"])("%s ends calls that wait for the cluster, and loops
   ]);
   await (how === "signal" ? stop.abort() : kv.close());
   expect(await ends).toEqual(["ended", "ended", how === "signal" ? "AbortError" : "ClientClosedError"]);
+});
+
+it("lease renew --keep retries through an outage", async () => {
+  await using cluster = await testCluster({ replicas: 1 });
+  const lease = await cluster.client.leases.grant(600_000);
+  await cluster.stop(0);
+  const { child, finished } = startQuorate([
+    ...`lease renew ${lease} --keep --timeout 0.3 --cluster`.split(" "),
+    cluster.file,
+  ]);
+  await once(child.stderr!, "data");
+  await Promise.all([cluster.heal(), Promise.race([once(child.stdout!, "data"), finished])]);
+  child.kill();
+  expect((await finished).stdout).toContain("renewed for 600 s");
 });
 
 it("an operator's request goes to the successor of a leader that never answers it", async () => {

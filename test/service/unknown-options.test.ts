@@ -52,6 +52,12 @@ it.each<[string, object, string, (options: never) => unknown]>([
     '"replicas"',
     async (options: object) => (await testCluster(options)).close(),
   ],
+  [
+    "replicate",
+    { limits: { sessionMax: 1 } },
+    '"limits.sessionsMax"',
+    (options) => replicatedService(keyValueMachine(), options),
+  ],
   ["serve", { onEvents: 1 }, '"onEvent"', serveWith],
   ["serve", { raft: { heartbeat: 1 } }, '"raft.heartbeatMs"', serveWith],
   ["serve", { storage: { segmentSize: 1 } }, '"storage.segmentBytes"', serveWith],

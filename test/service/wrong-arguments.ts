@@ -1,5 +1,9 @@
 import fc from "fast-check";
+import { vi } from "vitest";
 import type { KeyValueClient } from "../../src/service/index.ts";
+
+// Random objects in place of options would fill the output.
+vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
 
 /** What a call said of itself: it took effect, it did not, or nobody knows. */
 type Said = "happened" | "did not happen" | "unknown";

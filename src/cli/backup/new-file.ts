@@ -1,8 +1,8 @@
 import { rmSync, statSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
+import { constants } from "node:os";
 import { nodeFiles } from "../../node/index.ts";
 import { missing, usage } from "../cli-error.ts";
-import { exitInterrupted } from "../exit-code.ts";
 import { checkOutputFile } from "../output-file.ts";
 
 /** A sink with back-pressure: `write` resolves when it can take more. */
@@ -18,6 +18,8 @@ export const standardOutput: Output = {
       else process.stdout.once("drain", resolve);
     }),
 };
+
+const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 const isOther = (path: string): boolean => {
   const stats = statSync(path, { throwIfNoEntry: false });
@@ -42,11 +44,11 @@ export const writeNewFile = async <T>(path: string, write: (output: Output) => P
   if (isOther(path)) throw usage(`${path} is not a regular file: write to the standard output instead`);
   const unfinished = `${path}.${process.pid}.part`;
   const removeIt = (): void => rmSync(unfinished, { force: true });
-  const interrupted = (): never => {
+  const interrupted = (signal: NodeJS.Signals): never => {
     removeIt();
-    process.exit(exitInterrupted);
+    process.exit(128 + constants.signals[signal]);
   };
-  process.once("SIGINT", interrupted);
+  for (const signal of stopSignals) process.once(signal, interrupted);
   let file: FileHandle | null = null;
   const attempt = <R>(work: Promise<R>): Promise<R> =>
     work.catch((error: unknown) => {
@@ -64,6 +66,6 @@ export const writeNewFile = async <T>(path: string, write: (output: Output) => P
     throw error;
   } finally {
     await file?.close();
-    process.off("SIGINT", interrupted);
+    for (const signal of stopSignals) process.off(signal, interrupted);
   }
 };

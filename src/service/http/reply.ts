@@ -1,4 +1,5 @@
 import { type ServerResponse, STATUS_CODES } from "node:http";
+import { isUint8Array } from "../../model/plain/realm.ts";
 
 /** A response with JSON, with the bytes of a value, or without content. */
 export interface Reply {
@@ -20,7 +21,7 @@ export const malformed = (message: string): Reply => refusal(400, "malformed", m
 export const send = (response: ServerResponse, { status, body, headers }: Reply): void => {
   const common = { ...headers, "x-content-type-options": "nosniff", "cache-control": "no-store" };
   if (body === null) return void response.writeHead(status, common).end();
-  const isRaw = body instanceof Uint8Array;
+  const isRaw = isUint8Array(body);
   const bytes = isRaw ? body : Buffer.from(`${JSON.stringify(body)}\n`);
   const type = isRaw ? "application/octet-stream" : "application/json";
   response.writeHead(status, { ...common, "content-type": type, "content-length": bytes.length }).end(bytes);

@@ -30,6 +30,8 @@ type Reply = { readonly call: number } & (
   | { readonly kind: "result"; readonly outcome: QueryOutcome<StoreResult> }
 );
 
+const spareMax = 16_384;
+
 /** The process that stands for the connection. */
 const connection = 0;
 
@@ -85,6 +87,8 @@ export class CoordinatorHost {
   #host: ClientHost<Bound<Coordinator>> | null = null;
   readonly #listeners = new Map<number, Listener>();
   readonly #pending = new Map<number, AbortController>();
+  /** Controllers of finished calls, for reuse: with thousands of waiters, making them takes much of a client's time. */
+  readonly #spare: AbortController[] = [];
   #last = 0;
   #hasWarned = false;
   #closed: Error | null = null;
@@ -174,11 +178,12 @@ export class CoordinatorHost {
 
   async #call(request: Request): Promise<void> {
     const { call } = request;
-    if (request.kind === "cancel") this.#pending.get(call)?.abort();
+    if (request.kind === "cancel") this.#pending.get(call)?.abort("cancelled");
     else {
-      const controller = new AbortController();
+      const controller = this.#spare.pop() ?? new AbortController();
       this.#pending.set(call, controller);
       this.#host!.deliver(connection, await this.#replyTo(request, controller.signal));
+      if (!controller.signal.aborted && this.#spare.length < spareMax) this.#spare.push(controller);
     }
     this.#pending.delete(call);
   }

@@ -1,3 +1,4 @@
+import { isError } from "../../model/plain/realm.ts";
 import { onAbort } from "../../node/abort-actions.ts";
 import type { Grant, LockRequest } from "../../state-machines/coordinator/coordinator-port.ts";
 import { ClientClosedError } from "../service-errors.ts";
@@ -26,6 +27,11 @@ const lostText = "it was revoked, or not renewed in time";
 const tryToAcquire = (host: CoordinatorHost, { ttlMs, lock, signal, lostError }: Wanted): Promise<Holding | End> =>
   new Promise((resolve) => {
     const lost = new AbortController();
+    let isAcquired = false;
+    // An error costs a stack trace, and only a holder has the signal.
+    const lose = (why: string): void => {
+      if (isAcquired && !lost.signal.aborted) lost.abort(lostError(why));
+    };
     let untilMs = 0;
     let onEnded: () => void;
     const ended = new Promise<void>((done) => {
@@ -33,7 +39,7 @@ const tryToAcquire = (host: CoordinatorHost, { ttlMs, lock, signal, lostError }:
     });
     const release = (why = "it was released"): Promise<void> => {
       // The holder must know before another client can take over.
-      lost.abort(lostError(why));
+      lose(why);
       resolve("released");
       host.requests.release(id);
       return ended;
@@ -47,12 +53,13 @@ const tryToAcquire = (host: CoordinatorHost, { ttlMs, lock, signal, lostError }:
         untilMs = timeMs;
       },
       acquired(grant) {
+        isAcquired = true;
         forgetSignal?.();
         resolve({ grant, signal: lost.signal, isHeld, release: () => release() });
       },
       ended(end) {
         forgetSignal?.();
-        lost.abort(lostError(end instanceof ClientClosedError ? "the client was closed" : lostText));
+        lose(end instanceof ClientClosedError ? "the client was closed" : lostText);
         resolve(end);
         onEnded();
       },
@@ -73,7 +80,7 @@ export const acquire = async (host: CoordinatorHost, wanted: Wanted): Promise<Ho
     await (waits ? host.ready(signal) : host.store.enabled(signal));
     if (signal?.aborted === true) return "released";
     const end = await tryToAcquire(host, wanted);
-    if (end instanceof Error) throw end;
+    if (isError(end)) throw end;
     return end;
   };
   for (let attempt = 0; waits || attempt < attemptsMax; attempt++) {

@@ -6,10 +6,11 @@ import {
   type StoreAnswer,
   type StoreResult,
 } from "../../state-machines/index.ts";
+import { depthMax } from "../../state-machines/key-value/command-shape.ts";
 import { ConfigurationError } from "../configuration-error.ts";
 
 const refusalTexts: { readonly [K in KeyValueRefusal]: string } = {
-  malformed: "the request is malformed, or nests transactions more than 8 deep",
+  malformed: `the request is malformed, or nests transactions more than ${depthMax} deep`,
   "empty key": "the key is empty",
   "key too large": `the key is too large: the limit is ${keyValueLimits.keyBytesMax} bytes by default`,
   "value too large": `the value is too large: the limit is ${keyValueLimits.valueBytesMax} bytes by default, so split it`,

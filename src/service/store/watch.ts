@@ -1,3 +1,4 @@
+import { isError } from "../../model/plain/realm.ts";
 import type { KnownOptions } from "../../model/unknown-options.ts";
 import { onAbort } from "../../node/abort-actions.ts";
 import type { ChangesRequest, Keys, StoreEvent } from "../../state-machines/index.ts";
@@ -160,7 +161,7 @@ class BufferedWatch implements Watch {
     if (signal.aborted) return first;
     this.#id = this.#host.listen({
       changed: (events, until) => this.#add({ events: events.map(eventOf), revision: until }),
-      ended: (end) => (end instanceof Error ? this.#fail(end) : this.close()),
+      ended: (end) => (isError(end) ? this.#fail(end) : this.close()),
       closing: () => this.close(),
     });
     this.#host.requests.watch(this.#id, { ...request, after: first - 1 });
