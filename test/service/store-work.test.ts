@@ -75,6 +75,7 @@ it("ranges in any order equal a sorted copy, while keys come and go", () => {
   for (let step = 0; step < 1_000; step++) {
     store.apply(all(many(random.below(5), () => put(key(), `${random.below(9)}`))));
     store.apply({ kind: "delete", key: key(), ...(store.oneIn(40) && { end: key() }) });
+    if (store.oneIn(60)) store.apply({ kind: "delete", ...prefixKeys(random.pick(["_", queue.key, "_locks/b"])) });
     if (store.oneIn(100)) store.state = store.restored();
     const plain = { ...queue, revision: store.oneIn(3) ? Math.max(1, store.revision() - 1) : 0 };
     const by = store.oneIn(2) ? "create" : random.pick(["key", "value", "mod", "version"] as const);

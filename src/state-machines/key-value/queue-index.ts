@@ -2,8 +2,8 @@ import type { Bytes } from "./bytes.ts";
 import type { RangeRequest } from "./key-value-types.ts";
 import { createRevisionAt } from "./leaf-values.ts";
 import { prefixKeys } from "./prefix-keys.ts";
-import { digits, numberIn, sortable, withRow } from "./table.ts";
-import { type TreeNode, treeDelete, treeVisit, treeVisitDown } from "./tree.ts";
+import { digits, keysIn, numberIn, sortable, withRow } from "./table.ts";
+import { type TreeNode, treeDelete, treeDeleteRange, treeVisit, treeVisitDown } from "./tree.ts";
 
 /*
  * The keys of each lock and election in the order of their creation, so that a waiter finds its predecessor in
@@ -20,31 +20,33 @@ export const queueOf = (key: Bytes): Bytes | null => {
   return slash < 0 ? null : key.slice(0, slash + 1);
 };
 
-const updating =
-  (update: (index: TreeNode, row: Bytes) => TreeNode) =>
-  (before: TreeNode, root: TreeNode, from: Bytes, end: Bytes | null): TreeNode => {
-    let index = before;
-    for (const folder of folders) {
-      const low = from > folder.key ? from : folder.key;
-      const high = end !== null && end < folder.end! ? end : folder.end!;
-      if (low >= high) continue;
-      treeVisit(root, low, high, (key, values, at) => {
-        const queue = queueOf(key);
-        if (queue !== null)
-          index = update(index, queue + sortable(createRevisionAt(values, at)) + key.slice(queue.length));
-        return true;
-      });
-    }
-    return index;
-  };
-
-type Update = (index: TreeNode, root: TreeNode, from: Bytes, end: Bytes | null) => TreeNode;
+/** The rows for the keys that a tree has in a range. */
+const rowsIn = (root: TreeNode, from: Bytes, end: Bytes | null): Bytes[] => {
+  const rows: Bytes[] = [];
+  for (const folder of folders) {
+    const low = from > folder.key ? from : folder.key;
+    const high = end !== null && end < folder.end! ? end : folder.end!;
+    if (low >= high) continue;
+    treeVisit(root, low, high, (key, values, at) => {
+      const queue = queueOf(key);
+      if (queue !== null) rows.push(queue + sortable(createRevisionAt(values, at)) + key.slice(queue.length));
+      return true;
+    });
+  }
+  return rows;
+};
 
 /** The index with the keys that `root` has in a range. */
-export const withQueued: Update = updating((index, row) => withRow(index, row, 1));
+export const withQueued = (index: TreeNode, root: TreeNode, from: Bytes, end: Bytes | null): TreeNode =>
+  rowsIn(root, from, end).reduce((table, row) => withRow(table, row, 1), index);
 
-/** The index without the keys that `root` has in a range. */
-export const withoutQueued: Update = updating(treeDelete);
+const splitsQueue = (bound: Bytes | null): boolean => bound !== null && (queueOf(bound) ?? bound) !== bound;
+
+/** The index without the keys that `root` has in a range. Whole queues are cut out without a visit to their keys. */
+export const withoutQueued = (index: TreeNode, root: TreeNode, from: Bytes, end: Bytes | null): TreeNode => {
+  if (splitsQueue(from) || splitsQueue(end)) return rowsIn(root, from, end).reduce(treeDelete, index);
+  return keysIn(index, from, end, 1).length === 0 ? index : treeDeleteRange(index, from, end);
+};
 
 /** Longer reads of a queue are sorted like any other range. */
 const candidatesMax = 256;
