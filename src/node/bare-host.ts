@@ -17,6 +17,7 @@ import {
   type Signed,
   type TimerBox,
 } from "../model/index.ts";
+import { isUint8Array } from "../model/plain/realm.ts";
 import { FrameLog } from "./frame-log.ts";
 import { type Address, PeerLinks } from "./peer-links.ts";
 import { callAfter } from "./timer-limit.ts";
@@ -120,7 +121,7 @@ export class BareHost {
 
   #verify({ signer, body, proof }: Signed<unknown>): boolean {
     const key = this.#options.keys?.all.at(signer);
-    return key !== undefined && proof instanceof Uint8Array && verify(null, encode([signer, body]), key, proof);
+    return key !== undefined && isUint8Array(proof) && verify(null, encode([signer, body]), key, proof);
   }
 
   #leave(output: Output): void {

@@ -10,6 +10,7 @@ import {
   traceFormat,
   traceVersion,
 } from "../model/index.ts";
+import { isError } from "../model/plain/realm.ts";
 import { checkHostOptions } from "./check-host-options.ts";
 import { DiskFullError, HostClosedError } from "./errors.ts";
 import { FoundingGate } from "./founding/founding-gate.ts";
@@ -442,7 +443,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
     const isHarmless = error instanceof HostClosedError || error instanceof DiskFullError;
     if (this.#state === "closing" && isHarmless) return;
     this.#closing ??= this.#stop();
-    const cause = error instanceof Error ? error : new Error(String(error));
+    const cause = isError(error) ? error : new Error(String(error));
     // Outside of the step, so that an exception in the listener is not taken for another failure of the step.
     process.nextTick(() => this.#options.onFailure(cause));
   }

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer, type Server, Socket } from "node:net";
 import { decode, encode, type NodeId, PlainDataError } from "../model/index.ts";
+import { isRangeError } from "../model/plain/realm.ts";
 
 /** A larger frame ends the connection. */
 const frameBytesMax = 16 * 1024 * 1024;
@@ -106,7 +107,7 @@ export class PeerLinks {
         take(chunk);
       } catch (error) {
         // A malformed frame ends its connection and nothing else.
-        if (!(error instanceof PlainDataError || error instanceof RangeError)) throw error;
+        if (!(error instanceof PlainDataError || isRangeError(error))) throw error;
         socket.destroy();
       }
     });

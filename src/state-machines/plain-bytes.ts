@@ -1,3 +1,5 @@
+import { isMap, isSet, isUint8Array } from "../model/plain/realm.ts";
+
 /** What a field or an element takes beside its content. */
 const overhead = 8;
 
@@ -8,11 +10,11 @@ const overhead = 8;
 export const plainBytes = (value: unknown): number => {
   if (typeof value === "string") return overhead + value.length;
   if (typeof value !== "object" || value === null) return overhead;
-  if (value instanceof Uint8Array) return overhead + value.length;
+  if (isUint8Array(value)) return overhead + value.length;
   let bytes = overhead;
   if (Array.isArray(value)) for (const item of value) bytes += plainBytes(item);
-  else if (value instanceof Map) for (const [key, item] of value) bytes += plainBytes(key) + plainBytes(item);
-  else if (value instanceof Set) for (const item of value) bytes += plainBytes(item);
+  else if (isMap(value)) for (const [key, item] of value) bytes += plainBytes(key) + plainBytes(item);
+  else if (isSet(value)) for (const item of value) bytes += plainBytes(item);
   else for (const key in value) bytes += key.length + plainBytes((value as { readonly [key: string]: unknown })[key]);
   return bytes;
 };

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { realpathSync, statSync } from "node:fs";
 import type { Server } from "node:net";
+import { isError } from "../../model/plain/realm.ts";
 import { DirectoryLockedError } from "../errors.ts";
 import { holderAt, isCode, listenAt } from "./lock-socket.ts";
 import { SocketFileLock } from "./socket-file-lock.ts";
@@ -68,7 +69,7 @@ export class DirectoryLock {
       return new DirectoryLock(server, await SocketFileLock.take(directory), null);
     } catch (error) {
       // Some file systems do not support sockets.
-      if (server !== null && !(error instanceof DirectoryLockedError) && error instanceof Error)
+      if (server !== null && !(error instanceof DirectoryLockedError) && isError(error))
         return new DirectoryLock(server, null, error);
       server?.close();
       throw error;

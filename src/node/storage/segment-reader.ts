@@ -1,5 +1,6 @@
 import { crc32 } from "node:zlib";
 import { PlainDataError } from "../../model/index.ts";
+import { isRangeError } from "../../model/plain/realm.ts";
 import { LogCorruptError } from "../errors.ts";
 import { type OperationSink, readBody } from "./frame-codec.ts";
 import {
@@ -105,7 +106,7 @@ export const readSegment = (
     try {
       readBody(bytes, start, start + batch.bodyBytes, sink);
     } catch (cause) {
-      if (!(cause instanceof RangeError || cause instanceof PlainDataError)) throw cause;
+      if (!(isRangeError(cause) || cause instanceof PlainDataError)) throw cause;
       throw new LogCorruptError(
         file,
         end,

@@ -8,6 +8,7 @@ import {
   type Storage,
   type Write,
 } from "../../model/index.ts";
+import { isRangeError } from "../../model/plain/realm.ts";
 import { DiskFullError, LogCorruptError } from "../errors.ts";
 import { Eviction } from "./eviction.ts";
 import type { LogFile } from "./files.ts";
@@ -38,7 +39,7 @@ const imageOf = (replay: Replay, { path, end }: OpenSegment): DiskImage => {
   try {
     return replay.image();
   } catch (cause) {
-    if (!(cause instanceof RangeError || cause instanceof PlainDataError)) throw cause;
+    if (!(isRangeError(cause) || cause instanceof PlainDataError)) throw cause;
     throw new LogCorruptError(path, end, `the log up to here has gaps (${cause.message})`);
   }
 };

@@ -1,4 +1,5 @@
 import { listOf, optional, type Shape, wholeNumber } from "../../model/index.ts";
+import { isMap } from "../../model/plain/realm.ts";
 import type { DirectoryState } from "../founding/founding.ts";
 import type { Boot } from "../storage/host-records.ts";
 
@@ -25,7 +26,7 @@ const isState: Shape = (value) => {
   return (
     wholeNumber(founder) &&
     listOf(wholeNumber)(voters) &&
-    directories instanceof Map &&
+    isMap(directories) &&
     [...directories].every(([voter, directory]) => wholeNumber(voter) && isName(directory))
   );
 };

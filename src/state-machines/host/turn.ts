@@ -1,4 +1,5 @@
 import { clone, refusalOf } from "../../model/index.ts";
+import { isError } from "../../model/plain/realm.ts";
 import type { Remembered } from "../client-sessions.ts";
 import { MachineStateError } from "../state-machine.ts";
 import type { HostIO, Settings } from "./host-options.ts";
@@ -12,7 +13,7 @@ const machineFailed = { kind: "machine failed" } as const;
  */
 const rethrowFault = (name: string, error: unknown): void => {
   if (error instanceof MachineStateError) throw error;
-  if (error instanceof Error && (error as { readonly code?: unknown }).code === "FORBIDDEN_GLOBAL")
+  if (isError(error) && (error as { readonly code?: unknown }).code === "FORBIDDEN_GLOBAL")
     throw new Error(`the machine "${name}" is not deterministic: ${error.message}`, { cause: error });
 };
 
@@ -34,7 +35,7 @@ export const turnOf = <T>(
     if (why === undefined) return { kind: "answer", answer: answersArePlain === true ? answer : clone(answer) };
   } catch (error) {
     rethrowFault(name, error);
-    why = error instanceof Error ? String(error.message) : "what it threw is no Error";
+    why = isError(error) ? String(error.message) : "what it threw is no Error";
   }
   io.note("the machine failed", why);
   return machineFailed;

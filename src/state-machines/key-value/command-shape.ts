@@ -1,4 +1,5 @@
 import { anything, fieldsOf, kindsOf, listOf, optional, type Shape } from "../../model/index.ts";
+import { isUint8Array } from "../../model/plain/realm.ts";
 import { isBytes } from "./bytes.ts";
 import type { CoordinationCommand, CoordinationQuery } from "./coordination-types.ts";
 import type { Keys, KeyValueCompare, KeyValueOperation, RangeRequest } from "./key-value-types.ts";
@@ -31,7 +32,7 @@ const rangeFields = {
 };
 
 /** A value may come as it is, which costs least, or as text. */
-const isValue: Shape = (value) => value instanceof Uint8Array || isBytes(value);
+const isValue: Shape = (value) => isUint8Array(value) || isBytes(value);
 
 const compareFields: Shape = fieldsOf<KeyValueCompare>({
   key: isBytes,

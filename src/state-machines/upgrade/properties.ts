@@ -1,5 +1,6 @@
 import { type AnyProperty, property } from "../../check/index.ts";
 import { clone, describe, type EventId, equal } from "../../model/index.ts";
+import { isError } from "../../model/plain/realm.ts";
 import { commandsOf, type End, type Entry } from "../entry.ts";
 import { hashOf, type StateMachine, slicingOf, type Turn } from "../state-machine.ts";
 
@@ -149,7 +150,7 @@ const sameAfterRestoring: Comparison = (old, next, command, turn, queries) => {
     }
     return difference && `when ${what}, ${difference}`;
   } catch (error) {
-    return `when ${what}, it throws: ${error instanceof Error ? error.message : describe(error)}`;
+    return `when ${what}, it throws: ${isError(error) ? error.message : describe(error)}`;
   }
 };
 
