@@ -16,6 +16,8 @@ const budgetNames: { readonly [K in keyof Required<FaultBudget>]: true } = {
   slowNodes: true,
   slowDisks: true,
   fullDisks: true,
+  setBacks: true,
+  setBackRequest: true,
   clockSteps: true,
   clockStepMsMax: true,
   clockDrifts: true,

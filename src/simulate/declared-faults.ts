@@ -48,7 +48,9 @@ export const declaredFaults = (prepared: Prepared): readonly string[] => {
     ...where(allowed["full-disk"] > 0, "failed write"),
     ...where(allowed["slow-disk"] > 0 && writes, "slow-disk"),
     ...where(allowed.partition > 0 && sends, ...ofPartitions(nodes.length, budget)),
-    ...(["pause", "slow", "clock-step", "clock-drift", "leap-second"] as const).filter((kind) => allowed[kind] > 0),
+    ...(["pause", "slow", "clock-step", "clock-drift", "leap-second", "set-back"] as const).filter(
+      (kind) => allowed[kind] > 0,
+    ),
   ];
   return [...new Set([...drawn, ...ofPlan(setup)])];
 };

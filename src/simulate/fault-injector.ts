@@ -1,4 +1,4 @@
-import type { NodeId } from "../model/index.ts";
+import { copyImage, type DiskImage, type NodeId } from "../model/index.ts";
 import { microseconds } from "./carrier.ts";
 import type { Fault } from "./fault.ts";
 import { drawPlan } from "./fault-plan.ts";
@@ -37,6 +37,7 @@ export class FaultInjector {
   #crashesLeft: number;
   /** Who stopped because a write failed. */
   readonly #stoppedFull = new Set<NodeId>();
+  readonly #copies = new Map<Fault, readonly DiskImage[]>();
 
   constructor(world: World, network: SimulatedNetwork, reboot: (node: SimulatedNode) => void) {
     this.#world = world;
@@ -92,6 +93,12 @@ export class FaultInjector {
       case "full-disk":
         node!.diskFull = true;
         break;
+      case "set-back":
+        this.#copies.set(
+          fault,
+          fault.nodes.map((id) => copyImage(nodes[id]!.disk.durable)),
+        );
+        break;
       case "partition":
         this.#network.partition(fault, 1);
     }
@@ -106,7 +113,21 @@ export class FaultInjector {
     if (fault.kind === "slow") nodes[fault.node]!.slowness = 1;
     else if (fault.kind === "slow-disk") this.#endSlowDisk(nodes[fault.node]!);
     else if (fault.kind === "full-disk") this.#endFullDisk(nodes[fault.node]!);
+    else if (fault.kind === "set-back") this.#setBack(fault);
     else if (fault.kind === "partition") this.#network.partition(fault, -1);
+  }
+
+  /** A node that was down stays down until its own fault ends. */
+  #setBack(fault: Extract<Fault, { readonly kind: "set-back" }>): void {
+    const nodes = fault.nodes.map((id) => this.#world.nodes[id]!);
+    const running = nodes.filter(({ up }) => up);
+    for (const node of running) this.#halt(node, "");
+    for (const [at, node] of nodes.entries()) {
+      node.disk.setBack(this.#copies.get(fault)![at]!);
+      node.setBack = [Math.floor(fault.at * microseconds), Math.ceil(fault.until * microseconds)];
+    }
+    this.#copies.delete(fault);
+    for (const node of running) this.recover(node);
   }
 
   /** A sync under way on a disk that stalled ends as soon as one that begins now; otherwise it would stall forever. */

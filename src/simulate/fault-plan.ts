@@ -68,6 +68,7 @@ export const allowances = ({ model, budget, f }: PlanSite): { readonly [K in Fau
     slow: untimely ? (budget.slowNodes ?? 1) : 0,
     "slow-disk": untimely ? (budget.slowDisks ?? (model.nodes === "crash-recovery" ? 1 : 0)) : 0,
     "full-disk": model.nodes === "crash-recovery" ? (budget.fullDisks ?? 0) : 0,
+    "set-back": model.nodes === "crash-recovery" ? (budget.setBacks ?? 0) : 0,
     "clock-step": stepsTime,
     "clock-drift": budget.clockDrifts ?? 0,
     "leap-second": budget.leapSeconds ?? 0,
@@ -127,6 +128,8 @@ const drawFault = (kind: Fault["kind"], site: PlanSite, draw: PlanDraw, victims:
       return { kind, at, until, node, factor: draw.chance(0.2) ? stalled : 2 + draw.below(49) };
     case "full-disk":
       return { kind, at, until, node };
+    case "set-back":
+      return { kind, at, until, nodes: [...victims] };
     case "clock-step":
       return { kind, at, node, byMs: (draw.chance(0.5) ? -1 : 1) * (1 + draw.below(budget.clockStepMsMax ?? 2_000)) };
     case "clock-drift":
@@ -153,6 +156,7 @@ export const faultKinds: readonly Fault["kind"][] = [
   "clock-step",
   "clock-drift",
   "leap-second",
+  "set-back",
 ];
 
 /**

@@ -42,6 +42,8 @@ export type Fault =
     }
   /** Writes fail from then on: the first one ends the incarnation. */
   | { readonly kind: "full-disk"; readonly at: number; readonly until: number; readonly node: NodeId }
+  /** The disks of these nodes are copied at `at`. At `until` they all crash, and restart from the copies. */
+  | { readonly kind: "set-back"; readonly at: number; readonly until: number; readonly nodes: readonly NodeId[] }
   /** The wall clock jumps by `byMs`; the monotonic clock does not. */
   | { readonly kind: "clock-step"; readonly at: number; readonly node: NodeId; readonly byMs: number }
   /** Both clocks run fast by so many parts per million from then on. */
@@ -71,6 +73,13 @@ export interface FaultBudget {
   readonly slowNodes?: number;
   readonly slowDisks?: number;
   readonly fullDisks?: number;
+  /** Restores: the disks of all candidates are set back together, to an earlier moment of the run. */
+  readonly setBacks?: number;
+  /**
+   * The operator's step in a restore: a request that a process gets at every start after its disk was set back, with the
+   * times of the copy and of the restore in microseconds. Without it, processes cannot tell a restore from a crash.
+   */
+  readonly setBackRequest?: string;
   readonly clockSteps?: number;
   readonly clockStepMsMax?: number;
   readonly clockDrifts?: number;

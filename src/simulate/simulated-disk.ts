@@ -92,6 +92,13 @@ export class SimulatedDisk implements Storage {
     return this.#pending[index]?.frame;
   }
 
+  /** The disk of a stopped node is replaced by an earlier copy. */
+  setBack(copy: DiskImage): void {
+    this.erase();
+    this.#durable = copy;
+    this.seen = copyImage(copy);
+  }
+
   /** A disk that lost everything: a replaced machine. */
   erase(): void {
     this.#durable = new Map();

@@ -60,6 +60,8 @@ export class SimulatedNode {
   slowness = 1;
   diskSlowness = 1;
   diskFull = false;
+  /** The last restore of its disk. */
+  setBack: readonly [copiedAtUs: number, restoredAtUs: number] | null = null;
   settleAsked = false;
   /** How many more outputs may leave before it crashes; -1 when no crash is due. */
   outputsLeft = -1;

@@ -354,7 +354,7 @@ export class Simulation {
   }
 
   #call(item: Extract<Item, { kind: "call" }>): void {
-    const { chronicle, workload } = this.#world;
+    const { workload } = this.#world;
     const { running } = item;
     // Asked for before a crash and again after the recovery, a call is made once.
     if (running.next !== item.next || workload.peek(running) === undefined) return;
@@ -362,10 +362,15 @@ export class Simulation {
     if (node === undefined) return;
     this.#calledAtUs = this.#world.agenda.now;
     const { request, args, until } = workload.made(running);
+    this.#request(node, request, args);
+    if (until === undefined) this.#scheduleCall(running);
+  }
+
+  #request(node: SimulatedNode, request: string, args: readonly unknown[]): void {
+    const { chronicle } = this.#world;
     const event = chronicle.event("call", node, request, args);
     chronicle.observe("request", event, node, "", request, args);
     this.#step(node, event, call, { request, args });
-    if (until === undefined) this.#scheduleCall(running);
   }
 
   #boot(node: SimulatedNode, kind: "boot" | "recover"): void {
@@ -391,6 +396,8 @@ export class Simulation {
     else node.reboot();
     node.isToCome = false;
     this.#boot(node, kind);
+    const request = this.#input.setup.faults?.setBackRequest;
+    if (request !== undefined && node.setBack !== null && node.up) this.#request(node, request, node.setBack);
     for (const running of this.#world.workload.scripts) if (running.node === node.id) this.#scheduleCall(running);
   }
 
