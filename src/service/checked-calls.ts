@@ -1,4 +1,5 @@
 import type { Consistency } from "../state-machines/index.ts";
+import type { LeaderRequest } from "./connected-cluster.ts";
 
 /**
  * The calls of a connection, without validating and copying each command and query, which takes a tenth of a client's
@@ -13,8 +14,8 @@ export interface CheckedCalls<Command, Answer, Query, Result> {
    * client have to fail over. On PBFT there is one part, since f + 1 replicas have to agree on it.
    */
   readonly stream: (query: Query, consistency: Consistency) => AsyncIterable<Result>;
-  /** Asks the leader to enable a feature of the state machine; null on PBFT. @throws OperatorError. */
-  readonly enable: ((feature: string) => Promise<void>) | null;
+  /** Sends an operator request to the leader; null on PBFT. @throws OperatorError. */
+  readonly lead: ((request: LeaderRequest) => Promise<void>) | null;
   /** Whether every connected replica has all features of this release. */
   readonly isUpgraded: () => boolean;
   /** Aborted when the connection has closed. */

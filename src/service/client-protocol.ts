@@ -1,6 +1,6 @@
 import { fieldsOf, kindsOf, optional, type Shape, wholeNumber } from "../model/index.ts";
 import { isUint8Array } from "../model/plain/realm.ts";
-import type { CommandRun, MemberAddress, ReplicaStatus, ToReplica } from "../state-machines/index.ts";
+import type { CommandRun, MemberAddress, ReplicaStatus, Restore, ToReplica } from "../state-machines/index.ts";
 
 /**
  * The protocol version between clients and replicas. Since version 3, all but the first frame in each direction use the
@@ -44,6 +44,8 @@ export type OperatorRequest =
       readonly removed: readonly number[];
     }
   | { readonly kind: "address"; readonly id: number; readonly member: number; readonly address: MemberAddress | null }
+  /** Only for replicas that announce epochs. */
+  | { readonly kind: "restore"; readonly id: number; readonly restore: Restore }
   /** Uses a feature of the machine from now on. Only for replicas that announce it. */
   | { readonly kind: "enable"; readonly id: number; readonly feature: string };
 
@@ -87,6 +89,18 @@ export const clientHelloShape: Shape = fieldsOf<ClientHello>(
 const addressShape: Shape = fieldsOf<MemberAddress>({ peer: text, client: text });
 const wholeNumbers: Shape = (value) => Array.isArray(value) && value.every(wholeNumber);
 
+const restoreFields: Shape = fieldsOf<Restore>({ after: wholeNumber, floor: wholeNumber });
+
+/** The highest floor of a restore: it leaves 10^15 revisions below the largest safe integer. */
+export const floorMax = 8_000_000_000_000_000;
+
+/** Validates the declaration of a restore. */
+export const restoreShape: Shape = (value) => {
+  if (!restoreFields(value)) return false;
+  const { after, floor } = value as Restore;
+  return after < floor && floor <= floorMax;
+};
+
 const runFields: Shape = fieldsOf<CommandRun>({
   session: wholeNumber,
   doneBelow: wholeNumber,
@@ -120,6 +134,7 @@ export const requestShape: Shape = kindsOf<ToReplica<unknown> | OperatorRequest>
     status: { id: wholeNumber },
     transfer: { id: wholeNumber, to: wholeNumber },
     address: { id: wholeNumber, member: wholeNumber, address: (value) => value === null || addressShape(value) },
+    restore: { id: wholeNumber, restore: restoreShape },
     enable: { id: wholeNumber, feature: text },
     "change members": { id: wholeNumber, voters: wholeNumbers, learners: wholeNumbers, removed: wholeNumbers },
   },

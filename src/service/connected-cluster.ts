@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../model/index.ts";
 import type { Address, SessionNews } from "../node/index.ts";
 import type { Happened } from "../state-machines/index.ts";
+import { epochsFeature } from "../state-machines/timeline.ts";
 import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "./client-protocol.ts";
 import type { ClusterFile } from "./cluster-file.ts";
 import { ConfigurationError } from "./configuration-error.ts";
@@ -35,6 +36,11 @@ type Request = OperatorRequest extends infer R ? (R extends { readonly id: numbe
 
 /** An operator request for the leader. */
 export type LeaderRequest = Exclude<Request, { readonly kind: "status" }>;
+
+const featureOf = (request: LeaderRequest): string | null => {
+  if (request.kind === "enable") return request.feature;
+  return request.kind === "restore" ? epochsFeature : null;
+};
 
 interface Pending {
   readonly resolve: (answer: OperatorAnswer) => void;
@@ -100,6 +106,8 @@ export class ConnectedCluster {
     this.#learning = setInterval(() => {
       const [member] = this.connections.open;
       if (member !== undefined) this.#learn(member);
+      // A restore may have brought members back that were removed.
+      else this.#setMembers([...this.members, ...this.#own.keys(), ...this.#reported.keys()]);
     }, refreshMs).unref();
   }
 
@@ -172,7 +180,8 @@ export class ConnectedCluster {
     untilMs: number,
   ): Promise<OperatorAnswer | null> {
     // An older release would close the connection.
-    if (request.kind === "enable" && !this.connections.featuresOf(member).includes(request.feature))
+    const feature = featureOf(request);
+    if (feature !== null && !this.connections.featuresOf(member).includes(feature))
       throw new OperatorError("unsupported", refusalText("unsupported"));
     const asked = this.#ask(member, request, Math.max(1, untilMs - performance.now()));
     for (;;) {
@@ -234,16 +243,20 @@ export class ConnectedCluster {
   }
 
   /** Updates members and addresses from a status report. */
-  #updateMembers({ applied, configuration, endpoints }: ReplicaReport): void {
+  #updateMembers({ applied, configuration, endpoints, role, leader }: ReplicaReport): void {
     if (this.#closed !== null || this.#isFixed || endpoints.length === 0) return;
     for (const { id, client } of endpoints) this.#addAddress(id, addressOf(client));
-    if (applied >= this.#membersAt) {
+    // After a restore the current list has a lower index than the one that this client knows.
+    if (applied >= this.#membersAt || role === "leader" || (leader !== null && !this.members.includes(leader))) {
       this.#membersAt = applied;
       const { voters, votersOutgoing, learners } = configuration;
-      const all = new Set([...voters, ...votersOutgoing, ...learners]);
-      const reachable = [...all].filter((id) => this.#own.has(id) || this.#reported.has(id));
-      this.members.splice(0, this.members.length, ...reachable.sort((one, other) => one - other));
-    }
+      this.#setMembers([...voters, ...votersOutgoing, ...learners]);
+    } else this.#setMembers(this.members);
+  }
+
+  #setMembers(members: readonly NodeId[]): void {
+    const reachable = [...new Set(members)].filter((id) => this.#own.has(id) || this.#reported.has(id));
+    this.members.splice(0, this.members.length, ...reachable.sort((one, other) => one - other));
     this.connections.setMembers(this.#addresses(this.members));
   }
 

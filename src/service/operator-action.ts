@@ -6,6 +6,7 @@ export const actionOf = (request: Exclude<OperatorRequest, { readonly kind: "sta
   if (request.kind === "transfer") return { kind: "transfer", to: request.to };
   if (request.kind === "address") return { kind: "address", member: request.member, address: request.address };
   if (request.kind === "enable") return { kind: "enable", feature: request.feature };
+  if (request.kind === "restore") return { kind: "restore", restore: request.restore };
   const { voters, learners, removed } = request;
   return { kind: "change members", change: { voters, learners, removed } };
 };

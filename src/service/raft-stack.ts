@@ -1,9 +1,10 @@
 import { type Bound, stack } from "../model/index.ts";
 import { hostSessions, type NodeHostOptions } from "../node/index.ts";
 import { raft } from "../raft/raft.ts";
-import { featureOfStored, replicatedService } from "../state-machines/index.ts";
+import { featureOfStored, replicatedService, type ServiceOptions } from "../state-machines/index.ts";
 import { plainBytes } from "../state-machines/plain-bytes.ts";
 import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-server.ts";
+import type { DirectoryMarks } from "./restore-marker.ts";
 import type { ReplicaPort } from "./waiting-replica.ts";
 import { watchedMachine } from "./watched-machine.ts";
 
@@ -36,35 +37,32 @@ export type ConsensusOptions = Pick<
 > & { readonly stack: Bound<ReplicaPort> };
 
 /**
- * The service as this replica runs it: with the snapshot interval of its configuration file, and with errors reported.
+ * The service as this replica runs it: with the options that its files decide, and with errors reported.
  */
 const ownService = (
   { machine, options }: ServedService,
-  snapshotEvery: number | undefined,
+  replica: ServiceOptions["replica"],
   tell: (error: unknown, untold: number) => void,
 ): AnyService =>
-  replicatedService(
-    watchedMachine(machine, tell),
-    snapshotEvery === undefined ? options : { ...options, replica: { ...options.replica, snapshotEvery } },
-  );
+  replicatedService(watchedMachine(machine, tell), { ...options, replica: { ...options.replica, ...replica } });
 
 /** A replica that agrees with the others by Raft. */
-export const raftHostOptions = ({
-  configuration,
-  service,
-  raft: options,
-  founds,
-  storage,
-  onEvent,
-}: ReplicaServerOptions): ConsensusOptions => {
+export const raftHostOptions = (
+  { configuration, service, raft: options, founds, storage, onEvent }: ReplicaServerOptions,
+  { needsEpochs }: DirectoryMarks,
+): ConsensusOptions => {
   const { voters, snapshotEvery } = configuration;
   const times = raftTimes(options?.electionTimeoutMs ?? configuration.electionTimeoutMs ?? electionTimeoutMsDefault);
   const kept = snapshotEvery === undefined ? {} : { entriesKept: Math.ceil(snapshotEvery / 2) };
   const log = stack(raft<unknown, unknown>({ ...times, bytesOf: plainBytes, ...kept, ...options, voters }), {
     sessions: hostSessions<never>("raft") as never,
   });
+  const replica = {
+    epochs: needsEpochs ? "always" : "announced",
+    ...(snapshotEvery !== undefined && { snapshotEvery }),
+  } as const;
   return {
-    stack: ownService(service, snapshotEvery, (error, untold) =>
+    stack: ownService(service, replica, (error, untold) =>
       onEvent?.({ kind: "machine failed", error, untold }),
     ).replica(log as never, undefined, hostSessions("forward")),
     ...(voters.length === 0 ? {} : { founding: { voters, founds: founds === true } }),

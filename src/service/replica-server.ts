@@ -29,6 +29,7 @@ import type { PbftBuild } from "./pbft/lying-build.ts";
 import { pbftHostOptions } from "./pbft/replica-stack.ts";
 import { raftHostOptions } from "./raft-stack.ts";
 import { addressOf, type ReplicaConfiguration } from "./replica-configuration.ts";
+import { type DirectoryMarks, readMarks } from "./restore-marker.ts";
 import { type ClientSocketServer, openServer } from "./secure-sockets.ts";
 import { absentReplica, type ReplicaPort, waitingReplica, waitingText } from "./waiting-replica.ts";
 
@@ -254,6 +255,7 @@ export class ReplicaServer implements AsyncDisposable {
     const { configuration, onFailure } = this.#options;
     const { cluster, member, security, members } = configuration;
     const own = members.find(({ id }) => id === member)!;
+    const marks = await readMarks(configuration.directory, this.#options.storage?.files);
     this.#book = await MemberBook.open(member, configuration.directory, members);
     this.#clientServer = await openServer(security, cluster, member);
     const { authorities } = this.#clientServer;
@@ -280,7 +282,7 @@ export class ReplicaServer implements AsyncDisposable {
         : { messageBytesMax: pbftMessageBytesMax, ...this.#options.clientLimits },
     );
     this.#host = await NodeHost.start({
-      ...this.#hostOptions(),
+      ...this.#hostOptions(marks),
       on: this.#handlers,
       onFailure: (error) => {
         this.#hasFailed = true;
@@ -290,6 +292,7 @@ export class ReplicaServer implements AsyncDisposable {
       },
     });
     try {
+      if (marks.restore !== null) this.#replica.operate(0, { kind: "restore", restore: marks.restore });
       if (this.#host.waitsFor === null) await this.#firstStatus();
       else this.#replica.askStatus();
       this.clientAddress = await this.#clients.listen(own.client);
@@ -314,7 +317,7 @@ export class ReplicaServer implements AsyncDisposable {
     });
   }
 
-  #hostOptions(): Omit<NodeHostOptions<ReplicaPort>, "stack" | "on" | "onFailure"> & {
+  #hostOptions(marks: DirectoryMarks): Omit<NodeHostOptions<ReplicaPort>, "stack" | "on" | "onFailure"> & {
     readonly stack: Bound<ReplicaPort>;
   } {
     const { configuration, service, storage, onEvent, onMark, pbft, holdsTimers } = this.#options;
@@ -322,7 +325,7 @@ export class ReplicaServer implements AsyncDisposable {
     return {
       ...(storage === undefined ? {} : { storage }),
       ...(configuration.pbft === undefined
-        ? raftHostOptions(this.#options)
+        ? raftHostOptions(this.#options, marks)
         : pbftHostOptions(configuration, service.machine, pbft, this.#trust)),
       cluster,
       self: member,
@@ -373,6 +376,11 @@ export class ReplicaServer implements AsyncDisposable {
   /** The cluster was founded after the start of this replica. */
   #joined(): void {
     if (this.#host === undefined) return;
+    // The stand-in dropped what the voters announced while this replica waited.
+    for (const peer of this.#options.configuration.voters) {
+      const features = this.#host.featuresOf(peer);
+      if (features.length > 0) this.#replica.learnFeatures(peer, features);
+    }
     this.#replica.takeCommands(!this.#isSpaceLow);
     this.#replica.askStatus();
   }

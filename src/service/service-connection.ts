@@ -172,7 +172,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       execute: (command: Command, signal, waits) => this.#execute(command, signal, waits),
       query: (query: Query, consistency, signal) => this.#query(query, consistency, signal),
       stream: (query: Query, consistency) => this.#stream(query, consistency),
-      enable: pbft === null ? (feature) => this.#cluster.lead({ kind: "enable", feature }) : null,
+      lead: pbft === null ? (request) => this.#cluster.lead(request) : null,
       isUpgraded: () => this.#cluster.connections.isUpgraded,
       stopped: this.#stopped.signal,
     });

@@ -10,6 +10,8 @@ export interface ReplicaDesk<Command, Answer> extends Port {
     readonly askStatus: () => void;
     /** The features that another replica announced. */
     readonly learnFeatures: (peer: NodeId, features: readonly string[]) => void;
+    /** Declares that the log was set back, by the times of the copy and of the restore. */
+    readonly markRestored: (copiedAtUs: number, restoredAtUs: number) => void;
   };
   readonly indications: {
     /** The alarm: after the same entries another replica has another state. */
@@ -37,6 +39,9 @@ export const clientDoor = <C, A, Q, R>(): Module<{
     request: {
       askStatus(_s, io) {
         io.replica.askStatus();
+      },
+      markRestored(_s, io, after, floor) {
+        io.replica.operate(0, { kind: "restore", restore: { after, floor } });
       },
       learnFeatures(_s, io, peer, features) {
         io.replica.learnFeatures(peer, features);

@@ -1,6 +1,7 @@
 import { decodeWithin } from "../model/index.ts";
 import type { Remembered } from "./client-sessions.ts";
 import type { CommandFailure } from "./outcome.ts";
+import { type Epoch, epochsFeature, type Timeline } from "./timeline.ts";
 
 /** Where a member of a service is reached, as its host writes addresses. */
 export interface MemberAddress {
@@ -27,7 +28,7 @@ export interface CommandRun {
 
 /** What lies in the log of a service. Each entry carries the service's time, which the leader counted. */
 export type Entry =
-  /** A client opens a session; its number is the index of this entry. */
+  /** A client opens a session; its number is the index of this entry plus the offset of the epoch. */
   | { readonly kind: "open"; readonly timeMs: number }
   /** What clients sent while the leader was busy with other things, in the order in which it came. */
   | {
@@ -45,6 +46,7 @@ export type Entry =
       readonly member: number;
       readonly address: MemberAddress | null;
     }
+  | ({ readonly kind: "epoch"; readonly timeMs: number } & Epoch)
   /** Nothing but time passes. */
   | { readonly kind: "pass"; readonly timeMs: number }
   /** Every member knows a feature of the machine, which may be used from here on. */
@@ -63,6 +65,7 @@ const entryFeatures: { readonly [K in Entry["kind"]]: string | null } = {
   close: null,
   address: null,
   pass: null,
+  epoch: epochsFeature,
   enable: coordinationFeature,
 };
 
@@ -73,7 +76,7 @@ export const isKnownEntry = ({ kind }: Entry): boolean => Object.hasOwn(entryFea
 interface StoredValue {
   readonly kind?: unknown;
   readonly command?: Entry;
-  readonly chunk?: { readonly kind?: unknown; readonly chunk?: unknown };
+  readonly chunk?: { readonly kind?: unknown; readonly chunk?: unknown; readonly timeline?: Timeline };
 }
 
 /** The feature that a release must know to read a value that a replica stores; undefined where the first release can. */
@@ -81,7 +84,14 @@ export const featureOfStored = (value: unknown): string | undefined => {
   const { kind, command, chunk } = (value ?? {}) as StoredValue;
   // A part of a snapshot, with its checksum.
   if (chunk?.kind === "machine" && Object.hasOwn(Object(chunk.chunk), "coordination")) return coordinationFeature;
+  if (chunk?.timeline !== undefined) return epochsFeature;
   return kind === "command" && command !== undefined ? (entryFeatures[command.kind] ?? undefined) : undefined;
+};
+
+/** The floor of the restore that a stored value records; 0 if it records none. */
+export const floorOfStored = (value: unknown): number => {
+  const { command, chunk } = (value ?? {}) as StoredValue;
+  return (command?.kind === "epoch" ? command.restore : chunk?.timeline)?.floor ?? 0;
 };
 
 /** What came of one command: what is remembered of its turn, or that this copy of it has none and never will. */

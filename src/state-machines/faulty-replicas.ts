@@ -1,4 +1,5 @@
 import type { ErasedModule } from "../model/index.ts";
+import type { Entry } from "./entry.ts";
 import type { ReplicaState } from "./replica/replica-state.ts";
 
 /** What a replica can have wrong beside its rules: each takes the correct module and returns a faulty one. */
@@ -71,3 +72,21 @@ export const keepsQueriesOfLost: Fault = afterHandler(
     s.queries = before;
   },
 );
+
+/** A host of the state machine that takes another offset for ids than the leader drew. */
+export const withIdOffset =
+  (offsetOf: (drawn: number) => number): Fault =>
+  (correct) => {
+    const request = correct.upon["request"]!;
+    const changed = (entry: Entry): Entry =>
+      entry.kind === "epoch" ? { ...entry, idOffset: offsetOf(entry.idOffset) } : entry;
+    return {
+      ...correct,
+      upon: {
+        request: {
+          ...request,
+          apply: (s, io, index, entry) => request["apply"]!(s, io, index, changed(entry as Entry)),
+        },
+      },
+    };
+  };

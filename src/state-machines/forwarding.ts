@@ -1,5 +1,6 @@
 import { type Bound, type Module, type NodeId, type Sessions, stack } from "../model/index.ts";
 import type { ToClient, ToReplica } from "./service-messages.ts";
+import type { Restore } from "./timeline.ts";
 
 /** What a follower forwards: all else it does itself, linearizable queries too. */
 export type Forwardable = Extract<ToReplica<never>, { readonly kind: "open" | "execute" | "close" }>;
@@ -10,6 +11,8 @@ export type ForwardMessage<Answer, Result> =
   | { readonly kind: "ready" }
   /** A client's request. `life` and `id` identify it at the follower, which gets them back with the reply. */
   | { readonly kind: "request"; readonly life: number; readonly id: number; readonly message: Forwardable }
+  /** A restore that was declared at the follower. */
+  | { readonly kind: "restore"; readonly restore: Restore }
   /** The reply for that client. */
   | { readonly kind: "reply"; readonly life: number; readonly id: number; readonly message: ToClient<Answer, Result> };
 

@@ -17,4 +17,5 @@ export * from "./service-messages.ts";
 export * from "./service-replica.ts";
 export { type SnapshotChunk, SnapshotVersionError } from "./service-snapshot.ts";
 export * from "./state-machine.ts";
+export { epochsFeature, type Restore } from "./timeline.ts";
 export * from "./wrapped-machine.ts";

@@ -214,4 +214,21 @@ export const serviceMutants: readonly Mutant[] = [
     { conditionsOfWrite: () => [] },
     "LOCK3",
   ),
+  onOneReplica(
+    "restore/counted-ids",
+    "service/restore",
+    "Sessions and leases are numbered by the log, so a restored cluster gives their ids out again.",
+    { idOffset: () => 0 },
+    "RESTORE1",
+    "RESTORE2",
+  ),
+  onOneReplica(
+    "restore/unmarked",
+    "service/restore",
+    "A restored cluster continues with the revisions and leases of the copy.",
+    { raisesRevisions: () => false },
+    "RESTORE3",
+    "RESTORE4",
+    "RESTORE5",
+  ),
 ];

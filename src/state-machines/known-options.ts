@@ -14,6 +14,7 @@ export const serviceOptions: KnownOptions<ServiceOptions> = {
     holdMs: true,
     snapshotEvery: true,
     tells: true,
+    epochs: true,
     forwarding: { requestsMax: true, bytesMax: true },
   },
   client: { timeoutMs: true, retryMs: true, spreadsQueries: true, togetherMax: true },

@@ -42,6 +42,7 @@ export const machineHost = <State, Command, Answer, Query, Result>(
       sessions: new Map(),
       addresses: new Map(),
       timeMs: 0,
+      timeline: null,
       index: 0,
       lastHash: null,
       taking: null,

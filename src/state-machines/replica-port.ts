@@ -4,6 +4,7 @@ import type { Remembered } from "./client-sessions.ts";
 import type { MemberAddress } from "./entry.ts";
 import type { ToClient, ToReplica } from "./service-messages.ts";
 import type { StateSize } from "./state-machine.ts";
+import type { Restore } from "./timeline.ts";
 
 /** How a replica stands. */
 export interface ReplicaStatus {
@@ -31,6 +32,8 @@ export interface ReplicaStatus {
   readonly stateSize?: StateSize | null;
   /** The disk is nearly full. */
   readonly spaceLow?: boolean;
+  /** Tells this cluster from an earlier one with the same name. Absent until every replica runs 0.3.0 or later. */
+  readonly origin?: number;
 }
 
 /** Why an operation is refused: by the log, or because a member runs a release that does not know the feature. */
@@ -41,6 +44,8 @@ export type OperatorAction =
   | { readonly kind: "transfer"; readonly to: NodeId }
   | { readonly kind: "change members"; readonly change: MembershipChange }
   | { readonly kind: "address"; readonly member: NodeId; readonly address: MemberAddress | null }
+  /** Declares that the log was set back. Any replica takes this. */
+  | { readonly kind: "restore"; readonly restore: Restore }
   /** Uses a feature from now on, if every member knows it. */
   | { readonly kind: "enable"; readonly feature: string };
 

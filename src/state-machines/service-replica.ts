@@ -3,6 +3,7 @@ import type { Refusal } from "../raft/index.ts";
 import { forwardingLimits, takeForwarded } from "./forwarding.ts";
 import { onAnswered, onDue, onPace, onPart, resumeAnswering, settleWork } from "./replica/answering.ts";
 import { onAppended, onApplied, onCommitted, proposeCommands, refuseWaiting } from "./replica/commands.ts";
+import { beginEpoch } from "./replica/epochs.ts";
 import { onLeadership } from "./replica/leadership.ts";
 import { endApplied, endOperation, operate } from "./replica/operations.ts";
 import { onReadReady, readLog } from "./replica/queries.ts";
@@ -23,6 +24,7 @@ import { onHashed, onPeerHash, reportStatus } from "./replica/status.ts";
 
 /** The log refused a request: an operation, a proposal or a read. */
 const onRefused = (s: Replica, io: ReplicaIO, id: number, reason: Refusal, leader: number | null): void => {
+  if (id === s.epochRequest) s.epochRequest = 0;
   if (id === s.spaceRequest) s.handsOver = false;
   // It may have been the end of a session that was to make room.
   else s.closing.clear();
@@ -45,7 +47,7 @@ const marks: readonly string[] = ["a batch of commands", "a batch of queries", "
  * is noticed. Nothing here is durable: after a crash the log hands everything over again, from its last snapshot on.
  *
  * The files in `replica/` have a part each: receive (messages of clients), commands, queries, answering, replies,
- * leadership, operations, snapshots, status.
+ * leadership, epochs, operations, snapshots, status.
  *
  * Source: Ongaro 2014, Consensus: Bridging Theory and Practice, chapter 6.
  */
@@ -76,7 +78,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         askStatus: (_s, io) => io.machine.askHash(),
         takeCommands: (s, io, takes) => tellSpace(s, io.log, takes),
         learnFeatures: (s, _io, peer, features) => void s.features.set(peer, features),
-        operate,
+        operate: (s, io, id, operation) => operate(s, io, settings, id, operation),
       },
       log: {
         appended(s, _io, id, index, term) {
@@ -111,7 +113,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         woken: onDue,
         further: onPart,
         sliced: onSliced,
-        restored: (s, _io, index, timeMs) => onRestored(s, index, timeMs),
+        restored: onRestored,
       },
       peers: { deliver: onPeerHash },
       forwards: {
@@ -123,7 +125,11 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         deliver: (s, io, peer, message) => onForwardMessage(s, io, settings, peer, message),
       },
       timer: {
-        count: (s, io) => countTime(s, io, settings),
+        count(s, io) {
+          // The last member may have been upgraded since the election.
+          beginEpoch(s, io, settings);
+          countTime(s, io, settings);
+        },
         slice: (_s, io) => io.machine.slice(),
         serve: resumeAnswering,
         part: (s, io, id) => onDue(s, io, [id]),

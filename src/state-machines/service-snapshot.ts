@@ -2,6 +2,7 @@ import { type ClientSession, type ClientSessions, copySessions } from "./client-
 import type { MemberAddress } from "./entry.ts";
 import { plainBytes } from "./plain-bytes.ts";
 import type { Slicing } from "./state-machine.ts";
+import type { Timeline } from "./timeline.ts";
 
 /** What a replica holds besides the machine's state: all of it is part of what is replicated. */
 export interface ServiceData<State, Answer> {
@@ -11,6 +12,8 @@ export interface ServiceData<State, Answer> {
   addresses: Map<number, MemberAddress>;
   /** The service's time. */
   timeMs: number;
+  /** Null until every replica knows epochs. */
+  timeline: Timeline | null;
 }
 
 /** A part of a snapshot of a service: what it is of, then its sessions, then the machine's state. */
@@ -21,6 +24,7 @@ export type SnapshotChunk =
       readonly version: number;
       readonly timeMs: number;
       readonly addresses: ReadonlyMap<number, MemberAddress>;
+      readonly timeline?: Timeline;
     }
   | { readonly kind: "sessions"; readonly sessions: ClientSessions<unknown> }
   | { readonly kind: "machine"; readonly chunk: unknown };
@@ -51,7 +55,7 @@ const bytesPerChunk = 1_048_576;
 
 /** Begins a snapshot of what is there now. */
 export const takeSnapshot = <State>(
-  { data, sessions, addresses, timeMs }: ServiceData<State, unknown>,
+  { data, sessions, addresses, timeMs, timeline }: ServiceData<State, unknown>,
   index: number,
   slicing: Slicing<State>,
 ): Taking<State> => ({
@@ -60,6 +64,7 @@ export const takeSnapshot = <State>(
   sessions: copySessions(sessions),
   addresses: new Map(addresses),
   timeMs,
+  timeline,
   number: 0,
   cursor: null,
 });
@@ -85,9 +90,12 @@ export const nextChunk = <State>(
   slicing: Slicing<State>,
   { name, version }: Kind,
 ): { readonly chunk: SnapshotChunk; readonly isLast: boolean } => {
-  const { sessions, addresses, timeMs } = taking;
+  const { sessions, addresses, timeMs, timeline } = taking;
   if (taking.number++ === 0)
-    return { chunk: { kind: "service", machine: name, version, timeMs, addresses }, isLast: false };
+    return {
+      chunk: { kind: "service", machine: name, version, timeMs, addresses, ...(timeline && { timeline }) },
+      isLast: false,
+    };
   if (sessions.size > 0) return { chunk: { kind: "sessions", sessions: someSessions(sessions) }, isLast: false };
   const { chunk, next } = slicing.slice(taking.data, taking.cursor);
   taking.cursor = next;
@@ -112,8 +120,8 @@ export const beginRestore = <State, Answer>(
       `the snapshot is of ${chunk.machine}, version ${chunk.version}; this replica runs ${name}, version ${version}: ` +
         "start it with the program that the other replicas run",
     );
-  const { timeMs, addresses } = chunk;
-  return { data, sessions: new Map(), addresses: new Map(addresses), timeMs, version: chunk.version };
+  const { timeMs, addresses, timeline = null } = chunk;
+  return { data, sessions: new Map(), addresses: new Map(addresses), timeMs, timeline, version: chunk.version };
 };
 
 /** Adds a chunk after the first. */

@@ -21,6 +21,11 @@ export interface Turn {
    * client is then slowed down. By default only the answer counts. Undefined while a replica is older than 0.3.0.
    */
   readonly meter?: { spent: number; readonly max: number } | undefined;
+  /**
+   * A random number that changes with every leader. Add it to a counter for ids that are not given out again after a
+   * restore. Absent until every replica runs release 0.3.0 or a later one, and in simulations.
+   */
+  readonly idOffset?: number;
 }
 
 /** A part of a snapshot, and where the next one begins: null behind the last. */
@@ -136,6 +141,11 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
    * get the same answer as from a release without it.
    */
   enable?(state: State, feature: string): void;
+  /**
+   * The cluster was restored, so clients may hold numbers that this state has not given out yet. `floor` is the time of
+   * the restore in microseconds since 1970: raise counters that must only grow to it.
+   */
+  afterRestore?(state: State, floor: number): void;
   /** The service's time goes on. Called before each entry of the log, whether or not it has commands. */
   passTime?(state: State, timeMs: number): void;
   /** The time at which `passTime` has something to do. An idle service then writes an entry for it. */

@@ -19,6 +19,9 @@ export const wrappedMachine = <State, Command, Answer, Query, Result>(
     ...(polling === undefined ? {} : { polling }),
     ...(slicing === undefined ? {} : { slicing }),
     ...(machine.enable === undefined ? {} : { enable: (state, feature) => machine.enable!(state, feature) }),
+    ...(machine.afterRestore === undefined
+      ? {}
+      : { afterRestore: (state, floor) => machine.afterRestore!(state, floor) }),
     ...(machine.passTime === undefined ? {} : { passTime: (state, timeMs) => machine.passTime!(state, timeMs) }),
     ...(machine.dueMs === undefined ? {} : { dueMs: (state) => machine.dueMs!(state) }),
     ...(machine.size === undefined ? {} : { size: (state) => machine.size!(state) }),

@@ -78,7 +78,7 @@ export const replication: Chapter = {
     {
       name: "Coordination services",
       text: "A replicated store gives its clients watches, leases, and locks with fencing tokens.",
-      scenarios: ["service/watch", "service/lease", "service/lock"],
+      scenarios: ["service/watch", "service/lease", "service/lock", "service/restore"],
       command: "run service/lock --bug unfenced-write",
       keywords: ["etcd", "zookeeper", "chubby", "distributed lock"],
     },

@@ -95,6 +95,14 @@ const neededFeatures = (path: string, content: { readonly [field: string]: unkno
   return features;
 };
 
+/** The features that the data of a directory needs, without opening it. `identify` reports an unreadable file. */
+export const featuresNeededIn = async (files: Files, directory: string): Promise<readonly unknown[]> => {
+  const path = join(directory, fileName);
+  const bytes = await files.readSmall(path).catch(() => null);
+  const features = bytes && parse(path, bytes)["features"];
+  return Array.isArray(features) ? features : [];
+};
+
 /** Records that the data needs these features. From then on, releases without them refuse the directory. */
 export const needFeatures = (
   files: Files,

@@ -27,6 +27,12 @@ export const features: readonly Feature[] = [
     allows: "The log may enable leases and the history of changes in the key-value store.",
     since: "0.2.0",
   },
+  {
+    name: "epochs",
+    allows:
+      "Leaders may log epochs, which make ids unique and carry restores. Clients and followers may declare restores.",
+    since: "0.3.0",
+  },
 ];
 
 /** The names of all features of this release. */

@@ -190,14 +190,18 @@ export class CoordinatorHost {
 
   async #replyTo(request: Exclude<Request, { kind: "cancel" }>, signal: AbortSignal): Promise<Reply> {
     const { call } = request;
-    const { execute, query } = this.store.raw;
+    const { store } = this;
     try {
       if (request.kind === "execute")
-        return { kind: "outcome", call, outcome: { kind: "answer", answer: await execute(request.command, signal) } };
+        return {
+          kind: "outcome",
+          call,
+          outcome: { kind: "answer", answer: await store.execute(request.command, signal) },
+        };
       return {
         kind: "result",
         call,
-        outcome: { kind: "answer", result: await query(request.query, request.consistency, signal), index: 0 },
+        outcome: { kind: "answer", result: await store.query(request.query, request.consistency, signal), index: 0 },
       };
     } catch (error) {
       // The module retries a query whatever the reason.

@@ -29,6 +29,10 @@ export type Perform = (
 const enableAttemptsMax = 10;
 const enablePauseMs = 150;
 
+const failCommand = (error: unknown): never => {
+  throw error instanceof QueryError ? new CommandError(error.why, "no") : error;
+};
+
 /** Calls that need leases or the history. The first one enables them for the cluster, which rules out release 0.1.0. */
 export class StoreCalls {
   readonly raw: RawCalls;
@@ -41,7 +45,12 @@ export class StoreCalls {
 
   /** Waits until the feature is enabled, or the signal is aborted. @throws UnsupportedError, QueryError, OperatorError. */
   async enabled(signal: AbortSignal | undefined): Promise<void> {
-    if (this.#isEnabled || signal?.aborted === true) return;
+    if (!this.#isEnabled) await this.#confirm(signal);
+  }
+
+  /** Asks the cluster again. It may be a new one, which has replaced the one in which the feature was enabled. */
+  async #confirm(signal: AbortSignal | undefined): Promise<void> {
+    if (signal?.aborted === true) return;
     this.#enabling ??= this.#enable().finally(() => {
       this.#enabling = null;
     });
@@ -53,16 +62,22 @@ export class StoreCalls {
   /** Executes a command that needs the feature. */
   async execute(command: StoreCommand, signal: AbortSignal | undefined): Promise<StoreAnswer> {
     // Once it is enabled nothing is awaited, so that commands keep their order.
-    if (!this.#isEnabled)
-      await this.enabled(signal).catch((error: unknown) => {
-        throw error instanceof QueryError ? new CommandError(error.why, "no") : error;
-      });
+    if (!this.#isEnabled) await this.#confirm(signal).catch(failCommand);
+    const answer = await this.raw.execute(command, signal);
+    if (answer?.kind !== "refused" || answer.why !== "malformed") return answer;
+    await this.#confirm(signal).catch(failCommand);
     return this.raw.execute(command, signal);
   }
 
   /** Runs a query that needs the feature. */
   async query(query: StoreQuery, consistency: Consistency, signal: AbortSignal | undefined): Promise<StoreResult> {
-    await this.enabled(signal);
+    if (!this.#isEnabled) await this.#confirm(signal);
+    const result = await this.raw.query(query, consistency, signal);
+    if (result?.kind !== "refused") return result;
+    // A store without the feature tells every watch that it has no history.
+    if (result.oldest === result.revision + 1) await this.#confirm(signal).catch(() => undefined);
+    if (result.why !== "malformed") return result;
+    await this.#confirm(signal);
     return this.raw.query(query, consistency, signal);
   }
 
@@ -71,8 +86,8 @@ export class StoreCalls {
     replyOf("done", await (needsCoordination(request) ? this : this.raw).execute(request, signal));
 
   async #enable(): Promise<void> {
-    const { enable, query } = this.raw;
-    if (enable === null) throw new UnsupportedError("this cluster uses PBFT, and they need Raft");
+    const { lead, query } = this.raw;
+    if (lead === null) throw new UnsupportedError("this cluster uses PBFT, and they need Raft");
     let failure = new OperatorError("no leader", "the leader changed repeatedly: try again");
     for (let attempt = 0; attempt < enableAttemptsMax; attempt++) {
       // No lease has this id. Without the feature, the query is malformed.
@@ -80,7 +95,7 @@ export class StoreCalls {
       this.#isEnabled = why === "lease ended";
       if (this.#isEnabled) return;
       try {
-        await enable(coordinationFeature);
+        await lead({ kind: "enable", feature: coordinationFeature });
       } catch (error) {
         if (!(error instanceof OperatorError)) throw error;
         failure = error;

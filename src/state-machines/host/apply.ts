@@ -20,6 +20,7 @@ import {
 import { isHashedAt } from "../hash-reports.ts";
 import type { CommandFailure } from "../outcome.ts";
 import { hashOf, type Turn } from "../state-machine.ts";
+import { type Epoch, isPending, withEpoch } from "../timeline.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
 import { turnOf } from "./turn.ts";
@@ -40,6 +41,12 @@ const applyCommand = (
   if (session !== null && rules.remembers()) session.ends.set(sequence, end);
   return end;
 };
+
+/** A state machine may keep its turn, so entries from before the first epoch replay without the newer field. */
+const turnAt = ({ timeMs, timeline }: Host, index: number, place: number, setting: number | undefined): Turn =>
+  timeline === null
+    ? { index, place, timeMs, setting }
+    : { index, place, timeMs, setting, idOffset: timeline.idOffset };
 
 const allRefused = ({ count }: CommandRun, why: CommandFailure): RunEnd<unknown> => ({
   ends: new Array<CommandEnd<unknown>>(count).fill({ kind: "refused", why }),
@@ -73,7 +80,7 @@ const applyRun = (
     } else if (admission?.kind === "refused") ends.push(admission);
     else {
       const command = rules.resolve(commands[at], () => io.clock("monotonic"));
-      const turn = { index, place: place + at, timeMs: s.timeMs, setting };
+      const turn = turnAt(s, index, place + at, setting);
       ends.push(applyCommand(s, io, settings, session, sequence, command, turn));
     }
   }
@@ -101,14 +108,25 @@ const setAddress = (addresses: Map<number, MemberAddress>, member: number, addre
   else addresses.set(member, address);
 };
 
+const applyOpen = ({ sessions, timeline }: Host, { limits }: Settings, index: number, nowMs: number): End<unknown> => {
+  let session = (timeline?.idOffset ?? 0) + index;
+  while (sessions.has(session)) session++;
+  return openSession(sessions, session, nowMs, limits)
+    ? { kind: "opened", session }
+    : { kind: "refused", why: "too many sessions", silent: silentSessions(sessions, nowMs, limits) };
+};
+
+/** Sessions outlive a restore: one that the restored state knows belongs to the same client as before. */
+const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
+  if (isPending(epoch.restore, s.timeline)) machine.afterRestore?.(s.data, epoch.restore!.floor);
+  s.timeline = withEpoch(s.timeline, epoch);
+};
+
 const endOf = (s: Host, io: HostIO, settings: Settings, index: number, entry: Entry, nowMs: number): End<unknown> => {
-  const { limits } = settings;
   if (entry.kind === "execute") return { kind: "executed", runs: applyRuns(s, io, settings, index, entry, nowMs) };
-  if (entry.kind === "open")
-    return openSession(s.sessions, index, nowMs, limits)
-      ? { kind: "opened", session: index }
-      : { kind: "refused", why: "too many sessions", silent: silentSessions(s.sessions, nowMs, limits) };
+  if (entry.kind === "open") return applyOpen(s, settings, index, nowMs);
   assert(isKnownEntry(entry), `entry ${index} is of a newer release: start this replica with the newest release`);
+  if (entry.kind === "epoch") applyEpoch(s, settings, entry);
   if (entry.kind === "close") s.sessions.delete(entry.session);
   if (entry.kind === "enable") settings.machine.enable?.(s.data, entry.feature);
   if (entry.kind === "address") setAddress(s.addresses, entry.member, entry.address);

@@ -30,12 +30,13 @@ const takeOver = (
   io: HostIO,
   { machine }: Settings,
   index: number,
-  { data, sessions, addresses, timeMs }: Incoming<unknown, unknown>,
+  { data, sessions, addresses, timeMs, timeline }: Incoming<unknown, unknown>,
 ): void => {
   s.data = data;
   s.sessions = sessions;
   s.addresses = addresses;
   s.timeMs = timeMs;
+  s.timeline = timeline;
   s.index = index;
   s.lastHash = null;
   s.incoming = null;

@@ -6,8 +6,8 @@ import type {
   StoreAnswer,
   StoreResult,
 } from "./coordination-types.ts";
-import { appendSegment, compactHistory } from "./history.ts";
-import { endRevision, type KeyValueState, oldestAgreed, remove } from "./key-value-state.ts";
+import { appendSegment, clearHistory, compactHistory } from "./history.ts";
+import { type Coordination, endRevision, type KeyValueState, oldestAgreed, remove } from "./key-value-state.ts";
 import { allLeases, expiredLeases, expiryOf, keysOf, noLeases, removeLease, setLease, ttlOf } from "./leases.ts";
 import { compactedBefore, refusal } from "./refusal.ts";
 
@@ -39,6 +39,26 @@ export const expireLeases = (state: KeyValueState, timeMs: number): void => {
   for (const lease of expiredLeases(coordination.leases, coordination.timeMs, expiriesMax)) endLease(state, lease);
 };
 
+/**
+ * After a restore no lease is left, and the store continues above every revision that clients have seen. Its history
+ * begins there, so every watch ends as compacted.
+ */
+export const restartAbove = (state: KeyValueState, floor: number): void => {
+  enableCoordination(state);
+  const coordination = state.coordination!;
+  for (const lease of allLeases(coordination.leases))
+    for (const key of keysOf(coordination.leases, lease)) remove(state, key);
+  state.revision = Math.max(state.revision + 1, floor);
+  state.coordination = { ...coordination, leases: noLeases(), enabledAt: state.revision };
+  clearHistory(state.history!, state.revision + 1);
+};
+
+const newLeaseId = (coordination: Coordination, idOffset: number): number => {
+  do coordination.lastLease++;
+  while (ttlOf(coordination.leases, idOffset + coordination.lastLease) !== 0);
+  return idOffset + coordination.lastLease;
+};
+
 const compact = (state: KeyValueState, revision: number): StoreAnswer => {
   const coordination = state.coordination!;
   if (revision > state.revision) return refusal(state, "future revision");
@@ -65,13 +85,14 @@ export const applyCoordination = (
   state: KeyValueState,
   command: CoordinationCommand,
   limits: CoordinationLimits,
+  idOffset: number,
 ): StoreAnswer => {
   const coordination = state.coordination!;
   if (command.kind === "compact") return compact(state, command.revision);
   if (command.kind === "grant") {
     if (command.ttlMs < limits.ttlMsMin || command.ttlMs > limits.ttlMsMax) return refusal(state, "malformed");
     if (coordination.leases.ttlMs.size >= limits.leasesMax) return refusal(state, "too many leases");
-    return extend(state, ++coordination.lastLease, command.ttlMs, limits.graceMs);
+    return extend(state, newLeaseId(coordination, idOffset), command.ttlMs, limits.graceMs);
   }
   const ttlMs = ttlOf(coordination.leases, command.lease);
   if (ttlMs === 0) return refusal(state, "lease ended");

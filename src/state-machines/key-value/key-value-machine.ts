@@ -5,7 +5,13 @@ import { newMeter, sliceWork } from "../work.ts";
 import { watchPolling } from "./changes.ts";
 import { keysRefusal } from "./command-refusal.ts";
 import { isCoordinationCommand, isCoordinationQuery, isRangeRequest } from "./command-shape.ts";
-import { applyCoordination, enableCoordination, expireLeases, queryCoordination } from "./coordination.ts";
+import {
+  applyCoordination,
+  enableCoordination,
+  expireLeases,
+  queryCoordination,
+  restartAbove,
+} from "./coordination.ts";
 import { addCoordination, type CoordinationChunk, nextSlice } from "./coordination-slices.ts";
 import {
   type ChangesRequest,
@@ -29,7 +35,7 @@ import {
 } from "./key-value-types.ts";
 import { nextExpiryMs } from "./leases.ts";
 import { type RangeCursor, range, rangePart, visitWork } from "./range.ts";
-import { refusal, revisionRefusal } from "./refusal.ts";
+import { compactedBefore, refusal, revisionRefusal } from "./refusal.ts";
 import { addSlice, addTextSlice, type StoreChunk, type TextChunk } from "./store-slices.ts";
 import { applyOperation, applyPut } from "./transaction.ts";
 
@@ -41,6 +47,9 @@ const unlessRange = (state: KeyValueState, query: StoreQuery, limits: Limits): S
     const why = query.kind === "changes" ? keysRefusal(query.keys, limits) : null;
     return why === null ? queryCoordination(state, query, limits) : refusal(state, why);
   }
+  // Clients enable the feature before they watch, so this position is one of a store that was lost.
+  if (isCoordinationQuery(query) && query.kind === "changes" && state.history !== null)
+    return compactedBefore(state, state.revision + 1);
   const why = isRangeRequest(query) ? keysRefusal(query as RangeRequest, limits) : "malformed";
   if (why !== null) return refusal(state, why);
   const { revision = 0 } = query as RangeRequest;
@@ -101,14 +110,15 @@ export const storeMachine = (
     enable(state, feature) {
       if (feature === coordinationFeature) enableCoordination(state);
     },
+    afterRestore: restartAbove,
     passTime: expireLeases,
     dueMs: ({ coordination }) => (coordination === null ? Number.MAX_SAFE_INTEGER : nextExpiryMs(coordination.leases)),
-    apply(state, command, { setting: storeBytesMax = bounds.storeBytesMax, meter }) {
+    apply(state, command, { setting: storeBytesMax = bounds.storeBytesMax, meter, idOffset = 0 }) {
       const terms = { limits: bounds, storeBytesMax, meter: meter ?? newMeter(), isMetered: meter !== undefined };
       terms.meter.spent += visitWork;
       if (command?.kind === "put") return applyPut(state, command, terms);
       if (state.coordination !== null && isCoordinationCommand(command))
-        return applyCoordination(state, command, bounds);
+        return applyCoordination(state, command, bounds, idOffset);
       return applyOperation(state, command as KeyValueOperation, terms);
     },
     query: (state, query) =>

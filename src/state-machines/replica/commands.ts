@@ -2,6 +2,9 @@ import { assert, type NodeId } from "../../model/index.ts";
 import { type CommandRun, commandsOf, type End, type Entry, type RunEnd } from "../entry.ts";
 import type { CommandFailure } from "../outcome.ts";
 import type { Refused } from "../service-messages.ts";
+import { withEpoch } from "../timeline.ts";
+import { beginEpoch } from "./epochs.ts";
+import { endRestores } from "./operations.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { entriesOf, executeEntry, type Sent, type Waiting, weightOf } from "./replica-state.ts";
 import { answer, refuse, refuseRun, refuseSession } from "./replies.ts";
@@ -19,8 +22,9 @@ export const refuseWaiting = (
 };
 
 /** Puts an entry into the log, if this replica leads. */
-const propose = (s: Replica, io: ReplicaIO, waiting: Waiting, entry: Entry): void => {
+const propose = (s: Replica, io: ReplicaIO, settings: Settings, waiting: Waiting, entry: Entry): void => {
   if (s.role !== "leader") return refuseWaiting(s, io, waiting, "not leader", s.leader);
+  beginEpoch(s, io, settings);
   const id = ++s.lastId;
   s.proposed.set(id, waiting);
   io.log.propose(id, entry);
@@ -48,27 +52,22 @@ export const takeCommands = (
 };
 
 /** Commands that came together go into the log together. */
-export const proposeCommands = (s: Replica, io: ReplicaIO, { setting }: Settings): void => {
+export const proposeCommands = (s: Replica, io: ReplicaIO, settings: Settings): void => {
   const { sent, timeMs } = s;
   if (sent.length === 0) return;
   s.sent = [];
   if (sent.length > 1) io.mark("a batch of commands");
   for (const some of entriesOf(sent)) {
-    const entry = executeEntry(timeMs, some, setting);
-    propose(s, io, { kind: "execute", sent: some, commands: weightOf(entry), term: 0 }, entry);
+    const entry = executeEntry(timeMs, some, settings.setting);
+    propose(s, io, settings, { kind: "execute", sent: some, commands: weightOf(entry), term: 0 }, entry);
   }
 };
 
 /** Opens a session for a client. */
-export const openSession = (
-  s: Replica,
-  io: ReplicaIO,
-  { waitingMax }: Settings,
-  client: number,
-  token: number,
-): void => {
-  if (s.proposed.size + s.waiting.size >= waitingMax) return refuseSession(s, io, client, token, "overloaded", null);
-  propose(s, io, { kind: "open", client, token, term: 0 }, { kind: "open", timeMs: s.timeMs });
+export const openSession = (s: Replica, io: ReplicaIO, settings: Settings, client: number, token: number): void => {
+  if (s.proposed.size + s.waiting.size >= settings.waitingMax)
+    return refuseSession(s, io, client, token, "overloaded", null);
+  propose(s, io, settings, { kind: "open", client, token, term: 0 }, { kind: "open", timeMs: s.timeMs });
 };
 
 /** Ends a session; nothing waits for it. */
@@ -114,6 +113,9 @@ export const onCommitted = (s: Replica, io: ReplicaIO, index: number, term: numb
   s.carriedMs = s.timeMs;
   s.committedMs = Math.max(s.committedMs, entry.timeMs);
   io.machine.apply(index, entry);
+  if (entry.kind !== "epoch") return;
+  s.timeline = withEpoch(s.timeline, entry);
+  endRestores(s, io);
 };
 
 /** Tells the user of this replica what came of each command that was applied for the first time. */

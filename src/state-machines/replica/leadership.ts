@@ -1,6 +1,7 @@
 import type { NodeId } from "../../model/index.ts";
 import type { Role, Term } from "../../raft/index.ts";
 import { takeForwarded } from "../forwarding.ts";
+import { beginEpoch, forwardRestore } from "./epochs.ts";
 import { endTransfers, refuseUnapplied } from "./operations.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { clientsOf } from "./replica-state.ts";
@@ -38,6 +39,7 @@ export const onLeadership = (
   term: Term,
   leader: NodeId | null,
 ): void => {
+  if (term !== s.term) s.epochRequest = 0;
   const led = s.role === "leader";
   const isNew = leader !== null && leader !== s.leader;
   s.role = role;
@@ -46,7 +48,9 @@ export const onLeadership = (
   if (leader !== null && leader !== io.self) endTransfers(s, io);
   if (led && role !== "leader") releaseClients(s, io);
   if (isNew) notifySeekers(s, io);
+  forwardRestore(s, io);
   if (led || role !== "leader") return;
   s.handsOver = s.isFull && io.log.diskSpace !== undefined;
   startCounting(s, io, settings);
+  beginEpoch(s, io, settings);
 };

@@ -1,3 +1,4 @@
+import { isPending } from "../timeline.ts";
 import { ask, dropAnswers } from "./answering.ts";
 import type { Asked } from "./query-schedule.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
@@ -43,7 +44,12 @@ export const readLog = (s: Replica, io: ReplicaIO): void => {
 
 /** The state is new enough for these queries. */
 export const onReadReady = (s: Replica, io: ReplicaIO, id: number): void => {
-  for (const asked of takeBatch(s, id)) ask(s, io, asked);
+  // Until the restore is applied, the state has old revisions and leases. Clients retry.
+  const isStale = isPending(s.restore, s.timeline);
+  for (const asked of takeBatch(s, id)) {
+    if (isStale) refuseQueries(s, io, asked.client, asked.ids, "overloaded", null);
+    else ask(s, io, asked);
+  }
 };
 
 /** Drops the queries of a client that left. */

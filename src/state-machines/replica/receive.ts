@@ -10,6 +10,7 @@ import {
 } from "../forwarding.ts";
 import type { ToReplica } from "../service-messages.ts";
 import { closeSession, openSession, takeCommands } from "./commands.ts";
+import { forwardRestore, takeRestore } from "./epochs.ts";
 import { dropQueries, takeQueries } from "./queries.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { refuseRun, refuseSession, reply } from "./replies.ts";
@@ -87,6 +88,8 @@ export const onForwardMessage = (
 ): void => {
   if (message.kind === "ready") {
     if (!s.forwarding.ready.includes(peer)) s.forwarding.ready.push(peer);
-  } else if (message.kind === "request") take(s, io, settings, guestOf(s.forwarding, peer, message), message.message);
+    forwardRestore(s, io);
+  } else if (message.kind === "restore") takeRestore(s, io, settings, message.restore);
+  else if (message.kind === "request") take(s, io, settings, guestOf(s.forwarding, peer, message), message.message);
   else passOn(s, io, message);
 };

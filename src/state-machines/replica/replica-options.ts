@@ -41,6 +41,11 @@ export interface ReplicaOptions {
   readonly tells: boolean;
   /** What the machine's `setting` is here. */
   readonly setting?: number | undefined;
+  /**
+   * When leaders log epochs, which keep ids unique across restores: `always`, or once every member has `announced` that
+   * it knows them. When absent, only a log that has epochs gets more.
+   */
+  readonly epochs?: "always" | "announced";
   readonly rules?: Partial<ReplicaRules>;
 }
 

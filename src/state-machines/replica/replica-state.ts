@@ -7,6 +7,7 @@ import { type HashReports, noReports } from "../hash-reports.ts";
 import type { Answered } from "../host/host-options.ts";
 import type { OperatorAction, ReplicaStatus } from "../replica-port.ts";
 import type { ToClient } from "../service-messages.ts";
+import type { Restore, Timeline } from "../timeline.ts";
 import { type Asked, emptySchedule, type Schedule } from "./query-schedule.ts";
 
 /** A run of commands, and who sent it. */
@@ -111,6 +112,12 @@ export interface ReplicaState<Query> {
   dueMs: number;
   /** What each other replica announced last. */
   readonly features: Map<NodeId, readonly string[]>;
+  /** As of the last committed entry. */
+  timeline: Timeline | null;
+  /** The latest restore that was declared here. While it is pending, the state must not be read as current. */
+  restore: Restore | null;
+  /** The request that logged the epoch of this leader; 0 while there is none. */
+  epochRequest: number;
   /** Operations under way, by request to the log, and where they are in the log, by index. */
   operating: Map<number, { readonly id: number; readonly kind: OperatorAction["kind"]; index?: number }>;
 }
@@ -151,6 +158,9 @@ export const newReplica = <Query>(): ReplicaState<Query> => ({
   configuration: { voters: [], votersOutgoing: [], learners: [] },
   dueMs: Number.MAX_SAFE_INTEGER,
   features: new Map(),
+  timeline: null,
+  restore: null,
+  epochRequest: 0,
   operating: new Map(),
 });
 
@@ -245,6 +255,7 @@ export const statusOf = (
     waiting: commands,
     divergedAt: hashes.divergedAt,
     spaceLow: s.isFull,
+    ...(s.timeline && { origin: s.timeline.origin }),
   };
 };
 

@@ -1,5 +1,6 @@
 import type { Entry } from "../entry.ts";
 import type { SnapshotChunk } from "../service-snapshot.ts";
+import { endRestores } from "./operations.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { entriesToNext, weightOf } from "./replica-state.ts";
 
@@ -47,6 +48,7 @@ export const onSnapshotChunk = (
   isLast: boolean,
 ): void => {
   if (number === 0) s.takingAt = null;
+  if (chunk.kind === "service") s.timeline = chunk.timeline ?? null;
   s.chunks = number + 1;
   io.machine.restore(index, number, chunk, isLast);
 };
@@ -58,7 +60,7 @@ export const onSnapshotSaved = (s: Replica, index: number): void => {
 };
 
 /** The state is that of a snapshot. */
-export const onRestored = (s: Replica, index: number, timeMs: number): void => {
+export const onRestored = (s: Replica, io: ReplicaIO, index: number, timeMs: number): void => {
   s.applied = index;
   s.commit = Math.max(s.commit, index);
   s.snapshotAt = index;
@@ -66,4 +68,5 @@ export const onRestored = (s: Replica, index: number, timeMs: number): void => {
   s.timeMs = Math.max(s.timeMs, timeMs);
   s.carriedMs = s.timeMs;
   s.committedMs = timeMs;
+  endRestores(s, io);
 };

@@ -1,6 +1,7 @@
 import type { AnyScenario } from "../../simulate/index.ts";
 import { leaseScenario } from "./coordination/lease.ts";
 import { lockScenario } from "./coordination/lock.ts";
+import { restoreScenario } from "./coordination/restore.ts";
 import { watchScenario } from "./coordination/watch.ts";
 import { counterScenario } from "./counter.ts";
 import { forwardedScenario } from "./forwarded.ts";
@@ -8,7 +9,12 @@ import { keyValueScenario } from "./key-value.ts";
 import { serviceLimitsScenario, sessionLimitsScenario } from "./limits.ts";
 
 /** The scenarios on watches, leases and locks. */
-export const coordinationScenarios: readonly AnyScenario[] = [watchScenario, leaseScenario, lockScenario];
+export const coordinationScenarios: readonly AnyScenario[] = [
+  watchScenario,
+  leaseScenario,
+  lockScenario,
+  restoreScenario,
+];
 
 /** The lab's scenarios on replicated services. */
 export const serviceScenarios: readonly AnyScenario[] = [

@@ -31,9 +31,9 @@ export const sameReplicatedState = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
   id = "SMR4",
 ): AnyProperty => {
-  const hashOfAll = ({ data, sessions, addresses, timeMs }: ServiceData<State, unknown>): number =>
+  const hashOfAll = ({ data, sessions, addresses, timeMs, timeline }: ServiceData<State, unknown>): number =>
     // As lists, since the order of sessions decides which of them expire first.
-    hashPlain53([hashOf(machine, data), [...sessions], [...addresses].sort(([a], [b]) => a - b), timeMs]);
+    hashPlain53([hashOf(machine, data), [...sessions], [...addresses].sort(([a], [b]) => a - b), timeMs, timeline]);
   const compare = (
     s: Known<State>,
     index: number,

@@ -5,6 +5,7 @@ import { coordinator } from "../../coordinator/coordinator.ts";
 import type { Coordinator } from "../../coordinator/coordinator-port.ts";
 import type { CoordinatorRules } from "../../coordinator/coordinator-state.ts";
 import { coordinationFeature } from "../../entry.ts";
+import { withIdOffset } from "../../faulty-replicas.ts";
 import {
   type KeyValueCompare,
   type StoreAnswer,
@@ -17,6 +18,7 @@ import { raftLog, sessions } from "../../replicate.ts";
 import { replicatedService } from "../../replicated-service.ts";
 import type { ServiceMessage } from "../../service-messages.ts";
 import { wrappedMachine } from "../../wrapped-machine.ts";
+import { sameStateInEpoch } from "./restore-properties.ts";
 
 /** All rules of these scenarios. */
 export type CoordinationRules = CoordinatorRules & UsageRules;
@@ -27,12 +29,18 @@ export interface UsageRules {
   readonly graceMs: (stepMs: number) => number;
   /** The conditions of a write under a lock. */
   readonly conditionsOfWrite: (fence: KeyValueCompare) => readonly KeyValueCompare[];
+  /** What is added to the ids of sessions and leases. */
+  readonly idOffset: (drawn: number) => number;
+  /** Whether a restore raises the revisions and ends the leases. */
+  readonly raisesRevisions: () => boolean;
 }
 
 /** The correct decisions. */
 export const usageRules: UsageRules = {
   graceMs: (stepMs) => stepMs,
   conditionsOfWrite: (fence) => [fence],
+  idOffset: (drawn) => drawn,
+  raisesRevisions: () => true,
 };
 
 /** What the clients of a scenario are, do and check. */
@@ -42,6 +50,8 @@ interface Clients {
   readonly clientOn: (coordinator: Bound<Coordinator>) => AnyBound;
   readonly calls: (draw: Draw, client: number) => readonly Call[];
   readonly properties: readonly AnyProperty[];
+  /** All disks may be set back once. */
+  readonly isRestored?: boolean;
 }
 
 /** For indications that a client never causes. */
@@ -60,12 +70,13 @@ const windowMs = 1_200;
 /** Replicas of the store with a short history, and clients with the modules of a real client. */
 export const coordinationSetup = (
   rules: Partial<CoordinationRules>,
-  { replicas, clients, clientOn, calls, properties }: Clients,
+  { replicas, clients, clientOn, calls, properties, isRestored = false }: Clients,
 ): Setup => {
   const servers = Array.from({ length: replicas }, (_, node) => node);
+  const { graceMs, idOffset, raisesRevisions } = { ...usageRules, ...rules };
   const store = storeMachine({
     ttlMsMin: 1,
-    graceMs: (rules.graceMs ?? usageRules.graceMs)(countMs),
+    graceMs: graceMs(countMs),
     changesMax: 6,
     eventsMax: 1,
   });
@@ -75,10 +86,14 @@ export const coordinationSetup = (
       store.enable!(state, coordinationFeature);
       return state;
     },
+    afterRestore(state, floor) {
+      if (raisesRevisions()) store.afterRestore!(state, floor);
+    },
   });
   const service = replicatedService(machine, {
     hashEvery: 4,
-    replica: { snapshotEvery, countMs, holdMs: 300 },
+    replica: { snapshotEvery, countMs, holdMs: 300, ...(isRestored && { epochs: "always" }) },
+    rules: { host: withIdOffset(idOffset) },
     client: { timeoutMs: 1_000, retryMs: { from: 60, to: 90 } },
   });
   const log = among(servers, raftLog({}, snapshotEvery, undefined));
@@ -100,9 +115,15 @@ export const coordinationSetup = (
         node,
         calls: calls(draw, client + 1).map((call) => ({ ...call, until: ["done"] })),
       })),
-    properties: [...properties, at("replica.machine", sameStateAtIndex())],
+    properties: [...properties, isRestored ? sameStateInEpoch() : at("replica.machine", sameStateAtIndex())],
     f: Math.floor((replicas - 1) / 2),
-    faults: { candidates: servers, crashes: 2, partitions: 3, pauses: 1 },
+    faults: {
+      candidates: servers,
+      crashes: 2,
+      partitions: 3,
+      pauses: 1,
+      ...(isRestored && { setBacks: 1, setBackRequest: "markRestored" }),
+    },
     windowMs,
     adversaryIn: "consensus/flp",
     dials: { gstMs: 300, boundFactorMax: 5 },

@@ -61,7 +61,7 @@ export const requestsEnd = (id: string, name: string, text: string): AnyProperty
     text,
     init: () => new Map(),
     on(pending, event, report) {
-      if (event.kind === "request") pending.set(event.node, event.name);
+      if (event.kind === "request" && event.name !== "markRestored") pending.set(event.node, event.name);
       else if (event.name === "done" && pending.delete(event.node)) report.premise();
       else if (event.kind === "crash") pending.delete(event.node);
     },
