@@ -61,14 +61,36 @@ const addServe = (program: Command, finish: Finish): void => {
     .action(async (flags) => finish(await (await import("./commands/serve.ts")).serve(flags)));
 };
 
+const revisionOption = (): Option =>
+  new Option(
+    "--revision <N>",
+    "continue at this revision, not at the time in microseconds; it must exceed all that clients have seen",
+  ).argParser(positiveOption);
+
+const addMarkRestored = (program: Command, finish: Finish): void => {
+  program
+    .command("mark-restored")
+    .summary("prepare data directories that were copied back")
+    .description(
+      "Run this for every replica after its directory was restored from a copy, before any replica starts. The cluster then raises its revisions and ends all leases and watches, so that running clients cannot mistake new numbers for old ones.",
+    )
+    .option("--config <FILE>", "the configuration file of a replica")
+    .addOption(new Option("--data <DIR>", "all replicas in a directory of `quorate up`").conflicts("config"))
+    .addOption(revisionOption())
+    .option("--json", "print JSON")
+    .addHelpText("after", exitCodes())
+    .action(async (flags) => finish(await (await import("./commands/mark-restored.ts")).markRestoredReplicas(flags)));
+};
+
 const addRecover = (program: Command, finish: Finish): void => {
   program
     .command("recover")
     .summary("continue with the only replica that is left of a cluster")
     .description(
-      "For a cluster that has lost the disks of a majority for good. Makes the replica of FILE the only member, with the data on its disk, then exits. Acknowledged writes may be missing. Stop all replicas first, and never start the others again.",
+      "For a cluster that has lost the disks of a majority for good. Makes the replica of FILE the only member, with the data on its disk, then exits. Acknowledged writes may be missing, so it raises the revisions and ends all leases and watches. Stop all replicas first, and never start the others again.",
     )
     .requiredOption("--config <FILE>", "the configuration file of the replica with the most data")
+    .addOption(revisionOption())
     .option("--json", "print JSON")
     .addHelpText("after", exitCodes())
     .action(async (flags) => finish(await (await import("./commands/recover.ts")).recover(flags)));
@@ -147,11 +169,14 @@ const addBackups = (kv: Command, finish: Finish): void => {
       .command("import")
       .summary("import the keys of an export")
       .description(
-        "Verifies the whole file, then writes its keys. Revisions and versions start again at the beginning. If an import is interrupted, repeat it with --overwrite.",
+        "Verifies the whole file, then writes its keys. If the cluster is new, and takes the place of the exported one, its revisions are raised first, and all its leases and watches end. If an import is interrupted, repeat it with --overwrite.",
       )
       .argument("<FILE>"),
   )
     .option("--overwrite", "import into a store that has keys: keys in the file are replaced, others stay")
+    .option("--restore", "raise the revisions and end leases and watches in any case")
+    .option("--no-restore", "only write the keys")
+    .addOption(revisionOption())
     .addOption(timeoutOption())
     .action(async (file, flags) => finish(await (await load()).importKeys(file, flags)));
 };
@@ -256,6 +281,17 @@ const addLog = (program: Command, finish: Finish): void => {
 
 /** Adds the commands that run a cluster or connect to one. */
 export const addClusterCommands = (program: Command, finish: Finish): void => {
-  for (const add of [addUp, addServe, addRecover, addKeyValue, addCoordination, addStatus, addMember, addLog, addCerts])
+  for (const add of [
+    addUp,
+    addServe,
+    addRecover,
+    addMarkRestored,
+    addKeyValue,
+    addCoordination,
+    addStatus,
+    addMember,
+    addLog,
+    addCerts,
+  ])
     add(program, finish);
 };

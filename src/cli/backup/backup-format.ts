@@ -14,6 +14,8 @@ export interface BackupHeader {
   readonly format: typeof formatName;
   readonly version: number;
   readonly cluster: string;
+  /** Tells that cluster from a later one with the same name. Absent if it had replicas before 0.3.0. */
+  readonly origin?: number | undefined;
   /** The revision of the store at which the backup was taken. */
   readonly revision: number;
   readonly count: number;
@@ -50,7 +52,7 @@ const bytesIn = (line: { readonly [name: string]: unknown }, name: string): Uint
 };
 
 /** The header as a line. */
-export const headerLine = (header: Pick<BackupHeader, "cluster" | "revision" | "count">): string =>
+export const headerLine = (header: Pick<BackupHeader, "cluster" | "origin" | "revision" | "count">): string =>
   `${JSON.stringify({ format: formatName, version: formatVersion, ...header })}\n`;
 
 /** An entry as a line. */

@@ -6,18 +6,18 @@ import { bytesOf, copyOf } from "../../service/latin1-bytes.ts";
 import { keyValueLimits } from "../../state-machines/key-value/key-value-types.ts";
 import { CliError, failureOf, usage } from "../cli-error.ts";
 import { asSentence } from "../say-failure.ts";
-import { type BackupEntry, readEnd, readEntry, readHeader, readListing } from "./backup-format.ts";
-import { readLines, readPieces } from "./read-lines.ts";
+import { type BackupEntry, type BackupHeader, readEnd, readEntry, readHeader, readListing } from "./backup-format.ts";
+import { readLines } from "./read-lines.ts";
 
 /** A backup whose checksum is correct. */
 export interface Backup {
+  /** Null for a list of keys. */
+  readonly header: BackupHeader | null;
   readonly count: number;
   readonly entries: AsyncIterable<BackupEntry> | Iterable<BackupEntry>;
   readonly close: () => Promise<void>;
 }
 
-/** Upper bound for the length of the header and of the last line. */
-const edgeBytes = 4_096;
 /** Limits of one transaction. A single larger entry gets a transaction of its own. */
 const batchKeysMax = keyValueLimits.operationsMax;
 const batchBytesMax = 128 * 1024;
@@ -27,37 +27,53 @@ const openBytesMax = 16 * 1024 * 1024;
 /** Retrying a batch is safe: it sets the same values. */
 const attemptsMax = 5;
 
-const textAt = async (file: FileHandle, from: number, length: number): Promise<string> => {
-  const buffer = Buffer.alloc(length);
-  const { bytesRead } = await file.read(buffer, 0, length, from);
-  return buffer.toString("latin1", 0, bytesRead);
-};
-
-async function* entriesOf(path: string, file: FileHandle, from: number, to: number): AsyncGenerator<BackupEntry, void> {
-  for await (const line of readLines(file, from, to)) {
-    const entry = readEntry(line);
-    if (entry === null) throw usage(`${path} has a line that is not a key: ${line.slice(0, 60)}`);
-    yield entry;
-  }
+async function* entriesOf(path: string, file: FileHandle, count: number): AsyncGenerator<BackupEntry, void> {
+  let number = 0;
+  for await (const lines of readLines(path, file))
+    for (const line of lines) {
+      // The header comes before the entries, the checksum after them.
+      if (number++ === 0 || number > count + 1) continue;
+      const entry = readEntry(line);
+      if (entry === null) throw usage(`${path} has a line that is not a key: ${line.slice(0, 60)}`);
+      yield entry;
+    }
 }
 
-const checked = async (path: string, file: FileHandle): Promise<Backup> => {
-  const { size } = await file.stat();
-  const [first = ""] = (await textAt(file, 0, edgeBytes)).split("\n", 1);
-  const close = (): Promise<void> => file.close();
-  const listed = first === "{" ? readListing(await file.readFile("utf8")) : null;
-  if (listed !== null) return { count: listed.length, entries: listed, close };
-  const { count } = readHeader(first, path);
-  const tail = await textAt(file, Math.max(0, size - edgeBytes), edgeBytes);
-  const last = tail.slice(tail.lastIndexOf("\n", tail.length - 2) + 1);
-  const end = last.endsWith("\n") ? readEnd(last) : null;
-  if (end === null) throw usage(`${path} is incomplete: its last line is missing. Nothing was written`);
-  const to = size - last.length;
+const firstLine = async (path: string, file: FileHandle): Promise<string> => {
+  for await (const [line] of readLines(path, file)) if (line !== undefined) return line;
+  return "";
+};
+
+const wholeText = async (path: string, file: FileHandle): Promise<string> => {
+  let text = "";
+  for await (const lines of readLines(path, file)) text += lines.join("");
+  return text;
+};
+
+/** The checksum covers the lines as they were written, each with a line feed. */
+const verify = async (path: string, file: FileHandle, count: number): Promise<void> => {
   const hash = createHash("sha256");
-  for await (const piece of readPieces(file, 0, to)) hash.update(piece);
-  if (hash.digest("hex") !== end.sha256 || end.count !== count)
+  let [last, total] = ["", 0];
+  for await (const lines of readLines(path, file))
+    for (const line of lines) {
+      if (total++ > 0) hash.update(`${last}\n`);
+      last = line;
+    }
+  const end = readEnd(last);
+  if (end === null && total <= count + 2)
+    throw usage(`${path} is incomplete: its last line is missing. Nothing was written`);
+  if (hash.digest("hex") !== end?.sha256 || end.count !== count || total !== count + 2)
     throw usage(`${path} is damaged: its checksum does not match. Nothing was written`);
-  return { count, entries: entriesOf(path, file, first.length + 1, to), close };
+};
+
+const checked = async (path: string, file: FileHandle): Promise<Backup> => {
+  const first = await firstLine(path, file);
+  const close = (): Promise<void> => file.close();
+  const listed = first === "{" ? readListing(await wholeText(path, file)) : null;
+  if (listed !== null) return { header: null, count: listed.length, entries: listed, close };
+  const header = readHeader(first, path);
+  await verify(path, file, header.count);
+  return { header, count: header.count, entries: entriesOf(path, file, header.count), close };
 };
 
 /**

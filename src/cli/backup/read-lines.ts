@@ -1,31 +1,34 @@
 import type { FileHandle } from "node:fs/promises";
+import { shownEncoding } from "../check/decode-text.ts";
+import { usage } from "../cli-error.ts";
 
 const readBytes = 1024 * 1024;
-const newline = 0x0a;
+/** More than the largest command takes as JSON, with six characters for each byte. */
+const lineLengthMax = 32 * 1024 * 1024;
 
-/** Chunks of a file between two offsets, each valid until the next one is requested. */
-export async function* readPieces(file: FileHandle, from: number, to: number): AsyncGenerator<Buffer, void> {
+const withContent = (lines: readonly string[]): readonly string[] =>
+  lines.map((line) => line.trim()).filter((line) => line !== "");
+
+/**
+ * The lines of a file, some at a time, without what editors, shells and Git change: line ends, blank lines, white space
+ * around a line, a byte order mark, UTF-16. Holds the longest line and one chunk in memory.
+ */
+export async function* readLines(path: string, file: FileHandle): AsyncGenerator<readonly string[], void> {
   const buffer = Buffer.allocUnsafe(readBytes);
-  for (let at = from; at < to; ) {
-    const { bytesRead } = await file.read(buffer, 0, Math.min(readBytes, to - at), at);
-    if (bytesRead === 0) return;
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  let begun = "";
+  for (let at = 0; ; ) {
+    const { bytesRead } = await file.read(buffer, 0, readBytes, at);
+    if (bytesRead === 0) break;
     at += bytesRead;
-    yield buffer.subarray(0, bytesRead);
+    const piece = buffer.subarray(0, bytesRead);
+    decoder ??= new TextDecoder(shownEncoding(piece));
+    const lines = decoder.decode(piece, { stream: true }).split(/[\r\n]/);
+    lines[0] = begun + lines[0];
+    begun = lines.pop()!;
+    if (begun.length > lineLengthMax)
+      throw usage(`${path} is not a backup: a line has over ${lineLengthMax} characters`);
+    yield withContent(lines);
   }
-}
-
-/** The lines of a part of a file, without line ends. Holds the longest line and one chunk in memory. */
-export async function* readLines(file: FileHandle, from: number, to: number): AsyncGenerator<string, void> {
-  let begun: Buffer[] = [];
-  for await (const piece of readPieces(file, from, to)) {
-    let start = 0;
-    for (let end = piece.indexOf(newline); end >= 0; end = piece.indexOf(newline, start)) {
-      const rest = piece.subarray(start, end);
-      yield begun.length === 0 ? rest.toString("utf8") : Buffer.concat([...begun, rest]).toString("utf8");
-      begun = [];
-      start = end + 1;
-    }
-    if (start < piece.length) begun.push(Buffer.from(piece.subarray(start)));
-  }
-  if (begun.length > 0) yield Buffer.concat(begun).toString("utf8");
+  yield withContent([begun]);
 }

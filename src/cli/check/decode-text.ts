@@ -23,7 +23,7 @@ const unzipped = (path: string, bytes: Buffer): Buffer => {
 };
 
 /** The encoding that the bytes show: by a byte order mark, or by the zeros of UTF-16. */
-const shownEncoding = (bytes: Buffer): string | undefined => {
+export const shownEncoding = (bytes: Buffer): string | undefined => {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";
   const head = bytes.subarray(0, 200);

@@ -2,7 +2,9 @@ import { KeyValueClient, readClusterFile } from "../../service/index.ts";
 import { RangeBrokenError } from "../../service/range-stream.ts";
 import { type Exported, type ExportOptions, exportBackup } from "../backup/export-backup.ts";
 import { importBackup, openBackup } from "../backup/import-backup.ts";
+import { inspectTarget, isReplacement, raiseRevisions } from "../backup/import-target.ts";
 import { standardOutput, writeNewFile } from "../backup/new-file.ts";
+import type { FloorFlags } from "../backup/restore-floor.ts";
 import { usage } from "../cli-error.ts";
 import { type ClusterFlags, clusterFileOf } from "../cluster/cluster-flags.ts";
 import { complain, counted, print, printJson } from "../terminal.ts";
@@ -16,7 +18,8 @@ export interface ExportFlags extends ClusterFlags {
 }
 
 /** Options of `quorate kv import`. */
-export interface ImportFlags extends ClusterFlags {
+export interface ImportFlags extends ClusterFlags, FloorFlags {
+  readonly restore?: boolean;
   readonly overwrite?: boolean;
   readonly timeout: number;
 }
@@ -56,15 +59,26 @@ export const exportKeys = async (flags: ExportFlags): Promise<number> => {
 
 /** `quorate kv import FILE`: writes the keys of a backup. */
 export const importKeys = async (path: string, flags: ImportFlags): Promise<number> => {
+  if (flags.restore === false && flags.revision !== undefined)
+    throw usage("--revision raises the revisions, and --no-restore keeps them: give only one");
   const backup = await openBackup(path);
   try {
     await using client = await KeyValueClient.open({
       cluster: clusterFileOf(flags),
       timeoutMs: flags.timeout * 1_000,
     });
-    if (flags.overwrite !== true && (await client.list("", { limit: 1, keysOnly: true })).length > 0)
+    const target = await inspectTarget(client, readClusterFile(clusterFileOf(flags)).cluster);
+    if (flags.overwrite !== true && !target.isEmpty)
       throw usage(
         "the store already has keys; nothing was written. With --overwrite, keys in the file replace existing ones, and others stay",
+      );
+    const restores = flags.restore ?? (flags.revision !== undefined || isReplacement(target, backup.header));
+    const known = Math.max(target.revision, backup.header?.revision ?? 0);
+    const raisedTo = restores ? await raiseRevisions(client, known, flags) : null;
+    if (raisedTo !== null) complain(`Revisions continue from ${raisedTo}. All leases and watches have ended.`);
+    else if (!restores && flags.restore === undefined && target.origin !== backup.header?.origin)
+      complain(
+        "Revisions and leases are kept. If this cluster replaces a lost one,\nimport again with --overwrite --restore.",
       );
     const count = await importBackup(backup, client);
     const skipped = backup.count - count;

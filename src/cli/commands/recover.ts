@@ -1,12 +1,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ReplicaServer, readReplicaConfiguration } from "../../service/index.ts";
+import { markRestored } from "../../service/restore-marker.ts";
+import { type FloorFlags, restoreAfter } from "../backup/restore-floor.ts";
 import { CliError, usage } from "../cli-error.ts";
 import { loadService } from "../cluster/load-machine.ts";
 import { exitUnavailable } from "../exit-code.ts";
 import { print, printJson } from "../terminal.ts";
 
 /** Options of `quorate recover`. */
-export interface RecoverFlags {
+export interface RecoverFlags extends FloorFlags {
   readonly config: string;
   readonly json?: boolean;
 }
@@ -29,28 +31,30 @@ const awaitAlone = async (server: ReplicaServer, member: number, failed: () => E
 };
 
 /** `quorate recover`: makes the survivor of a lost majority the only member. */
-export const recover = async ({ config, json = false }: RecoverFlags): Promise<number> => {
+export const recover = async (flags: RecoverFlags): Promise<number> => {
+  const { config, json = false } = flags;
   const configuration = readReplicaConfiguration(config);
-  const { member, directory } = configuration;
+  const { member } = configuration;
   if (configuration.pbft !== undefined)
     throw usage(
       "a cluster on PBFT cannot continue with one replica, which may lie: recover is only offered for clusters on Raft",
     );
+  const service = await loadService(configuration);
+  await markRestored(configuration, (after) => restoreAfter(after, flags));
   let failure: Error | null = null;
   await using server = await ReplicaServer.start({
     configuration,
-    service: await loadService(configuration),
+    service,
     raft: { isSurvivor: true },
     onFailure: (error) => {
       failure = error;
     },
   });
-  if (server.waitsFor !== null) throw usage(`${directory} has no data: recover a replica whose disk is intact`);
   const applied = await awaitAlone(server, member, () => failure);
   if (json) printJson({ member, applied });
   else
     print(
-      `replica ${member} is now the only member, with ${applied} entries. Start it, then add replicas with new ids and new data directories.\n`,
+      `replica ${member} is now the only member, with ${applied} entries.\nRevisions are raised, and all leases and watches have ended.\nStart it, then add replicas with new ids and new data directories.\n`,
     );
   return 0;
 };
