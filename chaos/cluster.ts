@@ -1,5 +1,6 @@
-import { type ChildProcess, fork } from "node:child_process";
+import { type ChildProcess, execFile, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 import type { CutKind } from "./cutting-proxy.ts";
 import type { Space } from "./filling-files.ts";
 import { type Member, MemberFiles } from "./member-files.ts";
@@ -28,6 +29,7 @@ interface Process {
   isPaused: boolean;
 }
 
+const quorate = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
 const replica = fileURLToPath(new URL("replica.js", import.meta.url));
 
 /** Replicas as processes, on a network between them that can be cut. */
@@ -120,6 +122,16 @@ export class Cluster {
     this.#files.remove(id);
     await this.kill(id);
     this.#files.loseDirectory(id);
+  }
+
+  directoryOf(id: number): string {
+    return this.#files.directoryOf(id);
+  }
+
+  /** Runs a command of an operator on a stopped replica. */
+  async operate(id: number, command: "recover" | "mark-restored"): Promise<void> {
+    const [file, ...args] = [...this.#network.prefixOf(id), process.execPath];
+    await promisify(execFile)(file!, [...args, quorate, command, "--config", this.#files.pathOf(id)]);
   }
 
   /** Whether a replica can reach the others by its file alone. Without its data it knows no members that came later. */

@@ -26,7 +26,9 @@ export class CoordinationLoad {
   readonly tokens = new Map<string, number>();
   readonly tally: Tally;
   readonly random: Random;
-  readonly #stopping = new AbortController();
+  /** Stops the clients once the cluster is healed, and returns the number of revisions that they caused. */
+  finish: () => Promise<number> = async () => 0;
+  #stopping = new AbortController();
   readonly #callers: Promise<void>[] = [];
   #names = 0;
 
@@ -35,7 +37,7 @@ export class CoordinationLoad {
     this.random = random;
   }
 
-  /** Aborted at the end of the run. */
+  /** Aborted when the clients are stopped. */
   get signal(): AbortSignal {
     return this.#stopping.signal;
   }
@@ -52,6 +54,7 @@ export class CoordinationLoad {
 
   /** Starts a client for each of these. */
   start(cluster: string, turns: readonly Turn[]): void {
+    this.#stopping = new AbortController();
     for (const turn of turns) this.#callers.push(this.#repeat(cluster, turn));
   }
 

@@ -7,11 +7,8 @@ import { Watchers } from "./watch-load.ts";
 
 const timeoutMs = 30_000;
 
-/**
- * Starts the clients of watches, leases and locks. The result stops them once the cluster is healed, and returns the
- * number of revisions that they caused.
- */
-export const startCoordination = async (load: CoordinationLoad, cluster: string): Promise<() => Promise<number>> => {
+/** Starts the clients of watches, leases and locks, until `load.finish`. */
+export const startCoordination = async (load: CoordinationLoad, cluster: string): Promise<void> => {
   const { wrongs } = load.tally;
   const client = await KeyValueClient.open({ cluster, timeoutMs });
   const revisionNow = async (): Promise<number> => (await client.range("first")).revision;
@@ -24,7 +21,8 @@ export const startCoordination = async (load: CoordinationLoad, cluster: string)
     wrongs.push(`the watch of all keys failed: ${error.message}`);
   });
   load.start(cluster, [...watchers.turns, useLease, useLease, useLock, useLock, useElection, useElection]);
-  return async () => {
+  load.finish = async () => {
+    load.finish = async () => 0;
     await load.stop();
     try {
       await awaitExpiry(client, load);

@@ -13,7 +13,7 @@ export interface FaultContext {
   readonly random: Random;
   readonly tally: Tally;
   /** While it is suspended, the second sequence starts no fault. */
-  readonly overlap: { isSuspended: boolean };
+  readonly overlap: { isSuspended: boolean; current: Promise<void> };
   readonly snapshotEvery: number;
   readonly entriesKept: number;
   /** The longest that a replica is down, paused or cut off, in milliseconds. */

@@ -4,6 +4,7 @@ import type { CutKind } from "./cutting-proxy.ts";
 import { aFollower, awaitLeader, type Fault, type FaultContext, outage, waitUntil } from "./fault-context.ts";
 import { cutLockHolder } from "./lock-load.ts";
 import { memberFaults, moveLeadership } from "./member-faults.ts";
+import { restoreFaults } from "./restore-faults.ts";
 
 /** Milliseconds for an election: without a reset the others wait for their timeout first. */
 const electionMs: { readonly [kind in CutKind]: number } = {
@@ -190,6 +191,7 @@ export const faults: readonly Fault[] = [
   ...clientFaults,
   ...memberFaults,
   cutLockHolder,
+  ...restoreFaults,
 ];
 
 /** Those that may be injected during another one. */

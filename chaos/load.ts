@@ -46,7 +46,7 @@ export interface Caller {
 }
 
 /** The code of an error of a client: classes of the released build are not ours. */
-const codeOf = (error: unknown): unknown => (error as { readonly code?: unknown }).code;
+export const codeOf = (error: unknown): unknown => (error as { readonly code?: unknown }).code;
 
 interface Progress {
   answered: number;
@@ -61,6 +61,8 @@ export class Load {
   /** The revision of every write that was acknowledged: each has one of its own. */
   readonly revisions = new Map<number, number>();
   unknownWrites = 0;
+  /** Revisions of the store that these clients did not cause. */
+  otherRevisions = 0;
   /** Keys that had a value when a read said that they have none. */
   readonly emptyReads: string[] = [];
   readonly #recorder: HistoryRecorder;
@@ -71,6 +73,8 @@ export class Load {
   #operations = 0;
   #values = 0;
   #stopping = false;
+  #isHeld = false;
+  #pending = 0;
 
   constructor(recorder: HistoryRecorder, random: Random, rate: number | null) {
     this.#pauseMsMax = rate === null ? pauseMsMax : (2_000 * connectionCount * callersPerConnection) / rate;
@@ -80,11 +84,11 @@ export class Load {
 
   async start(cluster: string, tally: Tally, consensus: Consensus): Promise<void> {
     const { timeoutMs } = this;
-    // The release has no PBFT.
-    const isMixed = consensus === "raft";
+    // The first release has no PBFT.
+    const oldest = openReleased(consensus === "raft" ? "0.1.0" : "0.2.0");
     const onMark = (_module: string, name: string): void => tally.clientMark(name);
     for (let connection = 0; connection < connectionCount; connection++) {
-      const open = isMixed && connection === connectionCount - 1 ? openReleased : KeyValueClient.open;
+      const open = connection === connectionCount - 1 ? oldest : KeyValueClient.open;
       this.#clients.push(await open({ cluster, timeoutMs, onMark }));
     }
     for (const [at, client] of this.#clients.entries())
@@ -97,6 +101,17 @@ export class Load {
     this.#stopping = true;
     await Promise.all(this.#callers);
     await Promise.all(this.#clients.map((client) => client.close()));
+  }
+
+  /** Lets pending operations end, and starts none until the result is disposed. The clients keep their sessions. */
+  async hold(): Promise<Disposable> {
+    this.#isHeld = true;
+    while (this.#pending > 0) await sleep(pauseMsMax);
+    return {
+      [Symbol.dispose]: () => {
+        this.#isHeld = false;
+      },
+    };
   }
 
   /** One more caller, with its own client. */
@@ -120,10 +135,13 @@ export class Load {
     const every = turnsPerJournalWrite[kind];
     const known = new Map<string, string | null>();
     for (let turn = 1; !progress.isOver(); turn++) {
+      while (this.#isHeld) await sleep(pauseMsMax);
+      this.#pending++;
       const answered =
         turn % every === 0
           ? await this.#keepJournal(client, journal, turn)
           : await this.#operate(client, this.#draw(known, kind), known);
+      this.#pending--;
       if (answered) progress.answered++;
       await sleep(this.#random.between(0, this.#pauseMsMax));
     }

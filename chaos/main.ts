@@ -59,7 +59,7 @@ const runWithout = async (directory: string, options: ChaosOptions): Promise<num
 
 const run = async (options: ChaosOptions): Promise<number> => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-chaos-"));
-  for (const signal of ["SIGINT", "SIGTERM"] as const)
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
     process.once(signal, () => {
       rmSync(directory, { recursive: true, force: true });
       process.exit(exitInterrupted);

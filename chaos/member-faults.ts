@@ -62,7 +62,7 @@ export const moveLeadership: Fault = async (context) => {
 };
 
 /** Adds a replica as docs/operations.md says: it learns, then it votes. */
-const addMember = async (context: FaultContext): Promise<Member> => {
+export const addMember = async (context: FaultContext): Promise<Member> => {
   const { cluster, tally } = context;
   const member = await cluster.prepareMember();
   const { id, peer, client } = member;

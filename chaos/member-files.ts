@@ -64,6 +64,10 @@ export class MemberFiles {
     return join(this.#directory, `replica-${id}.json`);
   }
 
+  directoryOf(id: number): string {
+    return join(this.#directory, `replica-${id}`);
+  }
+
   /** Whether the file of a replica still names another one that is in the cluster. */
   namesOthers(id: number): boolean {
     return this.#read(id).members.some((member) => member.id !== id && this.#members.has(member.id));
@@ -101,7 +105,7 @@ export class MemberFiles {
 
   /** A disk is lost, and with it the data directory of a replica. */
   loseDirectory(id: number): void {
-    rmSync(join(this.#directory, `replica-${id}`), { recursive: true, force: true });
+    rmSync(this.directoryOf(id), { recursive: true, force: true });
   }
 
   async #attach(id: number, peer: number, client: number): Promise<Member> {

@@ -48,7 +48,7 @@ export const enterOwnNetwork = async (): Promise<number | null> => {
     stdio: "inherit",
     env: { ...process.env, [insideVariable]: "1" },
   });
-  for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => child.kill(signal));
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => child.kill(signal));
   const [code] = (await once(child, "exit")) as [number | null];
   return code ?? 1;
 };

@@ -6,6 +6,7 @@ import { Cluster } from "./cluster.ts";
 import { startCoordination } from "./coordination.ts";
 import { CoordinationLoad } from "./coordination-load.ts";
 import type { FaultContext } from "./fault-context.ts";
+import { agree, mend } from "./healing.ts";
 import { HistoryRecorder } from "./history-recorder.ts";
 import { Load } from "./load.ts";
 import type { NetworkKind } from "./network.ts";
@@ -47,7 +48,6 @@ const outagesPerRun = 10;
 const operationsFirst = 300;
 /** Some paths need luck, such as a kill in the middle of a write. A run goes on until all were taken, for so many rounds. */
 const extraRoundsMax = 3;
-const agreeMsMax = 30_000;
 
 const decoder = new TextDecoder();
 
@@ -77,7 +77,8 @@ const injectBeside = async (
   isOver: () => boolean,
 ): Promise<void> => {
   while (!isOver() && overlapping.length > 0) {
-    if (!context.overlap.isSuspended) await context.random.pick(overlapping)(context);
+    if (!context.overlap.isSuspended) context.overlap.current = context.random.pick(overlapping)(context);
+    await context.overlap.current;
     await sleep(context.random.between(...gapMs) * 8);
   }
 };
@@ -102,35 +103,6 @@ const inject = async (
   const isComplete = (): boolean => isDone() || context.tally.zeros.length === 0;
   for (let round = 0; round < extraRoundsMax && !isComplete(); round++)
     await injectInTurn(extra, protocol, until, isComplete, () => undefined);
-};
-
-/** Lets every replica run, write, and reach the others again. */
-const mend = async (cluster: Cluster): Promise<void> => {
-  for (const one of cluster.members) {
-    cluster.resume(one);
-    cluster.setSpace(one, "enough");
-    for (const other of cluster.members) if (one < other) await cluster.heal(one, other);
-  }
-  await Promise.all(cluster.members.map((id) => cluster.startOne(id)));
-};
-
-/** Waits until all replicas stand at one index with one state; else says how they stand. */
-const agree = async (cluster: Cluster): Promise<string | null> => {
-  const until = performance.now() + agreeMsMax;
-  for (;;) {
-    const standings = cluster.members.map((id) => cluster.standings.get(id));
-    const first = standings[0];
-    const isSame = standings.every(
-      (one) => one !== undefined && one.hashedAt === first?.hashedAt && one.commit === one.hashedAt,
-    );
-    if (isSame) {
-      if (new Set(standings.map((one) => one!.stateHash)).size === 1) return null;
-      return `at entry ${first!.hashedAt} the replicas have different states: ${standings.map((one) => one!.stateHash).join(", ")}`;
-    }
-    if (performance.now() > until)
-      return `healed for ${agreeMsMax / 1_000} s, the replicas do not come together: ${JSON.stringify(standings)}`;
-    await sleep(50);
-  }
 };
 
 /** Reads the whole store, as one read of each key of the history. */
@@ -158,15 +130,10 @@ const firstWrite = async (cluster: Cluster): Promise<number> => {
 };
 
 /** Reads what is there at the end, and judges; a cluster that is healed must answer. */
-const look = async (
-  cluster: Cluster,
-  load: Load,
-  recorder: HistoryRecorder,
-  otherRevisions: number,
-): Promise<Findings> => {
+const look = async (cluster: Cluster, load: Load, recorder: HistoryRecorder): Promise<Findings> => {
   await using client = await KeyValueClient.open({ cluster: cluster.clusterFile, timeoutMs: 30_000 });
   try {
-    return verdictOf(recorder, load, await readAll(client, load, recorder), otherRevisions);
+    return verdictOf(recorder, load, await readAll(client, load, recorder));
   } catch (error) {
     if (!(error instanceof QueryError)) throw error;
     return { violations: [`healed, the cluster does not answer: ${error.message}`], unknowns: [] };
@@ -191,8 +158,8 @@ export const runChaos = async (
   try {
     await protocol.found(cluster, new Random(seed ^ 0xf0), tally);
     if (tally.wrongs.length > 0) throw new StartError(tally.wrongs.join("; "));
-    const firstRevision = await firstWrite(cluster);
-    const stopCoordination = consensus === "raft" ? await startCoordination(coordination, cluster.clusterFile) : null;
+    load.otherRevisions = await firstWrite(cluster);
+    if (consensus === "raft") await startCoordination(coordination, cluster.clusterFile);
     await load.start(cluster.clusterFile, tally, consensus);
     while (recorder.operations < operationsFirst && tally.wrongs.length === 0) await sleep(20);
     const watch = new Watch(recorder, coordination.records);
@@ -201,7 +168,7 @@ export const runChaos = async (
       cluster,
       load,
       coordination,
-      overlap: { isSuspended: false },
+      overlap: { isSuspended: false, current: Promise.resolve() },
       tally,
       ...storage,
       outageMsMax: Math.min(outageMsMax, (seconds * 1_000) / outagesPerRun),
@@ -210,10 +177,10 @@ export const runChaos = async (
     watch.stop();
     await mend(cluster);
     await load.stop();
-    const otherRevisions = firstRevision + ((await stopCoordination?.()) ?? 0);
+    load.otherRevisions += await coordination.finish();
     const disagreement = await agree(cluster);
     if (disagreement !== null) disagreements.push(disagreement);
-    findings = await look(cluster, load, recorder, otherRevisions);
+    findings = await look(cluster, load, recorder);
   } finally {
     await cluster.stop();
   }

@@ -43,6 +43,10 @@ const counted = [
   "elections won by clients",
   "lock holders cut off past their lease",
   "late writes refused by their token",
+  "restores of all directories",
+  "restores without mark-restored",
+  "recoveries from a survivor",
+  "locks and watches that a restore ended",
 ] as const;
 
 const onlyPbft: readonly string[] = ["lies to other replicas", "wrong answers to clients"];

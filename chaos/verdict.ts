@@ -29,11 +29,7 @@ export const checkHistory = (
 };
 
 /** Every write has a revision of its own; there are no more of them than writes that may have happened. */
-const countWrites = (
-  { revisions, unknownWrites }: Load,
-  { revision }: Final,
-  otherRevisions: number,
-): readonly string[] => {
+const countWrites = ({ revisions, unknownWrites, otherRevisions }: Load, { revision }: Final): readonly string[] => {
   const violations: string[] = [];
   const shared = [...revisions].find(([, count]) => count > 1);
   if (shared !== undefined)
@@ -60,10 +56,10 @@ const countJournals = ({ journals }: Load, { versions }: Final): readonly string
     return [];
   });
 
-/** Checks what clients saw against what a key-value store may do. `otherRevisions` were not caused by this load. */
-export const verdictOf = (recorder: HistoryRecorder, load: Load, final: Final, otherRevisions: number): Findings => {
+/** Checks what clients saw against what a key-value store may do. */
+export const verdictOf = (recorder: HistoryRecorder, load: Load, final: Final): Findings => {
   const empty = load.emptyReads.map((key) => `a read said that ${key} has no value, though it was written before`);
-  const violations = [...countWrites(load, final, otherRevisions), ...countJournals(load, final), ...empty];
+  const violations = [...countWrites(load, final), ...countJournals(load, final), ...empty];
   const verdict = checkHistory(recorder, checkMsMax);
   if (verdict.verdict === "violated") violations.push(`the history is not linearizable: ${verdict.culprit.sentence}`);
   return { violations, unknowns: verdict.verdict === "unknown" ? [`linearizability: ${verdict.reason}`] : [] };

@@ -56,7 +56,8 @@ export class Watchers {
   /** Every revision changes a key, so this watch must see each of them. Ends when the client is closed. */
   async watchAll(client: KeyValueClient): Promise<void> {
     const load = this.#load;
-    load.records.push({ kind: "watch", watch: "all", prefix: folder, fromRevision: this.#first });
+    const watch = `all from ${this.#first}`;
+    load.records.push({ kind: "watch", watch, prefix: folder, fromRevision: this.#first });
     let { elections } = load;
     for await (const { events, revision } of client.watch({ prefix: "" }, { fromRevision: this.#first }).batches()) {
       for (const event of events) {
@@ -67,7 +68,7 @@ export class Watchers {
         if ([folder, "_"].some((prefix) => textOf(event.key).startsWith(prefix))) this.ownRevisions++;
       }
       const own = events.filter(({ key }) => textOf(key).startsWith(folder));
-      if (own.length > 0) recordBatch(load, "all", { events: own, revision });
+      if (own.length > 0) recordBatch(load, watch, { events: own, revision });
       if (load.elections > elections) load.tally.add("watches that went on under a new leader");
       ({ elections } = load);
     }
