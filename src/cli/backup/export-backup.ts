@@ -5,6 +5,7 @@ import { streamRange } from "../../service/range-stream.ts";
 import type { Consistency } from "../../state-machines/index.ts";
 import { prefixKeys } from "../../state-machines/key-value/prefix-keys.ts";
 import { endLine, entryLine, headerLine } from "./backup-format.ts";
+import { originOf } from "./import-target.ts";
 import type { Output } from "./new-file.ts";
 
 /** What to export, and how. */
@@ -31,12 +32,16 @@ export const exportBackup = async (options: ExportOptions, output: Output): Prom
   const { cluster, prefix, consistency, timeoutMs } = options;
   await using client = await KeyValueClient.open({ cluster, timeoutMs });
   const keys = prefixKeys(bytesOf(Buffer.from(prefix)));
+  // Unlike a request for the status, a read waits for the cluster as long as the user wants.
+  await client.range("\0", { consistency, countOnly: true });
+  const origin = await originOf(client);
   const hash = createHash("sha256");
   let revision: number | null = null;
   let count = 0;
   for await (const part of streamRange(client, keys, consistency)) {
     const { entries, count: total } = part;
-    let text = revision === null ? headerLine({ cluster: cluster.cluster, revision: part.revision, count: total }) : "";
+    let text =
+      revision === null ? headerLine({ cluster: cluster.cluster, origin, revision: part.revision, count: total }) : "";
     revision = part.revision;
     for (const entry of entries) text += entryLine(entry);
     count += entries.length;

@@ -76,7 +76,8 @@ interface Listener {
   readonly changed?: (events: readonly StoreEvent[], until: number) => void;
   readonly renewed?: (untilMs: number) => void;
   readonly acquired?: (grant: Grant) => void;
-  readonly ended: (end: End) => void;
+  /** `revision` is that of the store, if it refused something. */
+  readonly ended: (end: End, revision?: number) => void;
   /** The client is closing: the listener must release what it has. */
   readonly closing: () => void;
 }
@@ -152,7 +153,7 @@ export class CoordinatorHost {
         changed: (id, events, until) => this.#notify(id, ({ changed }) => changed?.(events, until)),
         renewed: (id, _lease, untilMs) => this.#notify(id, ({ renewed }) => renewed?.(untilMs)),
         acquired: (id, grant) => this.#notify(id, ({ acquired }) => acquired?.(grant)),
-        ended: (id, ending) => this.#end(id, endOf(ending)),
+        ended: (id, ending) => this.#end(id, endOf(ending), ending.kind === "refused" ? ending.revision : undefined),
         outcome: () => undefined,
       },
       onFailure: (error) => this.#stop(new ClientClosedError("maybe", error as Error)),
@@ -165,8 +166,8 @@ export class CoordinatorHost {
     if (listener !== undefined) queueMicrotask(() => call(listener));
   }
 
-  #end(id: number, end: End): void {
-    this.#notify(id, ({ ended }) => ended(end));
+  #end(id: number, end: End, revision?: number): void {
+    this.#notify(id, ({ ended }) => ended(end, revision));
     this.#listeners.delete(id);
   }
 

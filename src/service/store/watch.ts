@@ -8,7 +8,7 @@ import { ClientClosedError, CommandError } from "../service-errors.ts";
 import type { CoordinatorHost } from "./coordinator-host.ts";
 import { type Entry, entryOf } from "./entries.ts";
 import { throughOutages } from "./outages.ts";
-import { replyOf } from "./store-errors.ts";
+import { CompactedError, KeyValueError, replyOf } from "./store-errors.ts";
 
 /** Options of a watch. */
 export interface WatchOptions {
@@ -161,7 +161,12 @@ class BufferedWatch implements Watch {
     if (signal.aborted) return first;
     this.#id = this.#host.listen({
       changed: (events, until) => this.#add({ events: events.map(eventOf), revision: until }),
-      ended: (end) => (isError(end) ? this.#fail(end) : this.close()),
+      ended: (end, current) => {
+        if (!isError(end)) return this.close();
+        // A store that is behind a position that it has given out was set back.
+        const isSetBack = end instanceof KeyValueError && end.why === "future revision" && first <= revision + 1;
+        this.#fail(isSetBack ? new CompactedError(current! + 1) : end);
+      },
       closing: () => this.close(),
     });
     this.#host.requests.watch(this.#id, { ...request, after: first - 1 });
