@@ -76,7 +76,14 @@ const isGone = (error: Error): boolean =>
     (error as NodeJS.ErrnoException).code ?? "",
   );
 
-const operatorKinds: ReadonlySet<string> = new Set(["status", "transfer", "change members", "address", "enable"]);
+const operatorKinds: Record<OperatorRequest["kind"], true> = {
+  status: true,
+  transfer: true,
+  "change members": true,
+  address: true,
+  enable: true,
+  restore: true,
+};
 
 /** Accepts connections of clients, exchanges greetings, and passes on their messages. */
 export class ClientListener {
@@ -268,7 +275,7 @@ export class ClientListener {
     const message = value as ToReplica<unknown> | OperatorRequest;
     if (message.kind === "query" && message.ids.length !== message.queries.length)
       throw new Error("the number of queries and ids differs");
-    if (operatorKinds.has(message.kind)) this.#events.onOperator(client, message as OperatorRequest);
+    if (Object.hasOwn(operatorKinds, message.kind)) this.#events.onOperator(client, message as OperatorRequest);
     else if (messages === undefined) this.#events.onMessage(client, message as ToReplica<unknown>);
     else throw new Error("this cluster uses PBFT: read its cluster file with the same release of quorate");
   }

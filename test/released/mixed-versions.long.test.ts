@@ -18,7 +18,8 @@ it.each(releases)(
       await cluster.stop(id, draw(2) === 0 ? "SIGTERM" : "SIGKILL");
       const writesMeanwhile: boolean = draw(2) === 0;
       if (writesMeanwhile) await load.goesOn();
-      await cluster.start(id, draw(2) === 0 ? "released" : "current");
+      // Once all three are upgraded, there is no way back.
+      await cluster.start(id, id === 0 || draw(2) === 0 ? "released" : "current");
       if (draw(2) === 0) await load.lead(id);
       await load.goesOn();
     }

@@ -8,18 +8,21 @@ it.each(releases)("a rolling upgrade from %s, and back, loses no write of a clie
   await cluster.startAll("released");
   await using load = await Load.start(cluster);
   await load.goesOn();
-  // One new replica leads two old ones, then two stand beside an old one, then all are new.
-  for (const id of [0, 1, 2]) {
+  // Until the last replica is upgraded, any may go back.
+  for (const [id, build] of [
+    [0, "current"],
+    [1, "current"],
+    [0, "released"],
+    [2, "current"],
+    [0, "current"],
+  ] as const) {
     await cluster.stop(id);
-    await cluster.start(id, "current");
+    await cluster.start(id, build);
     await load.lead(id);
     await load.goesOn();
   }
-  // Nothing stored needs this build yet, so a replica may go back: an old one leads two new ones.
-  await cluster.stop(2);
-  await cluster.start(2, "released");
-  await load.lead(2);
-  await load.goesOn();
+  await cluster.stop(0);
+  await expect(cluster.start(0, "released")).rejects.toThrow(/newer/);
   const { acknowledged, found } = await load.end();
   expect(acknowledged.length).toBeGreaterThan(200);
   // Each write took effect once.

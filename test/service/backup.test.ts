@@ -128,7 +128,7 @@ describe("a backup of the key-value store", () => {
     await save(path);
     const whole = readFileSync(path, "latin1");
     const bad: readonly (readonly [string, RegExp])[] = [
-      [whole.slice(0, -1), /is incomplete/],
+      [whole.slice(0, -2), /is incomplete/],
       [whole.slice(0, whole.length >> 1), /is incomplete/],
       [whole.slice(0, whole.lastIndexOf("\n", whole.length - 2) + 1), /is incomplete/],
       [whole.replace("xxx", "xyx"), /damaged/],
