@@ -23,7 +23,8 @@ const sourceLinesOf = ({ code, map }: Bundle): readonly (string | null)[] => {
   return code.split("\n").map((text, line) => {
     const entry = sourceMap.findEntry(line, text.length - text.trimStart().length);
     if (!("originalSource" in entry) || entry.originalSource === undefined) return null;
-    return `${decodeURIComponent(basename(entry.originalSource))}:${entry.originalLine + 1}`;
+    const folder = entry.originalSource.includes("/node_modules/") ? "node_modules/" : "";
+    return `${folder}${decodeURIComponent(basename(entry.originalSource))}:${entry.originalLine + 1}`;
   });
 };
 

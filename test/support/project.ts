@@ -23,7 +23,7 @@ import "./gone.ts";
 import { words } from "./words.js";
 const module = { name: "mine", source: "test", init: () => ({}), upon: { request: { go: (s, io) => io.up.done() }, links: { deliver() {} } } };
 export const mine: AnyScenario = scenario({ id: "my/words", title: words, parameters: {},
-  model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+  model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   setup: () => ({ faults: { crashes: 0 },
     processes: [{ name: "a", stack: stack(module, { links: network() }) }],
     workload: () => [{ node: 0, calls: [{ request: "go", args: [] }] }],
@@ -57,9 +57,10 @@ export const words = [Kind.One, Named.name, own, data.a, typed.b, old.word, comm
   "data.json": '{ "a": "json", "b": "typed" }',
   "old.cts": 'import quorate = require("quorate");\nexport = { word: "cts", network: quorate.network };',
   "node_modules/common/index.js": 'try { require("optional"); } catch {}\nmodule.exports = require("./inner");',
-  "node_modules/common/inner.js": 'exports.common = "common";',
+  "node_modules/common/inner.js": 'typeof navigator, Date.now(), new Date(); exports.common = "common";',
   "node_modules/modern/package.json": '{ "type": "module", "exports": { "import": "./main.js" } }',
-  "node_modules/modern/main.js": 'export { network } from "quorate";\nexport const modern = "modern";',
+  "node_modules/modern/main.js":
+    'export { network } from "quorate";\nexport const modern = Math.random() === 0.5 && "modern";',
 };
 
 export const ordinaryWords = "Enum Named own json typed cts common modern lazy true";

@@ -1,4 +1,4 @@
-import { createRequire, syncBuiltinESMExports } from "node:module";
+import nodeModule, { createRequire } from "node:module";
 
 const time =
   'a handler reads time with io.clock("monotonic") or io.clock("wall"), a state machine with turn.timeMs, in ' +
@@ -37,10 +37,24 @@ export class ForbiddenGlobalError extends Error {
   readonly code: "FORBIDDEN_GLOBAL" = "FORBIDDEN_GLOBAL";
 }
 
-const refusal = (name: string, remedy: string): (() => never) => {
-  return () => {
+type StandIn = (...args: never[]) => unknown;
+
+/** Packages such as lodash read the clock or draw a number while they load. Constants keep that repeatable. */
+const standIns: { readonly [name: string]: StandIn } = { "Math.random": () => 0.5, "performance.now": () => 0 };
+let isLoading = false;
+
+const isCalledByPackage = (callee: StandIn): boolean => {
+  const trace = new Error();
+  Error.captureStackTrace(trace, callee);
+  return /[\\/]node_modules[\\/]/.test(trace.stack?.split("\n")[1] ?? "");
+};
+
+const refusal = (name: string, remedy: string, standIn: StandIn | undefined = standIns[name]): StandIn => {
+  const refuse: StandIn = (...args) => {
+    if (isLoading && standIn !== undefined && isCalledByPackage(refuse)) return standIn(...args);
     throw new ForbiddenGlobalError(`${name} is not available in protocols: ${remedy}`);
   };
+  return refuse;
 };
 
 const forbid = (owner: object, ownerName: string, names: readonly string[], remedy: string): void => {
@@ -56,9 +70,20 @@ const forbid = (owner: object, ownerName: string, names: readonly string[], reme
 
 /** A Date that can be used with `instanceof` and nothing else. */
 const forbiddenDate = (): DateConstructor => {
-  const refuse = refusal("Date", time);
-  for (const name of ["now", "parse", "UTC"]) Object.defineProperty(Date, name, { value: refuse });
-  return new Proxy(Date, { apply: refuse, construct: refuse });
+  for (const [name, standIn] of Object.entries({ now: () => 0, parse: Date.parse, UTC: Date.UTC }))
+    Object.defineProperty(Date, name, { value: refusal("Date", time, standIn) });
+  const construct = (type: DateConstructor, args: unknown[]): Date =>
+    Reflect.construct(type, args.length > 0 ? args : [0]);
+  return new Proxy(Date, {
+    apply: refusal("Date", time) as () => never,
+    construct: refusal("Date", time, construct) as typeof construct,
+  });
+};
+
+/** Node's own `emitWarning` needs `process.nextTick`. */
+const emitWarningNow = (warning: string | Error, options?: unknown): void => {
+  const error = typeof warning === "string" ? new Error(warning) : warning;
+  process.emit("warning", Object.assign(error, { name: "Warning" }, typeof options === "object" ? options : {}));
 };
 
 let forbidden = false;
@@ -67,9 +92,10 @@ let forbidden = false;
  * Replaces this thread's randomness, clocks, timers and network by functions that throw and name the replacement in
  * `io`. Hosts keep the originals, which they saved before.
  */
-export const forbidGlobals = (): void => {
+const forbidGlobals = (): void => {
   if (forbidden) return;
   forbidden = true;
+  process.emitWarning = emitWarningNow;
   const globals = globalThis as unknown as { readonly [name: string]: object | undefined };
   for (const [owner, names, remedy] of remedies) {
     const object = owner === "" ? globalThis : globals[owner];
@@ -77,6 +103,18 @@ export const forbidGlobals = (): void => {
   }
   const require = createRequire(import.meta.url);
   for (const [name, names, remedy] of moduleRemedies) forbid(require(name) as object, name.slice(5), names, remedy);
-  syncBuiltinESMExports();
+  // Some versions of Deno lack it.
+  nodeModule.syncBuiltinESMExports?.();
   Object.defineProperty(globalThis, "Date", { configurable: true, writable: true, value: forbiddenDate() });
+};
+
+/** Forbids the globals in this thread, permanently, and loads a protocol. */
+export const loadWithoutGlobals = async <Loaded>(load: () => Promise<Loaded>): Promise<Loaded> => {
+  forbidGlobals();
+  isLoading = true;
+  try {
+    return await load();
+  } finally {
+    isLoading = false;
+  }
 };

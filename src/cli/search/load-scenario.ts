@@ -7,7 +7,7 @@ import { usage } from "../cli-error.ts";
 import { nearest, quoteBack } from "../nearest.ts";
 import { importUserFile } from "../user-files/import-user-file.ts";
 import { isModulePath } from "../user-files/module-path.ts";
-import { forbidGlobals } from "./forbidden-globals.ts";
+import { loadWithoutGlobals } from "./forbidden-globals.ts";
 import type { ScenarioReference } from "./search-task.ts";
 
 /** A scenario and its name in replay strings. */
@@ -80,8 +80,7 @@ const loadFile = async (path: string, name: string | undefined): Promise<Loaded>
     throw usage(`${path} is not a file: give the path of a .ts file that exports a scenario.`);
   if (!isModulePath(full) && extname(full) !== "")
     throw usage(`${path} is not a module: give the path of a .ts, .mts, .js or .mjs file that exports a scenario.`);
-  forbidGlobals();
-  const { exports, hash } = await importUserFile(full, basename(path));
+  const { exports, hash } = await loadWithoutGlobals(() => importUserFile(full, basename(path)));
   const exported = chooseExport(exports, name, path);
   const wrong = complaint(exported);
   if (wrong !== undefined) throw usage(`the scenario in ${path} is incomplete: ${wrong}.`);

@@ -73,7 +73,10 @@ const contextOf = (filename: string): ModuleContext => {
 
 /** Native addons differ between platforms, and this package has its own version. */
 const isUsersCode = (path: string): boolean =>
-  !path.endsWith(".node") && pathToFileURL(path).href !== manifestUrl.href && libraryPath(path, "") === undefined;
+  existsSync(path) &&
+  !path.endsWith(".node") &&
+  pathToFileURL(path).href !== manifestUrl.href &&
+  libraryPath(path, "") === undefined;
 
 const load = async (path: string): Promise<UserModule> => {
   Reflect.set(globalThis, Symbol.for(moduleContextKey), contextOf);

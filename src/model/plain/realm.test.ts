@@ -7,8 +7,9 @@ const source = '({ list: [1, { by: 2 }], map: new Map([["a", new Set([3])]]), by
 
 it("plain data of another realm is the same value as that of this realm", () => {
   const [foreign, local] = [runInNewContext(source), runInThisContext(source)];
+  const views: ((value: unknown) => unknown)[] = [encode, encodeCompact, describe, (value) => hashPlain(0, value)];
   expect(refusalOf(foreign, "value")).toBeUndefined();
-  for (const view of [encode, encodeCompact, hashPlain, describe]) expect(view(foreign)).toEqual(view(local));
+  for (const view of views) expect(view(foreign)).toEqual(view(local));
   expect(equal(foreign, local) && equal(clone(foreign), local)).toBe(true);
   expect(diffPlain(foreign, local)).toEqual([]);
   expect(() => freeze(foreign).map.get("a").add(5)).toThrow("this Set is frozen");

@@ -9,7 +9,7 @@ export interface ScenarioFile {
   readonly url: string;
   /** Which of its exports is meant. */
   readonly name?: string | undefined;
-  /** The source of each line of the bundle, as `file.ts:12`; null for lines that the bundler added. */
+  /** The source of each line of the bundle, as `file.ts:12` or `node_modules/file.js:12`; null if it has none. */
   readonly sourceLines: readonly (string | null)[];
 }
 
@@ -17,17 +17,33 @@ const outside = `fetch XMLHttpRequest WebSocket WebSocketStream WebTransport Eve
   importScripts Notification FontFace fonts navigator indexedDB caches cookieStore webkitRequestFileSystem
   webkitRequestFileSystemSync webkitResolveLocalFileSystemURL webkitResolveLocalFileSystemSyncURL postMessage close`;
 
-const forbid = (owner: object, names: string, remedy: string): void => {
+let isLoading = false;
+
+/** Only V8 calls `prepareStackTrace`. In other engines, whose traces lack "at", any code that loads counts as a package. */
+const isPackageLoading = (): boolean => {
+  const { stack = "" } = new Error();
+  return isLoading && (stack.includes("/file/node_modules/") || !stack.includes("    at "));
+};
+
+const replace = (owner: object, name: string, descriptor: PropertyDescriptor): void => {
+  // An accessor on a prototype would still give the original.
+  for (let holder = owner; holder !== null; holder = Object.getPrototypeOf(holder))
+    Reflect.deleteProperty(holder, name);
+  Object.defineProperty(owner, name, { configurable: true, ...descriptor });
+};
+
+/** Packages look for these globals while they load. They then get `standIn`, which grants nothing. */
+const forbid = (owner: object, names: string, remedy: string, standIn?: (refuse: () => never) => unknown): void => {
   for (const name of names.split(/\s+/)) {
-    // An accessor on a prototype would still give the original.
-    for (let holder = owner; holder !== null; holder = Object.getPrototypeOf(holder))
-      Reflect.deleteProperty(holder, name);
-    const get = (): never => {
+    const refuse = (): never => {
       throw new Error(`${name} is not available in protocols: ${remedy}`);
     };
-    Object.defineProperty(owner, name, { configurable: true, get });
+    replace(owner, name, { get: () => (isPackageLoading() ? standIn?.(refuse) : refuse()) });
   }
 };
+
+/** The values are those that packages get in the command. A saved reference stops working after the load. */
+const constant = (value: number) => (refuse: () => never) => (): number => (isPackageLoading() ? value : refuse());
 
 /**
  * Takes storage, network, clocks and chance from this worker for good. Besides, the server's content security policy
@@ -35,11 +51,16 @@ const forbid = (owner: object, names: string, remedy: string): void => {
  */
 const lockDown = (): void => {
   forbid(globalThis, outside, "code from a file runs without network or storage");
-  forbid(globalThis, "setTimeout setInterval queueMicrotask", "set a timer with io.timers.NAME.set(delayMs)");
-  forbid(globalThis, "performance", "read the time with io.clock");
-  forbid(Date, "now", "read the time with io.clock");
+  forbid(
+    globalThis,
+    "setTimeout setInterval queueMicrotask",
+    "set a timer with io.timers.NAME.set(delayMs)",
+    (refuse) => refuse,
+  );
+  forbid(globalThis, "performance", "read the time with io.clock", (refuse) => ({ now: constant(0)(refuse) }));
+  forbid(Date, "now", "read the time with io.clock", constant(0));
   forbid(globalThis, "crypto", "draw with io.random(name, below)");
-  forbid(Math, "random", "draw with io.random(name, below)");
+  forbid(Math, "random", "draw with io.random(name, below)", constant(0.5));
 };
 
 /** Makes V8's stack traces name the lines that the user wrote. */
@@ -58,9 +79,14 @@ const isScenario = (value: unknown): value is AnyScenario =>
 export const loadUserScenario = async ({ path, id, url, name, sourceLines }: ScenarioFile): Promise<AnyScenario> => {
   lockDown();
   mapStackTraces(sourceLines);
-  const module: { readonly default?: unknown } = await import(url).catch((thrown: unknown) => {
-    throw new Error(`${path} cannot be loaded: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
-  });
+  isLoading = true;
+  const module: { readonly default?: unknown } = await import(url)
+    .catch((thrown: unknown) => {
+      throw new Error(`${path} cannot be loaded: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
+    })
+    .finally(() => {
+      isLoading = false;
+    });
   // The exports of a CommonJS file are in its default export.
   const exports: { readonly [name: string]: unknown } = Object.values(module).some(isScenario)
     ? module
