@@ -51,6 +51,7 @@ export interface TaskMessage {
 
 /** A message from a worker. */
 export type TaskReply =
+  | { readonly kind: "warning"; readonly message: string; readonly code: string }
   | { readonly kind: "note"; readonly note: unknown }
   | { readonly kind: "answer"; readonly answer: unknown };
 
@@ -74,6 +75,14 @@ interface Member {
   /** It is about to be terminated. */
   isSilent: boolean;
 }
+
+const warned = new Set<string>();
+
+/** Workers run the same code, so each of them sends the same warnings. */
+const warnOnce = (message: string, code: string): void => {
+  if (!warned.has(message)) process.emitWarning(message, { code });
+  warned.add(message);
+};
 
 const lookEveryMs = 25;
 /** Limit by the clock, as a multiple of the allowed CPU time: the machine may give this process little time. */
@@ -157,6 +166,7 @@ export class WorkerPool {
   #hear(member: Member, reply: TaskReply): void {
     const { task } = member;
     member.heardAt = performance.now();
+    if (reply.kind === "warning") return warnOnce(reply.message, reply.code);
     if (task === null) return;
     if (reply.kind === "note") return task.options.onNote?.(reply.note);
     member.task = null;

@@ -14,6 +14,9 @@ export const serveTasks = (answer: (input: unknown, site: TaskSite) => Promise<u
   const port = parentPort;
   if (port === null) throw new Error("serveTasks only works in a worker");
   const say = (reply: TaskReply): void => port.postMessage(reply);
+  process.on("warning", ({ message, code }: NodeJS.ErrnoException) => {
+    if (code?.startsWith("QUORATE_") === true) say({ kind: "warning", message, code });
+  });
   port.on("message", ({ input, pulse }: TaskMessage) => {
     // The first heartbeat: the thread runs and its modules are loaded. From now on, silence counts.
     Atomics.add(pulse, pulseBeat, 1);

@@ -1,5 +1,6 @@
 import type { AnyProperty, Parameters, Verdict } from "../check/index.ts";
 import type { SystemModel } from "../model/index.ts";
+import { type KnownOptions, warnOfUnknownOptions } from "../model/unknown-options.ts";
 import { throwing, verdictOn } from "./campaign-verdict.ts";
 import { runEveryChoice } from "./exhaustive-runs.ts";
 import { coveringEdits, runsToCover } from "./fault-coverage.ts";
@@ -94,11 +95,37 @@ const done = ({ setup }: Prepared, { first }: CampaignOptions, tally: Tally): bo
     : (tally.found.get(first)?.length ?? 0) >= startsMax ||
       (tally.found.has(first) && tally.runs >= tally.firstViolation + runsAfterFirst);
 
+const knownOptions: KnownOptions<CampaignOptions> = {
+  seed: true,
+  runs: true,
+  exhaustive: true,
+  crashesMax: true,
+  lossesMax: true,
+  expired: true,
+  shrinkExpired: true,
+  progress: true,
+  shrinkRunsMax: true,
+  first: true,
+  computed: true,
+  trace: true,
+  details: true,
+  cover: true,
+  laws: true,
+  stopAtViolation: true,
+  eventsMax: true,
+  agenda: true,
+  code: true,
+  whenOwed: true,
+  atPatience: true,
+  afterStep: true,
+};
+
 /**
  * Runs a scenario under many seeds, or under every choice there is, and gives a verdict on each property: with its
  * strength, how often its premise occurred, and on a violation a shrunk run.
  */
 export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): CampaignResult => {
+  warnOfUnknownOptions("runCampaign", options, knownOptions);
   const tally = new Tally(prepared.setup.properties.flatMap(({ id, kind }) => (kind === "liveness" ? [id] : [])));
   const exhaustive = options.exhaustive ?? false;
   const watching: CampaignOptions = {

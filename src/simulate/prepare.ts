@@ -1,8 +1,10 @@
 import type { Parameters } from "../check/index.ts";
 import type { SystemModel } from "../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../model/index.ts";
+import { warnOfUnknownOptions } from "../model/unknown-options.ts";
 import { faultsOfSetup } from "./check-setup.ts";
 import { type Dials, dialDefinitions, dialsOf } from "./dials.ts";
+import { modelFields, scenarioFields, setupFields } from "./known-fields.ts";
 import type { AnyScenario, ParameterDefinition, Scenario, Setup } from "./scenario.ts";
 
 /** Wrong use of a scenario: an unknown parameter, a value out of range, an impossible model. */
@@ -73,9 +75,13 @@ export const prepare = (
   scenario: AnyScenario,
   set: { readonly [name: string]: unknown } = {},
   change: Partial<SystemModel> = {},
-  { rules = {}, mutant }: { readonly rules?: object; readonly mutant?: string } = {},
+  options: { readonly rules?: object; readonly mutant?: string } = {},
 ): Prepared => {
   const definition = scenario as unknown as Scenario;
+  const { rules = {}, mutant } = options;
+  warnOfUnknownOptions("scenario", definition, scenarioFields);
+  warnOfUnknownOptions("prepare", change, modelFields, "model.");
+  warnOfUnknownOptions("prepare", options, { rules: true, mutant: true });
   const model: SystemModel = { ...definition.model, ...change };
   checkModel(model);
   const values: { [name: string]: number | string | boolean } = {};
@@ -94,6 +100,7 @@ export const prepare = (
   const setup = definition.setup(values as never, model, rules);
   const [wrong] = faultsOfSetup(setup);
   if (wrong !== undefined) throw new UsageError(`scenario ${definition.id}: ${wrong}`);
+  warnOfUnknownOptions("setup", setup, setupFields);
   const dials = dialsOf(setup.dials, dialsSet);
   if (dials.delayMsMin > dials.delayMsMax)
     throw new UsageError(`delayMsMin (${dials.delayMsMin}) is above delayMsMax (${dials.delayMsMax})`);

@@ -1,5 +1,6 @@
 import type { Parameters } from "../check/index.ts";
 import { type Decision, type Edit, edited, recording, type SystemModel, seeded } from "../model/index.ts";
+import { warnOfUnknownOptions } from "../model/unknown-options.ts";
 import { fromJson, toJson } from "../trace/index.ts";
 import { TimedAgenda } from "./agenda.ts";
 import { type Prepared, prepare, UsageError } from "./prepare.ts";
@@ -93,8 +94,10 @@ export const writeSavedRun = ({ steps, decisions, ...head }: SavedRun): string =
 export const runSaved = (
   scenario: AnyScenario,
   text: string,
-  { skips = false }: { readonly skips?: boolean } = {},
+  options: { readonly skips?: boolean } = {},
 ): readonly Violation[] => {
+  warnOfUnknownOptions("runSaved", options, { skips: true });
+  const { skips = false } = options;
   const saved = JSON.parse(text) as SavedRun;
   if (saved.format !== "quorate steps 1" && saved.format !== "quorate steps 2")
     throw new UsageError("this is not a run that `quorate run --save-test` saved");
