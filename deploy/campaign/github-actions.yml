@@ -23,12 +23,17 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      # Exit codes 1 and 2 are verdicts, which the merge reports.
-      - run: npx quorate run "$SCENARIO" --runs "$RUNS" --shard "$SHARD/$SHARDS" --json > "shard-$SHARD.json" || [ $? -le 2 ]
+      # The merge reports the verdict. With exec, the signal of a timeout reaches the search, which then writes its findings.
+      - run: exec node_modules/.bin/quorate run "$SCENARIO" --runs "$RUNS" --shard "$SHARD/$SHARDS" --json > "shard-$SHARD.json"
+        continue-on-error: true
+        timeout-minutes: 350
         env:
           SHARD: ${{ matrix.shard }}
           SHARDS: ${{ strategy.job-total }}
+      # The checksum is the last field of a result.
+      - run: grep -q '"checksum"' shard-*.json
       - uses: actions/upload-artifact@v4
+        if: ${{ always() }}
         with:
           name: shard-${{ matrix.shard }}
           path: shard-*.json

@@ -17,11 +17,20 @@ spec:
           image: registry.example/my-protocol:1
           workingDir: /app
           command: [sh, -c]
-          # Kubernetes counts from 0, shards from 1. Exit codes 1 and 2 are verdicts: a retry would repeat them.
           args:
             - |
+              # Kubernetes counts from 0, shards from 1.
               SHARD=$((JOB_COMPLETION_INDEX + 1))
-              npx quorate run "$SCENARIO" --runs "$RUNS" --shard "$SHARD/$SHARDS" --workers 4 --json > "$RESULTS/shard-$SHARD.json" || [ $? -le 2 ]
+              FILE="$RESULTS/shard-$SHARD.json"
+              PART="$FILE.$HOSTNAME.part"
+              node_modules/.bin/quorate run "$SCENARIO" --runs "$RUNS" --shard "$SHARD/$SHARDS" --workers 4 --json > "$PART" &
+              # Only the shell gets SIGTERM. It passes the signal on, and waits again for the report.
+              trap 'kill $!; wait' TERM
+              wait
+              # The checksum is the last field. Without a result, the file of an earlier attempt stays.
+              grep -q '"checksum"' "$PART" && mv "$PART" "$FILE" || exit 1
+              # Retry an interrupted shard, unless it has found a violation.
+              grep -q -e '"interrupted": false' -e '"verdict": "violated"' "$FILE"
           env:
             - { name: SCENARIO, value: consensus/paxos }
             - { name: RUNS, value: "10000000" }

@@ -70,6 +70,8 @@ const codeOf = (value: unknown): unknown => (value as { readonly code?: unknown 
 
 const exitCodeOfError = (error: Error): number | undefined => {
   const code = codeOf(error);
+  // File descriptors become free again, whatever operation needed one.
+  if ([code, codeOf(error.cause)].some((each) => each === "EMFILE" || each === "ENFILE")) return exitUnavailable;
   if (typeof code !== "string") return undefined;
   return exitCodesByCause.get(`${code} ${codeOf(error.cause)}`) ?? exitCodes.get(code);
 };

@@ -26,7 +26,9 @@ const workersMax = 256;
 
 /** The option `--workers`. */
 export const workersOption = (): Option =>
-  new Option("--workers <N>", "threads that search (default: one per core)").argParser(wholeNumber(1, workersMax));
+  new Option("--workers <N>", "threads that search (default: one per core, if memory allows)").argParser(
+    wholeNumber(1, workersMax),
+  );
 
 /** The option `--shard`. */
 export const shardOption = (): Option =>

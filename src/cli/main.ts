@@ -1,6 +1,7 @@
 import { missing } from "./cli-error.ts";
 import { packageRunner } from "./cluster/package-runner.ts";
 import { exitFault } from "./exit-code.ts";
+import { withSignalNumber } from "./interrupt.ts";
 import { sayFailure } from "./say-failure.ts";
 import { isUnnamedConnectError } from "./unnamed-connect-error.ts";
 
@@ -14,7 +15,10 @@ const endWithoutReader = (): void => {
     end(missing(`the output cannot be written (${error.code ?? error.message}): is the disk full?`));
   });
   // If stderr cannot be written either, only the exit code is left.
-  process.stderr.on("error", () => process.exit(process.exitCode ?? exitFault));
+  process.stderr.on("error", () => {
+    // A closed terminal also sends SIGHUP, after which a search still writes its files.
+    if (!process.stderr.isTTY) process.exit(process.exitCode ?? exitFault);
+  });
 };
 
 const [, , command] = process.argv;
@@ -26,4 +30,4 @@ process.on("unhandledRejection", end);
 endWithoutReader();
 // Imported here, so that a failure to load is reported like any other error.
 const { runCommandLine } = await import("./command-line.ts");
-process.exitCode = await runCommandLine(process.argv.slice(2));
+process.exitCode = withSignalNumber(await runCommandLine(process.argv.slice(2)));

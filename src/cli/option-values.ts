@@ -15,7 +15,8 @@ export const wholeNumber =
 /** Parses a number of seconds. */
 export const secondsOption = (text: string): number => {
   const value = Number(text);
-  if (!(value > 0 && value <= 1_000_000)) throw new InvalidArgumentError("Give a number of seconds above 0.");
+  if (!(value > 0 && value <= 1_000_000))
+    throw new InvalidArgumentError("Give a number of seconds above 0 and at most 1,000,000.");
   return value;
 };
 

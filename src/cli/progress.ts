@@ -1,5 +1,5 @@
 import type { WriteStream } from "node:tty";
-import { grouped, painter, terminalOf } from "./terminal.ts";
+import { escapeControls, grouped, painter, terminalOf } from "./terminal.ts";
 
 const everyMs = 100;
 const firstAfterMs = 400;
@@ -33,7 +33,7 @@ export class ProgressLine {
     // A short task needs no progress line.
     if (performance.now() - this.#startedAt < firstAfterMs) return;
     const { colour, width } = terminalOf(this.#stream);
-    const line = this.#text().slice(0, width - 1);
+    const line = escapeControls(this.#text()).slice(0, width - 1);
     this.#stream.write(`\r\u001b[K${painter(colour)(line, "dim")}`);
     this.#shown = true;
   }

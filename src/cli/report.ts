@@ -1,4 +1,5 @@
 import { describe } from "../model/index.ts";
+import { shellWord } from "../node/shell-word.ts";
 import { sentenceOf } from "../trace/index.ts";
 import { bugText } from "./bug-text.ts";
 import type { TestCase } from "./junit.ts";
@@ -39,10 +40,6 @@ export const effortOf = (report: RunReport, { paint, width, ascii }: Terminal): 
   return paint(wrapText(effort, width) + (injected === "" ? "" : `\n${wrapText(injected, width)}`), "dim");
 };
 
-/** A path as one word of a shell command. */
-const shellWord = (text: string): string =>
-  /^[\w./#:@%+=-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-
 /** What follows the string in the command that replays a run of a user's file. */
 export type FileArguments = string | readonly string[];
 
@@ -52,7 +49,7 @@ export const fileArguments = (file: string, upgradeFrom: string | undefined): Fi
 
 const replayText = (replay: string, paint: Paint, file: FileArguments | undefined, hash?: string): string => {
   const again = paint(hash === undefined ? "Replay it:" : `Replay it, hash ${hash}:`, "dim");
-  const words = [replay, ...[file ?? []].flat().map(shellWord)];
+  const words = [replay, ...[file ?? []].flat().map((word) => shellWord(word))];
   const command = `${again}\nnpx quorate replay ${words.join(" ")}`;
   // The studio loads one version of a file, so it cannot show an upgrade.
   if (words.includes("--upgrade-from")) return command;

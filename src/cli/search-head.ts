@@ -1,6 +1,6 @@
 import type { Parameters } from "../check/index.ts";
 import type { SystemModel } from "../model/index.ts";
-import { type Terminal, wrapText } from "./terminal.ts";
+import { escapeControls, type Terminal, wrapText } from "./terminal.ts";
 
 /** `n=3 f=1 loss=0.1` */
 const describeParameters = (parameters: Parameters): string =>
@@ -23,10 +23,11 @@ export interface Searched {
 /** The first lines of a report: title, id with parameters, and system model. */
 export const headOf = ({ scenario, title, model, parameters }: Searched, { paint, width }: Terminal): string => {
   const values = describeParameters(parameters);
-  const named = values === "" ? scenario : wrapText(`${scenario}, with ${values}`, width);
+  const id = escapeControls(scenario);
+  const named = values === "" ? id : wrapText(`${id}, with ${values}`, width);
   return [
     ...(title === scenario ? [] : [paint(wrapText(title, width), "bold")]),
-    paint(scenario, "cyan") + paint(named.slice(scenario.length), "dim"),
+    paint(id, "cyan") + paint(named.slice(id.length), "dim"),
     ...(model === null ? [] : [paint(wrapText(`Model: ${modelText(model)}`, width), "dim")]),
   ].join("\n");
 };

@@ -32,6 +32,21 @@ const codes: { readonly [K in Style]: readonly [number, number] } = {
   cyan: [36, 39],
 };
 
+const control = /[^\P{Cc}\n\t]/gu;
+/** The sequences that `painter` and diagrams write. None of them moves the cursor or hides text. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: these sequences begin with ESC.
+const ownStyle = /(\u001b\[(?:0;)?(?:[012]|22|3[123569])m)/;
+
+/** Shows control characters as text, in a form that keeps JSON strings valid. */
+export const escapeControls = (text: string): string =>
+  text.replace(control, (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, "0")}`);
+
+/** Titles, names and messages come from users' files and histories, and must not control the terminal. */
+const printable = (text: string, stream: WriteStream): string =>
+  (hasColour(stream) ? text.split(ownStyle) : [text])
+    .map((part, at) => (at % 2 === 0 ? escapeControls(part) : part))
+    .join("");
+
 /** Paints only if `colour` is true. */
 export const painter =
   (colour: boolean): Paint =>
@@ -61,11 +76,11 @@ export const drawingOf = (stream: WriteStream = process.stdout): Pick<Terminal, 
   return { width, colour, ascii };
 };
 
-/** Wraps text to at most `width` columns. Longer words are not broken, so that they can be copied. */
+/** Wraps unpainted text to at most `width` columns. Longer words are not broken, so that they can be copied. */
 export const wrapText = (text: string, width: number, indent = ""): string => {
   const lines: string[] = [];
   let line = "";
-  for (const word of text.split(/\s+/)) {
+  for (const word of text.split(/\s+/).map(escapeControls)) {
     if (line !== "" && line.length + 1 + word.length > width - indent.length) {
       lines.push(indent + line);
       line = word;
@@ -80,15 +95,15 @@ export const grouped = (count: number): string => `${Math.round(count)}`.replace
 /** A count and its noun: `1 run`, `2 runs`. */
 export const counted = (count: number, noun: string): string => `${grouped(count)} ${noun}${count === 1 ? "" : "s"}`;
 
-/** Writes to stdout. */
+/** Writes text to stdout. Control characters are escaped. */
 export const print = (text: string): void => {
-  process.stdout.write(text.endsWith("\n") ? text : `${text}\n`);
+  process.stdout.write(printable(text.endsWith("\n") ? text : `${text}\n`, process.stdout));
 };
 
 /** Prints a sentence to stderr: wrapped on a terminal, on one line in a pipe, so that it can be searched. */
 export const complain = (sentence: string): void => {
   const { stderr } = process;
-  stderr.write(`${stderr.isTTY ? wrapText(sentence, terminalOf(stderr).width) : sentence}\n`);
+  stderr.write(`${stderr.isTTY ? wrapText(sentence, terminalOf(stderr).width) : escapeControls(sentence)}\n`);
 };
 
 /** Writes one value as JSON to stdout. */

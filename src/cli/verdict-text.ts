@@ -1,6 +1,6 @@
 import type { Outcome, Strength, Verdict } from "../check/index.ts";
 import { propertyNames } from "../lab/property-names.ts";
-import { counted, type Style, type Terminal, wrapText } from "./terminal.ts";
+import { counted, escapeControls, type Style, type Terminal, wrapText } from "./terminal.ts";
 
 const marks: { readonly [K in Outcome]: string } = { holds: "✔", violated: "✘", unknown: "?" };
 const asciiMarks: { readonly [K in Outcome]: string } = { holds: "+", violated: "!", unknown: "?" };
@@ -23,8 +23,8 @@ export const propertyTitle = ({
   text,
 }: Pick<Verdict, "property" | "text"> & { readonly name?: string | undefined }): string => {
   const words = name ?? propertyNames[property] ?? (isInWords(property) ? property : firstClause(text));
-  if (words === "") return property;
-  return isInWords(property) ? words : `${words} (${property})`;
+  if (words === "") return escapeControls(property);
+  return escapeControls(isInWords(property) ? words : `${words} (${property})`);
 };
 
 const sizeOf = ({ runs = 0, states }: Strength, adjective = ""): string =>

@@ -81,11 +81,11 @@ export const startQuorate = (
 const showsProgress =
   'data:text/javascript,process.stderr.isTTY=true;process.stderr.columns=200;process.env.TERM="xterm"';
 
-/** Starts a search, and presses Ctrl-C once its progress line shows a run or a state. */
-export const interruptedSearch = (args: readonly string[]): Promise<Finished> => {
+/** Starts a search, and sends a signal once its progress line shows a run or a state. */
+export const interruptedSearch = (args: readonly string[], signal: NodeJS.Signals = "SIGINT"): Promise<Finished> => {
   const { child, finished } = startQuorate(args, ["--import", showsProgress]);
   child.stderr!.on("data", (chunk: Buffer) => {
-    if (!child.killed && /: [1-9][\d,]* /.test(chunk.toString())) child.kill("SIGINT");
+    if (!child.killed && /: [1-9][\d,]* /.test(chunk.toString())) child.kill(signal);
   });
   return finished;
 };

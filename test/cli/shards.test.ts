@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isOneSentence, quorateHere, scratchFolder } from "./command.ts";
+import { interruptedSearch, isOneSentence, quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();
 const junit = join(folder, "junit.xml");
@@ -48,6 +48,31 @@ describe("a campaign in shards", () => {
     const { status, stderr } = await quorateHere(["merge", holding[0], "--junit", junit]);
     expect([status, stderr]).toEqual([2, expect.stringContaining("interrupted: 2.")]);
     expect(readFileSync(junit, "utf8")).toContain('failures="0" errors="1"');
+  });
+
+  it.each([
+    ["SIGTERM", 143],
+    ["SIGHUP", 129],
+  ] as const)("keeps the runs of a shard that gets %s", async (signal, exitCode) => {
+    const { status, stdout } = await interruptedSearch(
+      "run links/perfect --runs 100000000 --workers 1 --shard 1/1 --json".split(" "),
+      signal,
+    );
+    expect(status).toBe(exitCode);
+    const { runs, missingShards } = await jsonOf("merge", save(stdout));
+    expect([runs > 0, missingShards]).toEqual([true, [1]]);
+  });
+
+  it.each([0, 500])("is reported although a killed shard wrote only %i bytes", async (bytes) => {
+    const torn = save(readFileSync(broken[1]).subarray(0, bytes));
+    const stderr = expect.stringContaining(`${torn} is empty or truncated`);
+    expect(await quorateHere(["merge", torn, broken[0]])).toMatchObject({ status: 1, stderr });
+    expect(await quorateHere(["merge", torn, holding[0]])).toMatchObject({ status: 2, stderr });
+  });
+
+  it("is found by a pattern that the shell did not expand", async () => {
+    for (const [at, path] of holding.entries()) writeFileSync(join(folder, `shard (${at}).json`), readFileSync(path));
+    expect(await jsonOf("merge", join(`${folder}*`, "shard (?).*"))).toMatchObject({ runs: 41 });
   });
 
   it("is read as PowerShell saves it", async () => {

@@ -66,6 +66,23 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
     expect((await violationOf(path)).clause).toContain("no (words.ts:4)");
   });
 
+  it.each(["run", "explore", "lab"])("%s shows its escape sequences as text", async (command) => {
+    const words = JSON.stringify("a\u001b[2J\u001b[31m\u009b\u0007\rb");
+    const { stdout } = await quorateHere([command, project({ "words.ts": `export const words = ${words};` })]);
+    expect(stdout).toContain("a\\u001b[2J");
+    expect(stdout).not.toMatch(/[^\P{Cc}\n]/u);
+  });
+
+  it("a misspelt field gives one warning, and the search runs", () => {
+    const path = project({
+      "mine.ts": quotingScenario.replace("faults:", "windowMS: 5, faults:"),
+      "words.ts": 'export const words = "a";',
+    });
+    const { status, stderr } = quorate(["run", path, "--runs", "20", "--shard", "1/1"]);
+    expect(stderr.match(/"windowMS" is ignored.*"windowMs"/g)).toHaveLength(1);
+    expect(status).toBe(1);
+  });
+
   it("a specification in CommonJS loads the same way", () => {
     const path = project({
       "spec.cts":
@@ -80,6 +97,7 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
   it.each([
     ['import "./gone";', '"./gone" (words.ts:2): there is no such file'],
     ['import "gone";', "install the package"],
+    ["Date.now();", "Date is not available"],
     ['await import("gone");', "gone"],
     ['import "quorate/gone";', '"quorate/gone" is not an entry of quorate'],
     ["const = import.meta;", "(words.ts:2)"],

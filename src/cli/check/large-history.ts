@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { constants } from "node:os";
 import { exitCodeOf } from "../exit-code.ts";
+import { stopSignals } from "../interrupt.ts";
 import { writeJunit } from "../junit.ts";
 import type { OutputFlags } from "../presentation.ts";
 import { print, printJson, terminalOf } from "../terminal.ts";
@@ -79,6 +80,9 @@ export const checkLargeHistory = async (
     stdio: [stdin === undefined ? "inherit" : "pipe", "inherit", "pipe"],
     env: { ...process.env, [marker]: "1" },
   });
+  // Otherwise the child would go on computing after this process has ended.
+  const forward = (signal: NodeJS.Signals): void => void child.kill(signal);
+  for (const name of stopSignals) process.on(name, forward);
   // If the child exits before it has read everything, it reports the reason itself.
   child.stdin?.on("error", () => undefined).end(stdin);
   const errors: Buffer[] = [];
@@ -87,6 +91,7 @@ export const checkLargeHistory = async (
     child.on("error", fail);
     child.on("close", (code, signal) => done({ code, signal }));
   });
+  for (const name of stopSignals) process.off(name, forward);
   const text = Buffer.concat(errors).toString();
   // When the system runs out of memory, it kills the process that uses the most.
   if (signal !== "SIGKILL" && !outOfMemory.test(text)) {

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { shellWord } from "../../node/shell-word.ts";
 import { hasLocalCluster } from "../../service/index.ts";
 import { usage } from "../cli-error.ts";
 import { dataDefault } from "./data-default.ts";
@@ -19,7 +20,7 @@ export const clusterFileOf = ({ cluster, data = dataDefault }: ClusterFlags): st
   if (cluster !== undefined) return cluster;
   if (!hasLocalCluster(data))
     throw usage(
-      `there is no cluster in ${data}: start one with \`npx quorate up --data ${data}\`, or name a cluster file with --cluster`,
+      `there is no cluster in ${data}: start one with \`npx quorate up --data ${shellWord(data)}\`, or name a cluster file with --cluster`,
     );
   return join(data, "cluster.json");
 };

@@ -23,6 +23,7 @@ import { exitCodeOf } from "../exit-code.ts";
 import { writeJunit } from "../junit.ts";
 import { checkOutputFile, writeOutputFile } from "../output-file.ts";
 import { plainTerminal, print, printJson, terminalOf } from "../terminal.ts";
+import { expandWildcards } from "../wildcards.ts";
 
 /** Options of `quorate check`. */
 export interface CheckFlags {
@@ -132,7 +133,8 @@ const checkRecords = (files: readonly SourceFile[], flags: CheckFlags): number =
 };
 
 /** `quorate check`. */
-export const check = async (paths: readonly string[], flags: CheckFlags): Promise<number> => {
+export const check = async (patterns: readonly string[], flags: CheckFlags): Promise<number> => {
+  const paths = expandWildcards(patterns);
   checkOutputFile(flags.html);
   checkOutputFile(flags.junit);
   const stdin = readStdin(paths);

@@ -24,6 +24,7 @@ import {
   type ScenarioReference,
 } from "../search/search-task.ts";
 import { complain, drawingOf, grouped, print, printJson, terminalOf } from "../terminal.ts";
+import { expandWildcards } from "../wildcards.ts";
 import { listBugs } from "./list-bugs.ts";
 
 /** Options of `quorate explore`. */
@@ -153,7 +154,8 @@ const checkBug = (scenario: ScenarioReference, { bug, mutant }: ExploreFlags): v
 };
 
 /** `quorate explore`. */
-export const explore = async (texts: readonly string[], flags: ExploreFlags): Promise<number> => {
+export const explore = async (patterns: readonly string[], flags: ExploreFlags): Promise<number> => {
+  const texts = expandWildcards(patterns);
   checkOutputFile(flags.trace);
   if (texts.length > 1)
     for (const name of ["trace", "goal", "stages", "mutant", "bug"] as const)

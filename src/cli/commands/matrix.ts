@@ -21,6 +21,7 @@ import type { CellReport, CellTask, ScenarioReference } from "../search/search-t
 import { jobsOf, type Shard } from "../shards/shard.ts";
 import { shardJson } from "../shards/shard-file.ts";
 import { complain, drawingOf } from "../terminal.ts";
+import { expandWildcards } from "../wildcards.ts";
 
 /** Options of `quorate matrix`. */
 export interface MatrixFlags {
@@ -201,7 +202,7 @@ const reportFailures = (cells: readonly CellReport[], failures: readonly CliErro
 /** `quorate matrix`. */
 export const matrix = async (texts: readonly string[], flags: MatrixFlags): Promise<number> => {
   checkOutputFile(flags.junit);
-  const subjects = await subjectsOf(texts, flags);
+  const subjects = await subjectsOf(expandWildcards(texts), flags);
   const all = placesOf(subjects, flags.all ?? false, flags.set ?? {});
   const places = jobsOf(all, flags.shard);
   const { cells: found, failures, interrupted } = await searchPlaces(places, flags);

@@ -9,6 +9,7 @@ import { mergeRuns } from "../shards/merge-runs.ts";
 import { interleaved } from "../shards/shard.ts";
 import { readShards, type ShardRecord, type ShardResult } from "../shards/shard-file.ts";
 import { complain } from "../terminal.ts";
+import { expandWildcards } from "../wildcards.ts";
 import { mutantsPresentation } from "./mutants.ts";
 
 /** Options of `quorate merge`. */
@@ -38,7 +39,7 @@ const missingOf = (shards: readonly ShardRecord[]): readonly number[] => {
 /** `quorate merge`. */
 export const merge = (paths: readonly string[], flags: MergeFlags): number => {
   checkOutputFile(flags.junit);
-  const shards = readShards(paths);
+  const shards = readShards(expandWildcards(paths));
   const whole = merged(
     shards.map(({ result }) => result),
     flags.markdown ?? false,

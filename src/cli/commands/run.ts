@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { availableParallelism } from "node:os";
 import type { SystemModel } from "../../model/index.ts";
 import { runsToCover } from "../../simulate/fault-coverage.ts";
 import { usage } from "../cli-error.ts";
@@ -11,6 +10,7 @@ import { type OutputFlags, present } from "../presentation.ts";
 import { type FileArguments, fileArguments, runPresentation } from "../report.ts";
 import { scenarioArgument, stepSecondsFor, upgradedFrom } from "../scenario-argument.ts";
 import { bugNamed } from "../search/bugs.ts";
+import { defaultWorkers } from "../search/default-workers.ts";
 import { describeReference } from "../search/describe-reference.ts";
 import { scenarioOf } from "../search/load-scenario.ts";
 import { outcomeOf } from "../search/outcome.ts";
@@ -78,8 +78,11 @@ const shardOf = ({ shard, seed, runs }: RunFlags): Partial<Pick<RunTask, "seed" 
   return seedsOf(seed, runs, shard);
 };
 
-const teamOf = ({ workers = availableParallelism(), exhaustive }: RunFlags): RunTask["team"] =>
-  workers === 1 || exhaustive === true ? undefined : { name: randomUUID(), workers };
+/** Workers of one campaign poll a BroadcastChannel, which Deno does not support. */
+const canShareRuns = !("deno" in process.versions);
+
+const teamOf = ({ workers = defaultWorkers(), exhaustive }: RunFlags): RunTask["team"] =>
+  workers === 1 || !canShareRuns || exhaustive === true ? undefined : { name: randomUUID(), workers };
 
 const taskOf = (scenario: ScenarioReference, flags: RunFlags): RunTask => ({
   kind: "run",
@@ -123,8 +126,7 @@ const saveTest = ({ savedRun, verdicts }: RunReport, path: string): void => {
 };
 
 /** What all shards of a campaign have in common. A user's file counts by its content. */
-const campaignOf = async (scenario: ScenarioReference, report: RunReport, flags: RunFlags): Promise<unknown> => {
-  const { replayId } = await describeReference(scenario, {}, flags.stepSeconds);
+const campaignOf = (replayId: string, report: RunReport, flags: RunFlags): unknown => {
   const parameters = Object.entries(report.parameters).sort();
   return [replayId, report.scenario, report.model, parameters, flags.bug, flags.seed, flags.runs];
 };
@@ -137,10 +139,12 @@ export const run = async (text: string, flags: RunFlags): Promise<number> => {
   // A misspelt name fails at once, without a search. The bugs of a file are known once it is loaded.
   if (flags.bug !== undefined && scenario.kind === "id") bugNamed(scenarioOf(scenario.id), flags.bug);
   if (typeof flags.story === "string" && scenario.kind === "id") storyNamed(scenarioOf(scenario.id), flags.story);
+  // Before the search, since the file may be edited while it runs.
+  const described = flags.shard && (await describeReference(scenario, {}, flags.stepSeconds));
   const { report, interrupted } = await search(taskOf(scenario, flags), stepSecondsFor(scenario, flags.stepSeconds));
   if (flags.saveTest !== undefined) saveTest(report, flags.saveTest);
   const file = scenario.kind === "file" ? fileArguments(text, flags.upgradeFrom) : undefined;
-  const campaign = flags.shard && (await campaignOf(scenario, report, flags));
+  const campaign = described && campaignOf(described.replayId, report, flags);
   const result = { kind: "run", report: { ...report, trace: undefined, savedRun: undefined }, file } as const;
   return finishReport(report, interrupted, flags, file, shardJson(flags.shard, campaign, interrupted, result));
 };

@@ -1,9 +1,10 @@
-import { once } from "node:events";
 import { closeSync, existsSync, openSync, readSync, statSync } from "node:fs";
 import { findScenario } from "../../lab/index.ts";
 import { traceFormat } from "../../model/index.ts";
 import { parseReplay } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
+import { StopRequest } from "../cluster/stop-request.ts";
+import { stopSignals } from "../interrupt.ts";
 import { quoteBack } from "../nearest.ts";
 import { scenarioArgument } from "../scenario-argument.ts";
 import { compileScenarioFile } from "../studio-modules.ts";
@@ -83,13 +84,6 @@ const startOf = (text: string | undefined, file: string | undefined): Start => {
   );
 };
 
-/** Waits for Ctrl-C or SIGTERM. */
-const untilStopped = async (): Promise<void> => {
-  const waiting = new AbortController();
-  await Promise.race(["SIGINT", "SIGTERM"].map((name) => once(process, name, { signal: waiting.signal })));
-  waiting.abort();
-};
-
 /** `quorate studio`. */
 export const studio = async (
   text: string | undefined,
@@ -102,10 +96,11 @@ export const studio = async (
     if (thrown.code === "EADDRINUSE") throw usage(`port ${port} is in use: name another one with --port.`);
     throw thrown;
   });
+  using stop = new StopRequest(stopSignals);
   const address = hash === "" ? url : `${url}#${hash}`;
   if (json === true) printJson({ url: address });
   else print(`The studio is at ${address}\nStop it with Ctrl-C.`);
-  await untilStopped();
+  await stop.received;
   server.closeAllConnections();
   server.close();
   return 0;

@@ -5,6 +5,7 @@ import { type Belief, isMember, type MemberStatus, type SwimMessage, swim } from
 import { CliError } from "../cli-error.ts";
 import { StopRequest } from "../cluster/stop-request.ts";
 import { exitUnavailable } from "../exit-code.ts";
+import { stopSignals } from "../interrupt.ts";
 import { beliefTable } from "../swim/belief-table.ts";
 import { openSwimSocket } from "../swim/swim-socket.ts";
 import { complain, print, printJson, terminalOf } from "../terminal.ts";
@@ -59,7 +60,7 @@ export const swimJoin = async (
   const { periodMs, selection, json = false } = flags;
   const socket = await openSwimSocket(flags.port);
   const self = socket.port;
-  using stop = new StopRequest(["SIGINT", "SIGTERM"]);
+  using stop = new StopRequest(stopSignals);
   if (flags.stopOnStdinEnd === true) stop.watchInput();
   const lonely = setTimeout(
     () => {

@@ -1,6 +1,7 @@
 import type { Server } from "node:http";
 import { relative, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { shellWord } from "../../node/shell-word.ts";
 import {
   addressText,
   type ClusterFile,
@@ -144,7 +145,7 @@ const relativePath = (path: string): string => {
 
 const tryText = (cluster: LocalCluster, paint: Paint): string => {
   const folder = relativePath(cluster.directory);
-  const data = folder === dataDefault ? "" : ` --data ${folder}`;
+  const data = folder === dataDefault ? "" : ` --data ${shellWord(folder)}`;
   const lines: readonly string[] = machineOf(cluster)
     ? [`npx quorate status${data}`]
     : [`npx quorate kv put${data} greeting hello`, `npx quorate kv get${data} greeting`, `npx quorate status${data}`];

@@ -1,9 +1,9 @@
-import { availableParallelism } from "node:os";
 import { makePulse, pulseStop, WorkerLostError } from "../../node/worker-pool.ts";
 import { CliError } from "../cli-error.ts";
 import { exitFault } from "../exit-code.ts";
 import { Interrupt } from "../interrupt.ts";
 import { duration, ProgressLine } from "../progress.ts";
+import { defaultWorkers } from "./default-workers.ts";
 import { reportOf } from "./search.ts";
 import { searchPool } from "./search-pool.ts";
 import type { SearchNote, SearchTask } from "./search-task.ts";
@@ -31,7 +31,7 @@ export interface Searches<Job, Report> {
     pulse: Int32Array,
     note: SearchNote | undefined,
   ) => Report | undefined;
-  /** Maximum workers. Default: one per core. */
+  /** Maximum workers. Default: `defaultWorkers`. */
   readonly workers?: number | undefined;
   /** The progress text if there is only one job. */
   readonly progressOf?: (job: Job, pulse: Int32Array, elapsedSeconds: number) => string;
@@ -40,8 +40,7 @@ export interface Searches<Job, Report> {
 }
 
 /** The workers for a number of jobs. */
-export const workersFor = (jobs: number, most: number = availableParallelism()): number =>
-  Math.max(1, Math.min(most, jobs));
+export const workersFor = (jobs: number, most: number = defaultWorkers()): number => Math.max(1, Math.min(most, jobs));
 
 /** One run over all jobs. */
 class Crew<Job, Report> {
@@ -126,7 +125,7 @@ class Crew<Job, Report> {
     }
   }
 
-  /** The report of a search; undefined if Ctrl-C ended it. */
+  /** The report of a search; undefined if a signal ended it. */
   async #report(job: Job, share: number | undefined, pulse: Int32Array): Promise<Report | undefined> {
     const { taskOf, onLost, silenceMsMaxOf } = this.#searches;
     const task = taskOf(job, share);
@@ -141,7 +140,7 @@ class Crew<Job, Report> {
       return reportOf<Report>(await this.#pool.run(task, { pulse, silenceMsMax, onNote, ...locating }));
     } catch (thrown) {
       if (!(thrown instanceof WorkerLostError)) throw thrown;
-      // What was found before Ctrl-C stays found.
+      // What was found before a signal stays found.
       if (this.stopped && note?.found === undefined) return undefined;
       const report = onLost?.(job, task, thrown, pulse, note);
       if (report === undefined) throw new CliError(exitFault, `a search was lost: ${thrown.message}`);
@@ -150,7 +149,7 @@ class Crew<Job, Report> {
   }
 }
 
-/** Runs searches on a few workers. Returns true if Ctrl-C ended them early. */
+/** Runs searches on a few workers. Returns true if a signal ended them early. */
 export const searchAll = async <Job, Report>(searches: Searches<Job, Report>): Promise<boolean> => {
   if (searches.jobs.length === 0) return false;
   const crew = new Crew(searches);

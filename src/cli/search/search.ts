@@ -28,7 +28,7 @@ export const reportOf = <Report>(answer: unknown): Report => {
   throw new CliError(exitCode, at === undefined ? message : `${message} (at ${at})`);
 };
 
-/** A report, and whether Ctrl-C ended the search early. */
+/** A report, and whether a signal ended the search early. */
 export interface Searched {
   readonly report: RunReport;
   readonly interrupted: boolean;
@@ -56,7 +56,7 @@ type Ended =
       readonly interrupted: boolean;
     };
 
-/** Runs one task in its own worker, shows progress on a terminal, and returns the results so far on Ctrl-C. */
+/** Runs one task in its own worker, shows progress on a terminal, and returns the results so far on a signal. */
 const attempt = async (task: RunTask | ReplayTask, stepSeconds: number): Promise<Ended> => {
   const pulse = makePulse();
   const pool = searchPool(1);

@@ -1,10 +1,12 @@
 import { createHash } from "node:crypto";
+import { readFileSync, statSync } from "node:fs";
 import { readJsonFile } from "../../service/json-file.ts";
 import { usage } from "../cli-error.ts";
 import { codeVersion } from "../code-version.ts";
 import type { MatrixResult } from "../matrix-report.ts";
 import type { FileArguments } from "../report.ts";
 import type { MutantReport, RunReport } from "../search/search-task.ts";
+import { complain } from "../terminal.ts";
 import type { Shard } from "./shard.ts";
 
 /** What a shard found. */
@@ -54,8 +56,32 @@ const readShard = (path: string): ShardRecord => {
   return record;
 };
 
-/** Reads the shards of one search, in their order. Refuses a shard of another search, and a shard given twice. */
-export const readShards = (paths: readonly string[]): readonly ShardRecord[] => {
+/** A shard that was killed, or whose disk was full, leaves nothing or the beginning of its JSON. */
+const isUnfinished = (path: string): boolean => {
+  try {
+    // A pipe can be read only once.
+    if (!statSync(path).isFile()) return false;
+    // Only ASCII, so that the encoding does not matter.
+    const text = readFileSync(path, "latin1")
+      .replaceAll(/[^\n -~]/g, "")
+      .trim();
+    return text === "" || (`${text}\n`.startsWith("{\n") && !text.includes("\n}"));
+  } catch {
+    // `readShard` reports a file that cannot be read.
+    return false;
+  }
+};
+
+/**
+ * Reads the shards of one search, in their order. Refuses a shard of another search, and a shard given twice. Unfinished
+ * files are skipped, so that they do not hide the findings of the others.
+ */
+export const readShards = (given: readonly string[]): readonly ShardRecord[] => {
+  const unfinished = new Set(given.filter(isUnfinished));
+  // If no file is left, reading the first one names the cause.
+  if (given.every((path) => unfinished.has(path))) unfinished.clear();
+  for (const path of unfinished) complain(`quorate: ${path} is empty or truncated: its shard counts as missing.`);
+  const paths = given.filter((path) => !unfinished.has(path));
   const records = paths.map(readShard);
   const seen = new Map<number, string>();
   for (const [at, { index, search }] of records.entries()) {
