@@ -1,3 +1,5 @@
+import { closeSync } from "node:fs";
+import { isatty } from "node:tty";
 import { missing } from "./cli-error.ts";
 import { packageRunner } from "./cluster/package-runner.ts";
 import { exitFault } from "./exit-code.ts";
@@ -21,6 +23,14 @@ const endWithoutReader = (): void => {
   });
 };
 
+/** At exit Node restores the settings of its terminal, and aborts if that has hung up. It skips closed descriptors. */
+const closeLostTerminalAtExit = (): void => {
+  const terminals = [0, 1, 2].filter((descriptor) => isatty(descriptor));
+  process.on("exit", () => {
+    for (const descriptor of terminals) if (!isatty(descriptor)) closeSync(descriptor);
+  });
+};
+
 const [, , command] = process.argv;
 if (["serve", "up", "lock", "elect"].includes(command ?? "")) packageRunner();
 // See bin/quorate.mjs; needed here too, for replicas that `quorate up` starts.
@@ -28,6 +38,7 @@ if (command === "serve") process.on("SIGHUP", () => undefined);
 process.on("uncaughtException", (thrown) => void (isUnnamedConnectError(thrown) || end(thrown)));
 process.on("unhandledRejection", end);
 endWithoutReader();
+closeLostTerminalAtExit();
 // Imported here, so that a failure to load is reported like any other error.
 const { runCommandLine } = await import("./command-line.ts");
 process.exitCode = withSignalNumber(await runCommandLine(process.argv.slice(2)));

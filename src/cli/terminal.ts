@@ -35,7 +35,7 @@ const codes: { readonly [K in Style]: readonly [number, number] } = {
 const control = /[^\P{Cc}\n\t]/gu;
 /** The sequences that `painter` and diagrams write. None of them moves the cursor or hides text. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these sequences begin with ESC.
-const ownStyle = /(\u001b\[(?:0;)?(?:[012]|22|3[123569])m)/;
+const ownStyle = /(\u001b\[(?:0;)?(?:[012]|22|3[123569])?m)/;
 
 /** Shows control characters as text, in a form that keeps JSON strings valid. */
 export const escapeControls = (text: string): string =>

@@ -73,6 +73,20 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
     expect(stdout).not.toMatch(/[^\P{Cc}\n]/u);
   });
 
+  it("on a terminal only its own escape sequences are escaped, not the colours of the report", () => {
+    const env = {
+      NODE_OPTIONS: "--import=data:text/javascript,process.stdout.isTTY=true",
+      NO_COLOR: "",
+      TERM: "xterm",
+    };
+    const { stdout } = quorate(["run", project({ "words.ts": 'export const words = "a\\x1b[8m";' }), "--runs", "1"], {
+      env,
+    });
+    expect(stdout).toContain("\u001b[31m");
+    expect(stdout).not.toContain("\u001b[8m");
+    expect(new Set(stdout.match(/\\u001b.*?m/g))).toEqual(new Set(["\\u001b[8m"]));
+  });
+
   it("a misspelt field gives one warning, and the search runs", () => {
     const path = project({
       "mine.ts": quotingScenario.replace("faults:", "windowMS: 5, faults:"),

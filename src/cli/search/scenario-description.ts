@@ -1,6 +1,7 @@
 import type { AnyProperty } from "../../check/index.ts";
 import { counterexampleCommand } from "../../lab/commands.ts";
 import type { SystemModel } from "../../model/index.ts";
+import { shellWord } from "../../node/shell-word.ts";
 import {
   dialDefinitions,
   dialNames,
@@ -94,7 +95,7 @@ export const describeScenario = ({ scenario, replayId, file }: Loaded, set: Sett
   return {
     id,
     replayId,
-    command: `run ${file ?? id}`,
+    command: `run ${shellWord(file ?? id)}`,
     rows,
     title,
     about,
@@ -111,12 +112,12 @@ export const describeScenario = ({ scenario, replayId, file }: Loaded, set: Sett
     dials: describedDials(parameters, prepared),
     stories: storiesOf(scenario).map(({ title: story, name }) => ({
       title: story,
-      command: `run ${file ?? id} --story${name === undefined ? "" : ` ${name}`}`,
+      command: `run ${shellWord(file ?? id)} --story${name === undefined ? "" : ` ${name}`}`,
     })),
     counterexamples: counterexamples.map((counterexample) => ({
       change: counterexample.change,
       violates: counterexample.violates,
-      command: counterexampleCommand(file ?? id, counterexample),
+      command: counterexampleCommand(shellWord(file ?? id), counterexample),
     })),
   };
 };
