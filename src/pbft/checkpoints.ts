@@ -1,7 +1,10 @@
 import { clone, type NodeId, type Signed } from "../model/index.ts";
 import type { Checkpoint } from "./messages.ts";
-import { lowWatermark, multicast, type PbftIO, type PbftState, type Settings } from "./state.ts";
+import { hasSigners, lowWatermark, multicast, type PbftIO, type PbftState, type Settings } from "./state.ts";
 import { replicatedOf, storeCheckpoint } from "./storage.ts";
+
+/** Signatures of checkpoints that are kept for each replica, so that a faulty one can't fill the memory. */
+const signaturesMax = 4;
 
 /** Signs the state that this replica has now. */
 export const takeCheckpoint = (s: PbftState, io: PbftIO, settings: Settings): void => {
@@ -19,6 +22,8 @@ export const takeCheckpoint = (s: PbftState, io: PbftIO, settings: Settings): vo
   }
   s.snapshots.push({ sequence, content });
   if (sequence === stable.sequence) return storeCheckpoint(s, io);
+  // The signature promises this state to others. Once it is stable, no new view orders the batches before it again.
+  io.disk.unstable.append({ sequence, content });
   const checkpoint = io.sign<Checkpoint>({ sequence, digest });
   multicast(settings, io, { kind: "checkpoint", checkpoint });
   receiveCheckpoint(s, io, settings, checkpoint);
@@ -27,16 +32,14 @@ export const takeCheckpoint = (s: PbftState, io: PbftIO, settings: Settings): vo
 /** Whether signatures of a quorum stand behind one checkpoint. The initial state needs none. */
 export const isProven = (
   io: PbftIO,
-  { replicas, quorum }: Settings,
+  settings: Settings,
   { sequence, digest }: Checkpoint,
   proof: readonly Signed<Checkpoint>[],
 ): boolean =>
-  sequence === 0 ||
-  (new Set(proof.map(({ signer }) => signer)).size >= quorum &&
-    proof.every(
-      (one) =>
-        replicas.includes(one.signer) && one.body.sequence === sequence && one.body.digest === digest && io.verify(one),
-    ));
+  sequence === 0
+    ? digest === "" && proof.length === 0
+    : hasSigners(settings, proof, settings.quorum) &&
+      proof.every((one) => one.body.sequence === sequence && one.body.digest === digest && io.verify(one));
 
 /** A checkpoint that a quorum signed is stable: what lies before it is not needed any more. */
 export const receiveCheckpoint = (
@@ -49,11 +52,11 @@ export const receiveCheckpoint = (
   const isNew = s.checkpoints.every(({ signer, body }) => signer !== checkpoint.signer || body.sequence !== sequence);
   if (sequence <= s.stable.sequence || !isNew || !settings.replicas.includes(checkpoint.signer)) return;
   if (!io.verify(checkpoint)) return;
-  // One signature a replica and checkpoint, and few checkpoints: a faulty replica can't fill the memory.
+  // The highest ones stay, so that replays of older signatures can't displace them.
+  const ofSigner = [...s.checkpoints.filter(({ signer }) => signer === checkpoint.signer), checkpoint];
   s.checkpoints = [
     ...s.checkpoints.filter(({ signer }) => signer !== checkpoint.signer),
-    ...s.checkpoints.filter(({ signer }) => signer === checkpoint.signer).slice(-3),
-    checkpoint,
+    ...ofSigner.sort((a, b) => a.body.sequence - b.body.sequence).slice(-signaturesMax),
   ];
   const proof = s.checkpoints.filter(({ body }) => body.sequence === sequence && body.digest === digest);
   if (proof.length >= settings.quorum || settings.bug === "checkpoint-without-quorum")

@@ -13,6 +13,7 @@ import {
   type Slot,
   slotAt,
   timeRequests,
+  type Vote,
 } from "./state.ts";
 import { store } from "./storage.ts";
 
@@ -31,6 +32,8 @@ export const receiveRequest = (
   const { client, timestamp } = request.body;
   const last = s.replicated.replies.get(client);
   if (last !== undefined && timestamp < last.timestamp) return;
+  // A faulty backup could spoil the codes for the other backups, which would then refuse the batch of a correct primary.
+  if (from !== null && !settings.isTransferable(request)) return;
   if (!isGenuine(io, request)) return io.note("refuses a request whose client can't be verified", client);
   if (last?.timestamp === timestamp) {
     // Executed already: the reply was lost, or came from too few.
@@ -151,15 +154,16 @@ export const receivePrePrepare = (
   const slot = s.isInView && view === s.view ? slotAt(s, settings, sequence) : null;
   if (slot === null || !fitsNewView(s, order.body)) return;
   if (slot.order !== null && slot.order.body.digest !== digest) {
-    if (settings.bug === "second-pre-prepare") forgetOrder(slot);
+    if (settings.bug === "second-pre-prepare") forgetOrder(slot, view + 1);
     else return;
   }
-  if (slot.order !== null && slot.batches.has(digest)) return;
+  if (slot.order !== null && slot.batches.get(digest)?.isGenuine) return;
   if (settings.digestOf(batch) !== digest || !isValidOrder(io, settings, order))
     return io.note("refuses what the primary did not order", sequence);
-  // It may be known from an earlier view.
-  if (!slot.batches.has(digest))
-    slot.batches.set(digest, { batch, isGenuine: batch.every((request) => isGenuine(io, request)) });
+  // The orders of a new view follow from certificates, so correct replicas have verified their requests.
+  const isVerified =
+    slot.batches.get(digest)?.isGenuine || s.newView?.body.orders.some(({ body }) => body.sequence === sequence);
+  slot.batches.set(digest, { batch, isGenuine: isVerified || batch.every((request) => isGenuine(io, request)) });
   acceptOrder(s, io, settings, order);
 };
 
@@ -175,7 +179,7 @@ export const acceptOrder = (s: PbftState, io: PbftIO, settings: Settings, order:
 export const receivePrepare = (s: PbftState, io: PbftIO, settings: Settings, order: Signed<Order>): void => {
   const { phase, view, sequence } = order.body;
   const isBackup = settings.replicas.includes(order.signer) && order.signer !== primaryOf(settings, view);
-  if (phase !== "prepare" || view !== s.view || !isBackup) return;
+  if (phase !== "prepare" || view !== s.view || !isBackup || order.signer === io.self) return;
   const slot = slotAt(s, settings, sequence);
   // Later ones would prove nothing new.
   if (slot === null || slot.isPrepared || slot.prepares.some(({ signer }) => signer === order.signer)) return;
@@ -194,7 +198,7 @@ export const receiveCommit = (
 ): void => {
   const slot = view === s.view ? slotAt(s, settings, sequence) : null;
   if (slot === null || slot.commits.some((commit) => commit.from === from)) return;
-  slot.commits.push({ from, digest });
+  slot.commits.push({ from, view, digest });
   advance(s, io, settings, slot);
 };
 
@@ -217,9 +221,9 @@ export const receiveBatch = (
   execute(s, io, settings);
 };
 
-/** Whether a prepare or a commit counts for a batch. */
-const isVoteFor = ({ bug }: Settings, vote: { readonly digest: string }, digest: string | null): boolean =>
-  vote.digest === digest || bug === "counts-any-vote";
+/** Whether a prepare or a commit counts for an order. */
+const isVoteFor = ({ bug }: Settings, vote: Vote, { view, digest }: Order): boolean =>
+  vote.view === view && (vote.digest === digest || bug === "counts-any-vote");
 
 /** Goes as far with a sequence number as the messages allow: accepted, prepared, committed, executed. */
 export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot): void => {
@@ -228,7 +232,7 @@ export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot
   const { digest, view } = order.body;
   const known = slot.batches.get(digest);
   if (known === undefined) return;
-  const agreeing = (): Signed<Order>[] => slot.prepares.filter(({ body }) => isVoteFor(settings, body, digest));
+  const agreeing = (): Signed<Order>[] => slot.prepares.filter(({ body }) => isVoteFor(settings, body, order.body));
   // A client may give message authentication codes that only some replicas can check. The primary and f backups vouch for
   // its request: one of them is correct.
   if (!known.isGenuine && agreeing().length >= settings.f) known.isGenuine = true;
@@ -248,7 +252,7 @@ export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot
     slot.isPrepared = true;
     slot.certificate = { order, prepares };
     store(slot, io, { kind: "prepared", certificate: slot.certificate });
-    slot.commits.push({ from: io.self, digest });
+    slot.commits.push({ from: io.self, view, digest });
     multicast(settings, io, { kind: "commit", view, sequence, digest });
   }
   execute(s, io, settings);
@@ -259,9 +263,10 @@ export const claimedDigest = ({ claims }: Slot, { f }: Settings): string | null 
   claims.find(({ digest }) => claims.filter((other) => other.digest === digest).length > f)?.digest ?? null;
 
 const committedDigest = (slot: Slot, settings: Settings): string | null => {
-  const digest = slot.isPrepared ? slot.order!.body.digest : null;
-  const isCommitted = slot.commits.filter((commit) => isVoteFor(settings, commit, digest)).length >= settings.quorum;
-  return isCommitted ? digest : claimedDigest(slot, settings);
+  const order = slot.isPrepared ? slot.order!.body : null;
+  const isCommitted =
+    order !== null && slot.commits.filter((commit) => isVoteFor(settings, commit, order)).length >= settings.quorum;
+  return isCommitted ? order.digest : claimedDigest(slot, settings);
 };
 
 /** Another replica has executed a batch. This one may be outside of the view in which the others agreed on it. */

@@ -167,7 +167,7 @@ export const pbftReplica = <State, Operation, Result>(
   const module: PbftReplica<unknown, unknown> = {
     name: "PBFT replica",
     source: "Castro and Liskov 1999, section 4",
-    disk: { view: null, checkpoint: null, log: "log" },
+    disk: { view: null, checkpoint: null, log: "log", unstable: "log" },
     init: () => newReplica(settings),
     start(s, io) {
       recover(s, io, settings);

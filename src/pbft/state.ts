@@ -49,7 +49,13 @@ export interface KnownBatch {
   isGenuine: boolean;
 }
 
-/** What a replica knows of one sequence number. All but the certificate and its batch is of the present view. */
+/** What a prepare or a commit is for. A quorum consists of votes of one view. */
+export interface Vote {
+  readonly view: number;
+  readonly digest: string;
+}
+
+/** What a replica knows of one sequence number. The order and the votes are those of the present view. */
 export interface Slot {
   readonly sequence: number;
   /** What the primary ordered. */
@@ -59,14 +65,17 @@ export interface Slot {
   /** Also those that came before the order. */
   prepares: Signed<Order>[];
   isPrepared: boolean;
-  commits: { readonly from: NodeId; readonly digest: string }[];
+  commits: (Vote & { readonly from: NodeId })[];
   /** What other replicas say that they have executed. It holds in every view. */
   claims: { readonly from: NodeId; readonly digest: string }[];
   /** What this replica has executed. */
   executedAs: string | null;
   /** The proof that a batch is prepared, of the latest view in which one was. It outlives the view. */
   certificate: PreparedCertificate | null;
-  /** By digest, the batches of the order and of the certificate. */
+  /**
+   * By digest: at most one batch for each view, and the executed one. All stay until a stable checkpoint covers this
+   * number, because a faulty replica may hide the only certificate for a batch and show it in any later view change.
+   */
   batches: Map<string, KnownBatch>;
   /** Index of the first stored entry about this number. */
   storedAt: number | null;
@@ -203,7 +212,13 @@ export interface PbftSpec<Operation, Result> extends Spec {
   provides: ReplicaService<Operation, Result>;
   uses: { replicas: Links<ReplicaMessage<Operation>> };
   state: PbftState;
-  disk: { view: StoredView | null; checkpoint: StoredCheckpoint | null; log: { readonly log: StoredEntry } };
+  disk: {
+    view: StoredView | null;
+    checkpoint: StoredCheckpoint | null;
+    log: { readonly log: StoredEntry };
+    /** The states of checkpoints that this replica has signed and that are not yet stable. */
+    unstable: { readonly log: Snapshot };
+  };
   /** A request waits for too long; a new view does not begin; it is time to report the progress, or to propose a batch. */
   timers: { suspect: []; newView: []; progress: []; gather: [] };
 }
@@ -269,10 +284,18 @@ export const slotAt = (s: PbftState, { windowSize }: Settings, sequence: number)
   return slot;
 };
 
-/** Forgets the order of a slot and the votes on it. Its certificate stays. */
-export const forgetOrder = (slot: Slot): void => {
-  Object.assign(slot, { order: null, isAccepted: false, prepares: [], isPrepared: false, commits: [] });
+/** Forgets the order of a slot, and the votes of views before `view`. Its certificate and its batches stay. */
+export const forgetOrder = (slot: Slot, view: number): void => {
+  Object.assign(slot, { order: null, isAccepted: false, isPrepared: false });
+  slot.prepares = slot.prepares.filter(({ body }) => body.view >= view);
+  slot.commits = slot.commits.filter((commit) => commit.view >= view);
 };
+
+/** Whether at least `count` replicas signed, each once. Repetitions would let a faulty replica inflate a valid proof. */
+export const hasSigners = ({ replicas }: Settings, signed: readonly Signed<unknown>[], count: number): boolean =>
+  signed.length >= count &&
+  signed.every(({ signer }) => replicas.includes(signer)) &&
+  new Set(signed.map(({ signer }) => signer)).size === signed.length;
 
 /** The slots in the order of their numbers. */
 export const slotsOf = (s: PbftState): readonly Slot[] => [...s.slots.values()].sort((a, b) => a.sequence - b.sequence);

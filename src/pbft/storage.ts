@@ -1,4 +1,4 @@
-import type { Order } from "./messages.ts";
+import type { Checkpoint, Order } from "./messages.ts";
 import {
   type PbftIO,
   type PbftState,
@@ -30,6 +30,8 @@ export const storeCheckpoint = (s: PbftState, io: PbftIO): void => {
   let first = io.disk.log.end;
   for (const { storedAt } of slots.values()) if (storedAt !== null && storedAt < first) first = storedAt;
   io.disk.log.cutBefore(first);
+  const { unstable } = io.disk;
+  unstable.cutBefore(unstable.end - snapshots.filter(({ sequence }) => sequence > stable.sequence).length);
 };
 
 /** The state with the content of a checkpoint. */
@@ -39,7 +41,7 @@ export const replicatedOf = ({ application }: Settings, content: unknown): Repli
 };
 
 /**
- * After a restart: the stable checkpoint, the view, and what was sent in it. Which later batches were committed is not
+ * After a restart: the checkpoints, the view, and what was sent in it. Which later batches were committed is not
  * stored. The others send their commits again.
  */
 export const recover = (s: PbftState, io: PbftIO, settings: Settings): void => {
@@ -48,11 +50,24 @@ export const recover = (s: PbftState, io: PbftIO, settings: Settings): void => {
   if (checkpoint.value !== null) {
     const { stable, proof, content } = checkpoint.value;
     if (stable.sequence >= s.stable.sequence) Object.assign(s, { stable, proof });
-    Object.assign(s, { executed: stable.sequence, replicated: replicatedOf(settings, content) });
     s.snapshots = [{ sequence: stable.sequence, content }];
   }
+  recoverUnstable(s, io, settings);
+  const latest = s.snapshots.at(-1);
+  if (latest !== undefined)
+    Object.assign(s, { executed: latest.sequence, replicated: replicatedOf(settings, latest.content) });
   s.proposed = s.stable.sequence;
   for (let index = log.first; index < log.end; index++) recoverEntry(s, io, settings, log.at(index), index);
+};
+
+const recoverUnstable = (s: PbftState, io: PbftIO, { digestOf }: Settings): void => {
+  const { unstable } = io.disk;
+  for (let index = unstable.first; index < unstable.end; index++) {
+    const { sequence, content } = unstable.at(index);
+    if (sequence <= (s.snapshots.at(-1)?.sequence ?? 0)) continue;
+    s.snapshots.push({ sequence, content });
+    if (sequence > s.stable.sequence) s.checkpoints.push(io.sign<Checkpoint>({ sequence, digest: digestOf(content) }));
+  }
 };
 
 const recoverEntry = (s: PbftState, io: PbftIO, settings: Settings, entry: StoredEntry, index: number): void => {
@@ -73,6 +88,6 @@ const recoverEntry = (s: PbftState, io: PbftIO, settings: Settings, entry: Store
     slot.certificate = entry.certificate;
     if (!isPresent) return;
     Object.assign(slot, { isPrepared: true, prepares: [...entry.certificate.prepares] });
-    slot.commits = [{ from: io.self, digest }];
+    slot.commits = [{ from: io.self, view, digest }];
   }
 };

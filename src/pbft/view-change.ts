@@ -4,6 +4,7 @@ import type { NewView, Order, PreparedCertificate, ViewChange } from "./messages
 import { acceptOrder, isValidOrder, orderOf } from "./normal-case.ts";
 import {
   forgetOrder,
+  hasSigners,
   multicast,
   type PbftIO,
   type PbftState,
@@ -20,6 +21,7 @@ import { storeView } from "./storage.ts";
 export const changeView = (s: PbftState, io: PbftIO, settings: Settings, view: number): void => {
   s.view = view;
   s.isInView = false;
+  for (const slot of s.slots.values()) forgetOrder(slot, view);
   storeView(s, io);
   timeRequests(s, io, settings);
   s.isTimingView = false;
@@ -37,11 +39,10 @@ const isPrepared = (io: PbftIO, settings: Settings, { order, prepares }: Prepare
   const { view, sequence, digest } = order.body;
   return (
     isValidOrder(io, settings, order) &&
-    1 + new Set(prepares.map(({ signer }) => signer)).size >= settings.quorum &&
+    hasSigners(settings, prepares, settings.quorum - 1) &&
     prepares.every(
       (one) =>
         one.signer !== order.signer &&
-        settings.replicas.includes(one.signer) &&
         one.body.phase === "prepare" &&
         one.body.view === view &&
         one.body.sequence === sequence &&
@@ -57,6 +58,8 @@ const isValidChange = (s: PbftState, io: PbftIO, settings: Settings, change: Sig
     order.body.view < view &&
     order.body.sequence > stable.sequence &&
     order.body.sequence <= stable.sequence + settings.windowSize;
+  // A correct primary repeats this message in its new view, so its size must be bounded.
+  const isOneForEachNumber = new Set(prepared.map(({ order }) => order.body.sequence)).size === prepared.length;
   // What came before by itself, and comes again in a new view, is verified once.
   if (s.viewChanges.some((known) => known.signer === change.signer && equal(known, change))) return true;
   return (
@@ -64,7 +67,8 @@ const isValidChange = (s: PbftState, io: PbftIO, settings: Settings, change: Sig
     io.verify(change) &&
     isProven(io, settings, stable, proof) &&
     (settings.bug === "view-change-without-certificates" ||
-      prepared.every((certificate) => isInWindow(certificate) && isPrepared(io, settings, certificate)))
+      (isOneForEachNumber &&
+        prepared.every((certificate) => isInWindow(certificate) && isPrepared(io, settings, certificate))))
   );
 };
 
@@ -129,7 +133,7 @@ export const receiveNewView = (s: PbftState, io: PbftIO, settings: Settings, new
   const { view, changes, orders } = newView.body;
   if (view < s.view || (view === s.view && s.isInView) || newView.signer !== primaryOf(settings, view)) return;
   const isQuorum =
-    new Set(changes.map(({ signer }) => signer)).size >= settings.quorum &&
+    hasSigners(settings, changes, settings.quorum) &&
     io.verify(newView) &&
     changes.every((change) => change.body.view === view && isValidChange(s, io, settings, change));
   if (!isQuorum) return io.note("refuses a new view without a quorum of view changes");
@@ -161,11 +165,12 @@ const enterView = (s: PbftState, io: PbftIO, settings: Settings, newView: Signed
   io.note("enters view", view);
   const latest = changes.reduce((a, b) => (b.body.stable.sequence > a.body.stable.sequence ? b : a)).body;
   becomeStable(s, io, latest.stable, latest.proof);
-  for (const slot of s.slots.values()) forgetOrder(slot);
+  for (const slot of s.slots.values()) forgetOrder(slot, view);
   s.proposed = Math.max(s.stable.sequence, ...orders.map(({ body }) => body.sequence));
-  // Requests without signature come again, signed: their clients ask all replicas after a while.
+  // Requests without signature come again, signed: their clients ask all replicas after a while. The request of a
+  // client that is no longer trusted would end one view after the other.
   for (const [client, waiting] of s.waiting)
-    if (settings.isTransferable(waiting.request)) waiting.isProposed = false;
+    if (settings.isTransferable(waiting.request) && io.verify(waiting.request)) waiting.isProposed = false;
     else s.waiting.delete(client);
   for (const order of orders) orderAgain(s, io, settings, order);
   const primary = primaryOf(settings, view);
@@ -180,8 +185,6 @@ const orderAgain = (s: PbftState, io: PbftIO, settings: Settings, order: Signed<
   const slot = slotAt(s, settings, sequence);
   if (slot === null) return;
   if (digest === settings.digestOf([])) slot.batches.set(digest, { batch: [], isGenuine: true });
-  const kept = [digest, slot.certificate?.order.body.digest];
-  for (const known of slot.batches.keys()) if (!kept.includes(known)) slot.batches.delete(known);
   const known = slot.batches.get(digest);
   if (known === undefined) multicast(settings, io, { kind: "fetch-batch", sequence, digest });
   else {

@@ -22,7 +22,8 @@ const keyOf = async (security: Security, cluster: string): Promise<ClientKey> =>
 
 /**
  * Proves the requests of a client, and verifies the replies. The first time a request has codes. If the client has to
- * repeat it, some replica may lack a secret, or lie, so the request is signed.
+ * repeat it, some replica may lack a secret, or lie, so the request is signed. So is the client's first request: the client
+ * doesn't know the primary yet, and a backup can pass on only signed requests.
  */
 export class ClientAuthenticator implements Authenticator {
   readonly self: NodeId;
@@ -53,8 +54,10 @@ export class ClientAuthenticator implements Authenticator {
   sign<T>(body: T): Signed<T> {
     const { timestamp, to } = body as { readonly timestamp?: number; readonly to?: NodeId };
     const signed = { signer: this.self, body };
-    if (timestamp === undefined || timestamp === this.#lastTimestamp) return this.#signed(signed, to);
+    if (timestamp === undefined) return this.#signed(signed, to);
+    const needsSignature = this.#lastTimestamp === 0 || timestamp === this.#lastTimestamp;
     this.#lastTimestamp = timestamp;
+    if (needsSignature) return this.#signed(signed, to);
     const hash = hashForCodes(signed);
     return { ...signed, proof: proofOfCodes([...this.#secrets.values()].map((secret) => codeOf(secret, hash))) };
   }
