@@ -5,6 +5,8 @@ import { exitUsage } from "./exit-code.ts";
 import { nearest, quoteBack } from "./nearest.ts";
 import { makeProgram } from "./program.ts";
 import { sayFailure } from "./say-failure.ts";
+import { separateCommand } from "./store/separate-command.ts";
+import { complain } from "./terminal.ts";
 
 const helpWord = "help";
 
@@ -50,6 +52,16 @@ export const programFor = async ([name]: readonly string[], finish: Finish): Pro
   return makeProgram(finish, (await import("./check-program.ts")).addCheck);
 };
 
+/** `lock` and `elect` run another command, whose options commander would take for its own. */
+const separated = (program: Command, given: readonly string[]): readonly string[] => {
+  const command = program.commands.find((one) => one.name() === given[0]);
+  if (command?.registeredArguments.at(-1)?.name() !== "COMMAND") return given;
+  const { args, trailing } = separateCommand(command, given);
+  if (trailing.length > 0)
+    complain(`quorate: ${trailing[0]} goes to quorate, not to the command: write -- before the command.`);
+  return args;
+};
+
 /** Runs one command line, prints errors to stderr, and returns the exit code. */
 export const runCommandLine = async (args: readonly string[]): Promise<number> => {
   let exitCode = 0;
@@ -62,7 +74,7 @@ export const runCommandLine = async (args: readonly string[]): Promise<number> =
       helped.outputHelp();
       return 0;
     }
-    await program.parseAsync(args, { from: "user" });
+    await program.parseAsync(separated(program, args), { from: "user" });
     return exitCode;
   } catch (thrown) {
     // Commander has printed the error already. It also throws for help and version, with exit code 0.

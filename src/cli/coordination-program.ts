@@ -69,8 +69,9 @@ const addLease = (program: Command, finish: Finish): void => {
 };
 
 const holderText = `
-The command gets the fencing token in QUORATE_TOKEN. If the lock is lost, the
-command gets SIGTERM, and SIGKILL 5 s later.
+The command gets the fencing token in QUORATE_TOKEN. If the lock is lost or
+quorate is ended, the command and its children get SIGTERM, and SIGKILL 5 s
+later. To outlast the terminal, start quorate with setsid; nohup is not enough.
 
 Exit codes: that of the command; 64 bad usage, 69 the command cannot be started,
 75 the lock was not acquired or was lost, 130 interrupted by Ctrl-C.`;

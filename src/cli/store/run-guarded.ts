@@ -1,43 +1,100 @@
-import { spawn } from "node:child_process";
+import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
+import { closeSync, openSync } from "node:fs";
 import { constants } from "node:os";
+import { fileURLToPath } from "node:url";
 import { onAbort } from "../../node/abort-actions.ts";
+import { builtFile } from "../built-files.ts";
 import { missing } from "../cli-error.ts";
+import { ProcessTree } from "./process-tree.ts";
 
-/** Time from SIGTERM to SIGKILL. */
-const graceMs = 5_000;
 /** Shells report death by a signal as this plus its number. */
 const signalBase = 128;
+const suspendingSignals = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
 
-/** Runs a command, and terminates it when the signal is aborted. Returns its exit code. */
+/** Whether this process has a controlling terminal, whatever its standard input is. */
+const hasTerminal = (): boolean => {
+  try {
+    closeSync(openSync("/dev/tty", "r"));
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+const start = async ([file, ...args]: readonly string[], options: SpawnOptions): Promise<ChildProcess> => {
+  try {
+    // Some errors are thrown, others are events.
+    const child = spawn(file!, args, options);
+    await once(child, "spawn");
+    return child;
+  } catch (error) {
+    const remedy = process.platform === "win32" ? "put cmd /c before a batch file such as npm" : "use sh -c '…'";
+    const { code } = error as NodeJS.ErrnoException;
+    throw missing(`${JSON.stringify(file)} cannot be started (${code}): name a program, or ${remedy}`);
+  }
+};
+
+/** Suspends the command together with this process, which renews no lease meanwhile. */
+const suspendTogether = (tree: ProcessTree): Disposable => {
+  const suspend = (signal: NodeJS.Signals): void => {
+    tree.signal("SIGSTOP");
+    process.off(signal, suspend);
+    process.kill(process.pid, signal);
+    process.on(signal, suspend);
+    // After overdue timers: if the lock was lost, the command gets SIGTERM first.
+    setTimeout(() => tree.signal("SIGCONT"));
+  };
+  for (const signal of suspendingSignals) process.on(signal, suspend);
+  return {
+    [Symbol.dispose]() {
+      for (const signal of suspendingSignals) process.off(signal, suspend);
+    },
+  };
+};
+
+const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, signal: AbortSignal): Promise<number> => {
+  using _suspension = suspendTogether(tree);
+  let terminated: Promise<void> | undefined;
+  const terminate = (): void => {
+    terminated ??= tree.terminate();
+  };
+  const forget = onAbort(signal, terminate);
+  if (signal.aborted) terminate();
+  const [code, killedBy] = (await once(child, "exit")) as [number | null, NodeJS.Signals];
+  forget();
+  // A script that was killed leaves its current step running.
+  if (code === null) terminate();
+  await terminated;
+  return code ?? signalBase + constants.signals[killedBy];
+};
+
+/** Runs a command, and terminates it with its children when the signal is aborted. Returns its exit code. */
 export const runGuarded = async (
-  [file, ...args]: readonly string[],
+  command: readonly string[],
   env: NodeJS.ProcessEnv,
   signal: AbortSignal,
 ): Promise<number> => {
   signal.throwIfAborted();
-  // In its own process group, its children are terminated too. It would also lose the terminal, so not if there is one.
-  const detached = process.stdin.isTTY !== true && process.platform !== "win32";
-  const child = spawn(file!, args, { stdio: "inherit", detached, env: { ...process.env, ...env } });
-  await once(child, "spawn").catch((error: NodeJS.ErrnoException) => {
-    throw missing(`${JSON.stringify(file)} cannot be started (${error.code}): name a program, or use sh -c '…'`);
+  // The name is unique, so that a command under two locks has both markers.
+  const marker = `QUORATE_RUN_${randomBytes(8).toString("hex")}`;
+  const watchdog = await start([process.execPath, fileURLToPath(builtFile("cli/store/watchdog.js")), marker], {
+    stdio: ["pipe", "ignore", "ignore"],
+    detached: true,
+    windowsHide: true,
+    env: { ...process.env, NODE_OPTIONS: "" },
   });
-  const kill = (name: NodeJS.Signals): void => {
-    try {
-      if (detached) process.kill(-child.pid!, name);
-      else child.kill(name);
-    } catch {
-      // The group has no process left.
-    }
-  };
-  let late: NodeJS.Timeout | undefined;
-  const forget = onAbort(signal, () => {
-    kill("SIGTERM");
-    late = setTimeout(() => kill("SIGKILL"), graceMs);
-  });
-  const [code, killedBy] = (await once(child, "exit")) as [number | null, NodeJS.Signals];
-  forget();
-  clearTimeout(late);
-  if (signal.aborted) kill("SIGKILL");
-  return code ?? signalBase + constants.signals[killedBy];
+  try {
+    const child = await start(command, {
+      stdio: "inherit",
+      // A detached command could not open /dev/tty, as password prompts do.
+      detached: process.platform !== "win32" && !hasTerminal(),
+      env: { ...process.env, ...env, [marker]: "1" },
+    });
+    watchdog.stdin!.write(`${child.pid}`);
+    return await exitCodeOf(child, new ProcessTree(child.pid!, marker), signal);
+  } finally {
+    watchdog.kill("SIGKILL");
+  }
 };

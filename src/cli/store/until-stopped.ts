@@ -3,12 +3,22 @@ import { StopRequest } from "../cluster/stop-request.ts";
 import { type KeyValueFlags, withClient } from "../commands/kv.ts";
 import { exitInterrupted } from "../exit-code.ts";
 
-/** Runs a command that lasts until Ctrl-C or SIGTERM. These abort the signal, so that it can release what it holds. */
+/**
+ * The signals that would end this process and that JavaScript can handle. It can't handle faults such as SIGSEGV, the
+ * profiler's SIGPROF, or real-time signals.
+ */
+const endingSignals: readonly NodeJS.Signals[] = [
+  ...(["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGBREAK", "SIGUSR2"] as const),
+  ...(["SIGALRM", "SIGVTALRM", "SIGXCPU", "SIGABRT", "SIGTRAP", "SIGSYS"] as const),
+  ...(process.platform === "linux" ? (["SIGIO", "SIGPWR", "SIGSTKFLT"] as const) : []),
+];
+
+/** Runs a command that lasts until Ctrl-C or another signal. These abort `signal`, so that it can release what it holds. */
 export const untilStopped = async (
   flags: KeyValueFlags,
   use: (client: KeyValueClient, signal: AbortSignal) => Promise<number>,
 ): Promise<number> => {
-  using stop = new StopRequest(["SIGINT", "SIGTERM", "SIGHUP"]);
+  using stop = new StopRequest(endingSignals);
   const stopping = new AbortController();
   void stop.received.then(() => stopping.abort());
   try {

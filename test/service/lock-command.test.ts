@@ -1,0 +1,118 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { text } from "node:stream/consumers";
+import type { KeyValueClient } from "quorate/client";
+import { type TestCluster, testCluster } from "quorate/testing";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { command, quorateHere } from "../cli/command.ts";
+
+let cluster: TestCluster<KeyValueClient>;
+let folder: string;
+
+/** Its clean-up starts a process, which must get no SIGTERM. It prints the process id of quorate when it is ready. */
+const worker = `trap 'sleep 0.3 && echo cleaned | tee "$1.done"; exit' TERM
+echo "ready $HOLDER $$"
+for n in $(seq 2000); do sleep 0.1; done`;
+
+beforeAll(async () => {
+  cluster = await testCluster();
+  folder = dirname(cluster.file);
+  writeFileSync(join(folder, "worker.sh"), worker);
+});
+afterAll(() => cluster.close());
+
+/** Runs a program in the background of a new terminal, as a shell with job control does. */
+const onTerminal = (argv: readonly string[]): ChildProcess => {
+  const line = `set -m; echo | ${argv.map((word) => `'${word}'`).join(" ")} & read end`;
+  return spawn("script", ["-qc", line, "/dev/null"], { cwd: folder, env: { ...process.env, SHELL: "/bin/sh" } });
+};
+const withoutTerminal = ([file, ...args]: readonly string[]): ChildProcess =>
+  spawn(file!, args, { cwd: folder, detached: true });
+
+/** Runs a script under the lock of that name, until it is ready. */
+const holding = async (name: string, script: string, start = withoutTerminal, kind = "lock") => {
+  const options = ["--ttl", "600", "--cluster", cluster.file];
+  const child = start([
+    process.execPath,
+    command,
+    kind,
+    name,
+    ...options,
+    "--",
+    "sh",
+    "-c",
+    `export HOLDER=$PPID; ${script}`,
+  ]);
+  const [, holder, worker] = /ready (\d+) (\d+)/.exec(String(await once(child.stdout!, "data")))!;
+  // The output ends only when every process that inherited it has ended.
+  return { child, holder: Number(holder), worker: Number(worker), output: text(child.stdout!) };
+};
+
+/** What the worker had done when the next holder got the lock. */
+const doneAtHandover = async (name: string): Promise<string> => {
+  await using _next = await cluster.client.lock(name);
+  return readFileSync(join(folder, `${name}.done`), "utf8");
+};
+
+describe.concurrent("the command under a lock", () => {
+  it.each(["SIGTERM", "SIGQUIT", "SIGUSR2"])(
+    "has children that clean up before the handover, on %s",
+    async (signal) => {
+      const { holder, output } = await holding(signal, `sh worker.sh ${signal}; echo next step`);
+      process.kill(holder, signal);
+      expect(await doneAtHandover(signal)).toBe("cleaned\n");
+      expect(await output).toBe("cleaned\n");
+    },
+  );
+
+  it("is stopped when the process group of quorate is killed", async () => {
+    const { holder, output } = await holding("killed", "sh worker.sh killed; echo next step", withoutTerminal, "elect");
+    process.kill(-holder, "SIGKILL");
+    expect(await output).toBe("cleaned\n");
+  });
+
+  it("leaves no child behind that has its own session and ignores SIGTERM", async () => {
+    const script = `env -i setsid sh -c "trap '' TERM; echo ready $HOLDER 0; sleep 60; echo survived"; true`;
+    const { holder, output } = await holding("stubborn", script);
+    process.kill(holder, "SIGTERM");
+    expect(await output).toBe("");
+  });
+
+  it("keeps the terminal, is suspended with quorate, and leaves no orphan there", async ({ expect }) => {
+    const { child, holder, worker } = await holding("tty", "(sh worker.sh tty >/dev/tty &); sleep 200", onTerminal);
+    const isSuspended = () => [holder, worker].map((pid) => /\) [TD]/.test(readFileSync(`/proc/${pid}/stat`, "utf8")));
+    process.kill(holder, "SIGTSTP");
+    await expect.poll(isSuspended, { timeout: 60_000 }).toEqual([true, true]);
+    process.kill(holder, "SIGCONT");
+    await expect.poll(isSuspended, { timeout: 60_000 }).toEqual([false, false]);
+    process.kill(holder, "SIGTERM");
+    expect(await doneAtHandover("tty")).toBe("cleaned\n");
+    child.stdin!.end("\n");
+  });
+});
+
+describe("a command without --", () => {
+  const argumentsOf = async (before: readonly string[], behind: readonly string[]) => {
+    const file = join(folder, "arguments");
+    const { stderr } = await quorateHere(["lock", "a", ...before, "sh", "-c", 'echo "$@" > "$0"', file, ...behind]);
+    return { given: readFileSync(file, "utf8").trim(), stderr };
+  };
+
+  it.each(["--json hi", "--version --help", "--ttl 5 x", "log -- file"])("keeps its arguments %s", async (given) => {
+    expect(await argumentsOf(["--cluster", cluster.file], given.split(" "))).toEqual({ given, stderr: "" });
+  });
+
+  it("leaves options of quorate at the end of the line to quorate, with a warning", async () => {
+    expect(await argumentsOf([], ["--json", "--cluster", cluster.file, "--wait=5"])).toEqual({
+      given: "--json",
+      stderr: expect.stringContaining("--cluster goes to quorate"),
+    });
+  });
+});
+
+it("names the remedy for a command that the system refuses at once", async () => {
+  const finished = await quorateHere(["lock", "a", "--cluster", cluster.file, "--", join(cluster.file, "job")]);
+  expect(finished).toMatchObject({ status: 69, stderr: expect.stringContaining("cannot be started (ENOTDIR)") });
+});
