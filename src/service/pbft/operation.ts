@@ -10,7 +10,11 @@ export interface Operation {
 }
 
 /** The answer to one command or query, or why there is none. */
-export type End = { readonly kind: "answer"; readonly answer: unknown } | { readonly kind: "machine failed" };
+export type End =
+  | { readonly kind: "answer"; readonly answer: unknown }
+  | { readonly kind: "machine failed" }
+  /** A query that did not fit into the result. The client sends it again; clients of 0.2.0 report a failure. */
+  | { readonly kind: "deferred" };
 
 /** The answers to an operation, in its order. */
 export interface OperationResult {

@@ -89,12 +89,16 @@ const sendNext = (s: ClientState, io: ClientIO): void => {
 const onReturned = (s: ClientState, io: ClientIO, { sequence, commands, queries }: OperationResult): void => {
   let command = 0;
   let query = 0;
-  for (const { id, kind } of s.sent) {
+  const deferred = new Map<number, Call>();
+  for (const call of s.sent) {
+    const { id, kind } = call;
     const end = kind === "command" ? commands[command++]! : queries[query++]!;
     if (!s.open.has(id)) continue;
     if (kind === "command") io.up.outcome(id, commandEnd(end));
+    else if (end.kind === "deferred") deferred.set(id, call);
     else io.up.result(id, queryEnd(end, sequence));
   }
+  if (deferred.size > 0) s.waiting = new Map([...deferred, ...s.waiting]);
   s.sent = [];
   sendNext(s, io);
 };
