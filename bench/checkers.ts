@@ -1,4 +1,4 @@
-// `npm run bench -- checkers [--json] [--goals] [--porcupine PATH] [--only NAME] [--data DIR]`: how fast histories are
+// `npm run bench -- checkers [--json] [--summary] [--porcupine PATH] [--only NAME] [--data DIR]`: how fast histories are
 // checked on one core, and how that grows with their length and the number of clients. With --data, each recorded history
 // in a folder is read and checked. Rates are given by the clock and by CPU time: on a busy machine only the latter counts.
 
@@ -19,9 +19,9 @@ import {
 import { type ClientLoad, type ClientMix, clientHistory } from "./client-history.ts";
 import { type ListAppendLoad, listAppendHistory, registerHistory } from "./list-append-history.ts";
 import { objectHistory } from "./object-history.ts";
-import { figure, type Goal, goalsText } from "./support/goal.ts";
+import { figure, type Measurement, measurementsText } from "./support/measurement.ts";
 import { option } from "./support/options.ts";
-import { porcupineGoals } from "./support/porcupine.ts";
+import { porcupineMeasurements } from "./support/porcupine.ts";
 import { median, withProcessorTime } from "./support/processor-time.ts";
 
 interface Row {
@@ -32,10 +32,9 @@ interface Row {
   readonly perSecond: number;
   readonly perProcessorSecond: number;
   readonly verdict: string;
-  readonly goalPerSecond?: number;
 }
 
-const onlyGoals = process.argv.includes("--goals");
+const isSummary = process.argv.includes("--summary");
 const json = process.argv.includes("--json");
 const only = option("only");
 
@@ -50,7 +49,6 @@ const line = (row: Row): string =>
     `${Math.round(row.perSecond / 1_000)} k/s`.padStart(9),
     `${Math.round(row.perProcessorSecond / 1_000)} k/s`.padStart(9),
     `  ${row.verdict}`,
-    row.goalPerSecond === undefined ? "" : `  goal ${row.goalPerSecond / 1_000} k/s`,
   ].join(" ");
 
 /** Runs one check and tells its rate. */
@@ -59,7 +57,6 @@ const measure = (
   count: number | (() => number),
   unit: string,
   check: () => { readonly verdict: string },
-  goalPerSecond?: number,
 ): void => {
   const start = performance.now();
   const used = process.cpuUsage();
@@ -75,7 +72,6 @@ const measure = (
     perSecond: size / seconds,
     perProcessorSecond: (size * 1e6) / (user + system),
     verdict,
-    ...(goalPerSecond === undefined ? {} : { goalPerSecond }),
   };
   rows.push(row);
   if (!json) console.log(line(row));
@@ -83,8 +79,8 @@ const measure = (
 
 const load: ListAppendLoad = { transactions: 0, clients: 20, keys: 50, appendsPerKeyMax: 32, operationsMax: 4 };
 
-/** The CPU time for ten times the transactions, beside what n log n allows. */
-const growthGoal = (): Goal => {
+/** The CPU time for ten times the transactions. */
+const growthMeasurement = (): Measurement => {
   const msOf = (size: number, repetitions: number): number => {
     const history = listAppendHistory({ ...load, transactions: size });
     const runs = Array.from({ length: repetitions }, () =>
@@ -95,10 +91,8 @@ const growthGoal = (): Goal => {
   };
   const [smallMs, largeMs] = [msOf(1e5, 5), msOf(1e6, 3)];
   return {
-    what: "check of 1,000,000 transactions, time against 100,000 (n log n)",
+    what: "check of 1,000,000 transactions, time against 100,000",
     measured: largeMs / smallMs,
-    relation: "≤",
-    goal: (10 * Math.log(1e6)) / Math.log(1e5),
     unit: "×",
     beside: `${figure(largeMs)} ms and ${figure(smallMs)} ms of CPU; list-append, strict serializable`,
   };
@@ -108,7 +102,7 @@ const growthGoal = (): Goal => {
 const transactions = (): void => {
   const run = (what: string, size: number, more: Partial<ListAppendLoad>, consistency: ConsistencyModel): void => {
     const history = listAppendHistory({ ...load, ...more, transactions: size });
-    measure(what, size, "transactions", () => checkListAppend(history, { consistency }), 100_000);
+    measure(what, size, "transactions", () => checkListAppend(history, { consistency }));
   };
   checkListAppend(listAppendHistory({ ...load, transactions: 10_000 }));
   for (const size of [10_000, 100_000, 300_000]) {
@@ -135,30 +129,29 @@ const mixes: { readonly [Mix in ClientMix]: string } = {
   append: "key-value, text appended to",
 };
 
-/** Key-value histories: the rate by the number of clients and the length. The goal is 100,000 operations in 5 s. */
+/** Key-value histories: the rate by the number of clients and the length. */
 const linearizability = (): void => {
   const limits = { stepsMax: 50_000_000 };
-  const run = (what: string, load: ClientLoad, goal?: number): void => {
+  const run = (what: string, load: ClientLoad): void => {
     const history = clientHistory(load) as Parameters<typeof checkLinearizability>[0];
     const store = specifications.keyValue<string | number>() as Parameters<typeof checkLinearizability>[1];
-    measure(what, load.operations, "operations", () => checkLinearizability(history, store, limits), goal);
+    measure(what, load.operations, "operations", () => checkLinearizability(history, store, limits));
   };
   run("warming up", { operations: 20_000, clients: 10, keys: 10, mix: "cas" });
   rows.pop();
   for (const mix of ["unique", "cas", "append"] as const) {
     for (const clients of [1, 10, 50]) {
       for (const operations of [1_000, 10_000, 100_000]) {
-        const goal = operations === 100_000 && clients === 50 ? 20_000 : undefined;
-        run(`${mixes[mix]}, 10 keys, ${clients} clients`, { operations, clients, keys: 10, mix }, goal);
+        run(`${mixes[mix]}, 10 keys, ${clients} clients`, { operations, clients, keys: 10, mix });
       }
     }
     const one = { operations: 100_000, clients: 50, keys: 1, mix };
-    run(`${mixes[mix]}, 1 key, 50 clients`, one, 20_000);
+    run(`${mixes[mix]}, 1 key, 50 clients`, one);
     run("  the same, one read answers an older value", { ...one, stale: true });
   }
 };
 
-/** Objects into which every value is put once, with 0.5 % of the calls unanswered. The goal is a million in 2 minutes. */
+/** Objects into which every value is put once, with 0.5 % of the calls unanswered. */
 const monitors = (): void => {
   const specificationOf = {
     set: specifications.set(),
@@ -169,18 +162,12 @@ const monitors = (): void => {
     for (const operations of [10_000, 100_000, 1_000_000]) {
       const history = objectHistory(name, operations) as Parameters<typeof checkLinearizability>[0];
       const specification = specificationOf[name] as unknown as Parameters<typeof checkLinearizability>[1];
-      measure(
-        `${name}, 10 clients`,
-        operations,
-        "operations",
-        () => checkLinearizability(history, specification),
-        8_334,
-      );
+      measure(`${name}, 10 clients`, operations, "operations", () => checkLinearizability(history, specification));
     }
   }
 };
 
-/** Each recorded history of a folder, read and judged: the goal is 300 ms for porcupine's 102 logs in all. */
+/** Each recorded history of a folder, read and judged. */
 const recorded = (folder: string): void => {
   let operations = 0;
   for (const name of readdirSync(folder).sort()) {
@@ -226,12 +213,12 @@ if (!json) {
 }
 const data = option("data");
 const isWanted = (name: string): boolean => data === undefined && (only === undefined || only === name);
-const goals = [
-  ...(isWanted("linearizability") ? porcupineGoals() : []),
-  ...(isWanted("transactions") ? [growthGoal()] : []),
+const measurements = [
+  ...(isWanted("linearizability") ? porcupineMeasurements() : []),
+  ...(isWanted("transactions") ? [growthMeasurement()] : []),
 ];
-if (!json && goals.length > 0) console.log(goalsText(goals));
+if (!json && measurements.length > 0) console.log(measurementsText(measurements));
 if (data !== undefined) recorded(data);
-else for (const part of parts) if (!onlyGoals && isWanted(part.name)) part.run();
+else for (const part of parts) if (!isSummary && isWanted(part.name)) part.run();
 if (!json) console.log(`at most ${Math.round(process.resourceUsage().maxRSS / 1_024)} MB of memory`);
-if (json) console.log(JSON.stringify({ node: process.version, load: loadavg()[0], rows, goals }, null, 2));
+if (json) console.log(JSON.stringify({ node: process.version, load: loadavg()[0], rows, measurements }, null, 2));

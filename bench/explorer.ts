@@ -1,16 +1,15 @@
-// `npm run bench -- explorer [--json] [--goals] [--stateright DIR] [--seconds N]`: generated and distinct states a second
+// `npm run bench -- explorer [--json] [--summary] [--stateright DIR] [--seconds N]`: generated and distinct states a second
 // of exhaustive search on one core, on the shipped protocols and on a packed model, with the memory that a state takes.
 // Rates are given by the clock and by CPU time: on a busy machine only the latter counts.
-// With --goals, the model on which Stateright takes longest needs --long.
 
 import { cpus, loadavg } from "node:os";
 import { type ExploreOptions, explore, explorePacked, paxosReference, twoPhaseCommit } from "quorate/explore";
 import type { SystemModel } from "quorate/model";
 import { findScenario } from "quorate/scenarios";
 import { type AnyScenario, prepare } from "quorate/simulate";
-import { goalsText } from "./support/goal.ts";
+import { measurementsText } from "./support/measurement.ts";
 import { option } from "./support/options.ts";
-import { staterightGoals } from "./support/stateright.ts";
+import { staterightMeasurements } from "./support/stateright.ts";
 
 interface Row {
   readonly what: string;
@@ -23,10 +22,9 @@ interface Row {
   readonly bytesAState: number;
   /** Steps of single processes that the protocol's code was run for. */
   readonly calls?: number;
-  readonly goalPerSecond?: number;
 }
 
-const onlyGoals = process.argv.includes("--goals");
+const isSummary = process.argv.includes("--summary");
 const json = process.argv.includes("--json");
 const secondsEach = Number(option("seconds") ?? 10);
 
@@ -41,7 +39,6 @@ const line = (row: Row): string =>
     `${row.bytesAState.toFixed(0).padStart(4)} B`,
     `${inThousands(row.distinct).padStart(7)} k ${row.complete ? "all " : "part"}`,
     `${row.calls ?? ""}`.padStart(6),
-    row.goalPerSecond === undefined ? "" : `  goal ${inThousands(row.goalPerSecond)} k/s`,
   ].join("  ");
 
 const rows: Row[] = [];
@@ -55,8 +52,8 @@ interface Found {
 }
 
 /** Runs one search for so many seconds at most. */
-const measure = (what: string, search: (expired: () => boolean) => Found, goalPerSecond?: number): void => {
-  if (onlyGoals) return;
+const measure = (what: string, search: (expired: () => boolean) => Found): void => {
+  if (isSummary) return;
   const start = performance.now();
   const used = process.cpuUsage();
   const found = search(() => performance.now() - start > secondsEach * 1_000);
@@ -72,7 +69,6 @@ const measure = (what: string, search: (expired: () => boolean) => Found, goalPe
     distinctPerSecond: found.distinct / seconds,
     bytesAState: found.bytes / found.distinct,
     ...(found.calls === undefined ? {} : { calls: found.calls }),
-    ...(goalPerSecond === undefined ? {} : { goalPerSecond }),
   };
   rows.push(row);
   if (!json) console.log(line(row));
@@ -90,9 +86,9 @@ const onModules =
   (expired: () => boolean): Found =>
     explore(prepare(scenario, parameters, model), { bytesMax: 2 ** 31, goesOn: true, expired, ...options });
 
-const goals = staterightGoals(onlyGoals && !process.argv.includes("--long"));
-if (!json) console.log(goalsText(goals));
-if (!json && !onlyGoals) {
+const measurements = staterightMeasurements();
+if (!json) console.log(measurementsText(measurements));
+if (!json && !isSummary) {
   console.log(
     `Node ${process.version}, ${cpus()[0]?.model.trim() ?? "unknown processor"}, one core, load ${loadavg()[0]?.toFixed(1)}; at most ${secondsEach} s each`,
   );
@@ -107,10 +103,8 @@ const paxos = findScenario("consensus/paxos-safety")!;
 
 // The first search also warms the code up; it is not shown.
 onModules({ scenario: paxosReference, parameters: { clients: 2, servers: 3 } })(() => false);
-measure(
-  "two-phase commit, packed, 9 managers",
-  (expired) => explorePacked(twoPhaseCommit(9), { bytesMax: 2 ** 31, expired }),
-  20e6,
+measure("two-phase commit, packed, 9 managers", (expired) =>
+  explorePacked(twoPhaseCommit(9), { bytesMax: 2 ** 31, expired }),
 );
 measure(
   "Paxos as Stateright has it, 3 clients, 3 servers",
@@ -119,7 +113,6 @@ measure(
 measure(
   "Paxos, 3 processes, 2 proposers, one attempt",
   onModules({ scenario: paxos, parameters: { proposers: 2, attempts: 1 }, model: stopping, options: noCrash }),
-  5e6,
 );
 measure(
   "  the same, one crash and recovery, sync later",
@@ -137,7 +130,6 @@ measure(
     parameters: { writes: 1, reads: 1 },
     options: noCrash,
   }),
-  5e6,
 );
 measure(
   "two-phase commit, shipped, 3 participants",
@@ -157,4 +149,5 @@ measure(
     options: { crashesMax: 0, timeoutsMax: 2, reduction: true },
   }),
 );
-if (json) console.log(JSON.stringify({ node: process.version, load: loadavg()[0], secondsEach, rows, goals }, null, 2));
+if (json)
+  console.log(JSON.stringify({ node: process.version, load: loadavg()[0], secondsEach, rows, measurements }, null, 2));

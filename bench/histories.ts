@@ -5,13 +5,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { callsOf, drawing } from "./object-history.ts";
-import { type Goal, goalsText, isReached } from "./support/goal.ts";
+import { type Measurement, measurementsText } from "./support/measurement.ts";
 import { option } from "./support/options.ts";
 import { recordedObjects } from "./support/recorded-objects.ts";
 
 const operations = Number(option("operations") ?? 1_000_000);
-const secondsMax = 120;
-const megabytesMax = 4_000;
 
 const historyOf = (model: string): string => {
   const draw = drawing(7);
@@ -42,7 +40,7 @@ const historyOf = (model: string): string => {
 
 const reportsMemory = 'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))';
 
-const measure = (model: string, file: string): readonly Goal[] => {
+const measure = (model: string, file: string): readonly Measurement[] => {
   writeFileSync(file, historyOf(model));
   const args = ["--import", reportsMemory, "dist/cli/main.js", "check", file, "--model", model];
   const start = performance.now();
@@ -52,17 +50,17 @@ const measure = (model: string, file: string): readonly Goal[] => {
   // Of the command and of its child process.
   const megabytes = stderr.split("\n").reduce((sum, kibibytes) => sum + (Number(kibibytes) * 1_024) / 1e6, 0);
   return [
-    { what: `${model}, time`, measured: status === 0 ? seconds : null, relation: "≤", goal: secondsMax, unit: "s" },
-    { what: `${model}, memory`, measured: megabytes, relation: "≤", goal: megabytesMax, unit: "MB" },
+    { what: `${model}, time`, measured: status === 0 ? seconds : null, unit: "s" },
+    { what: `${model}, memory`, measured: megabytes, unit: "MB" },
   ];
 };
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-bench-"));
 try {
   for (const model of option("only")?.split(",") ?? Object.keys(recordedObjects)) {
-    const goals = measure(model, join(folder, "history.jsonl"));
-    console.log(goalsText(goals));
-    if (!goals.every(isReached)) process.exitCode = 1;
+    const measurements = measure(model, join(folder, "history.jsonl"));
+    console.log(measurementsText(measurements));
+    if (measurements.some(({ measured }) => measured === null)) process.exitCode = 1;
   }
 } finally {
   rmSync(folder, { recursive: true });

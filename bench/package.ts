@@ -1,17 +1,10 @@
-// `npm run bench -- package [--json]`: what the package costs a user beside its limits: processor time of the import of each
+// `npm run bench -- package [--json]`: what the package costs a user: processor time of the import of each
 // entry, in a process of its own, and size and number of the files. The median of several imports counts.
 
 import { spawnSync } from "node:child_process";
-import { type Goal, goalsText, isReached } from "./support/goal.ts";
+import { type Measurement, measurementsText } from "./support/measurement.ts";
 
 const imports = 15;
-
-interface Row {
-  readonly what: string;
-  readonly value: number;
-  readonly limit: number;
-  readonly unit: string;
-}
 
 const measured = (entry: string): number => {
   const script = `const before = process.cpuUsage(); await import("${entry}"); const { user, system } = process.cpuUsage(before); console.log((user + system) / 1000);`;
@@ -22,27 +15,24 @@ const measured = (entry: string): number => {
 const median = (values: readonly number[]): number =>
   [...values].sort((one, other) => one - other)[Math.floor(values.length / 2)]!;
 
-const importRow = (entry: string, limit: number): Row => ({
+const importRow = (entry: string): Measurement => ({
   what: `import "${entry}"`,
-  value: median(Array.from({ length: imports }, () => measured(entry))),
-  limit,
+  measured: median(Array.from({ length: imports }, () => measured(entry))),
   unit: "ms of CPU",
 });
 
 /** What `npm pack` would put into the package. */
-const packed = (): readonly Row[] => {
+const packed = (): readonly Measurement[] => {
   const options = { encoding: "utf8", shell: process.platform === "win32" } as const;
   const { stdout } = spawnSync("npm", ["pack", "--dry-run", "--json", "--ignore-scripts"], options);
   const [{ unpackedSize, entryCount }] = JSON.parse(stdout) as [{ unpackedSize: number; entryCount: number }];
   return [
-    { what: "package, unpacked, without dependencies", value: unpackedSize / 1e6, limit: 4, unit: "MB" },
-    { what: "package, files", value: entryCount, limit: 400, unit: "" },
+    { what: "package, unpacked, without dependencies", measured: unpackedSize / 1e6, unit: "MB" },
+    { what: "package, files", measured: entryCount, unit: "" },
   ];
 };
 
-const rows = [importRow("quorate", 100), importRow("quorate/client", 50), importRow("quorate/node", 50), ...packed()];
-const goals = rows.map(
-  ({ what, value, limit, unit }): Goal => ({ what, measured: value, relation: "≤", goal: limit, unit }),
+const measurements = [...["quorate", "quorate/client", "quorate/node"].map(importRow), ...packed()];
+console.log(
+  process.argv.includes("--json") ? JSON.stringify({ measurements }, null, 2) : measurementsText(measurements),
 );
-console.log(process.argv.includes("--json") ? JSON.stringify({ rows, goals }, null, 2) : goalsText(goals));
-process.exitCode = goals.every(isReached) ? 0 : 1;

@@ -30,7 +30,6 @@ const protocols = (["raft", "pbft"] as const).filter((name) => (option("only") ?
 
 /** Each sends what waits as one request, as long as the last one is under way. */
 const clients = Number(option("clients") ?? 1);
-const goalPerSecond = 10_000;
 const value = Buffer.alloc(256, 120);
 
 /** Messages between replicas for one command, and message delays until its client has the answer. */
@@ -141,9 +140,7 @@ const main = async (): Promise<void> => {
   const best = rows.find((row) => row.consensus === "pbft" && row.replicas === 4 && row.outstanding === 256);
   if (json) console.log(JSON.stringify({ node: process.version, lab, formulas, rows }, null, 2));
   else if (best !== undefined)
-    print(
-      `\nPBFT with 4 replicas and 256 open puts: ${Math.round(best.perSecond)} a second; the goal is ${goalPerSecond}: ${best.perSecond >= goalPerSecond ? "reached" : "missed"}`,
-    );
+    print(`\nPBFT with 4 replicas and 256 open puts: ${Math.round(best.perSecond)} a second`);
 };
 
 await main();

@@ -1,7 +1,7 @@
 // `npm run bench -- service`: three replicas as processes on this machine, every write synced, values of 256 bytes.
-// etcd runs beside them, with a client as lean as ours.
+// etcd runs beside them, driven by its own Go client. Building that driver needs Go.
 //   --etcd PATH, --dragonboat PATH   the peers, if they are not on PATH
-//   --only etcd|quorate, --seconds N, --directory DIR, --keep, --json, --goals
+//   --only etcd|quorate, --seconds N, --rounds N, --directory DIR, --keep, --json, --summary
 //   --keys N     instead: memory and event loop with N keys
 //   --log-mb N   instead: the start of a replica whose log has N megabytes
 //   --kills N    instead: the outage after each of N kills of the leader
@@ -11,19 +11,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { measureDragonboat } from "./service/dragonboat.ts";
 import { etcdName, startEtcd } from "./service/etcd.ts";
-import { bareLog, outageGoals, type Row, requestGoals, storeGoals, type Whole } from "./service/goals.ts";
 import { killLeaders, middleOf, type Outages, outagesText } from "./service/kills.ts";
-import { load } from "./service/load.ts";
-import { type Filling, type ManyKeys, manyKeys, manyKeysText } from "./service/many-keys.ts";
-import { cpuSeconds, residentBytes } from "./service/processes.ts";
+import { type ManyKeys, manyKeys, manyKeysText } from "./service/many-keys.ts";
+import { bareLog, outageMeasurements, putMeasurements, storeMeasurements, type Whole } from "./service/measurements.ts";
+import { residentBytes } from "./service/processes.ts";
 import { startQuorate } from "./service/quorate.ts";
-import type { System, SystemOptions } from "./service/system.ts";
-import { goalsText } from "./support/goal.ts";
+import { type Row, requestTables } from "./service/request-tables.ts";
+import type { Filling, Served, System, SystemOptions } from "./service/system.ts";
+import { shapes, sharedClient, type Workload } from "./service/workload.ts";
+import { figure, measurementsText } from "./support/measurement.ts";
 import { machineText, option, peerProgram } from "./support/options.ts";
 
-const goalsOnly = process.argv.includes("--goals");
+const isSummary = process.argv.includes("--summary");
 const json = process.argv.includes("--json");
-const seconds = Number(option("seconds") ?? 4);
+const seconds = Number(option("seconds") ?? 3);
+const rounds = Number(option("rounds") ?? 3);
 const keys = 10_000;
 const logMb = Number(option("log-mb") ?? 0);
 const manyKeysWanted = Number(option("keys") ?? 0);
@@ -33,48 +35,32 @@ const stores: ManyKeys[] = [];
 const killsOnly = option("kills") !== undefined;
 const kills = Number(option("kills") ?? 5);
 const afterKills: Outages[] = [];
-const value = Buffer.alloc(256, 120);
-const names = Array.from({ length: keys }, (_, at) => `key/${String(at).padStart(8, "0")}`);
-const keyOf = (count: number): string => names[(count * 7_919) % keys]!;
+const sharedPuts: Workload = { ...sharedClient, operation: "put", keys, seconds };
+const workloads: readonly Workload[] = [
+  ...(["put", "linearizable get"] as const).flatMap((operation) =>
+    shapes.map((shape) => ({ ...shape, operation, keys, seconds })),
+  ),
+  { ...sharedPuts, operation: "serializable get" },
+];
 
 const rows: Row[] = [];
 const wholes: Whole[] = [];
 
-const measure = async (
-  system: System,
-  what: string,
-  outstanding: number,
-  ask: (count: number) => Promise<unknown>,
-): Promise<void> => {
-  const before = cpuSeconds(system.pids());
-  const own = process.cpuUsage();
-  let asked = 0;
-  const result = await load(outstanding, seconds, (count) => {
-    asked++;
-    return ask(count);
-  });
-  const { user, system: kernel } = process.cpuUsage(own);
-  const cpuUs = ((cpuSeconds(system.pids()) - before) * 1e6) / asked;
-  const row = { system: system.name, what, result, cpuUs, loadUs: (user + kernel) / asked };
-  rows.push(row);
-  if (!json) console.log(line(row));
-};
-
-/** Below ten microseconds a whole number says little. */
-const microseconds = (us: number): string => us.toFixed(us < 10 ? 1 : 0).padStart(6);
-
-const line = ({ system, what, result, cpuUs, loadUs }: Row): string => {
-  const { outstanding, perSecond, p50Ms, p99Ms, failed } = result;
-  return [
-    `${system.padEnd(8)} ${what.padEnd(18)} ${String(outstanding).padStart(5)} open`,
-    `${Math.round(perSecond).toString().padStart(8)}/s`,
-    ` p50 ${p50Ms.toFixed(2).padStart(7)} ms  p99 ${p99Ms.toFixed(2).padStart(7)} ms`,
-    `${microseconds(cpuUs)} µs CPU${microseconds(loadUs)} µs load${failed > 0 ? `  ${failed} failed` : ""}`,
-  ].join(" ");
+/** Keeps the round with the median rate. */
+const measure = async (system: System, workload: Workload): Promise<void> => {
+  const what = `${workload.operation}s, ${workload.name}`;
+  const results: Served[] = [];
+  for (let round = 0; round < rounds; round++) results.push(await system.serve(workload));
+  if (results.some(({ failed }) => failed > 0)) throw new Error(`calls to ${system.name} failed: ${what}`);
+  results.sort((one, other) => one.perSecond - other.perSecond);
+  rows.push({ system: system.name, workload, ...results[rounds >>> 1]! });
+  console.error(
+    `${system.name.padEnd(8)} ${what}: ${results.map(({ perSecond }) => `${figure(perSecond)}/s`).join(" ")}`,
+  );
 };
 
 const fill = async (system: System, how: Filling): Promise<void> => {
-  const store = await manyKeys(system, how, value);
+  const store = await manyKeys(system, how);
   stores.push(store);
   if (!json) process.stdout.write(manyKeysText(store));
 };
@@ -86,24 +72,17 @@ const killAll = async (system: System): Promise<Outages> => {
   return outages;
 };
 
-const puts = async (system: System, outstanding: readonly number[]): Promise<void> => {
-  const put = (count: number): Promise<unknown> => system.put(keyOf(count), value);
+const measureAll = async (system: System, all: readonly Workload[]): Promise<void> => {
+  await system.fill({ kind: "keys", count: keys });
   // A process that has just started has neither compiled its code nor filled its caches.
-  await load(64, 3 * seconds, put);
-  for (const count of outstanding) await measure(system, "put", count, put);
+  await system.serve({ ...sharedPuts, seconds: 3 * seconds });
+  for (const workload of all) await measure(system, workload);
 };
 
 const bench = async (system: System): Promise<void> => {
   if (filling !== null) return fill(system, filling);
   if (killsOnly) return void (await killAll(system));
-  await puts(system, goalsOnly ? [256] : [1, 16, 64, 256, 1024]);
-  await load(256, seconds / 2, (count) => system.get(keyOf(count)));
-  await measure(system, "get linearizable", 256, (count) => system.get(keyOf(count)));
-  await measure(system, "get serializable", 256, (count) => system.getSerializable(keyOf(count)));
-  if (!goalsOnly)
-    await measure(system, "90 get, 10 put", 256, (count) =>
-      count % 10 === 0 ? system.put(keyOf(count), value) : system.get(keyOf(count)),
-    );
+  await measureAll(system, workloads);
   const memoryMb = residentBytes(system.pids()) / 1e6;
   if (!json) console.log(`${system.name.padEnd(8)} memory of the replicas ${Math.round(memoryMb)} MB`);
   const backMs = middleOf(await killAll(system));
@@ -117,8 +96,8 @@ const on = async (
   start: (options: SystemOptions) => Promise<System>,
   work: (system: System) => Promise<void>,
 ): Promise<void> => {
-  const watchesLoops = filling !== null && !goalsOnly;
-  const system = await start({ directory: join(directory, name), connections: 4, watchesLoops, tls: name === "tls" });
+  const watchesLoops = filling !== null && !isSummary;
+  const system = await start({ directory: join(directory, name), watchesLoops, tls: name === "tls" });
   await work(system).finally(system.stop);
 };
 
@@ -129,18 +108,19 @@ const main = async (): Promise<void> => {
   if (etcd !== undefined) await on("etcd", startEtcd, bench);
   if (only !== "etcd") await on("quorate", startQuorate, bench);
   const isWhole = filling === null && !killsOnly && only === undefined;
-  if (isWhole) await on("tls", startQuorate, (system) => puts(system, [256]));
+  if (isWhole) await on("tls", startQuorate, (system) => measureAll(system, [sharedPuts]));
   const program = isWhole ? peerProgram("dragonboat") : undefined;
   const dragonboat = program === undefined ? null : await measureDragonboat(program, join(directory, "dragonboat"));
   const bare = isWhole ? bareLog(seconds) : null;
   const peer = etcd ?? "etcd";
-  const goals = [
-    ...(isWhole ? requestGoals(rows, peer, bare, dragonboat) : []),
-    ...outageGoals(afterKills, wholes, peer),
-    ...storeGoals(stores, peer),
+  const measurements = [
+    ...(isWhole ? putMeasurements(rows, bare, dragonboat) : []),
+    ...outageMeasurements(afterKills, wholes, peer),
+    ...storeMeasurements(stores, peer),
   ];
-  const all = { node: process.version, rows, wholes, bare, stores, afterKills, goals };
-  console.log(json ? JSON.stringify(all, null, 2) : `\n${goalsText(goals)}`);
+  const tables = requestTables(rows, peer);
+  const all = { node: process.version, rows, wholes, bare, stores, afterKills, tables, measurements };
+  console.log(json ? JSON.stringify(all, null, 2) : `\n${[...tables, measurementsText(measurements)].join("\n\n")}`);
 };
 
 await main().finally(() => process.argv.includes("--keep") || rmSync(directory, { recursive: true, force: true }));

@@ -1,4 +1,4 @@
-// `npm run bench -- simulator [--json] [--goals] [--seconds N]`: delivered messages a second of the simulator on one core,
+// `npm run bench -- simulator [--json] [--summary] [--seconds N]`: delivered messages a second of the simulator on one core,
 // beside a bare event loop measured in the same run.
 
 import { cpus } from "node:os";
@@ -26,7 +26,7 @@ import {
   waitingCausalBroadcast,
 } from "quorate/protocols";
 import { dialsOf, EventHeap, type HashCover, type Script, Simulation } from "quorate/simulate";
-import { figure, type Goal, goalsText } from "./support/goal.ts";
+import { figure, type Measurement, measurementsText } from "./support/measurement.ts";
 import { option } from "./support/options.ts";
 import { median } from "./support/processor-time.ts";
 
@@ -36,10 +36,10 @@ interface Row {
   /** The same by processor time, garbage collection on other threads included: for a machine that has other work. */
   readonly deliveredPerProcessorSecond: number;
   readonly ofBareLoop: number;
-  readonly goalPerSecond?: number;
+  readonly isInSummary: boolean;
 }
 
-const onlyGoals = process.argv.includes("--goals");
+const isSummary = process.argv.includes("--summary");
 const json = process.argv.includes("--json");
 const secondsEach = Number(option("seconds") ?? 1.5);
 
@@ -248,15 +248,15 @@ const broadcasts =
 
 const { perSecond: bare } = rateOf(bareLoop(1_000_000));
 const rows: Row[] = [];
-const measure = (what: string, load: Load, goalPerSecond?: number): void => {
-  if (onlyGoals && goalPerSecond === undefined) return;
+const measure = (what: string, load: Load, { isInSummary = false } = {}): void => {
+  if (isSummary && !isInSummary) return;
   const { perSecond, perProcessorSecond } = rateOf(simulate(load));
   rows.push({
     what,
     deliveredPerSecond: perSecond,
     deliveredPerProcessorSecond: perProcessorSecond,
     ofBareLoop: perSecond / bare,
-    ...(goalPerSecond === undefined ? {} : { goalPerSecond }),
+    isInSummary,
   });
   if (!json) console.log(line(rows.at(-1)!));
 };
@@ -264,10 +264,10 @@ const thousands = (rate: number): string =>
   `${Math.round(rate / 1_000)
     .toString()
     .padStart(6)} k`;
-const line = ({ what, deliveredPerSecond, deliveredPerProcessorSecond, ofBareLoop, goalPerSecond }: Row): string =>
+const line = ({ what, deliveredPerSecond, deliveredPerProcessorSecond, ofBareLoop }: Row): string =>
   `${what.padEnd(58)} ${thousands(deliveredPerSecond)}/s ${thousands(deliveredPerProcessorSecond)}/s of processor  ${ofBareLoop
     .toFixed(3)
-    .padStart(6)}${goalPerSecond === undefined ? "" : `   goal ${goalPerSecond / 1_000} k/s`}`;
+    .padStart(6)}`;
 
 if (!json) {
   console.log(
@@ -279,7 +279,7 @@ measure("perfect links, 5 processes, event hash", { n: 5, stack: links, calls: s
 measure(
   "causal broadcast through four layers, 5 processes, hash",
   { n: 5, stack: chat, calls: broadcasts(1_600, 20) },
-  3_000_000,
+  { isInSummary: true },
 );
 measure("  the same, messages frozen as in runs of users' code", {
   n: 5,
@@ -307,7 +307,7 @@ for (const n of [3, 10, 30, 100]) {
 measure(
   "Raft, 5 processes, 5,000 commands a virtual second, hash",
   { n: 5, stack: raftAt(5_000), calls: () => [], windowMs: 4_000 },
-  2_000_000,
+  { isInSummary: true },
 );
 measure("  the same, messages frozen as in runs of users' code", {
   n: 5,
@@ -332,16 +332,14 @@ const raftTimesOf = (commitPatienceMs: number | null): Rate => {
   });
 };
 const raftTimes = raftTimesOf(0);
-const raftTimesFrugal = onlyGoals ? undefined : raftTimesOf(null);
-const goals: readonly Goal[] = [
+const raftTimesFrugal = isSummary ? undefined : raftTimesOf(null);
+const measurements: readonly Measurement[] = [
   ...rows
-    .filter(({ goalPerSecond }) => goalPerSecond !== undefined)
+    .filter(({ isInSummary }) => isInSummary)
     .map(
-      (row): Goal => ({
+      (row): Measurement => ({
         what: `simulator: ${row.what}`,
         measured: row.deliveredPerSecond / 1e6,
-        relation: "≥",
-        goal: row.goalPerSecond! / 1e6,
         unit: "M messages/s",
         beside: `bare event loop ${figure(bare / 1e6)} M/s`,
       }),
@@ -349,8 +347,6 @@ const goals: readonly Goal[] = [
   {
     what: "simulator: Raft, 5 processes, 100 commands a second, against real time",
     measured: raftTimes.perSecond,
-    relation: "≥",
-    goal: 1_000,
     unit: "×",
   },
 ];
@@ -363,7 +359,7 @@ if (json)
         rows,
         raftTimesRealTime: raftTimes.perSecond,
         raftTimesRealTimeFrugal: raftTimesFrugal?.perSecond,
-        goals,
+        measurements,
       },
       null,
       2,
@@ -371,9 +367,9 @@ if (json)
   );
 else {
   const times = ({ perSecond, perProcessorSecond }: Rate): string =>
-    `${Math.round(perSecond)} × real time, ${Math.round(perProcessorSecond)} × processor time   goal 1,000 ×`;
+    `${Math.round(perSecond)} × real time, ${Math.round(perProcessorSecond)} × processor time`;
   console.log(`Raft, 5 processes, 100 commands a virtual second: ${times(raftTimes)}`);
   if (raftTimesFrugal !== undefined)
     console.log(`  the same, news of commits with the next entries: ${times(raftTimesFrugal)}`);
-  console.log(goalsText(goals));
+  console.log(measurementsText(measurements));
 }

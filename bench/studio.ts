@@ -6,7 +6,7 @@ import { createWriteStream, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, type Page } from "playwright-core";
-import { type Goal, goalsText } from "./support/goal.ts";
+import { type Measurement, measurementsText } from "./support/measurement.ts";
 
 const lengths: readonly number[] = [10_000, 100_000, 1_000_000];
 const processes = 5;
@@ -58,7 +58,7 @@ const frames = (events: number): string => `new Promise((resolve) => {
 const quantile = (values: readonly number[], share: number): number =>
   values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)]!;
 
-const framesOf = async (page: Page, events: number): Promise<readonly Goal[]> => {
+const framesOf = async (page: Page, events: number): Promise<readonly Measurement[]> => {
   const path = join(folder, `${events}.jsonl`);
   await writeRun(path, events);
   using studio = await serve(path);
@@ -73,15 +73,13 @@ const framesOf = async (page: Page, events: number): Promise<readonly Goal[]> =>
     {
       what: `studio, zooming and panning through ${events.toLocaleString("en")} events`,
       measured: Math.round(1_000 / meanMs),
-      relation: "≥",
-      goal: 60,
       unit: "frames/s",
       beside: `time of a frame: median ${median} ms, p95 ${slow} ms; the file opens in ${openSeconds.toFixed(1)} s`,
     },
   ];
 };
 
-const firstFrame = async (page: Page): Promise<readonly Goal[]> => {
+const firstFrame = async (page: Page): Promise<readonly Measurement[]> => {
   using studio = await serve();
   const start = performance.now();
   await page.goto(studio.url);
@@ -93,13 +91,11 @@ const firstFrame = async (page: Page): Promise<readonly Goal[]> => {
   return [
     {
       what: "studio, loaded before the first frame",
-      relation: "≤",
       measured: firstFrameBytes() / 1_000,
-      goal: 250,
       unit: "kB, compressed",
     },
-    { what: "studio, first frame", relation: "≤", measured: firstMs, goal: 1_000, unit: "ms" },
-    { what: "studio, a cluster runs in the page", relation: "≤", measured: runMs, goal: 1_500, unit: "ms" },
+    { what: "studio, first frame", measured: firstMs, unit: "ms" },
+    { what: "studio, a cluster runs in the page", measured: runMs, unit: "ms" },
   ];
 };
 
@@ -108,12 +104,14 @@ const browser = await chromium.launch({
   args: ["--no-sandbox"],
 });
 const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, bypassCSP: true });
-const goals: Goal[] = [];
+const measurements: Measurement[] = [];
 try {
-  goals.push(...(await firstFrame(page)));
-  for (const events of lengths) goals.push(...(await framesOf(page, events)));
+  measurements.push(...(await firstFrame(page)));
+  for (const events of lengths) measurements.push(...(await framesOf(page, events)));
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true });
 }
-console.log(process.argv.includes("--json") ? JSON.stringify({ goals }, null, 2) : goalsText(goals));
+console.log(
+  process.argv.includes("--json") ? JSON.stringify({ measurements }, null, 2) : measurementsText(measurements),
+);

@@ -1,9 +1,11 @@
-/** What a load of so many requests at a time came to. */
+/** The result of a closed loop. */
 export interface LoadResult {
   readonly outstanding: number;
   readonly perSecond: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
+  /** All that were made, with the warm-up. */
+  readonly calls: number;
   readonly failed: number;
 }
 
@@ -17,34 +19,35 @@ const quantile = (sorted: Float64Array, share: number): number =>
 export const load = async (
   outstanding: number,
   seconds: number,
-  request: (count: number) => Promise<unknown>,
+  request: (count: number, caller: number) => Promise<unknown>,
 ): Promise<LoadResult> => {
   const took: number[] = [];
   let count = 0;
   let failed = 0;
   const from = performance.now() + seconds * 200;
   const until = from + seconds * 1_000;
-  const one = async (): Promise<void> => {
+  const one = async (caller: number): Promise<void> => {
     for (;;) {
       const start = performance.now();
       if (start >= until) return;
       try {
-        await request(count++);
+        await request(count++, caller);
       } catch {
         failed++;
         continue;
       }
       const end = performance.now();
-      if (start >= from && end < until) took.push(end - start);
+      if (end >= from && end < until) took.push(end - start);
     }
   };
-  await Promise.all(Array.from({ length: outstanding }, one));
+  await Promise.all(Array.from({ length: outstanding }, (_, caller) => one(caller)));
   const sorted = Float64Array.from(took).sort();
   return {
     outstanding,
     perSecond: took.length / seconds,
     p50Ms: quantile(sorted, 0.5),
     p99Ms: quantile(sorted, 0.99),
+    calls: count,
     failed,
   };
 };

@@ -5,9 +5,11 @@ import { join } from "node:path";
 import { KeyValueClient } from "quorate/client";
 import { makeLocalCluster } from "quorate/node";
 import { type ClusterFile, readClusterFile, replicaNodeOptions } from "#service";
+import { load } from "./load.ts";
 import { cpuSeconds, end, start } from "./processes.ts";
 import { bring, folderBytes, readFolder } from "./restart.ts";
-import type { LoopHeld, Restart, System, SystemOptions } from "./system.ts";
+import type { Filling, LoopHeld, Restart, Served, System, SystemOptions } from "./system.ts";
+import { keyOf, sharedClient, valueBytes, type Workload } from "./workload.ts";
 
 const loopWatch = new URL("loop-watch.js", import.meta.url).href;
 const command = join(process.cwd(), "dist", "cli", "main.js");
@@ -32,6 +34,49 @@ const applied = async (file: ClusterFile, id: number, index: number): Promise<nu
   const started = performance.now();
   while ((await appliedAt(file, id)) < index) await new Promise((resolve) => setTimeout(resolve, 20));
   return performance.now() - started;
+};
+
+const value = Buffer.alloc(valueBytes, "x");
+/** Keys between two looks at the length of the log. */
+const keysPerLook = 1_024;
+
+const calls: Record<Workload["operation"], (client: KeyValueClient, key: string) => Promise<unknown>> = {
+  put: (client, key) => client.put(key, value),
+  "linearizable get": (client, key) => client.get(key),
+  "serializable get": (client, key) => client.get(key, "serializable"),
+};
+
+const serve = async (cluster: string, pids: readonly number[], workload: Workload): Promise<Served> => {
+  const { operation, outstanding, seconds, keys } = workload;
+  const clients: KeyValueClient[] = [];
+  try {
+    while (clients.length < workload.clients) {
+      clients.push(await KeyValueClient.open({ cluster, timeoutMs: 30_000 }));
+      await clients.at(-1)!.put("warm", "up");
+    }
+    const before = cpuSeconds(pids);
+    const result = await load(outstanding, seconds, (count, caller) =>
+      calls[operation](clients[caller % clients.length]!, keyOf((count * 7_919) % keys)),
+    );
+    return { ...result, cpuUs: ((cpuSeconds(pids) - before) * 1e6) / result.calls };
+  } finally {
+    await Promise.all(clients.map((client) => client.close()));
+  }
+};
+
+const fill = async (client: KeyValueClient, filling: Filling, logs: readonly string[]): Promise<number> => {
+  let keys = 0;
+  let isFull = false;
+  const wantsMore = (): boolean => {
+    if (filling.kind === "keys") return keys < filling.count;
+    isFull ||= keys % keysPerLook === 0 && logs.some((log) => folderBytes(log) >= filling.mb * 1e6);
+    return !isFull;
+  };
+  const caller = async (): Promise<void> => {
+    while (wantsMore()) await client.put(keyOf(keys++), value);
+  };
+  await Promise.all(Array.from({ length: sharedClient.outstanding }, caller));
+  return keys;
 };
 
 /** Three replicas of the key-value store with their default settings. */
@@ -59,12 +104,12 @@ export const startQuorate = async ({
   const client = await KeyValueClient.open({ cluster: clusterFile, timeoutMs: 30_000 });
   let leader = await leaderOf(client);
   await client.put("warm", "up");
+  const pids = (): readonly number[] => [...children.values()].map((child) => child.pid!);
   return {
     name: tls ? "with TLS" : "quorate",
-    pids: () => [...children.values()].filter((child) => child.signalCode === null).map((child) => child.pid!),
-    put: (key, value) => client.put(key, value),
-    get: (key) => client.get(key),
-    getSerializable: (key) => client.get(key, "serializable"),
+    pids,
+    serve: (workload) => serve(clusterFile, pids(), workload),
+    fill: (filling) => fill(client, filling, [...children.keys()].map(logOf)),
     async killLeader() {
       leader = await leaderOf(client);
       const killed = performance.now();
@@ -88,7 +133,6 @@ export const startQuorate = async ({
       (watchesLoops ? [...children.keys()] : []).map(
         (id) => JSON.parse(readFileSync(watchFile(id), "utf8")) as LoopHeld,
       ),
-    logBytes: () => Math.max(...[...children.keys()].map((id) => folderBytes(logOf(id)))),
     async restartFollower(from, times) {
       leader = await leaderOf(client);
       const id = [...children.keys()].find((one) => one !== leader)!;

@@ -1,19 +1,28 @@
+import type { LoadResult } from "./load.ts";
+import type { Workload } from "./workload.ts";
+
+/** How a system served a workload. */
+export interface Served extends LoadResult {
+  /** CPU time of all replicas per call. */
+  readonly cpuUs: number;
+}
+
+/** How much is put: a number of keys, or keys until the log of a replica has this many megabytes (10^6). */
+export type Filling = { readonly kind: "keys"; readonly count: number } | { readonly kind: "log"; readonly mb: number };
+
 /** One replicated key-value store under measurement: three replicas as processes on this machine, synced to disk. */
 export interface System {
   readonly name: string;
   /** Process ids of the replicas that run. */
   readonly pids: () => readonly number[];
-  readonly put: (key: string, value: Uint8Array) => Promise<unknown>;
-  /** A linearizable read. */
-  readonly get: (key: string) => Promise<unknown>;
-  /** A read of what one replica has, maybe old. */
-  readonly getSerializable: (key: string) => Promise<unknown>;
+  /** Runs a workload through the system's own client. */
+  readonly serve: (workload: Workload) => Promise<Served>;
+  /** Puts each key once, and returns their number. */
+  readonly fill: (filling: Filling) => Promise<number>;
   /** Kills the leader with SIGKILL; the milliseconds until a put succeeds again. The replica is started again after that. */
   readonly killLeader: () => Promise<number>;
   /** The longest that the event loop of each replica was held since its start. */
   readonly loopHeld?: () => readonly LoopHeld[];
-  /** Bytes of the files of the longest log, with what is reserved in them. */
-  readonly logBytes?: () => number;
   /**
    * Stops a follower, then reads its log once and starts it until it answers, so often: with its files in the kernel's
    * memory, or from the disk.
@@ -59,6 +68,4 @@ export interface SystemOptions {
   readonly tls?: boolean;
   /** A folder of its own, empty. */
   readonly directory: string;
-  /** Connections of the client. */
-  readonly connections: number;
 }

@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { checkRecorded, historyModels, readHistory } from "quorate/check";
-import { figure, type Goal } from "./goal.ts";
+import { figure, type Measurement } from "./measurement.ts";
 import { peerProgram } from "./options.ts";
 
 interface DataSet {
@@ -83,7 +83,7 @@ const round = ({ program, folder }: Porcupine, data: DataSet): { readonly ms: nu
 };
 
 /** Both take turns, and the best round of each counts: the first rounds warm the code up. */
-const compare = (peer: Porcupine, data: DataSet): Pick<Goal, "measured" | "beside"> => {
+const compare = (peer: Porcupine, data: DataSet): Pick<Measurement, "measured" | "beside"> => {
   const rounds = Array.from({ length: 4 }, () => round(peer, data));
   const ms = Math.min(...rounds.map((one) => one.ms));
   const peerMs = Math.min(...rounds.map((one) => one.peerMs));
@@ -91,13 +91,11 @@ const compare = (peer: Porcupine, data: DataSet): Pick<Goal, "measured" | "besid
 };
 
 /** Each of porcupine's data sets, parsed beforehand. Porcupine may use all cores. */
-export const porcupineGoals = (): readonly Goal[] => {
+export const porcupineMeasurements = (): readonly Measurement[] => {
   const program = peerProgram("porcupine");
   const peer = program === undefined ? undefined : porcupineAt(program);
   return dataSets.map((data) => ({
     what: `linearizability of ${data.name}, speed against porcupine`,
-    relation: "≥",
-    goal: 1,
     unit: "×",
     ...(peer === undefined
       ? { measured: null, beside: "needs --porcupine PATH: see bench/support/porcupine.ts" }

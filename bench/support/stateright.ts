@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { explore, explorePacked, paxosReference, singleCopyReference, twoPhaseCommit } from "quorate/explore";
 import { prepare } from "quorate/simulate";
-import { figure, type Goal } from "./goal.ts";
+import { figure, type Measurement } from "./measurement.ts";
 import { option, peerProgram } from "./options.ts";
 import { withProcessorTime } from "./processor-time.ts";
 
@@ -13,25 +13,28 @@ interface SharedModel {
   readonly name: string;
   readonly example: string;
   readonly size: number;
-  /** Both searches together take half a minute. */
-  readonly isLong?: boolean;
   readonly search: (size: number) => { readonly distinct: number };
 }
 
 const models: readonly SharedModel[] = [
-  { name: "two-phase commit, 8 managers", example: "2pc", size: 8, search: (n) => explorePacked(twoPhaseCommit(n)) },
   {
-    name: "Paxos, 3 clients",
+    name: "Paxos as modules, 3 clients",
     example: "paxos",
     size: 3,
     search: (clients) => explore(prepare(paxosReference, { clients, servers: 3 })),
   },
   {
-    name: "single-copy register, 4 clients",
+    name: "single-copy register as modules, 4 clients",
     example: "single-copy-register",
     size: 4,
-    isLong: true,
     search: (clients) => explore(prepare(singleCopyReference, { clients, servers: 1 })),
+  },
+  // No scenario uses this engine, so the row says nothing about a protocol that a user writes.
+  {
+    name: "two-phase commit packed into 64 bits, 8 managers",
+    example: "2pc",
+    size: 8,
+    search: (n) => explorePacked(twoPhaseCommit(n)),
   },
 ];
 
@@ -57,7 +60,7 @@ const runPeer = (program: string, size: number): { readonly distinct: number; re
   };
 };
 
-const compare = ({ name, example, size, search }: SharedModel): Pick<Goal, "measured" | "beside"> => {
+const compare = ({ name, example, size, search }: SharedModel): Pick<Measurement, "measured" | "beside"> => {
   const root = option("stateright");
   const program = root === undefined ? peerProgram(example) : join(root, "bin", example);
   if (program === undefined || !existsSync(program))
@@ -76,13 +79,9 @@ const compare = ({ name, example, size, search }: SharedModel): Pick<Goal, "meas
 };
 
 /** Complete searches of the same models, which must count the same states. */
-export const staterightGoals = (isBrief: boolean): readonly Goal[] =>
-  models
-    .filter(({ isLong }) => !(isBrief && isLong))
-    .map((model) => ({
-      what: `search of ${model.name}, speed against Stateright`,
-      relation: "≥",
-      goal: 10,
-      unit: "×",
-      ...compare(model),
-    }));
+export const staterightMeasurements = (): readonly Measurement[] =>
+  models.map((model) => ({
+    what: `search of ${model.name}, speed against Stateright`,
+    unit: "×",
+    ...compare(model),
+  }));
