@@ -1,5 +1,6 @@
 import { sign, verify } from "node:crypto";
 import { assert, encode, type NodeId, type Signed } from "../../model/index.ts";
+import { isUint8Array } from "../../model/plain/realm.ts";
 import type { Authenticator, SigningKeys } from "../node-host-options.ts";
 
 /** What is signed: the signer stands in it, so that a signature holds for no other node. */
@@ -7,7 +8,7 @@ export const signedBytes = (signer: NodeId, body: unknown): Uint8Array => encode
 
 const verifyWith = (keys: SigningKeys | undefined, { signer, body, proof }: Signed<unknown>): boolean => {
   const key = keys?.all.get(signer);
-  return key !== undefined && proof instanceof Uint8Array && verify(null, signedBytes(signer, body), key, proof);
+  return key !== undefined && isUint8Array(proof) && verify(null, signedBytes(signer, body), key, proof);
 };
 
 /** Signs with these keys, or as the authenticator does. */

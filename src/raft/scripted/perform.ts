@@ -1,4 +1,5 @@
 import type { Trace } from "../../model/index.ts";
+import { isError } from "../../model/plain/realm.ts";
 import type { Violation } from "../../simulate/index.ts";
 import { actions } from "./actions.ts";
 import { claims } from "./claims.ts";
@@ -99,7 +100,7 @@ export const perform = (situation: Situation, code = "unknown"): Performance => 
     try {
       performer.line(words);
     } catch (thrown) {
-      const why = thrown instanceof Error ? thrown.message : String(thrown);
+      const why = isError(thrown) ? thrown.message : String(thrown);
       throw new Error(`${situation.name}, at "${words}": ${why}`, { cause: thrown });
     }
   }

@@ -1,4 +1,5 @@
 import { decodeWithin, encodeCompact } from "../../model/index.ts";
+import { isUint8Array } from "../../model/plain/realm.ts";
 
 /**
  * What a client asks in one request: the commands and queries that came while its last request was under way. The
@@ -40,7 +41,7 @@ export const bytesOfOperation = ({ commands, queries }: Operation): Uint8Array =
 /** The operation in these bytes; null if a faulty client made them up. */
 export const operationIn = (bytes: unknown): Operation | null => {
   // The machine copies the bytes that it keeps.
-  const [commands, queries] = bytes instanceof Uint8Array ? decoded(bytes, true) : [];
+  const [commands, queries] = isUint8Array(bytes) ? decoded(bytes, true) : [];
   return Array.isArray(commands) && Array.isArray(queries) ? { commands, queries } : null;
 };
 
