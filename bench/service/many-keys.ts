@@ -63,7 +63,7 @@ export const manyKeysText = ({ system, keys, putsPerSecond, memoryMb, loopHeld, 
   const whole = (numbers: readonly number[]): string => numbers.map((number) => Math.round(number)).join(", ");
   const lines = [
     `${keys} keys, put at ${Math.round(putsPerSecond)}/s, memory of the replicas ${whole(memoryMb)} MB`,
-    ...(loopHeld === null
+    ...(loopHeld === null || loopHeld.length === 0
       ? []
       : [
           `event loops held at most ${whole(loopHeld.map(({ heldMsMax }) => heldMsMax))} ms, waiting for a core in it`,

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -71,6 +72,13 @@ describe.concurrent("the command under a lock", () => {
     const { holder, output } = await holding("killed", "sh worker.sh killed; echo next step", withoutTerminal, "elect");
     process.kill(-holder, "SIGKILL");
     expect(await output).toBe("cleaned\n");
+  });
+
+  it("is stopped by a watchdog that never received its process id", async () => {
+    const marker = `QUORATE_RUN_${randomUUID().replaceAll("-", "")}`;
+    const child = spawn("sleep", ["60"], { env: { ...process.env, [marker]: "1" } });
+    spawn(process.execPath, [join(dirname(command), "store", "watchdog.js"), marker], { stdio: "ignore" });
+    expect(await once(child, "exit")).toEqual([null, "SIGTERM"]);
   });
 
   it("leaves no child behind that has its own session and ignores SIGTERM", async () => {

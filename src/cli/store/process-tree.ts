@@ -24,31 +24,33 @@ const send = (pid: number, signal: NodeJS.Signals | 0): boolean => {
  * has all descendants, and the orphans that inherited a marker variable.
  */
 export class ProcessTree {
-  readonly #root: number;
+  readonly #root: number | null;
   readonly #marker: string;
   /** Processes that were found last time. They stay in the tree when their parent ends. */
   #known: ReadonlySet<number>;
 
-  constructor(root: number, marker: string) {
-    assert(root > 1 && marker !== "", "a process tree has a root and a marker");
+  constructor(root: number | null, marker: string) {
+    assert((root === null || root > 1) && marker !== "", "a process tree never includes all processes");
     this.#root = root;
     this.#marker = marker;
-    this.#known = new Set([root]);
+    this.#known = new Set(root === null ? [] : [root]);
   }
 
   /** Sends a signal once to each process. Returns whether there was any. */
   signal(signal: NodeJS.Signals | 0): boolean {
     const all = runningProcesses(this.#marker);
-    if (all.length === 0) return send(-this.#root, signal) || send(this.#root, signal);
     const members = this.#membersAmong(all);
-    send(-this.#root, signal);
+    if (this.#root !== null) {
+      const hasGroup = send(-this.#root, signal);
+      if (all.length === 0) return hasGroup || send(this.#root, signal);
+    }
     for (const { pid, group } of members) if (group !== this.#root) send(pid, signal);
     return members.length > 0;
   }
 
   /** Sends SIGTERM, waits until no process is left, and sends SIGKILL if that takes too long. */
   async terminate(): Promise<void> {
-    if (process.platform === "win32")
+    if (process.platform === "win32" && this.#root !== null)
       return void spawnSync("taskkill", ["/pid", `${this.#root}`, "/t", "/f"], { stdio: "ignore", windowsHide: true });
     this.signal("SIGTERM");
     // A suspended process could not clean up.

@@ -5,4 +5,5 @@ import { ProcessTree } from "./process-tree.ts";
 
 const [, , marker = ""] = process.argv;
 const pid = await text(process.stdin);
-if (pid !== "") await new ProcessTree(Number(pid), marker).terminate();
+// If quorate died just after it started the command, only the marker identifies the processes.
+await new ProcessTree(pid === "" ? null : Number(pid), marker).terminate();
