@@ -57,6 +57,17 @@ it("a client that has used up the room for queries does not lock others out", ()
   expect(replica.resultsOf(3)).toHaveLength(1);
 });
 
+it("only a client with thousands of watches polls less often", () => {
+  const replica = store();
+  replica.query(2, times(6_000, watch("a")));
+  replica.query(3, [watch("a")]);
+  while (replica.fire() > 0);
+  expect([2, 3].map((client) => replica.repliesTo(client).at(-1))).toMatchObject([
+    { holdMs: 4_000 },
+    { holdMs: 1_000 },
+  ]);
+});
+
 const zeros: StateMachine<object, number, Uint8Array, number, Uint8Array> = {
   name: "zeros",
   version: 1,

@@ -66,11 +66,19 @@ const drop = (s: Replica, io: ReplicaIO, number: number): void => {
   io.machine.drop(number);
 };
 
+const queriesPerHold = 1_000;
+/** Keeps a hold well below the default timeout of clients. */
+const holdsMax = 4;
+
+/** Each hold ends with a reply and a new poll, so a client with thousands of watches or waiters is held for longer. */
+const holdMsOf = ({ schedule }: Replica, { holdMs }: Settings, client: number): number =>
+  holdMs * Math.min(holdsMax, 1 + Math.floor((schedule.readers.get(client)?.size ?? 0) / queriesPerHold));
+
 /** The answers to the first queries of a task, or their first parts. */
 export const onAnswered = (
   s: Replica,
   io: ReplicaIO,
-  { holdMs }: Settings,
+  settings: Settings,
   first: number,
   index: number,
   answers: readonly Answered<unknown>[],
@@ -81,6 +89,7 @@ export const onAnswered = (
   assert(asked !== null && typeof asked !== "number", "the state machine answers what it was asked");
   const { client, ids, queries } = asked;
   for (const message of repliesTo(asked, index, answers)) io.up.reply(client, message);
+  const holdMs = holdMsOf(s, settings, client);
   const held: number[] = [];
   answers.forEach((answer, at) => {
     const isHeld = answer.kind === "held";

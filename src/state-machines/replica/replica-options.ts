@@ -33,7 +33,7 @@ export interface ReplicaOptions {
   readonly countMs: number;
   /** So much time passes at most without an entry that carries it. */
   readonly passMs: number;
-  /** Milliseconds for which a query waits for a change; 1,000 when absent. */
+  /** Milliseconds for which a query waits for a change; 1,000 when absent. Up to four times that if a client has thousands. */
   readonly holdMs?: number;
   /** So many entries from one snapshot to the next, where one with commands counts as many as it has. */
   readonly snapshotEvery: number;
