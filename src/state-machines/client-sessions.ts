@@ -13,6 +13,8 @@ export interface ClientSession<Answer> {
   doneBelow: number;
   /** Ends of the commands that were applied, as far as the client may still ask for them. */
   ends: Map<number, Remembered<Answer>>;
+  /** The rate limit of a session that has sent expensive commands. */
+  throttle?: { readonly emptyAtMs: number; readonly lastDeferred: number };
 }
 
 /** All sessions, the one that was silent for longest first. Plain data, the same at every replica. */
@@ -133,7 +135,6 @@ export const admit = <Answer>(
 /** Sessions of their own, which later commands leave as they are. */
 export const copySessions = <Answer>(sessions: ClientSessions<Answer>): ClientSessions<Answer> => {
   const copied: ClientSessions<Answer> = new Map();
-  for (const [number, { activeAtMs, doneBelow, ends }] of sessions)
-    copied.set(number, { activeAtMs, doneBelow, ends: new Map(ends) });
+  for (const [number, session] of sessions) copied.set(number, { ...session, ends: new Map(session.ends) });
   return copied;
 };

@@ -45,6 +45,17 @@ describe("in a queue of 20,000 keys", () => {
     }
   });
 
+  it("a command that reads too many keys is refused before it visits them", () => {
+    const meter = newMeter(1_000_000);
+    const answer = store.machine.apply(
+      store.state,
+      { kind: "range", ...queue },
+      { index: 1, place: 0, timeMs: 0, meter },
+    );
+    expect(answer).toMatchObject({ why: "too large" });
+    expect(meter.spent).toBeLessThan(1_000);
+  });
+
   it.each<[Partial<RangeRequest>, number]>([
     [{ sort: { by: "mod", descending: true } }, 20_000],
     [{ sort: { by: "value", descending: false }, limit: 3 }, 3],

@@ -19,11 +19,14 @@ import {
 } from "../entry.ts";
 import { isHashedAt } from "../hash-reports.ts";
 import type { CommandFailure } from "../outcome.ts";
+import { plainBytes } from "../plain-bytes.ts";
 import { hashOf, type Turn } from "../state-machine.ts";
+import { charge, defer } from "../throttle.ts";
 import { type Epoch, isPending, withEpoch } from "../timeline.ts";
+import { commandWorkMax, isAnswerTooLarge, newMeter } from "../work.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
-import { turnOf } from "./turn.ts";
+import { machineFailed, turnOf } from "./turn.ts";
 
 type Execute = Entry & { readonly kind: "execute" };
 
@@ -37,16 +40,22 @@ const applyCommand = (
   command: unknown,
   at: Turn,
 ): CommandEnd<unknown> => {
-  const end = turnOf(machine, io, () => machine.apply(s.data, command, at));
+  const isMetered = session !== null && at.meter !== undefined;
+  if (isMetered && defer(session, sequence)) return { kind: "refused", why: "overloaded" };
+  const applied = turnOf(machine, io, () => machine.apply(s.data, command, at));
+  const work = at.meter?.spent || plainBytes(applied);
+  if (isMetered) charge(session, work);
+  // Such an answer would reach neither the client nor, in a snapshot, another replica.
+  const end = isAnswerTooLarge(applied, work) ? machineFailed : applied;
   if (session !== null && rules.remembers()) session.ends.set(sequence, end);
   return end;
 };
 
-/** A state machine may keep its turn, so entries from before the first epoch replay without the newer field. */
+/** A state machine may keep its turn, so entries from before the first epoch replay without the newer fields. */
 const turnAt = ({ timeMs, timeline }: Host, index: number, place: number, setting: number | undefined): Turn =>
   timeline === null
     ? { index, place, timeMs, setting }
-    : { index, place, timeMs, setting, idOffset: timeline.idOffset };
+    : { index, place, timeMs, setting, idOffset: timeline.idOffset, meter: newMeter(commandWorkMax) };
 
 const allRefused = ({ count }: CommandRun, why: CommandFailure): RunEnd<unknown> => ({
   ends: new Array<CommandEnd<unknown>>(count).fill({ kind: "refused", why }),

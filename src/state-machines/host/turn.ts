@@ -5,7 +5,7 @@ import { MachineStateError } from "../state-machine.ts";
 import type { HostIO, Settings } from "./host-options.ts";
 
 /** The text of an error differs between versions of the engine, so it is not part of the replicated state. */
-const machineFailed = { kind: "machine failed" } as const;
+export const machineFailed = { kind: "machine failed" } as const;
 
 /**
  * What only the simulator throws through a state machine is no failure that replicas could agree on: the state machine is

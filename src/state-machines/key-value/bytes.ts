@@ -1,4 +1,4 @@
-import { readUtf8 } from "../../model/index.ts";
+import { readLatin1 } from "../../model/plain/latin1.ts";
 
 /**
  * Bytes as text: one character a byte, U+0000 to U+00FF. Such strings compare in the order of their bytes, take one byte
@@ -9,24 +9,8 @@ export type Bytes = string;
 /** Whether a value is bytes as text. */
 export const isBytes = (value: unknown): value is Bytes => typeof value === "string" && !/[^\0-\xff]/.test(value);
 
-const pieceMax = 8_192;
-
-const isAscii = (array: Uint8Array): boolean => {
-  let all = 0;
-  for (let at = 0; at < array.length; at++) all |= array[at]!;
-  return all < 0x80;
-};
-
 /** The bytes of an array. */
-export const bytesOf = (array: Uint8Array): Bytes => {
-  // As text in UTF-8 they are the same then, which the platform reads faster.
-  if (isAscii(array)) return readUtf8(array, 0, array.length)!;
-  let text = "";
-  for (let at = 0; at < array.length; at += pieceMax)
-    // With the array as it is: spread, its bytes would be gone through one by one.
-    text += String.fromCharCode.apply(null, array.subarray(at, at + pieceMax) as unknown as number[]);
-  return text;
-};
+export const bytesOf = (array: Uint8Array): Bytes => readLatin1(array, 0, array.length);
 
 /** Arrays up to this size share a buffer, a slab of so many bytes: a buffer of its own takes several times as long. */
 const sharedBytesMax = 1_024;

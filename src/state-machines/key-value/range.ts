@@ -161,3 +161,12 @@ export const rangePart = (
 /** Reads keys at once. If the meter is exhausted afterwards, the response may be incomplete. */
 export const range = (state: KeyValueState, request: RangeRequest, meter: Meter): RangeResponse =>
   rangePart(state, request, null, meter, Number.MAX_SAFE_INTEGER).response;
+
+/** Whether the number of keys alone shows that a range would exhaust a meter. Takes logarithmic time. */
+export const hasTooManyKeys = (state: KeyValueState, request: RangeRequest, { spent, max }: Meter): boolean => {
+  const { end, countOnly, limit, revision, modRevisionMin, modRevisionMax, createRevisionMin, createRevisionMax } =
+    request;
+  if (!end || countOnly || limit || revision) return false;
+  const isFiltered = modRevisionMin || modRevisionMax || createRevisionMin || createRevisionMax;
+  return spent + countKeys(state, request, null) * (isFiltered ? visitWork : visitWork + keyBytes) > max;
+};

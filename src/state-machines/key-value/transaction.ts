@@ -27,7 +27,7 @@ import type {
 import { createRevisionAt, lengthAt, modRevisionAt, valueAt, versionAt } from "./leaf-values.ts";
 import { ttlOf } from "./leases.ts";
 import { fitsReserve, leaseAfter } from "./queue-rules.ts";
-import { range, visitWork } from "./range.ts";
+import { hasTooManyKeys, range, visitWork } from "./range.ts";
 import { refusal as refusalFor, revisionRefusal } from "./refusal.ts";
 import { spanOf } from "./span.ts";
 import { keyBytes } from "./sums.ts";
@@ -102,6 +102,7 @@ const performDelete = (
   operation: KeyValueOperation & { readonly kind: "delete" },
   meter: Meter,
 ): KeyValueResponse | KeyValueRefused => {
+  if (operation.previous === true && hasTooManyKeys(state, operation, meter)) return refusalFor(state, "too large");
   const previous = operation.previous === true ? range(state, operation, meter).entries : undefined;
   if (isExhausted(meter)) return refusalFor(state, "too large");
   const deleted = removeAll(state, operation);
@@ -114,6 +115,7 @@ const performRange = (
   request: RangeRequest,
   meter: Meter,
 ): KeyValueResponse | KeyValueRefused => {
+  if (hasTooManyKeys(state, request, meter)) return refusalFor(state, "too large");
   const { revision = 0 } = request;
   const response =
     (revision === 0 ? null : revisionRefusal(state, revision, oldestReadable(state))) ?? range(state, request, meter);
