@@ -182,15 +182,17 @@ const makeNotices = (machine: NodeMachine, instance: Instance): object =>
 const timerKey = (args: readonly unknown[]): string =>
   args.map((arg) => `${typeof arg}:${JSON.stringify(arg)}`).join(",");
 
-/** Maximum number of running timers per module. */
-const timersMax = 100_000;
+/** Maximum number of running timers per module. A replica has one for each watch, a client three for each lease. */
+const timersMax = 400_000;
 /** From this number on, and whenever it has doubled, timers that aren't running are discarded. */
 const timersRemembered = 1_024;
+/** The size at which a table of timers is swept next. A fixed size would be reached again with each new timer. */
+const nextSweeps = new WeakMap<Instance["timers"], number>();
 
 const forgetIdleTimers = ({ timers }: Instance): void => {
-  const isDoubled = timers.size >= timersRemembered && (timers.size & (timers.size - 1)) === 0;
-  if (!isDoubled && timers.size < timersMax) return;
+  if (timers.size < timersRemembered || timers.size < (nextSweeps.get(timers) ?? 0)) return;
   for (const [key, { armed, args }] of timers) if (!armed && args.length > 0) timers.delete(key);
+  nextSweeps.set(timers, Math.min(timersMax, 2 * timers.size));
 };
 
 /** The box of a timer of this instance, created if absent. A host that rebuilds a node finds its boxes by it. */

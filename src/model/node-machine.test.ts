@@ -591,7 +591,7 @@ describe("timers (T3)", () => {
     };
     setUntil(70_000, 0);
     while (host.armed.length > 10) fireNewest(host);
-    setUntil(100_000, 1_000_000);
-    expect(() => setUntil(100_001, 2_000_000)).toThrow("retrying has 100000 timers running");
+    setUntil(400_000, 1_000_000);
+    expect(() => setUntil(400_001, 2_000_000)).toThrow("retrying has 400000 timers running");
   });
 });

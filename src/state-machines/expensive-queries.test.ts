@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { SteppedReplica } from "../../test/support/stepped-replica.ts";
 import { type StoreQuery, storeMachine } from "./key-value/index.ts";
-import type { ServiceOptions } from "./replicated-service.ts";
 import type { StateMachine } from "./state-machine.ts";
 import { answerBytesMax } from "./work.ts";
 import { wrappedMachine } from "./wrapped-machine.ts";
@@ -10,8 +9,8 @@ const large = new Uint8Array(300_000);
 const times = <T>(count: number, item: T): T[] => new Array<T>(count).fill(item);
 const watch = (key: string): StoreQuery => ({ kind: "changes", keys: { key }, after: 1 });
 
-const store = (machine = storeMachine(), options?: ServiceOptions) => {
-  const replica = new SteppedReplica(machine, options);
+const store = (machine = storeMachine()) => {
+  const replica = new SteppedReplica(machine);
   replica.request("operate", 1, { kind: "enable", feature: "coordination" });
   return replica;
 };
@@ -49,9 +48,10 @@ it("a change is tested only against the watches of its key", () => {
   expect([tests, replica.resultsOf(2).length]).toEqual([200, 200]);
 });
 
-it("a client that has used up the room for queries does not lock others out", () => {
-  const replica = store(storeMachine(), { replica: { queriesMax: 1_000 } });
-  replica.query(2, times(1_000, watch("a")));
+it("a client that holds 100,000 watches neither ends the replica nor locks others out", () => {
+  const replica = store();
+  replica.query(2, times(100_000, watch("a")));
+  while (replica.fire() > 0);
   for (const client of [2, 3]) replica.query(client, [{ key: "a" }]);
   expect(replica.repliesTo(2).at(-1)).toMatchObject({ why: "overloaded" });
   expect(replica.resultsOf(3)).toHaveLength(1);

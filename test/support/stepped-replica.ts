@@ -90,8 +90,9 @@ export class SteppedReplica<State, Command, Answer, Query, Result> {
 
   /** Fires the timers that were set to at most this delay. Returns how many there were. */
   fire(delayMsMax = 0): number {
-    const due = [...this.#armed].filter(([, delayMs]) => delayMs <= delayMsMax);
-    for (const [box] of due) {
+    const due: TimerBox[] = [];
+    for (const [box, delayMs] of this.#armed) if (delayMs <= delayMsMax) due.push(box);
+    for (const box of due) {
       this.#armed.delete(box);
       box.armed = false;
       this.#process.fire(box);
