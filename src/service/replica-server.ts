@@ -29,6 +29,7 @@ import type { PbftBuild } from "./pbft/lying-build.ts";
 import { pbftHostOptions } from "./pbft/replica-stack.ts";
 import { raftHostOptions } from "./raft-stack.ts";
 import { addressOf, type ReplicaConfiguration } from "./replica-configuration.ts";
+import type { ReplicaEvent } from "./replica-event.ts";
 import { type DirectoryMarks, readMarks } from "./restore-marker.ts";
 import { type ClientSocketServer, openServer } from "./secure-sockets.ts";
 import { absentReplica, type ReplicaPort, waitingReplica, waitingText } from "./waiting-replica.ts";
@@ -68,15 +69,7 @@ export interface ReplicaServerOptions {
   readonly signal?: AbortSignal;
 }
 
-/** An event for operators from the replica itself. */
-export type ReplicaEvent =
-  | { readonly kind: "client refused"; readonly error: Error }
-  /** The state machine threw, or its answer is not plain data. `untold` counts the errors since the last report. */
-  | { readonly kind: "machine failed"; readonly error: unknown; readonly untold: number }
-  /** The certificate or the CA expires within thirty days. Reported at the start and once a day. */
-  | { readonly kind: "certificate expires"; readonly atMs: number; readonly remedy: string }
-  /** ALARM: another replica has a different state after the same entries. */
-  | { readonly kind: "diverged"; readonly index: number; readonly peer: NodeId };
+export type { ReplicaEvent };
 
 const dayMs = 24 * 60 * 60 * 1_000;
 /** Delay before certificate files are read again if they did not belong together. */
