@@ -25,6 +25,8 @@ export interface Invocations<Operation, Result> extends Port {
 }
 
 interface ClientState<Operation, Result> {
+  /** The number under which it makes requests, if that is no longer its process id. */
+  identity?: NodeId;
   /** That of the last request; at most the number of batches that the replicas have executed. */
   timestamp: number;
   view: number;
@@ -58,9 +60,14 @@ export interface PbftClientOptions {
 const silentMsMax = 10_000;
 
 /** Introduces this client to the replicas, which tell how far they are. */
-const greet = ({ welcomes }: ClientState<unknown, unknown>, io: ClientIO, replicas: readonly NodeId[]): void => {
+const greet = (
+  { welcomes, identity }: ClientState<unknown, unknown>,
+  io: ClientIO,
+  replicas: readonly NodeId[],
+): void => {
   for (const to of replicas)
-    if (!welcomes.has(to)) io.replicas.send(to, { kind: "hello", hello: io.sign<Hello>({ client: io.self, to }) });
+    if (!welcomes.has(to))
+      io.replicas.send(to, { kind: "hello", hello: io.sign<Hello>({ client: identity ?? io.self, to }) });
 };
 
 type ClientIO = IO<ClientSpec<unknown, unknown>>;
@@ -68,7 +75,11 @@ type ClientIO = IO<ClientSpec<unknown, unknown>>;
 /** Sends the operation that waits to the primary. */
 const send = (s: ClientState<unknown, unknown>, io: ClientIO, replicas: readonly NodeId[], retryMs: number): void => {
   if (s.next === null) return;
-  s.open = io.sign<Request<unknown>>({ client: io.self, timestamp: ++s.timestamp, operation: s.next.operation });
+  s.open = io.sign<Request<unknown>>({
+    client: s.identity ?? io.self,
+    timestamp: ++s.timestamp,
+    operation: s.next.operation,
+  });
   s.next = null;
   s.replies = [];
   s.repliedBy = [];
@@ -76,17 +87,32 @@ const send = (s: ClientState<unknown, unknown>, io: ClientIO, replicas: readonly
   io.timers.retry.set(retryMs);
 };
 
+/** Counts one reply of each replica, and returns the replies that agree with it. */
+const countReply = (
+  s: ClientState<unknown, unknown>,
+  io: ClientIO,
+  reply: Signed<Reply<unknown>>,
+): readonly Reply<unknown>[] => {
+  const { signer, body } = reply;
+  const isForOpen = body.timestamp === s.open?.body.timestamp && body.client === s.open.body.client;
+  const at = s.repliedBy.includes(signer) ? s.repliedBy.indexOf(signer) : s.repliedBy.length;
+  // A request that was ahead is executed once the sequence numbers have caught up.
+  const isFinal = at < s.replies.length && s.replies[at]!.outcome.kind !== "ahead";
+  if (!isForOpen || isFinal || !io.verify(reply)) return [];
+  s.repliedBy[at] = signer;
+  s.replies[at] = body;
+  return s.replies.filter(({ outcome }) => equal(outcome, body.outcome));
+};
+
 /**
- * A client of PBFT. It asks the primary, and after a while all replicas; it believes a result that f + 1 replicas agree on,
- * since one of them is correct.
- *
- * Source: Castro and Liskov 1999, section 4.1.
+ * A client that continues under its next identity after the cluster was restored. It can't just lower its timestamp: it
+ * would take the reply to a replayed old request for that of a new one. Without identities it retries until the sequence
+ * numbers have caught up.
  */
-export const pbftClient = <Operation, Result>({
-  replicas,
-  retryMs = 300,
-  bug,
-}: PbftClientOptions): Module<ClientSpec<Operation, Result>> => {
+export const clientWithIdentities = <Operation, Result>(
+  { replicas, retryMs = 300, bug }: PbftClientOptions,
+  nextIdentity: (() => NodeId) | null,
+): Module<ClientSpec<Operation, Result>> => {
   const f = Math.floor((replicas.length - 1) / 3);
   const enough = bug === "believes-first-reply" ? 1 : f + 1;
   const client: Module<ClientSpec<unknown, unknown>> = {
@@ -129,19 +155,19 @@ export const pbftClient = <Operation, Result>({
             s.heardAtMs = io.clock("monotonic");
             return send(s, io, replicas, retryMs);
           }
-          if (m.kind !== "reply" || m.reply.signer !== from || s.repliedBy.includes(from)) return;
+          if (m.kind !== "reply" || m.reply.signer !== from) return;
           const { body } = m.reply;
-          if (s.open === null || body.timestamp !== s.timestamp || body.client !== io.self || !io.verify(m.reply))
-            return;
-          s.repliedBy.push(from);
-          s.replies.push(body);
-          const agreeing = s.replies.filter(({ outcome }) => equal(outcome, body.outcome));
-          if (agreeing.length < enough) return;
+          const agreeing = countReply(s, io, m.reply);
+          if (agreeing.length < enough || (body.outcome.kind === "ahead" && nextIdentity === null)) return;
           // At least one of them is correct, so the lowest view is not an invention that misleads the client for long.
           s.view = Math.min(...agreeing.map(({ view }) => view));
           s.open = null;
           s.heardAtMs = io.clock("monotonic");
           io.timers.retry.cancel();
+          if (body.outcome.kind === "ahead") {
+            Object.assign(s, { identity: nextIdentity!(), timestamp: 0, heardAtMs: null, welcomes: new Map() });
+            greet(s, io, replicas);
+          }
           if (body.outcome.kind === "result") io.up.returned(body.outcome.result);
           else io.up.forgotten();
         },
@@ -161,3 +187,12 @@ export const pbftClient = <Operation, Result>({
   };
   return client as unknown as Module<ClientSpec<Operation, Result>>;
 };
+
+/**
+ * A client of PBFT. It asks the primary, and after a while all replicas; it believes a result that f + 1 replicas agree on,
+ * since one of them is correct.
+ *
+ * Source: Castro and Liskov 1999, section 4.1.
+ */
+export const pbftClient = <Operation, Result>(options: PbftClientOptions): Module<ClientSpec<Operation, Result>> =>
+  clientWithIdentities(options, null);

@@ -1,4 +1,4 @@
-export { type Invocations, type PbftClientOptions, pbftClient } from "./client.ts";
+export { clientWithIdentities, type Invocations, type PbftClientOptions, pbftClient } from "./client.ts";
 export { clientLinks } from "./client-links.ts";
 export {
   type ClientMessage,

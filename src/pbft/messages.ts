@@ -97,7 +97,9 @@ export interface Hello {
 export type Outcome<Result> =
   | { readonly kind: "result"; readonly result: Result }
   /** The replicas have forgotten this client, or the result: they may have executed the request. */
-  | { readonly kind: "forgotten" };
+  | { readonly kind: "forgotten" }
+  /** The timestamp is above the sequence number: the cluster was restored from a backup. Clients of 0.2.0 ignore this. */
+  | { readonly kind: "ahead" };
 
 /** A replica's answer to a request. */
 export interface Reply<Result> {
@@ -141,7 +143,7 @@ const isProgress = fieldsOf<Progress>({
   stable: wholeNumber,
   executed: wholeNumber,
 });
-const isOutcome = kindsOf<Outcome<unknown>>({ result: { result: anything }, forgotten: {} });
+const isOutcome = kindsOf<Outcome<unknown>>({ result: { result: anything }, forgotten: {}, ahead: {} });
 const isReply = signedOf(
   fieldsOf<Reply<unknown>>({ client: wholeNumber, view: wholeNumber, timestamp: wholeNumber, outcome: isOutcome }),
 );

@@ -312,8 +312,9 @@ const executeRequest = (
   const { replicated, executed: sequence } = s;
   const last = replicated.replies.get(client);
   if ((s.waiting.get(client)?.request.body.timestamp ?? Infinity) <= timestamp) s.waiting.delete(client);
-  // A request that got two numbers is executed once. No correct client is ahead of the sequence numbers.
-  if ((last !== undefined && last.timestamp >= timestamp) || timestamp > sequence) return;
+  // A request that got two numbers is executed once.
+  if (last !== undefined && last.timestamp >= timestamp) return;
+  if (timestamp > sequence) return reply(s, io, client, { timestamp, outcome: { kind: "ahead" } });
   if (last === undefined && timestamp <= replicated.forgotten)
     return reply(s, io, client, { timestamp, outcome: { kind: "forgotten" } });
   const result = clone(settings.application.apply(replicated.application, operation, { sequence, place }));

@@ -20,35 +20,50 @@ const keyOf = async (security: Security, cluster: string): Promise<ClientKey> =>
   return { key: createPrivateKey(key), credential: new Uint8Array(new X509Certificate(cert).raw) };
 };
 
+interface Identity {
+  readonly self: NodeId;
+  readonly nonce: Uint8Array;
+}
+
+const newIdentity = (key: ClientKey): Identity => {
+  const nonce = new Uint8Array(randomBytes(nonceBytes));
+  const self = clientNumber(key.credential, nonce);
+  return self === null ? newIdentity(key) : { self, nonce };
+};
+
 /**
  * Proves the requests of a client, and verifies the replies. The first time a request has codes. If the client has to
  * repeat it, some replica may lack a secret, or lie, so the request is signed. So is the client's first request: the client
  * doesn't know the primary yet, and a backup can pass on only signed requests.
  */
 export class ClientAuthenticator implements Authenticator {
-  readonly self: NodeId;
   readonly #key: ClientKey;
-  readonly #nonce: Uint8Array;
+  #identity: Identity;
   /** By replica, in the order of their ids. */
   readonly #secrets: ReadonlyMap<NodeId, Uint8Array>;
   #lastTimestamp = 0;
 
   private constructor(key: ClientKey, replicas: readonly NodeId[]) {
     this.#key = key;
-    let nonce: Uint8Array;
-    let self: NodeId | null;
-    do {
-      nonce = new Uint8Array(randomBytes(nonceBytes));
-      self = clientNumber(key.credential, nonce);
-    } while (self === null);
-    this.#nonce = nonce;
-    this.self = self;
+    this.#identity = newIdentity(key);
     this.#secrets = new Map(replicas.map((id) => [id, new Uint8Array(randomBytes(secretBytes))]));
   }
 
   /** @throws CertificateError. */
   static async open(security: Security, cluster: string, replicas: readonly NodeId[]): Promise<ClientAuthenticator> {
     return new ClientAuthenticator(await keyOf(security, cluster), replicas);
+  }
+
+  /** The number of this client. */
+  get self(): NodeId {
+    return this.#identity.self;
+  }
+
+  /** Signs under a new number from now on, and returns it. */
+  renew(): NodeId {
+    this.#identity = newIdentity(this.#key);
+    this.#lastTimestamp = 0;
+    return this.self;
   }
 
   sign<T>(body: T): Signed<T> {
@@ -70,7 +85,7 @@ export class ClientAuthenticator implements Authenticator {
   #signed<T>(signed: Signed<T>, to: NodeId | undefined): Signed<T> {
     const { credential, key } = this.#key;
     const secret = to === undefined ? undefined : this.#secrets.get(to);
-    const content = { credential, nonce: this.#nonce, ...(secret === undefined ? {} : { secret }) };
+    const content = { credential, nonce: this.#identity.nonce, ...(secret === undefined ? {} : { secret }) };
     return { ...signed, proof: proofOfSignature(signed, key, content) };
   }
 }

@@ -1,4 +1,4 @@
-import type { Links, Module, Sessions } from "../../model/index.ts";
+import type { Links, Module, NodeId, Sessions } from "../../model/index.ts";
 import type { ClientMessage, Hello } from "../../pbft/index.ts";
 
 type Message = ClientMessage<Uint8Array, Uint8Array>;
@@ -10,15 +10,22 @@ type Message = ClientMessage<Uint8Array, Uint8Array>;
 export const clientSessions = (): Module<{
   provides: Links<Message>;
   uses: { sessions: Sessions<Message> };
-  state: Record<never, never>;
+  /** The identity in the latest greeting. */
+  state: { client: NodeId | null };
 }> => ({
   name: "connections of a PBFT client",
   source: "Castro and Liskov 1999, section 4.1",
-  init: () => ({}),
+  init: () => ({ client: null }),
   upon: {
-    request: { send: (_s, io, to, message) => io.sessions.send(to, message) },
+    request: {
+      send(s, io, to, message) {
+        if (message.kind === "hello") s.client = message.hello.body.client;
+        io.sessions.send(to, message);
+      },
+    },
     sessions: {
-      opened: (_s, io, to) => io.sessions.send(to, { kind: "hello", hello: io.sign<Hello>({ client: io.self, to }) }),
+      opened: (s, io, to) =>
+        io.sessions.send(to, { kind: "hello", hello: io.sign<Hello>({ client: s.client ?? io.self, to }) }),
       ended: () => undefined,
       deliver: (_s, io, from, message) => io.up.deliver(from, message),
     },

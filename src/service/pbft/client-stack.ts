@@ -1,5 +1,5 @@
 import { type Bound, type NodeId, stack } from "../../model/index.ts";
-import { type ClientMessage, pbftClient } from "../../pbft/index.ts";
+import { type ClientMessage, clientWithIdentities } from "../../pbft/index.ts";
 import type { Service } from "../../state-machines/index.ts";
 import { sessionsOfClient } from "../client-host.ts";
 import type { ClusterFile } from "../cluster-file.ts";
@@ -23,10 +23,12 @@ export const pbftClientParts = async (
 ): Promise<PbftClientParts> => {
   const replicas: readonly NodeId[] = members.map(({ id }) => id).sort((one, other) => one - other);
   const links = stack(clientSessions(), { sessions: sessionsOfClient<ClientMessage<Uint8Array, Uint8Array>>() });
+  const authenticator = await ClientAuthenticator.open(security, cluster, replicas);
+  const client = clientWithIdentities<Uint8Array, Uint8Array>({ replicas, retryMs }, () => authenticator.renew());
   return {
     stack: stack(storeClient(timeoutMs), {
-      replicas: stack(pbftClient<Uint8Array, Uint8Array>({ replicas, retryMs }), { replicas: links }),
+      replicas: stack(client, { replicas: links }),
     }),
-    authenticator: await ClientAuthenticator.open(security, cluster, replicas),
+    authenticator,
   };
 };

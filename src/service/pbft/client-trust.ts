@@ -40,7 +40,9 @@ export class ClientTrust {
   /** A well-formed message arrived on a connection. */
   received(connection: number, received: unknown): void {
     const message = received as ClientMessage<unknown, unknown>;
-    if (message.kind !== "hello" || this.#clients.get(connection) !== null) return;
+    if (message.kind !== "hello" || !this.#clients.has(connection)) return;
+    // A connection vouches for one identity at a time.
+    this.closed(connection);
     this.#clients.set(connection, message.hello.signer);
     this.#connections.set(message.hello.signer, connection);
   }
