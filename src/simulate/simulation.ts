@@ -13,7 +13,6 @@ import {
   observing,
   type Program,
   programOf,
-  type TimerBox,
 } from "../model/index.ts";
 import { Adversary, wordsOf } from "./adversary.ts";
 import { AgendaFullError, agendaOf, type Item } from "./agenda.ts";
@@ -22,6 +21,7 @@ import { Chronicle } from "./chronicle.ts";
 import type { Fault } from "./fault.ts";
 import { FaultInjector, planOf } from "./fault-injector.ts";
 import { drawClock } from "./node-clock.ts";
+import { boot, call, deliver, fire, notify, type Step, settle } from "./node-events.ts";
 import { endUsOf, neverComes } from "./patience.ts";
 import { UsageError } from "./prepare.ts";
 import { type Owed, PropertyError, Recorder } from "./recorder.ts";
@@ -35,26 +35,6 @@ import { SimulatedNode } from "./simulated-node.ts";
 import { thrownText } from "./thrown-text.ts";
 import { drawFrom, Workload } from "./workload.ts";
 import type { World } from "./world.ts";
-
-/** What happens inside a node at one of its events. Functions with an argument, so that no event makes a closure. */
-type Step<I> = (node: SimulatedNode, item: I, world: World) => void;
-
-const deliver: Step<Message> = ({ machine }, message, { recorder }) => {
-  if (!machine.deliver(message)) recorder.strike("message for nobody");
-};
-const fire: Step<TimerBox> = ({ machine }, box) => machine.fire(box);
-const settle: Step<null> = (node) => {
-  // Not before: a node that is rebuilt for this step asks again for what it was about to get.
-  node.settleAsked = false;
-  node.machine.settle();
-};
-const notify: Step<Extract<Item, { kind: "notice" }>> = ({ machine }, { instance, name, args }, { input }) => {
-  const present = input.laws.rebuild ? machine.at(instance.path) : instance;
-  if (present !== undefined) machine.durable(present, name, args);
-};
-const call: Step<{ readonly request: string; readonly args: readonly unknown[] }> = ({ machine }, { request, args }) =>
-  machine.request(request, args);
-const boot: Step<null> = ({ machine }) => machine.boot();
 
 /**
  * One run of a scenario in virtual time. Everything that is not determined comes from `choices`; the same choices give
