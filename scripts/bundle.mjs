@@ -20,6 +20,9 @@ const external = (id) => /^[^./\0]/.test(id) && !bundled.test(id) && !isAbsolute
 const output = {
   dir: dist,
   format: "esm",
+  // The maps point to src/, which is in the package.
+  sourcemap: true,
+  sourcemapExcludeSources: true,
   entryFileNames: "[name].js",
   chunkFileNames: "chunks/[name].js",
 };
@@ -82,8 +85,7 @@ async function bundleCode(input, platform, options) {
     // As package.json says of the whole package.
     treeshake: { moduleSideEffects: false },
   });
-  // The maps point to src/, which is in the package.
-  return (await bundle.write({ ...output, sourcemap: true, sourcemapExcludeSources: true, ...options })).output;
+  return (await bundle.write({ ...output, ...options })).output;
 }
 
 const sourcesOf = (names) => inputOf(names, join(root, "src"), ".ts");
@@ -101,12 +103,23 @@ const bundleCommonJs = () =>
     chunkFileNames: "commonjs/chunks/[name].cjs",
   });
 
+/** Passes on the compiler's maps, so that "go to definition" ends in src/. */
+const declarationMaps = {
+  name: "declaration-maps",
+  load: {
+    filter: { id: /\.d\.ts$/ },
+    handler: (id) => ({ code: readFileSync(id, "utf8"), map: readFileSync(`${id}.map`, "utf8") }),
+  },
+};
+
+const isDeclaration = (name) => /\.d\.ts(\.map)?$/.test(name);
+
 async function bundleTypes() {
   const bundle = await rolldown({
     input: inputOf(typedEntries, join(root, ".cache", "types"), ".d.ts"),
     cwd: root,
     external,
-    plugins: [dts({ dtsInput: true, tsconfig: false })],
+    plugins: [declarationMaps, dts({ dtsInput: true, sourcemap: true, tsconfig: false })],
   });
   return (await bundle.write(output)).output;
 }
@@ -136,9 +149,9 @@ const [modules, commonJs, types] = await Promise.all([
   withTypes ? bundleTypes() : [],
 ]);
 const namesOf = (files) => new Set(files.map(({ fileName }) => fileName));
-removeOthers(namesOf([...modules, ...commonJs]), (name) => !name.endsWith(".d.ts"));
+removeOthers(namesOf([...modules, ...commonJs]), (name) => !isDeclaration(name));
 if (withTypes) {
-  removeOthers(namesOf(types), (name) => name.endsWith(".d.ts"));
+  removeOthers(namesOf(types), isDeclaration);
   for (const entry of exportedEntries) markDeprecated(entry.slice("entries/".length));
 }
 for (const entry of exportedEntries)

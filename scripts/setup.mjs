@@ -182,11 +182,11 @@ function declare(paths) {
 function bundle() {
   const hash = createHash("sha256");
   for (const name of ["package.json", ...bundlers]) hash.update(readFileSync(join(root, name)));
-  for (const path of [...files(types)].sort()) if (path.endsWith(".d.ts")) hash.update(path).update(readFileSync(path));
+  for (const path of [...files(types)].sort()) if (path.includes(".d.ts")) hash.update(path).update(readFileSync(path));
   const declared = hash.digest("hex");
   const args = [join(root, "scripts", "bundle.mjs"), ...(isMade(typesStamp, declared) ? [] : ["--types"])];
   if (spawnSync(process.execPath, args, { cwd: root, stdio: ["ignore", 2, 2] }).status !== 0) return false;
-  writeStamp(typesStamp, declared, (name) => name.endsWith(".d.ts"));
+  writeStamp(typesStamp, declared, (name) => name.includes(".d.ts"));
   return true;
 }
 

@@ -112,7 +112,7 @@ test("values of Node's realm", async () => {
 
 it("Jest runs the manual's example with its default setup, on each Node", () => {
   const user = project("jest");
-  const [, example] = /## Jest\n.*?```js\n(.*?)```/s.exec(readFileSync(join(root, "docs", "testing.md"), "utf8"))!;
+  const [, example] = /## Jest\n.*?```text\n(.*?)```/s.exec(readFileSync(join(root, "docs", "testing.md"), "utf8"))!;
   writeFiles(user, { "package.json": "{}", "manual.test.js": example!, "realm.test.js": realmTest });
   run("npm", ["install", "--ignore-scripts", "--install-links", root, "jest@30.5.2"], user);
   for (const node of nodes.values()) {

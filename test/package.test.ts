@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { SourceMap, type SourceMapping } from "node:module";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -103,6 +104,17 @@ describe("the packed package", () => {
     });
     expect(sources).toContain("src/service/key-value-client.ts");
     expect(sources.filter((source) => !packed.includes(source))).toEqual([]);
+  });
+
+  it("leads from a declaration to its source", () => {
+    const path = join(consumer, "node_modules/quorate/dist/entries/testing.d.ts");
+    const lines = readFileSync(path, "utf8").split("\n");
+    const line = lines.findIndex((text) => text.includes("const assertHolds"));
+    const map = new SourceMap(JSON.parse(readFileSync(`${path}.map`, "utf8")));
+    const { originalSource, originalLine } = map.findEntry(line, lines[line]!.indexOf("assertHolds")) as SourceMapping;
+    expect(readFileSync(join(path, "..", originalSource), "utf8").split("\n")[originalLine]).toContain(
+      "const assertHolds =",
+    );
   });
 
   it("names the line of the source where a client fails", () => {
