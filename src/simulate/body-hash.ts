@@ -87,7 +87,9 @@ export class BodyHash {
   #container(hash: number, value: object, depth: number): number {
     // Asking for the prototype is a call into the runtime.
     if (Array.isArray(value) && value.constructor === Array) return this.#array(hash, value, depth);
-    const prototype = prototypeOf(value);
+    const own: unknown = Object.getPrototypeOf(value);
+    // Objects without a prototype go to `hashPlain`: hashes of recorded runs depend on that.
+    const prototype = own === Object.prototype || own === null ? own : prototypeOf(value);
     if (prototype === Object.prototype) return this.#object(hash, value as Fields, depth);
     if (prototype === Array.prototype) return this.#array(hash, value as readonly unknown[], depth);
     return hashPlain(hash, value);
