@@ -87,6 +87,7 @@ const clusterCommands: ReadonlySet<string> = new Set([
   "log",
   "certs",
   "recover",
+  "mark-restored",
 ]);
 /** Cluster commands whose first word names another command. */
 const commandGroups: ReadonlySet<string> = new Set(["kv", "lease", "member", "log"]);
