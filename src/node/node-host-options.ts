@@ -131,8 +131,11 @@ export interface NodeHostOptions<P extends Port = Port> extends AddressOptions {
    * votes. Only for protocols that tolerate such a member as one of the faulty ones.
    */
   readonly admitsForgetful?: boolean;
-  /** The stack has started and accepts requests. With `founding`, this may be long after `start`. */
-  readonly onBoot?: () => void;
+  /**
+   * The stack has started and accepts requests. With `founding`, this may be long after `start`; `late` are the voters
+   * that the cluster was founded without.
+   */
+  readonly onBoot?: (late: readonly NodeId[]) => void;
   /**
    * Handlers for the indications of the stack, by name. They run in the same turn of the event loop as the step, and must
    * not throw.

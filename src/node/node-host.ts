@@ -372,7 +372,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
     this.#transport.greetAgain();
     this.#isBooted = true;
     this.#steps.boot();
-    this.#options.onBoot?.();
+    this.#options.onBoot?.(this.#gate.late);
   }
 
   #makeGate(): FoundingGate {

@@ -3,6 +3,7 @@ import type { Bound, NodeId } from "../model/index.ts";
 import { onAbort } from "../node/abort-actions.ts";
 import { type Address, type HostEvent, NodeHost, type NodeHostOptions } from "../node/index.ts";
 import { renewalText } from "../node/security/renewal-text.ts";
+import { featureNames } from "../node/transport/features.ts";
 import { NowAndThen } from "../node/transport/now-and-then.ts";
 import { refusalsToldMax } from "../node/transport/refusal-log.ts";
 import { isClientMessage } from "../pbft/index.ts";
@@ -326,7 +327,7 @@ export class ReplicaServer implements AsyncDisposable {
       directory,
       security,
       holdsTimers,
-      onBoot: () => this.#joined(),
+      onBoot: (late) => this.#joined(late),
       // The conformance suite verifies that these modules never modify what they have sent. Answers of the state
       // machine are copied.
       copies: false,
@@ -367,11 +368,11 @@ export class ReplicaServer implements AsyncDisposable {
   }
 
   /** The cluster was founded after the start of this replica. */
-  #joined(): void {
+  #joined(late: readonly NodeId[]): void {
     if (this.#host === undefined) return;
-    // The stand-in dropped what the voters announced while this replica waited.
+    // The stand-in dropped what the voters announced meanwhile. A late one has no data, so it can run this release.
     for (const peer of this.#options.configuration.voters) {
-      const features = this.#host.featuresOf(peer);
+      const features = late.includes(peer) ? featureNames : this.#host.featuresOf(peer);
       if (features.length > 0) this.#replica.learnFeatures(peer, features);
     }
     this.#replica.takeCommands(!this.#isSpaceLow);

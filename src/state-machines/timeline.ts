@@ -8,6 +8,9 @@
 /** The feature that replicas know entries of the kind `epoch`. */
 export const epochsFeature = "epochs";
 
+/** Offsets lie above every id that was counted from 1, before the first epoch. */
+export const idOffsetMin = 0x10_0000_0000_0000;
+
 /** An operator's declaration that the log was set back. */
 export interface Restore {
   /**

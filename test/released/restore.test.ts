@@ -1,6 +1,6 @@
-import { rmSync } from "node:fs";
+import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { expectEnded, holdAndWatch } from "../service/holder.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { releasedFile } from "./release.ts";
@@ -18,4 +18,29 @@ it("a client of 0.2.0 runs through the loss of its cluster and an import into a 
   await mixed.json("current", "kv", "import", releasedFile("0.2.0", "backup.jsonl"));
   await expectEnded(holder);
   expect(await kv.compareAndSet("colour", "blue", "red")).toBe(true);
+});
+
+it("a restore ends the sessions that a set-back log of 0.2.0 gave to two clients", async () => {
+  await using mixed = await MixedCluster.of("0.2.0", "key-value");
+  const { directory } = mixed.cluster;
+  cpSync(directory, `${directory}.copy`, { recursive: true });
+  const clients = [];
+  for (const build of ["released", "current"] as const) {
+    // Without the third replica, this build too takes the ids of sessions from the log.
+    await Promise.all([0, 1].map((id) => mixed.start(id, build)));
+    for (let count = 0; count < 8; count++) {
+      const kv = await mixed.client("current");
+      onTestFinished(() => kv.close());
+      await kv.put("first", "");
+      clients.push(kv);
+    }
+    if (build === "current") break;
+    await Promise.all([0, 1].map((id) => mixed.stop(id)));
+    rmSync(directory, { recursive: true });
+    cpSync(`${directory}.copy`, directory, { recursive: true });
+  }
+  await mixed.json("current", "kv", "import", releasedFile("0.2.0", "backup.jsonl"), "--overwrite", "--restore");
+  // On a slow machine a put is sent twice in its lost session, and fails with an unknown outcome.
+  for (const [at, kv] of clients.entries()) await kv.put(`own/${at}`, "").catch(() => kv.put(`own/${at}`, ""));
+  expect(await clients[0]!.list("own/")).toHaveLength(16);
 });

@@ -146,6 +146,15 @@ it("recover ends a lock that the survivor missed, and the next holder has a grea
   await expectEnded(old);
 });
 
+it("clusters that are founded with a voter missing give out different ids", async () => {
+  const firstLease = async () => {
+    await using local = await LocalReplicas.start({ only: [0, 1], founds: true });
+    await using kv = await KeyValueClient.open({ cluster: local.cluster.clusterFile, timeoutMs: 120_000 });
+    return await kv.leases.grant(60_000);
+  };
+  expect(new Set(await Promise.all([firstLease(), firstLease()])).size).toBe(2);
+});
+
 describe("kv import", () => {
   it("ends locks and watches in a new cluster that clients have taken past the revision of the backup", async () => {
     const cluster = await start(1);
@@ -160,6 +169,9 @@ describe("kv import", () => {
     await cluster.importKeys("--overwrite");
     await expectEnded(old);
     await expectEnded(early);
+    // Locks and watches from the middle of the import have ended too.
+    const { modRevision: revision } = (await kv.get("a"))!;
+    await expect(kv.range("a", { revision })).rejects.toMatchObject({ code: "COMPACTED" });
     expect(await kv.compareAndSet("a", "saved", "")).toBe(true);
   });
 
@@ -170,7 +182,7 @@ describe("kv import", () => {
     const holder = await holdAndWatch(kv, "job");
     await cluster.exportKeys();
     await kv.delete("a");
-    await cluster.importKeys();
+    await cluster.importKeys("--overwrite");
     expect(await holder.lock.put("b", "")).toBe(holder.lock.token + 3);
     await cluster.importKeys("--overwrite", "--restore");
     await expectEnded(holder);
@@ -182,6 +194,6 @@ it("a clock that is not set, or behind the last restore, is refused unless a rev
   expect(restoreAfter(5, {}, nowMs)).toEqual({ after: 5, floor: nowMs * 1_000 });
   expect(() => restoreAfter(5, {}, 60_000)).toThrow(/Correct the clock/);
   expect(() => restoreAfter(nowMs * 1_000, {}, nowMs)).toThrow(/Correct the clock/);
-  expect(restoreAfter(5, { revision: 900 }, 0)).toEqual({ after: 5, floor: 900 });
-  expect(() => restoreAfter(5, { revision: 5 }, nowMs)).toThrow(/from 6/);
+  expect(restoreAfter(5, { revision: 2e15 }, 0)).toEqual({ after: 5, floor: 2e15 });
+  expect(() => restoreAfter(5, { revision: 900 }, nowMs)).toThrow(/from 1000000000000000/);
 });

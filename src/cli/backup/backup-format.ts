@@ -16,6 +16,8 @@ export interface BackupHeader {
   readonly cluster: string;
   /** Tells that cluster from a later one with the same name. Absent if it had replicas before 0.3.0. */
   readonly origin?: number | undefined;
+  /** Absent if all keys were exported, and before 0.3.0. */
+  readonly prefix?: string | undefined;
   /** The revision of the store at which the backup was taken. */
   readonly revision: number;
   readonly count: number;
@@ -52,7 +54,7 @@ const bytesIn = (line: { readonly [name: string]: unknown }, name: string): Uint
 };
 
 /** The header as a line. */
-export const headerLine = (header: Pick<BackupHeader, "cluster" | "origin" | "revision" | "count">): string =>
+export const headerLine = (header: Omit<BackupHeader, "format" | "version">): string =>
   `${JSON.stringify({ format: formatName, version: formatVersion, ...header })}\n`;
 
 /** An entry as a line. */

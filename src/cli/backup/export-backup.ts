@@ -34,14 +34,13 @@ export const exportBackup = async (options: ExportOptions, output: Output): Prom
   const keys = prefixKeys(bytesOf(Buffer.from(prefix)));
   // Unlike a request for the status, a read waits for the cluster as long as the user wants.
   await client.range("\0", { consistency, countOnly: true });
-  const origin = await originOf(client);
+  const source = { cluster: cluster.cluster, origin: await originOf(client), prefix: prefix || undefined };
   const hash = createHash("sha256");
   let revision: number | null = null;
   let count = 0;
   for await (const part of streamRange(client, keys, consistency)) {
     const { entries, count: total } = part;
-    let text =
-      revision === null ? headerLine({ cluster: cluster.cluster, origin, revision: part.revision, count: total }) : "";
+    let text = revision === null ? headerLine({ ...source, revision: part.revision, count: total }) : "";
     revision = part.revision;
     for (const entry of entries) text += entryLine(entry);
     count += entries.length;

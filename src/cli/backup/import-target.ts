@@ -1,15 +1,16 @@
 import { checkedCalls } from "../../service/checked-calls.ts";
 import { type KeyValueClient, OperatorError } from "../../service/index.ts";
+import { usage } from "../cli-error.ts";
 import { complain } from "../terminal.ts";
 import type { BackupHeader } from "./backup-format.ts";
-import { type FloorFlags, restoreAfter } from "./restore-floor.ts";
+import { type FloorFlags, floorMin, restoreAfter } from "./restore-floor.ts";
 
 /** The store into which a backup is imported. */
 export interface ImportTarget {
   readonly cluster: string;
   readonly origin: number | undefined;
   readonly revision: number;
-  readonly isEmpty: boolean;
+  readonly keys: "none" | "leased" | "some";
 }
 
 /** Tells this cluster from others with its name; undefined while it has replicas before 0.3.0. */
@@ -18,18 +19,38 @@ export const originOf = async ({ connection }: KeyValueClient): Promise<number |
 
 const leasedKeysMax = 10_000;
 
-/** Keys with a lease do not count: running clients take their locks again as soon as a new cluster is up. */
+/** Reads what decides whether an import is allowed, and whether it is a restore. */
 export const inspectTarget = async (client: KeyValueClient, cluster: string): Promise<ImportTarget> => {
   const { entries, more, revision } = await client.range({ prefix: "" }, { limit: leasedKeysMax, keysOnly: true });
-  return { cluster, revision, origin: await originOf(client), isEmpty: !more && entries.every(({ lease }) => lease) };
+  const keys = more || entries.some(({ lease }) => !lease) ? "some" : entries.length > 0 ? "leased" : "none";
+  return { cluster, revision, origin: await originOf(client), keys };
 };
 
 /** Whether the store takes the place of the one that was exported. Otherwise the import must not disturb its clients. */
-export const isReplacement = (target: ImportTarget, header: BackupHeader | null): boolean => {
-  const isNamesake = header?.cluster === target.cluster;
-  if (isNamesake && target.revision < header.revision) return true;
-  if (isNamesake && header.origin !== undefined) return header.origin !== target.origin;
-  return target.isEmpty;
+const isReplacement = ({ cluster, origin, revision, keys }: ImportTarget, header: BackupHeader | null): boolean => {
+  if (header?.cluster !== cluster) return keys === "none";
+  const isBehind = revision < header.revision;
+  if (header.origin !== undefined && header.origin === origin) return isBehind;
+  if (keys === "none") return true;
+  if (header.prefix !== undefined) return false;
+  // A successor whose revisions were raised already is in use.
+  return isBehind || (header.origin !== undefined && revision < floorMin);
+};
+
+/** The options of an import that say what may happen to the store. */
+export interface TargetFlags extends FloorFlags {
+  readonly overwrite?: boolean;
+  readonly restore?: boolean;
+}
+
+/** Whether an import is a restore. @throws CliError if the store has keys that the user may not know of. */
+export const isRestore = (target: ImportTarget, header: BackupHeader | null, flags: TargetFlags): boolean => {
+  const restores = flags.restore ?? (flags.revision !== undefined || isReplacement(target, header));
+  // Running clients take their locks again as soon as a new cluster is up.
+  if (flags.overwrite === true || target.keys === "none" || (restores && target.keys === "leased")) return restores;
+  throw usage(
+    "the store already has keys; nothing was written. With --overwrite, keys in the file replace existing ones, and others stay",
+  );
 };
 
 /** Raises the revisions above a known one, and ends leases and watches. Returns the new revision, if the cluster can. */

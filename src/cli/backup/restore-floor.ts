@@ -7,8 +7,8 @@ export interface FloorFlags {
   readonly revision?: number;
 }
 
-/** A clock that shows an earlier time was never set. */
-const clockMsMin = Date.UTC(2025, 0);
+/** Above every revision of a store that was never restored. A clock that shows an earlier time was never set. */
+export const floorMin = 1_000_000_000_000_000;
 
 /**
  * A restore above a known revision. The lost revisions are unknown, and a fixed jump would repeat them if one backup is
@@ -18,11 +18,11 @@ const clockMsMin = Date.UTC(2025, 0);
  */
 export const restoreAfter = (after: number, { revision }: FloorFlags, nowMs: number = Date.now()): Restore => {
   const floor = revision ?? nowMs * 1_000;
-  const isInRange = floor > after && floor <= floorMax;
-  if (isInRange && (revision !== undefined || nowMs >= clockMsMin)) return { after, floor };
-  if (revision !== undefined) throw usage(`--revision must be from ${after + 1} to ${floorMax}`);
+  const least = Math.max(after + 1, floorMin);
+  if (floor >= least && floor <= floorMax) return { after, floor };
+  if (revision !== undefined) throw usage(`--revision must be from ${least} to ${floorMax}`);
   throw usage(
     `new revisions are taken from the clock, which shows ${new Date(nowMs).toISOString()}. That is wrong, or earlier than ` +
-      `the last restore. Correct the clock, or give a --revision above ${after} and above all that clients have seen`,
+      `the last restore. Correct the clock, or give a --revision of at least ${least}, above all that clients have seen`,
   );
 };

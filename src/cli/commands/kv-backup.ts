@@ -1,10 +1,15 @@
 import { KeyValueClient, readClusterFile } from "../../service/index.ts";
 import { RangeBrokenError } from "../../service/range-stream.ts";
 import { type Exported, type ExportOptions, exportBackup } from "../backup/export-backup.ts";
-import { importBackup, openBackup } from "../backup/import-backup.ts";
-import { inspectTarget, isReplacement, raiseRevisions } from "../backup/import-target.ts";
+import { type Backup, importBackup, openBackup } from "../backup/import-backup.ts";
+import {
+  type ImportTarget,
+  inspectTarget,
+  isRestore,
+  raiseRevisions,
+  type TargetFlags,
+} from "../backup/import-target.ts";
 import { standardOutput, writeNewFile } from "../backup/new-file.ts";
-import type { FloorFlags } from "../backup/restore-floor.ts";
 import { usage } from "../cli-error.ts";
 import { type ClusterFlags, clusterFileOf } from "../cluster/cluster-flags.ts";
 import { complain, counted, print, printJson } from "../terminal.ts";
@@ -18,9 +23,7 @@ export interface ExportFlags extends ClusterFlags {
 }
 
 /** Options of `quorate kv import`. */
-export interface ImportFlags extends ClusterFlags, FloorFlags {
-  readonly restore?: boolean;
-  readonly overwrite?: boolean;
+export interface ImportFlags extends ClusterFlags, TargetFlags {
   readonly timeout: number;
 }
 
@@ -57,6 +60,24 @@ export const exportKeys = async (flags: ExportFlags): Promise<number> => {
   return 0;
 };
 
+/** Raises the revisions before the first key, so that no key gets an old one, and ends the leases again after the last. */
+const restoreBackup = async (
+  backup: Backup,
+  client: KeyValueClient,
+  target: ImportTarget,
+  flags: ImportFlags,
+): Promise<number> => {
+  const raisedTo = await raiseRevisions(client, Math.max(target.revision, backup.header?.revision ?? 0), flags);
+  if (raisedTo === null) return importBackup(backup, client);
+  complain("Restoring. If this is interrupted, repeat it with --overwrite --restore.");
+  const count = await importBackup(backup, client);
+  // A client that took a lock meanwhile has seen only a part of the keys, and its writes may be replaced.
+  const { revision } = await client.range("\0", { countOnly: true });
+  await raiseRevisions(client, revision, { revision: revision + 1 });
+  complain(`Revisions continue above ${revision}. All leases and watches have ended.`);
+  return count;
+};
+
 /** `quorate kv import FILE`: writes the keys of a backup. */
 export const importKeys = async (path: string, flags: ImportFlags): Promise<number> => {
   if (flags.restore === false && flags.revision !== undefined)
@@ -68,19 +89,12 @@ export const importKeys = async (path: string, flags: ImportFlags): Promise<numb
       timeoutMs: flags.timeout * 1_000,
     });
     const target = await inspectTarget(client, readClusterFile(clusterFileOf(flags)).cluster);
-    if (flags.overwrite !== true && !target.isEmpty)
-      throw usage(
-        "the store already has keys; nothing was written. With --overwrite, keys in the file replace existing ones, and others stay",
-      );
-    const restores = flags.restore ?? (flags.revision !== undefined || isReplacement(target, backup.header));
-    const known = Math.max(target.revision, backup.header?.revision ?? 0);
-    const raisedTo = restores ? await raiseRevisions(client, known, flags) : null;
-    if (raisedTo !== null) complain(`Revisions continue from ${raisedTo}. All leases and watches have ended.`);
-    else if (!restores && flags.restore === undefined && target.origin !== backup.header?.origin)
+    const restores = isRestore(target, backup.header, flags);
+    if (!restores && flags.restore === undefined && target.origin !== backup.header?.origin)
       complain(
         "Revisions and leases are kept. If this cluster replaces a lost one,\nimport again with --overwrite --restore.",
       );
-    const count = await importBackup(backup, client);
+    const count = await (restores ? restoreBackup(backup, client, target, flags) : importBackup(backup, client));
     const skipped = backup.count - count;
     if (flags.json === true) printJson({ count, ...(skipped > 0 && { skipped }) });
     else print(`${counted(count, "key")} written${skipped > 0 ? `, ${skipped} with a lease skipped` : ""}\n`);

@@ -24,7 +24,7 @@ const areAtOneIndex = (reports: readonly (ReplicaReport | null)[]): boolean =>
   new Set(reports.filter((report) => report !== null).map(({ hashedAt }) => hashedAt)).size <= 1;
 
 /**
- * The status of all replicas. Retries until those that respond are at the same index: only there hashes are comparable.
+ * The status of all replicas. Retries until all respond, at the same index: only there hashes are comparable.
  */
 const look = async (
   connection: ServiceConnection<unknown, unknown, unknown, unknown>,
@@ -32,7 +32,9 @@ const look = async (
   for (let untilMs: number | undefined; ; ) {
     const status = await connection.status();
     untilMs ??= performance.now() + lookMsMax;
-    if (performance.now() >= untilMs || areAtOneIndex([...status.values()])) return status;
+    const reports = [...status.values()];
+    // On a busy machine, a healthy replica may not have finished its handshake yet.
+    if (performance.now() >= untilMs || (!reports.includes(null) && areAtOneIndex(reports))) return status;
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
 };

@@ -70,6 +70,12 @@ export class FoundingGate implements DirectoryGate {
     return this.#missing;
   }
 
+  /** The voters that the cluster was founded without, and that have not joined since. */
+  get late(): readonly NodeId[] {
+    const record = this.#record;
+    return record?.voters.filter((voter) => !record.directories.has(voter)) ?? [];
+  }
+
   /** Starts to wait if necessary. A node without other voters founds its cluster immediately. */
   async start(): Promise<void> {
     if (this.#missing === null) return;

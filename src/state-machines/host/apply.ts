@@ -22,7 +22,7 @@ import type { CommandFailure } from "../outcome.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import { hashOf, type Turn } from "../state-machine.ts";
 import { charge, defer } from "../throttle.ts";
-import { type Epoch, isPending, withEpoch } from "../timeline.ts";
+import { type Epoch, idOffsetMin, isPending, withEpoch } from "../timeline.ts";
 import { commandWorkMax, isAnswerTooLarge, newMeter } from "../work.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
@@ -125,9 +125,12 @@ const applyOpen = ({ sessions, timeline }: Host, { limits }: Settings, index: nu
     : { kind: "refused", why: "too many sessions", silent: silentSessions(sessions, nowMs, limits) };
 };
 
-/** Sessions outlive a restore: one that the restored state knows belongs to the same client as before. */
 const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
-  if (isPending(epoch.restore, s.timeline)) machine.afterRestore?.(s.data, epoch.restore!.floor);
+  if (isPending(epoch.restore, s.timeline)) {
+    // A session with a random id still belongs to its client. One with a counted id may have two by now.
+    for (const session of s.sessions.keys()) if (session < idOffsetMin) s.sessions.delete(session);
+    machine.afterRestore?.(s.data, epoch.restore!.floor);
+  }
   s.timeline = withEpoch(s.timeline, epoch);
 };
 

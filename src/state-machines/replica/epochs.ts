@@ -1,12 +1,11 @@
 import { assert } from "../../model/index.ts";
 import { membersOf } from "../../raft/configuration.ts";
 import { canForward } from "../forwarding.ts";
-import { epochsFeature, isPending, type Restore } from "../timeline.ts";
+import { epochsFeature, idOffsetMin, isPending, type Restore } from "../timeline.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { everyMemberKnows } from "./replica-state.ts";
 
-/** Offsets lie above every id that was counted from 1, and leave as much room below the largest safe integer. */
-const idOffsetMin = 0x10_0000_0000_0000;
+/** As many ids again fit below the largest safe integer. */
 const idOffsets = idOffsetMin / 2;
 const drawAlternatives = 0x400_0000;
 

@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { isRestore } from "./import-target.ts";
+
+const header = { format: "quorate-backup", version: 1, cluster: "orders", origin: 1, revision: 50, count: 1 } as const;
+const live = { cluster: "orders", origin: 2, revision: 90, keys: "some" } as const;
+
+it.each([
+  ["a new cluster that clients have written to", {}, {}, true],
+  ["an empty cluster of another name", { cluster: "new", keys: "none" }, {}, true],
+  ["the exported cluster, set back", { origin: 1, revision: 10 }, {}, true],
+  ["the exported cluster, emptied by mistake", { origin: 1, keys: "none" }, {}, false],
+  ["a successor that was restored before", { revision: 1.8e15 }, {}, false],
+  ["a namesake, of one prefix", { revision: 10 }, { prefix: "config/" }, false],
+  ["a live cluster of another name", { cluster: "other", revision: 10 }, {}, false],
+] as const)("whether an import into %s is a restore", (_what, target, saved, expected) => {
+  expect(isRestore({ ...live, ...target }, { ...header, ...saved }, { overwrite: true })).toBe(expected);
+});
+
+it("leased keys are ended without --overwrite only in a cluster that replaces the exported one", () => {
+  const target = { ...live, keys: "leased" } as const;
+  expect(isRestore(target, header, {})).toBe(true);
+  expect(() => isRestore(target, { ...header, origin: undefined }, {})).toThrow(/already has keys/);
+  expect(() => isRestore(target, { ...header, cluster: "other" }, {})).toThrow(/already has keys/);
+});
