@@ -18,8 +18,8 @@ export const writeConditionOf = (headers: IncomingHttpHeaders): WriteCondition |
   if (noMatch !== undefined) return noMatch === "*" && match === undefined ? 0 : undefined;
   if (match === undefined) return null;
   if (match === "*") return "any";
-  const revision = /^("?)([1-9]\d{0,14})\1$/.exec(match)?.[2];
-  return revision === undefined ? undefined : Number(revision);
+  const revision = Number(/^("?)([1-9]\d*)\1$/.exec(match)?.[2]);
+  return Number.isSafeInteger(revision) ? revision : undefined;
 };
 
 /** An entity tag, or a revision whose quotes a shell has removed. */
