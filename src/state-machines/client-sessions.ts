@@ -13,8 +13,13 @@ export interface ClientSession<Answer> {
   doneBelow: number;
   /** Ends of the commands that were applied, as far as the client may still ask for them. */
   ends: Map<number, Remembered<Answer>>;
-  /** The rate limit of a session that has sent expensive commands. */
-  throttle?: { readonly emptyAtMs: number; readonly lastDeferred: number };
+  /** The rate limit of a session that has sent expensive commands or keep-alives. */
+  throttle?: {
+    readonly emptyAtMs: number;
+    readonly lastDeferred: number;
+    /** Until then the higher rate applies. Null if the session has sent no keep-alive. */
+    readonly boostUntilMs: number | null;
+  };
 }
 
 /** All sessions, the one that was silent for longest first. Plain data, the same at every replica. */

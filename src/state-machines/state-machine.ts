@@ -118,6 +118,11 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
   init(): State;
   /** The turn of one command: changes `state`, and answers. */
   apply(state: State, command: Command, turn: Turn): Answer;
+  /**
+   * Whether a command starts or renews something that expires, such as a lease. It must be cheap: it is never throttled,
+   * and overtakes the throttled commands of its client.
+   */
+  isKeepAlive?(command: Command): boolean;
   /** Answers a question. Changes nothing. */
   query(state: State, query: Query): Result;
   /** For long answers. Without it `query` gives each answer whole. Needs `slicing`, whose views they are read from. */

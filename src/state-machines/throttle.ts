@@ -1,8 +1,11 @@
-import type { ClientSession } from "./client-sessions.ts";
+import type { ClientSession, SessionLimits } from "./client-sessions.ts";
 
 /*
  * A leaky bucket for the expensive commands of each session. It drains by the time in the log, so all replicas defer the
  * same commands. A deferred command is refused as "overloaded", which clients of every release retry.
+ *
+ * Keep-alives are never deferred. But a client with a full window of pending commands cannot send them, so it gets a
+ * higher rate until its window has room.
  */
 
 /** Commands with less work are not counted. */
@@ -14,23 +17,43 @@ const burstMs = 250;
 /** One command delays its session by at most a second, also if it was refused for far more work. */
 const chargeMax = 1_000 * workPerMs;
 
+/** The higher rate is near the speed of a replica, and still bounds the work of a step. */
+const boostFactor = 16;
+/** Lasts for several retries. */
+const boostMs = 1_000;
+
+const unused = { emptyAtMs: 0, lastDeferred: -1, boostUntilMs: null };
+
 /** Counts the work of a command that was applied. */
 export const charge = (session: ClientSession<unknown>, work: number): void => {
   if (work <= freeWork) return;
-  const { emptyAtMs = 0, lastDeferred = -1 } = session.throttle ?? {};
-  session.throttle = {
-    emptyAtMs: Math.max(emptyAtMs, session.activeAtMs) + Math.min(work, chargeMax) / workPerMs,
-    lastDeferred,
-  };
+  const { throttle = unused, activeAtMs } = session;
+  const rate = activeAtMs < (throttle.boostUntilMs ?? 0) ? boostFactor * workPerMs : workPerMs;
+  const emptyAtMs = Math.max(throttle.emptyAtMs, activeAtMs) + Math.min(work, chargeMax) / rate;
+  session.throttle = { ...throttle, emptyAtMs };
+};
+
+/** The preceding command alone does not tell, since it may be a keep-alive. */
+const followsPending = ({ doneBelow, ends }: ClientSession<unknown>, sequence: number): boolean => {
+  for (let earlier = sequence - 1; earlier >= doneBelow; earlier--) if (!ends.has(earlier)) return true;
+  return false;
 };
 
 /** Defers a command if the bucket is full, or if it would overtake a deferred one. Returns whether it did. */
-export const defer = (session: ClientSession<unknown>, sequence: number): boolean => {
-  const { throttle, activeAtMs, doneBelow, ends } = session;
-  if (throttle === undefined) return false;
-  const { emptyAtMs, lastDeferred } = throttle;
-  const overtakes = lastDeferred >= doneBelow && sequence > doneBelow && !ends.has(sequence - 1);
-  if (!overtakes && emptyAtMs <= activeAtMs + burstMs) return false;
-  session.throttle = { emptyAtMs, lastDeferred: Math.max(lastDeferred, sequence) };
-  return true;
+export const defer = (
+  session: ClientSession<unknown>,
+  sequence: number,
+  isKeepAlive: boolean,
+  { commandsMax }: SessionLimits,
+): boolean => {
+  if (session.throttle === undefined && !isKeepAlive) return false;
+  const { throttle = unused, activeAtMs, doneBelow } = session;
+  let { emptyAtMs, lastDeferred, boostUntilMs } = throttle;
+  if (isKeepAlive) boostUntilMs ??= 0;
+  if (boostUntilMs !== null && sequence === doneBelow + commandsMax - 1) boostUntilMs = activeAtMs + boostMs;
+  const isFull = emptyAtMs > activeAtMs + burstMs;
+  const defers = !isKeepAlive && (isFull || (lastDeferred >= doneBelow && followsPending(session, sequence)));
+  if (defers) lastDeferred = Math.max(lastDeferred, sequence);
+  session.throttle = { emptyAtMs, lastDeferred, boostUntilMs };
+  return defers;
 };

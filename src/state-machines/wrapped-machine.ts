@@ -22,6 +22,7 @@ export const wrappedMachine = <State, Command, Answer, Query, Result>(
     ...(machine.afterRestore === undefined
       ? {}
       : { afterRestore: (state, floor) => machine.afterRestore!(state, floor) }),
+    ...(machine.isKeepAlive === undefined ? {} : { isKeepAlive: (command) => machine.isKeepAlive!(command) }),
     ...(machine.passTime === undefined ? {} : { passTime: (state, timeMs) => machine.passTime!(state, timeMs) }),
     ...(machine.dueMs === undefined ? {} : { dueMs: (state) => machine.dueMs!(state) }),
     ...(machine.size === undefined ? {} : { size: (state) => machine.size!(state) }),

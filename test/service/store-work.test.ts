@@ -103,11 +103,32 @@ it("ranges in any order equal a sorted copy, while keys come and go", () => {
   }
 });
 
-it("more values than can be sorted are refused, unless a limit drops most of them", () => {
-  const store = filled(48, new Uint8Array(1_500_000));
-  const request = { ...queue, keysOnly: true, sort: { by: "value", descending: false } } as const;
-  expect(store.read(request)).toMatchObject({ why: "too large" });
-  expect(store.read({ ...request, limit: 2 })).toMatchObject({ kind: "done" });
+it("72 MB of values are sorted as they were at the first part", () => {
+  const store = new RandomStore(1);
+  const keys = many(48, (at) => `${queue.key}${at}`);
+  for (const [at, key] of keys.entries()) store.apply(put(key, new Uint8Array(1_500_000).fill(99 - at, 500_001)));
+  const request = { ...queue, keysOnly: true, sort: { by: "value", descending: true } } as const;
+  const { part, join } = store.machine.parts!;
+  const parts = [part(store.state, request, null)];
+  const view = store.machine.slicing!.view(store.state);
+  for (const key of keys) store.apply(put(key, "changed"));
+  while (parts.at(-1)!.next !== null) parts.push(part(view, request, parts.at(-1)!.next));
+  expect(parts.length).toBeGreaterThan(10);
+  expect(join(parts.map(({ result }) => result))).toMatchObject({
+    response: { entries: keys.map((key) => ({ key })) },
+  });
+});
+
+it.each([0, 1_024, 1_025, 2_500])("a sort in several passes returns each key once, with a limit of %i", (limit) => {
+  const store = new RandomStore(1, { partEntriesMax: 1 });
+  const values = ["", "\0", "prefix", "prefix\0", "prefix\xff", "v".repeat(301), `${"v".repeat(300)}w`, "\xff"];
+  const written = many(2_500, (at) => ({ key: `k${1_000 + at}`, value: store.random.pick(values) }));
+  for (const { key, value } of written) store.apply(put(key, value));
+  const sorted = values.flatMap((value) => written.filter((entry) => entry.value === value));
+  const entries = sorted.slice(0, limit || undefined);
+  expect(store.read({ ...prefixKeys("k"), limit, sort: { by: "value", descending: false } })).toMatchObject({
+    response: { entries, count: 2_500, more: entries.length < 2_500 },
+  });
 });
 
 it.each<[string, KeyValueOperation]>([

@@ -15,8 +15,7 @@ const refusalTexts: { readonly [K in KeyValueRefusal]: string } = {
   "key too large": `the key is too large: the limit is ${keyValueLimits.keyBytesMax} bytes by default`,
   "value too large": `the value is too large: the limit is ${keyValueLimits.valueBytesMax} bytes by default, so split it`,
   "too many operations": `the transaction has too many operations: split it into parts of at most ${keyValueLimits.operationsMax}`,
-  "too large":
-    "a command may read at most 16 MiB, and a range may sort at most 64 MiB (64 bytes a key, plus values to sort by): set a limit, or select fewer keys",
+  "too large": "a command may read at most 16 MiB: select fewer keys, or read them outside a transaction",
   "duplicate key": "the transaction writes a key twice: keep only the last write",
   "lease ended": "the lease has expired or was revoked: take a new one",
   "too many leases": `the store has too many leases, by default ${coordinationLimits.leasesMax}: revoke some, or let keys share one`,

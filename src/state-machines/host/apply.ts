@@ -30,18 +30,24 @@ import { machineFailed, turnOf } from "./turn.ts";
 
 type Execute = Entry & { readonly kind: "execute" };
 
+const isKeepAlive = (machine: Settings["machine"], io: HostIO, command: unknown): boolean => {
+  const end = turnOf(machine, io, () => machine.isKeepAlive?.(command) === true);
+  return end.kind === "answer" && end.answer;
+};
+
 /** Applies one command. The session is null where it is not known and the command is applied all the same. */
 const applyCommand = (
   s: Host,
   io: HostIO,
-  { machine, rules }: Settings,
+  { machine, limits, rules }: Settings,
   session: ClientSession<unknown> | null,
   sequence: number,
   command: unknown,
   at: Turn,
 ): CommandEnd<unknown> => {
   const isMetered = session !== null && at.meter !== undefined;
-  if (isMetered && defer(session, sequence)) return { kind: "refused", why: "overloaded" };
+  if (isMetered && defer(session, sequence, isKeepAlive(machine, io, command), limits))
+    return { kind: "refused", why: "overloaded" };
   const applied = turnOf(machine, io, () => machine.apply(s.data, command, at));
   const work = at.meter?.spent || plainBytes(applied);
   if (isMetered) charge(session, work);

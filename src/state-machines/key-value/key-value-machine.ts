@@ -31,7 +31,6 @@ import {
   type KeyValueResult,
   keyValueLimits,
   type RangeRequest,
-  sortBytesMax,
 } from "./key-value-types.ts";
 import { nextExpiryMs } from "./leases.ts";
 import { type RangeCursor, range, rangePart, visitWork } from "./range.ts";
@@ -63,16 +62,15 @@ const partOf = (
   cursor: RangeCursor | null,
   limits: Limits,
 ): Part<StoreResult> => {
-  const result = unlessRange(state, query, limits);
+  // Only the first part may be a refusal: released clients would take a later one for the end of the range.
+  const result = cursor === null ? unlessRange(state, query, limits) : null;
   if (result !== null) {
     const scanned = result.kind === "changes" ? scanWork(state.history!, (query as ChangesRequest).after) : 0;
     return { result, next: null, work: scanned + plainBytes(result) };
   }
   const meter = newMeter(sliceWork);
   const { response, next } = rangePart(state, query as RangeRequest, cursor, meter, limits.partEntriesMax);
-  const work = meter.spent;
-  if ((next?.heap?.bytes ?? 0) > sortBytesMax) return { result: refusal(state, "too large"), next: null, work };
-  return { result: { kind: "done", revision: state.revision, response }, next, work };
+  return { result: { kind: "done", revision: state.revision, response }, next, work: meter.spent };
 };
 
 const restore = (state: KeyValueState, chunk: unknown, version: number): KeyValueState => {
@@ -85,7 +83,6 @@ const restore = (state: KeyValueState, chunk: unknown, version: number): KeyValu
 
 /** The parts of one range, one after the other. */
 const joined = (parts: readonly StoreResult[]): StoreResult => {
-  if (parts.at(-1)!.kind === "refused") return parts.at(-1)!;
   const responses = parts.map((part) => (part.kind === "done" ? part.response : null));
   const [first] = parts;
   const [counted] = responses;
@@ -110,6 +107,7 @@ export const storeMachine = (
     enable(state, feature) {
       if (feature === coordinationFeature) enableCoordination(state);
     },
+    isKeepAlive: (command) => command?.kind === "renew" || command?.kind === "grant",
     afterRestore: restartAbove,
     passTime: expireLeases,
     dueMs: ({ coordination }) => (coordination === null ? Number.MAX_SAFE_INTEGER : nextExpiryMs(coordination.leases)),

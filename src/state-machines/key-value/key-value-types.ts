@@ -153,6 +153,3 @@ export const keyValueLimits: KeyValueLimits = {
   storeBytesMax: 2_147_483_648,
   partEntriesMax: 1_000,
 };
-
-/** Memory for sorting one range: 64 bytes for each key, and its value if the range is sorted by value. */
-export const sortBytesMax = 67_108_864;

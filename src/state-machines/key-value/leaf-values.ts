@@ -55,13 +55,20 @@ export const modRevisionAt = ({ slots }: LeafValues, index: number): number => s
 /** How many puts a key had. */
 export const versionAt = ({ slots }: LeafValues, index: number): number => slots[index * slotWidth + versionField]!;
 
-/** The bytes of a value, shared. */
-export const valueBytesAt = ({ slots, base, fresh }: LeafValues, index: number): Uint8Array => {
+/** The array that holds a value. */
+export const arrayAt = ({ slots, base, fresh }: LeafValues, index: number): Uint8Array =>
+  slots[index * slotWidth]! < base.length ? base : fresh;
+
+/** Where a value begins in its array. */
+export const offsetAt = ({ slots, base }: LeafValues, index: number): number => {
   const at = slots[index * slotWidth]!;
-  const length = slots[index * slotWidth + lengthField]!;
-  return at < base.length
-    ? base.subarray(at, at + length)
-    : fresh.subarray(at - base.length, at - base.length + length);
+  return at < base.length ? at : at - base.length;
+};
+
+/** The bytes of a value, shared. */
+export const valueBytesAt = (values: LeafValues, index: number): Uint8Array => {
+  const from = offsetAt(values, index);
+  return arrayAt(values, index).subarray(from, from + lengthAt(values, index));
 };
 
 /** A value as text. */

@@ -12,7 +12,7 @@ import {
   type ValueForm,
 } from "./leaf-values.ts";
 import { queueCandidates } from "./queue-index.ts";
-import { popKey, pushKey, type SortHeap, trimHeap } from "./sort-heap.ts";
+import { emptyHeap, popKey, pushKey, type SortHeap, sortKeys } from "./sort-heap.ts";
 import { type Span, spanOf } from "./span.ts";
 import { keyBytes } from "./sums.ts";
 import { treeFind } from "./tree.ts";
@@ -79,17 +79,20 @@ const oneKey = (reading: Reading): RangeResponse => {
   return { kind: "range", entries, count: 1, more: false };
 };
 
-const firstCursor = ({ state, request, meter }: Reading): RangeCursor => {
+/** One pass of a sort selects the keys of at most this many parts. That bounds its memory. */
+const partsPerPass = 1_024;
+
+const firstCursor = ({ state, request, meter, entriesMax }: Reading): RangeCursor => {
   const { sort, limit = 0 } = request;
   const past = pastOf(state, request, meter);
   const left = limit === 0 ? Number.MAX_SAFE_INTEGER : limit;
   if (request.countOnly === true) return { past, span: null, heap: null, left };
   if (sort === undefined || sort.by === "key") return { past, span: spanOf(request), heap: null, left };
-  const heap: SortHeap = { by: sort.by, descending: sort.descending, rows: [], bytes: 0 };
+  const heap = emptyHeap(sort.by, sort.descending, Math.min(left, partsPerPass * entriesMax));
   const candidates = queueCandidates(state.queues, request);
   for (const key of candidates ?? []) {
     const { values, at } = treeFind(state.root, key)!;
-    pushKey(heap, key, values, at);
+    pushKey(heap, key, values, at, meter);
     meter.spent += keyBytes;
   }
   return { past, span: candidates === null ? spanOf(request) : null, heap, left };
@@ -109,29 +112,27 @@ const scan = (reading: Reading, cursor: RangeCursor, span: Span): void => {
       cursor.span = descending ? { from: span.from, end: `${key}\0` } : { from: key, end: span.end };
       return false;
     }
-    const copiesValue = pastLease !== undefined || (isWanted && heap?.by === "value");
-    meter.spent += visitWork + (copiesValue ? lengthAt(values, at) : 0);
+    meter.spent += visitWork + (pastLease === undefined ? 0 : lengthAt(values, at));
     if (!isWanted) return true;
-    if (heap !== null) pushKey(heap, key, values, at);
+    if (heap !== null) pushKey(heap, key, values, at, meter);
     else {
       cursor.left--;
       addEntry(reading, key, values, at, pastLease);
     }
     return true;
   });
-  // One key beyond the limit shows that there are more.
-  if (heap !== null) trimHeap(heap, cursor.left + 1);
 };
 
-/** Moves sorted keys into the part until it is full. */
+/** Moves sorted keys into the part until it is full. After the last one, starts the next pass if one is needed. */
 const takeSorted = (reading: Reading, cursor: RangeCursor, heap: SortHeap): void => {
   const add: Visitor = (...entry) => addEntry(reading, ...entry);
-  for (; heap.rows.length > 0 && cursor.left > 0 && !isFull(reading); cursor.left--) {
-    const { bytes } = heap;
+  if (!sortKeys(heap, reading.meter)) return;
+  for (; heap.sorted.length > 0 && cursor.left > 0 && !isFull(reading); cursor.left--)
     visitKeys(reading.state, spanOf({ key: popKey(heap) }), cursor.past, false, add);
-    reading.meter.spent += bytes - heap.bytes;
-  }
-  reading.more = cursor.left === 0 && heap.rows.length > 0;
+  reading.more = cursor.left === 0 && (heap.sorted.length > 0 || heap.hasOverflowed);
+  if (reading.more || heap.sorted.length > 0 || !heap.hasOverflowed) return;
+  heap.hasOverflowed = false;
+  cursor.span = spanOf(reading.request);
 };
 
 /**
@@ -154,7 +155,7 @@ export const rangePart = (
   if (cursor.span !== null) scan(reading, cursor, cursor.span);
   if (cursor.span === null && heap !== null) takeSorted(reading, cursor, heap);
   const { entries, more } = reading;
-  const isDone = more || (cursor.span === null && (heap === null || heap.rows.length === 0));
+  const isDone = more || (cursor.span === null && (heap === null || heap.rows.length + heap.sorted.length === 0));
   return { response: { kind: "range", entries, count, more }, next: isDone ? null : cursor };
 };
 

@@ -1,72 +1,100 @@
+import { isExhausted, type Meter } from "../work.ts";
 import type { Bytes } from "./bytes.ts";
 import type { SortTarget } from "./key-value-types.ts";
-import { createRevisionAt, type LeafValues, modRevisionAt, valueAt, versionAt } from "./leaf-values.ts";
+import { createRevisionAt, type LeafValues, modRevisionAt, versionAt } from "./leaf-values.ts";
+import { compareValues, valueRankAt } from "./value-order.ts";
 
-/** A key, and what it is sorted by. */
+/** A key, and what it is sorted by. Its value stays in its leaf, which does not change while the range is read. */
 interface Row {
   readonly key: Bytes;
-  readonly rank: Bytes | number;
+  readonly rank: number;
+  readonly values: LeafValues;
+  readonly at: number;
 }
 
-/** Keys that are being sorted: a binary heap, so that the sort can stop after any key and go on in a later step. */
+/**
+ * A heapsort in bounded memory, which can stop after any key and go on in a later step. Each pass over the range selects
+ * the first keys that were not returned yet.
+ */
 export interface SortHeap {
   readonly by: Exclude<SortTarget, "key">;
   readonly descending: boolean;
+  readonly rowsMax: number;
+  /** A binary heap, with the last row at its root. */
   readonly rows: Row[];
-  /** The memory that the rows take, about. */
-  bytes: number;
+  /** The rows that were taken from the heap, the last one first. */
+  readonly sorted: Row[];
+  lastReturned: Row | null;
+  /** Whether this pass has left keys for the next one. */
+  hasOverflowed: boolean;
 }
 
-const rankAt = { value: valueAt, create: createRevisionAt, mod: modRevisionAt, version: versionAt };
+/** A sort before its first pass. */
+export const emptyHeap = (by: SortHeap["by"], descending: boolean, rowsMax: number): SortHeap => ({
+  by,
+  descending,
+  rowsMax,
+  rows: [],
+  sorted: [],
+  lastReturned: null,
+  hasOverflowed: false,
+});
 
-const rowBytes = 64;
-const bytesOfRow = ({ rank }: Row): number => rowBytes + (typeof rank === "string" ? rank.length : 0);
+const rankAt = { value: valueRankAt, create: createRevisionAt, mod: modRevisionAt, version: versionAt };
+
+const comparisonWork = 2;
 
 /** Keys of equal rank ascend in both directions. */
-const precedes = ({ descending }: SortHeap, one: Row, other: Row): boolean => {
-  if (one.rank === other.rank) return one.key < other.key;
-  return descending ? one.rank > other.rank : one.rank < other.rank;
+const precedes = ({ by, descending }: SortHeap, one: Row, other: Row, meter: Meter): boolean => {
+  meter.spent += comparisonWork;
+  const order = one.rank - other.rank || (by === "value" ? compareValues(one, other, meter) : 0);
+  if (order === 0) return one.key < other.key;
+  return descending ? order > 0 : order < 0;
 };
 
-/** Adds a key. */
-export const pushKey = (heap: SortHeap, key: Bytes, values: LeafValues, index: number): void => {
+const insert = (heap: SortHeap, row: Row, meter: Meter): void => {
   const { rows } = heap;
-  const row = { key, rank: rankAt[heap.by](values, index) };
   let at = rows.length;
-  for (; at > 0 && precedes(heap, row, rows[(at - 1) >> 1]!); at = (at - 1) >> 1) rows[at] = rows[(at - 1) >> 1]!;
+  for (; at > 0 && precedes(heap, rows[(at - 1) >> 1]!, row, meter); at = (at - 1) >> 1)
+    rows[at] = rows[(at - 1) >> 1]!;
   rows[at] = row;
-  heap.bytes += bytesOfRow(row);
 };
 
-const popRow = (heap: SortHeap): Row => {
+const replaceRoot = (heap: SortHeap, row: Row, meter: Meter): void => {
   const { rows } = heap;
-  const first = rows[0]!;
-  const last = rows.pop()!;
   let at = 0;
   for (let child = 1; child < rows.length; child = 2 * at + 1) {
-    if (child + 1 < rows.length && precedes(heap, rows[child + 1]!, rows[child]!)) child++;
-    if (!precedes(heap, rows[child]!, last)) break;
+    if (child + 1 < rows.length && precedes(heap, rows[child]!, rows[child + 1]!, meter)) child++;
+    if (!precedes(heap, row, rows[child]!, meter)) break;
     rows[at] = rows[child]!;
     at = child;
   }
-  if (rows.length > 0) rows[at] = last;
-  heap.bytes -= bytesOfRow(first);
-  return first;
+  rows[at] = row;
 };
 
-/** Removes the first key of a heap that is not empty. */
-export const popKey = (heap: SortHeap): Bytes => popRow(heap).key;
+/** Adds a key, if it belongs to this pass. */
+export const pushKey = (heap: SortHeap, key: Bytes, values: LeafValues, at: number, meter: Meter): void => {
+  const { rows, lastReturned } = heap;
+  const row = { key, rank: rankAt[heap.by](values, at), values, at };
+  if (lastReturned !== null && !precedes(heap, lastReturned, row, meter)) return;
+  if (rows.length < heap.rowsMax) return insert(heap, row, meter);
+  heap.hasOverflowed = true;
+  if (precedes(heap, row, rows[0]!, meter)) replaceRoot(heap, row, meter);
+};
 
-/** Trimming to more keys would take too long for one step. */
-const trimmedMax = 16_384;
+/** Sorts the keys of this pass until the meter is exhausted. Returns whether all are sorted. */
+export const sortKeys = (heap: SortHeap, meter: Meter): boolean => {
+  const { rows, sorted } = heap;
+  while (rows.length > 0 && !isExhausted(meter)) {
+    sorted.push(rows[0]!);
+    const last = rows.pop()!;
+    if (rows.length > 0) replaceRoot(heap, last, meter);
+  }
+  return rows.length === 0;
+};
 
-/** Drops keys that are not among the first `count`, once that halves the heap. */
-export const trimHeap = (heap: SortHeap, count: number): void => {
-  const { rows, bytes } = heap;
-  if (count > trimmedMax || rows.length < 2 * count) return;
-  // A sorted array is a heap.
-  const first = Array.from({ length: count }, () => popRow(heap));
-  heap.bytes = bytes - heap.bytes;
-  rows.length = 0;
-  for (const row of first) rows.push(row);
+/** Removes the first of the sorted keys. */
+export const popKey = (heap: SortHeap): Bytes => {
+  heap.lastReturned = heap.sorted.pop()!;
+  return heap.lastReturned.key;
 };
