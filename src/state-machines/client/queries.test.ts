@@ -13,7 +13,7 @@ const asking = (streams: boolean) => {
   machine.request("query", [1, "all", "linearizable", streams]);
   machine.settle();
   return {
-    results: () => host.answers.map(({ args }) => (args[1] as { result: unknown }).result),
+    results: () => host.answers.map(({ args }) => (args[1] as { result?: unknown }).result ?? args[1]),
     part: (from: number, index: number, number: number, isLast = false) =>
       host.deliver("clients", from, { kind: "part", id: 1, index, number, result: `${number} of ${index}`, isLast }),
     /** The servers that are asked within some ticks. */
@@ -31,7 +31,7 @@ const asking = (streams: boolean) => {
 it("the parts of two answers of one server to a retried query do not mix", () => {
   const { part, results } = asking(false);
   for (const number of [0, 1]) for (const index of [7, 8]) part(1, index, number, number === 1);
-  expect(results()).toEqual(["0 of 7,1 of 7"]);
+  expect(results()).toEqual(["0 of 8,1 of 8"]);
 });
 
 it("a slow server's answer counts although the client has asked the next one", () => {
@@ -58,4 +58,15 @@ it("a stream stays with its server beyond the timeout, since its reader may be s
   part(2, 8, 0);
   part(1, 7, 1, true);
   expect(results()).toEqual(["0 of 7", "1 of 7"]);
+});
+
+it.each([
+  [false, 8, ["0 of 8,1 of 8"]],
+  [true, 7, ["0 of 7", "1 of 7"]],
+  [true, 8, ["0 of 7", { kind: "failed", why: "timeout" }]],
+])("a query does not wait for an answer that its server has replaced (stream: %s, index %i)", (streams, index, all) => {
+  const { part, results } = asking(streams);
+  part(1, 7, 0);
+  for (const number of [0, 1]) part(1, index, number, number === 1);
+  expect(results()).toEqual(all);
 });

@@ -72,16 +72,18 @@ export const askRefused = (s: Client): void => {
 /** Whether the user has some parts of the answer, so that no other answer can replace it. */
 const isStreaming = ({ streams, partial }: Asked<unknown>): boolean => streams && partial !== null;
 
+/** No further part of an answer will come. The reader of a stream can resume it with a new query. */
+const endPartialAnswer = (s: Client, io: ClientIO, asked: Asked<unknown>): void => {
+  if (isStreaming(asked)) {
+    s.queries.delete(asked.call);
+    io.up.result(asked.call, { kind: "failed", why: "timeout" });
+  }
+  asked.partial = null;
+};
+
 /** The connection to a server has ended, and with it the answers that it had begun. */
 export const endPartialAnswers = (s: Client, io: ClientIO, server: NodeId): void => {
-  for (const asked of s.queries.values()) {
-    if (asked.server !== server) continue;
-    if (isStreaming(asked)) {
-      s.queries.delete(asked.call);
-      io.up.result(asked.call, { kind: "failed", why: "timeout" });
-    }
-    asked.partial = null;
-  }
+  for (const asked of s.queries.values()) if (asked.server === server) endPartialAnswer(s, io, asked);
 };
 
 /** A server holds queries until it has news for them. */
@@ -111,7 +113,7 @@ export const takeResult = (s: Client, io: ClientIO, call: number, result: unknow
 
 /**
  * A part of an answer. A query that was retried may get several answers, even from one server, each of another state. The
- * first to begin counts.
+ * first server to begin counts, with its last answer: a replica drops the earlier one.
  */
 export const takePart = (
   s: Client,
@@ -123,6 +125,8 @@ export const takePart = (
   const asked = s.queries.get(part.id);
   if (asked === undefined) return io.note("an answer that nobody waits for");
   const { id, index, number, result, isLast } = part;
+  if (number === 0 && from === asked.server && index !== asked.partial?.index) endPartialAnswer(s, io, asked);
+  if (!s.queries.has(id)) return;
   if (number === 0 && asked.partial === null) {
     asked.partial = { index, count: 0, parts: [] };
     asked.server = from;
