@@ -65,6 +65,10 @@ it.each<[string, object, string, (options: never) => unknown]>([
   expect(await warningsOf(() => run(options as never))).toEqual([expect.stringMatching(`^${call}: .*${remedy}`)]);
 });
 
+it("an option among the keys is refused by its name", async () => {
+  await expect(kv.range({ prefix: "a", limit: 1 } as never)).rejects.toThrow('not an object with the field "limit"');
+});
+
 it("known options give no warning, also where calls pass them on", async () => {
   const { signal } = new AbortController();
   const run = async () => {

@@ -1,8 +1,9 @@
 import { isUint8Array } from "node:util/types";
 import type { Bytes, Keys, KeyValue } from "../../state-machines/index.ts";
 import { prefixKeys } from "../../state-machines/key-value/prefix-keys.ts";
-import { check } from "../argument-checks.ts";
+import { check, shownValue } from "../argument-checks.ts";
 import { arrayOf, bytesOf, copyOf } from "../latin1-bytes.ts";
+import { ArgumentError } from "../service-errors.ts";
 
 /** A key or value. Strings are encoded as UTF-8. */
 export type BytesLike = string | Uint8Array;
@@ -61,10 +62,12 @@ export type KeySelector =
 export const toKeys = (keys: KeySelector): Keys => {
   if (typeof keys === "string" || isUint8Array(keys)) return { key: toBytes(keys, "key") };
   const { prefix, from, to, ...others } = Object(keys) as Partial<Record<"prefix" | "from" | "to", BytesLike>>;
+  const expected = "a key, { prefix } or { from, to }";
+  const [other] = Object.keys(others);
   // A misspelled `to` must not widen a deletion to all later keys.
-  const isClear =
-    Object.keys(others).length === 0 && (prefix === undefined ? from !== undefined : (from ?? to) === undefined);
-  check(isClear, "keys", "a key, { prefix } or { from, to }", keys);
+  if (other !== undefined && !Array.isArray(keys))
+    throw new ArgumentError("keys", expected, `an object with the field ${shownValue(other)}`);
+  check(prefix === undefined ? from !== undefined : (from ?? to) === undefined, "keys", expected, keys);
   if (prefix !== undefined) return prefixKeys(toBytes(prefix, "prefix"));
   const key = toBytes(from!, "from") || "\0";
   if (to === undefined) return { key, end: "\0" };
