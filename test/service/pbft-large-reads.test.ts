@@ -3,6 +3,7 @@ import { type Module, stack } from "../../src/model/index.ts";
 import type { Invocations } from "../../src/pbft/index.ts";
 import { defaultClientLimits } from "../../src/service/client-listener.ts";
 import { storeApplication } from "../../src/service/pbft/application.ts";
+import { bytesOfOperation, resultIn } from "../../src/service/pbft/operation.ts";
 import { storeClient } from "../../src/service/pbft/store-client.ts";
 import { keyValueMachine } from "../../src/state-machines/index.ts";
 import { manualHost } from "../support/manual-host.ts";
@@ -33,4 +34,15 @@ it("answers concurrent PBFT reads that together exceed a message", () => {
   machine.settle();
   expect(answers.map(({ args }) => args)).toMatchObject(ids.map((id) => [id, { kind: "answer" }]));
   expect(Math.max(...sizes)).toBeLessThan(defaultClientLimits.queueBytesMax);
+});
+
+it.each([
+  ["answers all reads that fit into a message", [], [30e6, 30e6, 7e6], ["answer", "answer", "answer"]],
+  ["counts the answers to commands", [40e6], [20e6, 20e6], ["answer", "deferred"]],
+  ["never becomes small enough to be kept by deferring", [], [1, 68e6], ["answer", "answer"]],
+])("a PBFT result %s", (_name, commands, queries, kinds) => {
+  const answer = (_state: unknown, bytes: number) => new Uint8Array(bytes);
+  const { init, apply } = storeApplication({ ...keyValueMachine(), apply: answer, query: answer } as never);
+  const result = apply(init(), bytesOfOperation({ commands, queries }), { sequence: 1, place: 0 });
+  expect(resultIn(result).queries.map(({ kind }) => kind)).toEqual(kinds);
 });

@@ -1,7 +1,7 @@
+import { encodeCompact } from "../../model/index.ts";
 import type { Application } from "../../pbft/index.ts";
 import type { KeyValueState, StateMachine } from "../../state-machines/index.ts";
 import { storeOfWhole, type WholeStore, wholeStoreOf } from "../../state-machines/key-value/whole-store.ts";
-import { plainBytes } from "../../state-machines/plain-bytes.ts";
 import { pbftStoreBytesMax } from "./limits.ts";
 import { bytesOfResult, type End, operationIn } from "./operation.ts";
 
@@ -16,17 +16,29 @@ const endOf = (answer: () => unknown): End => {
   }
 };
 
-/** With one more answer, as large as the whole store, a result still fits into a message to a client. */
-const answerBytesMax = 24 * 1024 * 1024;
+/** A message to a client, without room for its envelope. Clients of 0.2.0 fail on deferred queries, so all of it is used. */
+const answerBytesMax = 64 * 1024 * 1024 - 64 * 1024;
+/** A smaller result defers nothing. Small results are replicated state, and must equal those of 0.2.0. */
+const deferringBytesMin = 8 * 1024 * 1024;
 
-const answerQueries = (machine: StoreMachine, state: KeyValueState, queries: readonly unknown[]): readonly End[] => {
-  let bytes = 0;
-  return queries.map((query) => {
-    if (bytes > answerBytesMax) return { kind: "deferred" };
+/** Answers the queries that fit beside the answers to the commands, and defers the rest. */
+const answerQueries = (
+  machine: StoreMachine,
+  state: KeyValueState,
+  queries: readonly unknown[],
+  commands: readonly End[],
+): readonly End[] => {
+  if (queries.length === 0) return [];
+  const ends: End[] = [];
+  let bytes = encodeCompact(commands, "result").length;
+  for (const query of queries) {
     const end = endOf(() => machine.query(state, query));
-    bytes += plainBytes(end);
-    return end;
-  });
+    const mayDefer = bytes >= deferringBytesMin;
+    bytes += encodeCompact(end, "result").length;
+    if (mayDefer && bytes > answerBytesMax) break;
+    ends.push(end);
+  }
+  return queries.map((_query, at) => ends[at] ?? { kind: "deferred" });
 };
 
 /** The key-value store as PBFT replicates it. Queries are ordered like commands, so they are linearizable. */
@@ -39,7 +51,7 @@ export const storeApplication = (machine: StoreMachine): Application<KeyValueSta
     // There is no leader whose quota applies, so it is the same everywhere.
     const turn = { index: sequence, place, timeMs: 0, setting: pbftStoreBytesMax };
     const commands = operation.commands.map((command) => endOf(() => machine.apply(state, command, turn)));
-    const queries = answerQueries(machine, state, operation.queries);
+    const queries = answerQueries(machine, state, operation.queries, commands);
     return bytesOfResult({ sequence, commands, queries });
   },
   save: wholeStoreOf,
