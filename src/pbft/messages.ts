@@ -71,7 +71,7 @@ export interface Progress {
 
 /** What replicas send to each other. */
 export type ReplicaMessage<Operation, Snapshot = unknown> =
-  /** A backup hands a request to the primary. */
+  /** A backup passes on a request that it has verified. */
   | { readonly kind: "request"; readonly request: Signed<Request<Operation>> }
   | { readonly kind: "pre-prepare"; readonly order: Signed<Order>; readonly batch: Batch<Operation> }
   | { readonly kind: "prepare"; readonly order: Signed<Order> }

@@ -2,6 +2,7 @@ import { clone, type NodeId, type Signed } from "../model/index.ts";
 import { takeCheckpoint } from "./checkpoints.ts";
 import type { Batch, Order, Reply, Request } from "./messages.ts";
 import {
+  convincesPrimary,
   forgetOrder,
   type LastReply,
   multicast,
@@ -14,8 +15,10 @@ import {
   slotAt,
   timeRequests,
   type Vote,
+  type Waiting,
 } from "./state.ts";
 import { store } from "./storage.ts";
+import { addVoucher, vouchersOf } from "./vouchers.ts";
 
 /** Whether a client made a request: the primary could invent one otherwise. */
 const isGenuine = (io: PbftIO, request: Signed<Request<unknown>>): boolean =>
@@ -32,41 +35,65 @@ export const receiveRequest = (
   const { client, timestamp } = request.body;
   const last = s.replicated.replies.get(client);
   if (last !== undefined && timestamp < last.timestamp) return;
+  const isTransferable = settings.isTransferable(request);
   // A faulty backup could spoil the codes for the other backups, which would then refuse the batch of a correct primary.
-  if (from !== null && !settings.isTransferable(request)) return;
-  if (!isGenuine(io, request)) return io.note("refuses a request whose client can't be verified", client);
+  if (!((from === null || isTransferable) && isGenuine(io, request))) {
+    if (from !== null && last?.timestamp !== timestamp && countVoucher(s, io, settings, request, from)) return;
+    return io.note("refuses a request whose client can't be verified", client);
+  }
   if (last?.timestamp === timestamp) {
     // Executed already: the reply was lost, or came from too few.
     if (from === null) reply(s, io, client, last);
     return;
   }
   const isPrimary = s.isInView && primaryOf(settings, s.view) === io.self;
-  if (isPrimary || settings.isTransferable(request)) keepWaiting(s, io, settings, request);
+  if (!isPrimary && !isTransferable) {
+    multicast(settings, io, { kind: "request", request });
+    countVoucher(s, io, settings, request, io.self);
+    return;
+  }
+  keepWaiting(s, io, settings, { request });
   if (isPrimary || !s.isInView || from !== null) return;
   io.replicas.send(primaryOf(settings, s.view), { kind: "request", request });
   timeRequests(s, io, settings);
+};
+
+/**
+ * Counts a replica that vouches for a request, and returns whether enough do. Then the primary orders the request even if
+ * it can't verify it, so these replicas may time it.
+ */
+const countVoucher = (
+  s: PbftState,
+  io: PbftIO,
+  settings: Settings,
+  request: Signed<Request<unknown>>,
+  voucher: NodeId,
+): boolean => {
+  addVoucher(s, settings, voucher, request);
+  const vouchers = vouchersOf(s, settings, request);
+  if (vouchers === null) return false;
+  if (primaryOf(settings, s.view) === io.self || vouchers.includes(io.self)) {
+    keepWaiting(s, io, settings, { request, isVouchedFor: true });
+    timeRequests(s, io, settings);
+  }
+  return true;
 };
 
 const reply = (s: PbftState, io: PbftIO, client: NodeId, { timestamp, outcome }: LastReply): void =>
   io.up.reply(io.sign<Reply<unknown>>({ client, view: s.view, timestamp, outcome }));
 
 /** Keeps the latest request of a client until it is executed. */
-const keepWaiting = (
-  s: PbftState,
-  io: PbftIO,
-  { clientsMax, isTransferable }: Settings,
-  request: Signed<Request<unknown>>,
-): void => {
-  const { client, timestamp } = request.body;
+const keepWaiting = (s: PbftState, io: PbftIO, settings: Settings, arrived: Omit<Waiting, "isProposed">): void => {
+  const { client, timestamp } = arrived.request.body;
   const before = s.waiting.get(client);
-  if (before === undefined && s.waiting.size >= clientsMax) return io.note("too many requests wait");
+  if (before === undefined && s.waiting.size >= settings.clientsMax) return io.note("too many requests wait");
   const isKnown = before?.request.body.timestamp === timestamp;
   if (before !== undefined && before.request.body.timestamp > timestamp) return;
   // The client may have signed what had only message authentication codes before.
-  if (isKnown && (isTransferable(before.request) || !isTransferable(request))) return;
+  if (isKnown && (convincesPrimary(settings, before) || !convincesPrimary(settings, arrived))) return;
   // A new request joins the end of the queue: backups time the oldest one.
   if (!isKnown) s.waiting.delete(client);
-  s.waiting.set(client, { request, isProposed: isKnown && before.isProposed });
+  s.waiting.set(client, { ...arrived, isProposed: isKnown && before.isProposed });
 };
 
 /** The requests for the next batch: at least one, and no more than fit. */
@@ -163,7 +190,9 @@ export const receivePrePrepare = (
   // The orders of a new view follow from certificates, so correct replicas have verified their requests.
   const isVerified =
     slot.batches.get(digest)?.isGenuine || s.newView?.body.orders.some(({ body }) => body.sequence === sequence);
-  slot.batches.set(digest, { batch, isGenuine: isVerified || batch.every((request) => isGenuine(io, request)) });
+  const isProven = (request: Signed<Request<unknown>>): boolean =>
+    isGenuine(io, request) || vouchersOf(s, settings, request) !== null;
+  slot.batches.set(digest, { batch, isGenuine: isVerified || batch.every(isProven) });
   acceptOrder(s, io, settings, order);
 };
 

@@ -105,6 +105,8 @@ export interface Snapshot {
 /** A request that waits for its execution. */
 export interface Waiting {
   readonly request: Signed<Request<unknown>>;
+  /** In this view, f + 1 replicas have passed it on. */
+  readonly isVouchedFor?: true;
   /** It has a number in this view. */
   isProposed: boolean;
 }
@@ -138,6 +140,8 @@ export interface PbftState {
   isTimingView: boolean;
   /** By client, its latest request that is not executed. */
   waiting: Map<NodeId, Waiting>;
+  /** By replica, the digests of requests that it passed on in this view and whose proof alone does not suffice. */
+  vouched?: Map<NodeId, Set<string>>;
   /** The last stable checkpoint, and its proof. */
   stable: Checkpoint;
   proof: readonly Signed<Checkpoint>[];
@@ -300,13 +304,14 @@ export const hasSigners = ({ replicas }: Settings, signed: readonly Signed<unkno
 /** The slots in the order of their numbers. */
 export const slotsOf = (s: PbftState): readonly Slot[] => [...s.slots.values()].sort((a, b) => a.sequence - b.sequence);
 
-/**
- * Whether the primary still has to show that it works. Only signed requests count: a faulty client could give codes that this
- * replica accepts and the primary does not. What the primary ordered counts too, since its client may be content already.
- */
-export const isPending = (s: PbftState, { isTransferable }: Settings): boolean => {
+/** Whether a correct primary accepts a request too. A proof that is not transferable may convince only this replica. */
+export const convincesPrimary = (settings: Settings, { request, isVouchedFor }: Omit<Waiting, "isProposed">): boolean =>
+  isVouchedFor ?? settings.isTransferable(request);
+
+/** Whether the primary still has to show that it works. What it ordered counts too, since its client may be content already. */
+export const isPending = (s: PbftState, settings: Settings): boolean => {
   if (!s.isInView) return false;
-  for (const { request } of s.waiting.values()) if (isTransferable(request)) return true;
+  for (const waiting of s.waiting.values()) if (convincesPrimary(settings, waiting)) return true;
   for (const { sequence, isAccepted } of s.slots.values()) if (isAccepted && sequence > s.executed) return true;
   return false;
 };
@@ -315,9 +320,9 @@ export const isPending = (s: PbftState, { isTransferable }: Settings): boolean =
 export const timeoutMsOf = ({ view, workingView }: PbftState, { requestTimeoutMs }: Settings): number =>
   requestTimeoutMs * (1 << Math.min(view - workingView, 16));
 
-const oldestSigned = ({ waiting }: PbftState, { isTransferable }: Settings): PbftState["timed"] => {
-  for (const [client, { request }] of waiting)
-    if (isTransferable(request)) return { client, timestamp: request.body.timestamp };
+const oldestConvincing = (s: PbftState, settings: Settings): PbftState["timed"] => {
+  for (const [client, waiting] of s.waiting)
+    if (convincesPrimary(settings, waiting)) return { client, timestamp: waiting.request.body.timestamp };
   return null;
 };
 
@@ -335,7 +340,7 @@ export const timeRequests = (s: PbftState, io: PbftIO, settings: Settings, hasEx
   if (s.isTiming && isNeeded && !isServed) return;
   if (!s.isTiming && !isNeeded) return;
   s.isTiming = isNeeded;
-  s.timed = isNeeded ? oldestSigned(s, settings) : null;
+  s.timed = isNeeded ? oldestConvincing(s, settings) : null;
   if (isNeeded) io.timers.suspect.set(timeoutMsOf(s, settings));
   else io.timers.suspect.cancel();
 };

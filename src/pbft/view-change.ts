@@ -169,8 +169,9 @@ const enterView = (s: PbftState, io: PbftIO, settings: Settings, newView: Signed
   s.proposed = Math.max(s.stable.sequence, ...orders.map(({ body }) => body.sequence));
   // Requests without signature come again, signed: their clients ask all replicas after a while. The request of a
   // client that is no longer trusted would end one view after the other.
-  for (const [client, waiting] of s.waiting)
-    if (settings.isTransferable(waiting.request) && io.verify(waiting.request)) waiting.isProposed = false;
+  s.vouched?.clear();
+  for (const [client, { request }] of s.waiting)
+    if (settings.isTransferable(request) && io.verify(request)) s.waiting.set(client, { request, isProposed: false });
     else s.waiting.delete(client);
   for (const order of orders) orderAgain(s, io, settings, order);
   const primary = primaryOf(settings, view);

@@ -2,6 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import type { Signed } from "../../src/model/index.ts";
 import { type CertificateFiles, issueCertificates } from "../../src/node/index.ts";
 import {
   type AnyService,
@@ -61,10 +62,13 @@ it("serves running and new PBFT clients while the authority is replaced, and aft
   }
   await stop();
   servers = await start();
-  expect(await running.put("key", "last")).toBe(revision + 1);
+  expect(await running.put("key", "last")).toBe(++revision);
+  // The restart has made replica 1 the primary. The old certificate must suffice to replace it.
+  await servers.splice(1, 1)[0]!.close();
+  expect(await running.put("key", "failover")).toBe(++revision);
 });
 
-describe("a PBFT request of a client without a connection", () => {
+describe("a PBFT request", () => {
   afterEach(() => void vi.useRealTimers());
 
   const replica = async () => {
@@ -82,10 +86,50 @@ describe("a PBFT request of a client without a connection", () => {
       );
       return () => proofs.filter((proof) => authenticator.verify(proof)).length;
     };
-    return { ...files, reload, refusals, proofsOf };
+    const greet = (connection: number, hello: Signed<unknown>): void => {
+      const socket = { getPeerCertificate: () => ({ subjectaltname: `URI:quorate://${cluster}/client/client` }) };
+      trust.opened(connection, socket as never);
+      trust.received(connection, { kind: "hello", hello });
+      authenticator.verify(hello);
+    };
+    return { ...files, reload, refusals, proofsOf, trust, authenticator, greet };
   };
 
-  it("counts exactly while TLS trusts its authority", async () => {
+  const messagesOf = async (pair: CertificateFiles | undefined) => {
+    const client = await ClientAuthenticator.open({ kind: "tls", ...pair! }, cluster, members);
+    const sign = (body: object) => client.sign({ client: client.self, ...body });
+    return { helloTo: (to: number) => sign({ to }), request: sign({ timestamp: 1 }) };
+  };
+
+  it("under an untrusted certificate counts only while a connection with a verified greeting lasts", async () => {
+    const { next, trust, authenticator, greet } = await replica();
+    const { helloTo, request } = await messagesOf(next.clients.get("client"));
+    const steps = [
+      () => greet(1, { ...helloTo(0), proof: new Uint8Array([1]) }),
+      () => greet(2, helloTo(1)),
+      () => greet(3, helloTo(0)),
+      () => greet(4, helloTo(0)),
+      ...[1, 4, 3].map((connection) => () => trust.closed(connection)),
+    ];
+    const seen = steps.map((step) => {
+      step();
+      return authenticator.verify(request);
+    });
+    expect(seen).toEqual([false, false, true, true, true, true, false]);
+  });
+
+  it("of a connected client is transferable only under a valid certificate, and refused under a member's", async () => {
+    const { before, next, authenticator, greet } = await replica();
+    const seen: string[] = [];
+    for (const pair of [before.clients.get("client"), next.clients.get("client"), before.members.get(1)]) {
+      const { helloTo, request } = await messagesOf(pair);
+      greet(seen.length, helloTo(0));
+      seen.push([authenticator.verify(request), authenticator.isTransferable(request)].join());
+    }
+    expect(seen).toEqual(["true,true", "true,false", "false,false"]);
+  });
+
+  it("without a connection counts exactly while TLS trusts its authority", async () => {
     const { before, next, steps, reload, refusals, proofsOf } = await replica();
     const counts = await Promise.all([before, next].map(({ clients }) => proofsOf(clients.get("client"))));
     const seen = [];

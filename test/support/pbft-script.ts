@@ -51,6 +51,8 @@ export class PbftScript {
   readonly stalledDisks: Set<number> = new Set();
   /** Clients whose requests no replica can verify. */
   readonly distrusted: Set<number> = new Set();
+  /** Replicas that can verify no client. */
+  readonly distrusting: Set<number> = new Set();
   readonly disks: readonly DiskImage[] = correct.map(() => new Map());
   readonly #hosts: ManualHost[] = [];
   readonly #checkpointEvery: number;
@@ -76,7 +78,11 @@ export class PbftScript {
       nodes: replicas,
       disk: copyImage(this.disks[self]!),
       incarnation: self in this.#hosts ? 1 : 0,
-      authenticator: { sign: (body) => signed(self, body), verify: ({ signer }) => !this.distrusted.has(signer) },
+      authenticator: {
+        sign: (body) => signed(self, body),
+        verify: ({ signer }) =>
+          replicas.includes(signer) || !(this.distrusted.has(signer) || this.distrusting.has(self)),
+      },
     });
     this.#step(self, ({ machine }) => machine.boot());
   }

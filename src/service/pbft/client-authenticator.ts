@@ -34,7 +34,7 @@ const newIdentity = (key: ClientKey): Identity => {
 /**
  * Proves the requests of a client, and verifies the replies. The first time a request has codes. If the client has to
  * repeat it, some replica may lack a secret, or lie, so the request is signed. So is the client's first request: the client
- * doesn't know the primary yet, and a backup can pass on only signed requests.
+ * doesn't know the primary yet, and the primary takes only signed requests from a single backup.
  */
 export class ClientAuthenticator implements Authenticator {
   readonly #key: ClientKey;

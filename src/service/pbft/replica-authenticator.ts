@@ -40,15 +40,25 @@ interface Credential {
   readonly key: KeyObject;
   /** Never cached: authorities are replaced, and certificates expire. */
   readonly isTrusted: (client: NodeId) => boolean;
+  /** Whether it is trusted without a connection. */
+  readonly isValid: () => boolean;
 }
 
 /** A certificate, or a bare key where the cluster has no certificates; null if it is malformed. */
 const credentialOf = (bytes: Uint8Array, trust: ClientTrust | undefined): Credential | null => {
   try {
     if (trust === undefined)
-      return { key: createPublicKey({ key: Buffer.from(bytes), type: "spki", format: "der" }), isTrusted: () => true };
+      return {
+        key: createPublicKey({ key: Buffer.from(bytes), type: "spki", format: "der" }),
+        isTrusted: () => true,
+        isValid: () => true,
+      };
     const certificate = new X509Certificate(bytes);
-    return { key: certificate.publicKey, isTrusted: (client) => trust.trusts(client, certificate) };
+    return {
+      key: certificate.publicKey,
+      isTrusted: (client) => trust.trusts(client, certificate),
+      isValid: () => trust.isValid(certificate),
+    };
   } catch {
     return null;
   }
@@ -112,6 +122,16 @@ export class ReplicaAuthenticator implements Authenticator {
     );
   }
 
+  /** Whether every replica can verify a request that this one can: it is signed, under a certificate that is valid now. */
+  isTransferable(request: Signed<unknown>): boolean {
+    const signature = signatureIn(request);
+    return signature !== null && this.#credentialOf(signature.credential)?.isValid() === true;
+  }
+
+  #credentialOf(bytes: Uint8Array): Credential | null {
+    return this.#credentials.get(Buffer.from(bytes).toString("latin1")) ?? credentialOf(bytes, this.#trust);
+  }
+
   #isReplica(signed: Signed<unknown>): boolean {
     const { proof } = signed;
     if (proof?.length !== signatureBytes) return false;
@@ -126,11 +146,11 @@ export class ReplicaAuthenticator implements Authenticator {
   #isClient(signed: Signed<unknown>, signature: ClientSignature, to: NodeId | undefined): boolean {
     const { credential: bytes, nonce, secret } = signature;
     if (clientNumber(bytes, nonce) !== signed.signer) return false;
-    const name = Buffer.from(bytes).toString("latin1");
-    const credential = this.#credentials.get(name) ?? credentialOf(bytes, this.#trust);
-    if (credential === null || !isSignedBy(signed, signature, credential.key) || !credential.isTrusted(signed.signer))
-      return false;
-    remember(this.#credentials, name, credential, clientsMax);
+    const credential = this.#credentialOf(bytes);
+    if (credential === null || !isSignedBy(signed, signature, credential.key)) return false;
+    if (to === this.#self) this.#trust?.greeted(signed);
+    if (!credential.isTrusted(signed.signer)) return false;
+    remember(this.#credentials, Buffer.from(bytes).toString("latin1"), credential, clientsMax);
     if (to === this.#self && secret !== undefined)
       remember(this.#secrets, signed.signer, { secret, credential }, clientsMax);
     return true;

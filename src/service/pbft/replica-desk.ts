@@ -3,6 +3,7 @@ import { type ClientMessage, isClientMessage, type PbftStatus, type ReplicaServi
 import { hashOrFault, type KeyValueState, type ReplicaStatus, sizeOrNull } from "../../state-machines/index.ts";
 import type { ReplicaPort } from "../waiting-replica.ts";
 import type { StoreMachine } from "./application.ts";
+import { hasSignature } from "./request-proof.ts";
 
 interface DeskState {
   /** By client, the connection over which it introduced itself last. */
@@ -51,11 +52,16 @@ export const replicaDesk = (
   init: () => ({ connections: new Map(), clients: new Map() }),
   upon: {
     request: {
-      receive(_s, io, connection, received) {
+      receive(s, io, connection, received) {
         const message = received as unknown as ClientMessage<Uint8Array, Uint8Array>;
         if (!isClientMessage(message)) io.note("ignores an invalid message");
-        else if (message.kind === "request") io.replica.request(message.request);
         else if (message.kind === "hello") io.replica.greet(connection, message.hello);
+        else if (message.kind === "request") {
+          // A faulty replica can connect like a client, and could spoil the other replicas' codes in a request.
+          const { request } = message;
+          if (hasSignature(request) || s.clients.get(connection) === request.signer) io.replica.request(request);
+          else io.note("ignores codes that do not come from their client", request.signer);
+        }
       },
       left(s, _io, connection) {
         const client = s.clients.get(connection);
@@ -72,7 +78,7 @@ export const replicaDesk = (
     replica: {
       welcome(s, io, connection, client, sequence) {
         const before = s.clients.get(connection);
-        if (before !== undefined && before !== client) s.connections.delete(before);
+        if (before !== undefined && s.connections.get(before) === connection) s.connections.delete(before);
         s.clients.set(connection, client);
         s.connections.set(client, connection);
         io.up.reply(connection, { kind: "welcome", sequence } as never);

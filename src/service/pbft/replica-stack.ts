@@ -9,7 +9,7 @@ import type { ClientTrust } from "./client-trust.ts";
 import type { PbftBuild } from "./lying-build.ts";
 import { ReplicaAuthenticator } from "./replica-authenticator.ts";
 import { replicaDesk } from "./replica-desk.ts";
-import { digestOf, isTransferable } from "./request-proof.ts";
+import { digestOf } from "./request-proof.ts";
 
 /** Requests without progress for this long make a backup suspect the primary. */
 const requestTimeoutMs = 1_000;
@@ -41,6 +41,7 @@ export const pbftHostOptions = (
   if (machine.name !== keyValueMachine().name)
     throw new ConfigurationError(`a cluster on PBFT runs the key-value store, not "${machine.name}".`);
   const replicas = configuration.members.map(({ id }) => id).sort((one, other) => one - other);
+  const signing = new ReplicaAuthenticator(configuration, trust);
   const replica = pbftReplica({
     application: storeApplication(machine),
     replicas,
@@ -53,13 +54,13 @@ export const pbftHostOptions = (
     sizeOf: (operation) => operation.length,
     isKept: (result) => result.length <= resultBytesMax,
     digestOf,
-    isTransferable,
+    isTransferable: (request) => signing.isTransferable(request),
   });
   const links = network<ReplicaMessage<Uint8Array>>("pbft");
   const honest = stack(replica, { replicas: build?.peers?.(links) ?? links });
   return {
     stack: stack(replicaDesk(machine, replicas), { replica: build?.replica?.(honest) ?? honest }),
-    signing: new ReplicaAuthenticator(configuration, trust),
+    signing,
     limits: { frameBytesMax },
     admitsForgetful: true,
   };

@@ -29,8 +29,8 @@ const isClientSignature = fieldsOf<ClientSignature>({
   secret: optional(someBytes),
 });
 
-/** Whether every replica can verify a request: it has a signature, not codes. */
-export const isTransferable = ({ proof }: Signed<unknown>): boolean => proof?.[0] === kinds.signature;
+/** Whether a proof claims to be a signature, not codes. */
+export const hasSignature = ({ proof }: Signed<unknown>): boolean => proof?.[0] === kinds.signature;
 
 const sha256 = (...parts: readonly Uint8Array[]): Buffer => {
   const hash = createHash("sha256");
@@ -96,7 +96,7 @@ export const proofOfSignature = (
 
 /** The signature in a proof; null if there is none. */
 export const signatureIn = (signed: Signed<unknown>): ClientSignature | null => {
-  if (!isTransferable(signed)) return null;
+  if (!hasSignature(signed)) return null;
   try {
     const content = decode(signed.proof!.subarray(1));
     return isClientSignature(content) ? (content as ClientSignature) : null;
