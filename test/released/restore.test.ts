@@ -44,3 +44,12 @@ it("a restore ends the sessions that a set-back log of 0.2.0 gave to two clients
   for (const [at, kv] of clients.entries()) await kv.put(`own/${at}`, "").catch(() => kv.put(`own/${at}`, ""));
   expect(await clients[0]!.list("own/")).toHaveLength(16);
 });
+
+it("kv import --restore writes nothing while a replica runs 0.2.0", async () => {
+  await using mixed = await MixedCluster.of("0.2.0", "key-value");
+  await Promise.all([mixed.start(0, "released"), mixed.start(1, "current")]);
+  const args = ["kv", "import", releasedFile("0.2.0", "backup.jsonl"), "--overwrite", "--restore", "--timeout", "120"];
+  await expect(mixed.json("current", ...args)).rejects.toThrow(/cannot be raised/);
+  await using kv = await mixed.client("current");
+  expect((await kv.range("colour")).revision).toBe(309);
+});

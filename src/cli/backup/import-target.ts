@@ -57,7 +57,7 @@ export const isRestore = (target: ImportTarget, header: BackupHeader | null, fla
 export const raiseRevisions = async (
   client: KeyValueClient,
   known: number,
-  flags: FloorFlags,
+  flags: TargetFlags,
 ): Promise<number | null> => {
   const { lead } = checkedCalls.get(client.connection)!;
   let why = "this cluster uses PBFT";
@@ -71,6 +71,8 @@ export const raiseRevisions = async (
       why = "a replica runs a release before 0.3.0";
     }
   }
+  if (flags.restore === true || flags.revision !== undefined)
+    throw usage(`revisions cannot be raised, because ${why}. To write only the keys, use --no-restore`);
   complain(`quorate: revisions are not raised, because ${why}. Restart all clients of the old cluster.`);
   return null;
 };
