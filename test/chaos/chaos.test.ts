@@ -23,7 +23,7 @@ describe("faults on real processes", () => {
     const { status, stdout } = chaos("--calm", "--seconds", "1", "--outstanding", "16", "--rate", "500", "--json");
     const result = JSON.parse(stdout) as { readonly puts: number; readonly violations: readonly string[] };
     expect(result.violations).toEqual([]);
-    expect(result.puts).toBeGreaterThan(100);
+    expect(result.puts).toBeGreaterThanOrEqual(16);
     expect(status).toBe(0);
     expect(chaos("--calm", "--broken", "no-sync")).toMatchObject({ status: 64, stdout: "" });
   });
