@@ -68,6 +68,21 @@ describe.concurrent("the command under a lock", () => {
     },
   );
 
+  it.each(["lock", "elect"])("leaves no child if %s notices its exit before the signal", async (kind) => {
+    // `kill -0` succeeds until quorate has collected the exit code.
+    const interrupt = "(while kill -0 $$; do sleep 0.01; done; kill -INT $HOLDER)";
+    const script = `(echo ready $HOLDER 0; sleep 20; echo survived) & read go; ${interrupt} & exit 1`;
+    const { child, output } = await holding(`exit-${kind}`, script, withoutTerminal, kind);
+    child.stdin!.end("\n");
+    expect(await output).toBe("");
+  });
+
+  it("keeps its background processes if it exits without a signal", async () => {
+    const script = "(echo ready $HOLDER 0; while kill -0 $HOLDER; do sleep 0.1; done; echo survived) & exit 1";
+    const { output } = await holding("background", script);
+    expect(await output).toBe("survived\n");
+  });
+
   it("is stopped when the process group of quorate is killed", async () => {
     const { holder, output } = await holding("killed", "sh worker.sh killed; echo next step", withoutTerminal, "elect");
     process.kill(-holder, "SIGKILL");

@@ -5,7 +5,7 @@ import type { KeyValueClient, Leader, Lock } from "../../service/index.ts";
 import { CliError, usage } from "../cli-error.ts";
 import { exitInterrupted, exitUnavailable } from "../exit-code.ts";
 import { quotedBytes } from "../store/quoted-bytes.ts";
-import { runGuarded } from "../store/run-guarded.ts";
+import { type FinishedCommand, runGuarded } from "../store/run-guarded.ts";
 import { untilStopped } from "../store/until-stopped.ts";
 import { print } from "../terminal.ts";
 import { exitNot, type KeyValueFlags } from "./kv.ts";
@@ -35,9 +35,9 @@ const hold = async (
   const { token, lease } = held;
   const key = Buffer.from(held.key).toString();
   const signal = AbortSignal.any([stop, held.signal]);
-  let exitCode = exitInterrupted;
+  let finished: FinishedCommand | undefined;
   if (command.length > 0)
-    exitCode = await runGuarded(
+    finished = await runGuarded(
       command,
       { QUORATE_TOKEN: `${token}`, QUORATE_LEASE: `${lease}`, QUORATE_LOCK_KEY: key },
       signal,
@@ -48,7 +48,15 @@ const hold = async (
   }
   // Also if the command succeeded: another holder may have run beside it.
   if (!held.isHeld) throw held.signal.reason;
-  return exitCode;
+  if (finished === undefined) return exitInterrupted;
+  if (stop.aborted) return finished.exitCode;
+  try {
+    await held[Symbol.asyncDispose]();
+  } finally {
+    // A signal can also arrive during the release.
+    if (stop.aborted) await finished.tree.terminate();
+  }
+  return finished.exitCode;
 };
 
 const acquire = async (

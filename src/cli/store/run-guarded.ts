@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { constants } from "node:os";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { onAbort } from "../../node/abort-actions.ts";
 import { builtFile } from "../built-files.ts";
@@ -11,6 +12,8 @@ import { ProcessTree } from "./process-tree.ts";
 
 /** Shells report death by a signal as this plus its number. */
 const signalBase = 128;
+/** Ctrl-C and service managers signal the command too, and its exit may be noticed this long before the signal. */
+const signalDelayMsMax = 500;
 const suspendingSignals = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
 
 /** Whether this process has a controlling terminal, whatever its standard input is. */
@@ -63,19 +66,31 @@ const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, signal: AbortS
   const forget = onAbort(signal, terminate);
   if (signal.aborted) terminate();
   const [code, killedBy] = (await once(child, "exit")) as [number | null, NodeJS.Signals];
-  forget();
   // A script that was killed leaves its current step running.
   if (code === null) terminate();
+  if (terminated === undefined && tree.signal(0)) {
+    await sleep(signalDelayMsMax);
+    // On a busy machine, an overdue timer runs before a pending signal is read.
+    await nextTurn();
+  }
+  forget();
   await terminated;
   return code ?? signalBase + constants.signals[killedBy];
 };
 
-/** Runs a command, and terminates it with its children when the signal is aborted. Returns its exit code. */
+/** A command that has exited. */
+export interface FinishedCommand {
+  readonly exitCode: number;
+  /** The processes that it left in the background. */
+  readonly tree: ProcessTree;
+}
+
+/** Runs a command, and terminates it with its children when the signal is aborted. */
 export const runGuarded = async (
   command: readonly string[],
   env: NodeJS.ProcessEnv,
   signal: AbortSignal,
-): Promise<number> => {
+): Promise<FinishedCommand> => {
   signal.throwIfAborted();
   // The name is unique, so that a command under two locks has both markers.
   const marker = `QUORATE_RUN_${randomBytes(8).toString("hex")}`;
@@ -93,7 +108,8 @@ export const runGuarded = async (
       env: { ...process.env, ...env, [marker]: "1" },
     });
     watchdog.stdin!.write(`${child.pid}`);
-    return await exitCodeOf(child, new ProcessTree(child.pid!, marker), signal);
+    const tree = new ProcessTree(child.pid!, marker);
+    return { exitCode: await exitCodeOf(child, tree, signal), tree };
   } finally {
     watchdog.kill("SIGKILL");
   }
