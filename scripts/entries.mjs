@@ -13,7 +13,7 @@ export const publicEntries = Object.values({ ...exports, ...imports }).flatMap(
 );
 
 /** The command, and what it loads by path: workers and child processes. */
-const commandEntries = ["cli/main", "cli/store/watchdog", "cli/search/search-worker", "cli/user-files/bundler-process"];
+const commandEntries = ["cli/main", "cli/store/watchdog", "cli/search/search-worker", "cli/user-files/module-hooks"];
 
 /** What tests and scripts of this repository call in their own process, so that it shares its modules with the entries above. */
 const testedEntries = ["cli/command-line", "cli/code-version"];

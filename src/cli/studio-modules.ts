@@ -1,9 +1,10 @@
 // Turns a user's scenario file into a module that a browser can import. None of its code runs in this process.
 import { statSync } from "node:fs";
 import { SourceMap } from "node:module";
-import { basename, dirname, resolve } from "node:path";
+import { basename } from "node:path";
 import { usage } from "./cli-error.ts";
-import { type Bundle, bundleUserFile, loadError } from "./user-files/bundle.ts";
+import { type Bundle, buildBundle } from "./user-files/build-bundle.ts";
+import { loadError } from "./user-files/load-error.ts";
 
 /** A scenario file and its imports as JavaScript. */
 export interface CompiledFile {
@@ -29,12 +30,12 @@ const sourceLinesOf = ({ code, map }: Bundle): readonly (string | null)[] => {
 };
 
 /** Compiles `FILE.ts` or `FILE.ts#NAME`. Throws a usage error if it cannot run in a browser. */
-export const compileScenarioFile = (argument: string): CompiledFile => {
+export const compileScenarioFile = async (argument: string): Promise<CompiledFile> => {
   const [path = "", name] = argument.split("#", 2);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
     throw usage(`there is no file ${path}: give the path of a .ts file that exports a scenario.`);
   try {
-    const bundle = bundleUserFile({ specifier: resolve(path), folder: dirname(resolve(path)), platform: "browser" });
+    const bundle = await buildBundle(path);
     const url = `/file/${bundle.hash}/${encodeURIComponent(basename(path))}`;
     const description = { path: argument, id: `file:${bundle.hash}`, url, name, sourceLines: sourceLinesOf(bundle) };
     return { description, code: bundle.code };

@@ -41,7 +41,7 @@ export interface UserFiles {
   /** Path of a trace file. */
   readonly trace?: string;
   /** Compiles a scenario file as it is now, so that a reload of the page shows an edit. */
-  readonly scenario?: () => CompiledFile;
+  readonly scenario?: () => Promise<CompiledFile>;
 }
 
 interface Content {
@@ -65,11 +65,11 @@ const builtContent = (path: string): Content => {
 
 const answering = ({ trace, scenario }: UserFiles): ((request: IncomingMessage, response: ServerResponse) => void) => {
   let compiled: CompiledFile | undefined;
-  const contentOf = (path: string): Content => {
+  const contentOf = async (path: string): Promise<Content> => {
     if (path === compiled?.description.url) return { type: "js", body: compiled.code };
     if (path !== "/file" || scenario === undefined) return builtContent(path);
     try {
-      compiled = scenario();
+      compiled = await scenario();
       return { type: "json", body: JSON.stringify(compiled.description) };
     } catch (thrown) {
       return refusal(422, (thrown as Error).message);
@@ -82,7 +82,7 @@ const answering = ({ trace, scenario }: UserFiles): ((request: IncomingMessage, 
     if (!isLocal(request))
       return send(refusal(421, "The studio only answers on this machine: open it as http://localhost."));
     if (request.method !== "GET" && request.method !== "HEAD") return send(refusal(405, "Only GET is possible."));
-    if (path !== "/trace" || trace === undefined) return send(contentOf(path));
+    if (path !== "/trace" || trace === undefined) return void contentOf(path).then(send);
     response.writeHead(200, { ...headersOf("txt"), "File-Name": encodeURIComponent(basename(trace)) });
     // A failed read ends the connection, which the page reports.
     pipeline(createReadStream(trace), response, () => undefined);

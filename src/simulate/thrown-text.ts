@@ -12,18 +12,23 @@ const placesIn = (trace: string): readonly (readonly [file: string, line: string
     return file === undefined || number === undefined ? [] : [[file.replace("file://", ""), number] as const];
   });
 
-/** The folder of this package's own code, as stack traces name it; the file itself where everything is in one. */
-const ownCode = (): string => {
+/** The folders of this package's own code, as stack traces name it; the file itself where everything is in one. */
+const ownCode = (): readonly string[] => {
   const [own = ""] = placesIn(new Error("here").stack ?? "")[0] ?? [];
-  return /^.*[\\/](?:src|dist)[\\/]/.exec(own)?.[0] ?? /^https?:.*\/chunks\//.exec(own)?.[0] ?? own;
+  const [, root, slash] = /^(.*[\\/])(?:src|dist)([\\/])/.exec(own) ?? [];
+  // Source maps apply only to the modules that are loaded after they are enabled.
+  if (root !== undefined) return [`${root}src${slash}`, `${root}dist${slash}`];
+  return [/^https?:.*\/chunks\//.exec(own)?.[0] ?? own];
 };
 
-let own: string | null = null;
+let own: readonly string[] | null = null;
 
 /** The innermost line outside this package that a stack trace names, as `file.ts:12`; empty where there is none. */
 export const sourceLineOf = (trace: string): string => {
   own ??= ownCode();
-  const outside = placesIn(trace).find(([file]) => !file.startsWith(own!) && !file.startsWith("node:"));
+  const outside = placesIn(trace).find(
+    ([file]) => !own!.some((folder) => file.startsWith(folder)) && !file.startsWith("node:"),
+  );
   return outside === undefined ? "" : `${outside[0].replace(/^.*[\\/]/, "")}:${outside[1]}`;
 };
 

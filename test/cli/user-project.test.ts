@@ -17,7 +17,7 @@ const project = (files: Files): string => {
 
 const violationOf = async (path: string): Promise<{ readonly clause: string; readonly replay: string }> => {
   const { stdout, stderr } = await quorateHere(["run", path, "--runs", "1", "--json"]);
-  expect(stderr).toBe("");
+  expect(stderr).not.toContain("quorate:");
   return JSON.parse(stdout).verdicts.find(({ verdict }: { verdict: string }) => verdict === "violated");
 };
 
@@ -56,6 +56,14 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
     expect(clause).toBe("text text computed computed required found");
     await expectChanged(replay, { ...files, "deep/computed.ts": "export const word = 1;" });
     await expectChanged(replay, { ...files, "deep/required.cjs": "module.exports = 1;" });
+  });
+
+  it("warns once of a package that draws a number while it loads", () => {
+    const path = project({
+      "words.ts": 'export { words } from "@some/dice";',
+      "node_modules/@some/dice/index.js": "exports.words = String(Math.random() + Math.random());",
+    });
+    expect(quorate(["run", path, "--runs", "20"]).stderr.match(/@some\/dice uses Math\.random/g)).toHaveLength(1);
   });
 
   it("an exception names the line of the imported file", async () => {

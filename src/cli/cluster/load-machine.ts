@@ -1,7 +1,7 @@
 import type { AnyService, ReplicaConfiguration } from "../../service/index.ts";
 import { keyValueMachine, replicatedService, type StateMachine } from "../../state-machines/index.ts";
 import { usage } from "../cli-error.ts";
-import { importUserFile } from "../user-files/import-user-file.ts";
+import { importStateMachine } from "../user-files/import-user-file.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the types of a user's state machine are unknown here.
 type AnyMachine = StateMachine<any, any, any, any, any>;
@@ -15,8 +15,8 @@ const isService = (value: unknown): value is AnyService =>
   typeof value === "object" && value !== null && "machine" in value && isMachine(value.machine);
 
 /** The service that a user's file exports: a state machine, or the result of `replicate`. */
-const serviceIn = (exports: object, file: string): AnyService => {
-  for (const value of Object.values(exports)) {
+const serviceIn = (exports: readonly unknown[], file: string): AnyService => {
+  for (const value of exports) {
     if (isService(value)) return value;
     if (isMachine(value)) return replicatedService(value);
   }
@@ -29,5 +29,5 @@ export const loadService = async ({
   quotaBytes,
 }: Pick<ReplicaConfiguration, "machine" | "quotaBytes">): Promise<AnyService> => {
   if (file === undefined) return replicatedService(keyValueMachine({ storeBytesMax: quotaBytes })) as AnyService;
-  return serviceIn((await importUserFile(file, file)).exports, file);
+  return serviceIn(await importStateMachine(file), file);
 };

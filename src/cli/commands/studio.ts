@@ -28,12 +28,12 @@ const traceBytesMax = 400_000_000;
 const headBytes = 4_096;
 
 /** Compiles the file once now, so that its errors appear in the terminal. */
-const fileStart = (text: string, hash: string): Start => {
-  compileScenarioFile(text);
+const fileStart = async (text: string, hash: string): Promise<Start> => {
+  await compileScenarioFile(text);
   return { hash, scenario: () => compileScenarioFile(text) };
 };
 
-const replayStart = (text: string, file: string | undefined): Start => {
+const replayStart = async (text: string, file: string | undefined): Promise<Start> => {
   const { scenario } = parseReplay(text);
   const isOfLab = findScenario(scenario) !== undefined;
   if (isOfLab && file !== undefined)
@@ -70,7 +70,7 @@ const traceStart = (path: string): Start => {
   return { hash: "trace", trace: path };
 };
 
-const startOf = (text: string | undefined, file: string | undefined): Start => {
+const startOf = async (text: string | undefined, file: string | undefined): Promise<Start> => {
   if (text === undefined) return { hash: "" };
   if (text.startsWith("q1:")) return replayStart(text.trim(), file);
   if (file !== undefined)
@@ -90,7 +90,7 @@ export const studio = async (
   file: string | undefined,
   { port, json }: StudioFlags,
 ): Promise<number> => {
-  const { hash, ...files } = startOf(text, file);
+  const { hash, ...files } = await startOf(text, file);
   const { url, server } = await startStudio(port ?? studioPort, files).catch((thrown: NodeJS.ErrnoException) => {
     if (thrown.code === "EADDRINUSE" && port === undefined) return startStudio(0, files);
     if (thrown.code === "EADDRINUSE") throw usage(`port ${port} is in use: name another one with --port.`);

@@ -43,16 +43,24 @@ type StandIn = (...args: never[]) => unknown;
 const standIns: { readonly [name: string]: StandIn } = { "Math.random": () => 0.5, "performance.now": () => 0 };
 let isLoading = false;
 
-const isCalledByPackage = (callee: StandIn): boolean => {
+const callingPackage = (callee: StandIn): string | undefined => {
   const trace = new Error();
   Error.captureStackTrace(trace, callee);
-  return /[\\/]node_modules[\\/]/.test(trace.stack?.split("\n")[1] ?? "");
+  return /.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(trace.stack?.split("\n")[1] ?? "")?.[1];
+};
+
+const warnOfConstant = (caller: string, name: string): void => {
+  const text = `The package ${caller} uses ${name} while it loads. A simulation gives it a constant, but each real process gets another value. Check that your state does not depend on it.`;
+  process.emitWarning(text, { code: "QUORATE_LOAD_CONSTANT" });
 };
 
 const refusal = (name: string, remedy: string, standIn: StandIn | undefined = standIns[name]): StandIn => {
   const refuse: StandIn = (...args) => {
-    if (isLoading && standIn !== undefined && isCalledByPackage(refuse)) return standIn(...args);
-    throw new ForbiddenGlobalError(`${name} is not available in protocols: ${remedy}`);
+    const caller = isLoading ? callingPackage(refuse) : undefined;
+    if (caller === undefined || standIn === undefined)
+      throw new ForbiddenGlobalError(`${name} is not available in protocols: ${remedy}`);
+    warnOfConstant(caller, name);
+    return standIn(...args);
   };
   return refuse;
 };

@@ -5,7 +5,7 @@ import type { AnyScenario, RunOptions, Scenario, Setup } from "../../simulate/in
 import { upgradeScenario } from "../../state-machines/upgrade/upgrade.scenario.ts";
 import { usage } from "../cli-error.ts";
 import { nearest, quoteBack } from "../nearest.ts";
-import { importUserFile } from "../user-files/import-user-file.ts";
+import { importUserFile, registerLoader } from "../user-files/import-user-file.ts";
 import { isModulePath } from "../user-files/module-path.ts";
 import { loadWithoutGlobals } from "./forbidden-globals.ts";
 import type { ScenarioReference } from "./search-task.ts";
@@ -80,6 +80,7 @@ const loadFile = async (path: string, name: string | undefined): Promise<Loaded>
     throw usage(`${path} is not a file: give the path of a .ts file that exports a scenario.`);
   if (!isModulePath(full) && extname(full) !== "")
     throw usage(`${path} is not a module: give the path of a .ts, .mts, .js or .mjs file that exports a scenario.`);
+  registerLoader();
   const { exports, hash } = await loadWithoutGlobals(() => importUserFile(full, basename(path)));
   const exported = chooseExport(exports, name, path);
   const wrong = complaint(exported);

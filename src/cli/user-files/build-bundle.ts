@@ -2,11 +2,20 @@ import { existsSync, realpathSync } from "node:fs";
 import type { SourceMapPayload } from "node:module";
 import { dirname, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
-import { type BuildOptions, build, type Metafile, type Plugin } from "esbuild";
+import type { BuildOptions, Metafile, Platform, Plugin } from "esbuild";
+import { manifestUrl } from "../built-files.ts";
 import { readSource, sourceHash } from "../source-hash.ts";
-import type { Bundle, BundleRequest } from "./bundle.ts";
-import { libraryImports } from "./library-imports.ts";
-import { contextExpression, moduleLocations } from "./module-locations.ts";
+import { withEsbuild } from "./esbuild-service.ts";
+import { libraryImports, libraryPath } from "./library-imports.ts";
+import { moduleLocations } from "./module-locations.ts";
+
+/** A user's file and its imports as one ES module for a browser. */
+export interface Bundle {
+  readonly code: string;
+  /** Its sources are absolute URLs. */
+  readonly map: SourceMapPayload;
+  readonly hash: string;
+}
 
 /** In Node, a `require` or `import()` of something that is not installed only fails if it runs. */
 const optionalImports: Plugin = {
@@ -19,20 +28,10 @@ const optionalImports: Plugin = {
     }),
 };
 
-const leftToNode = (paths: ReadonlySet<string>): Plugin => ({
-  name: "left-to-node",
-  setup: ({ onLoad }) =>
-    onLoad({ filter: /./, namespace: "file" }, ({ path }) =>
-      paths.has(path)
-        ? { contents: `module.exports = ${contextExpression(path)}.require(${JSON.stringify(path)});` }
-        : undefined,
-    ),
-});
-
-const optionsFor = ({ specifier, folder, platform }: BundleRequest, plugins: readonly Plugin[] = []) =>
+const optionsFor = (path: string, platform: Platform) =>
   ({
-    entryPoints: [specifier],
-    absWorkingDir: folder,
+    entryPoints: [path],
+    absWorkingDir: dirname(path),
     outfile: "bundle.out",
     bundle: true,
     write: false,
@@ -46,39 +45,43 @@ const optionsFor = ({ specifier, folder, platform }: BundleRequest, plugins: rea
     keepNames: true,
     ignoreAnnotations: true,
     logLevel: "silent",
-    plugins: [
-      libraryImports(platform),
-      ...plugins,
-      moduleLocations(platform),
-      ...(platform === "node" ? [optionalImports] : []),
-    ],
+    plugins: [libraryImports(platform), moduleLocations, ...(platform === "node" ? [optionalImports] : [])],
   }) satisfies BuildOptions;
 
-interface Input {
-  readonly path: string;
-  readonly isCommonJs: boolean;
-}
-
 /** The files of a build, breadth first from its entry. */
-const inputsOf = ({ inputs, outputs }: Metafile, folder: string): readonly Input[] => {
+const inputsOf = ({ inputs, outputs }: Metafile, folder: string): readonly string[] => {
   const names = new Set(Object.values(outputs).flatMap(({ entryPoint }) => entryPoint ?? []));
   for (const name of names) for (const { path } of inputs[name]?.imports ?? []) if (path in inputs) names.add(path);
   // The files that a computed `require` may name are inputs without an importer.
   for (const name of Object.keys(inputs).sort()) names.add(name);
-  return [...names]
-    .map((name) => ({
-      path: resolve(folder, name.replace(/ with \{.*\}$/, "")),
-      isCommonJs: inputs[name]?.format === "cjs",
-    }))
-    .filter(({ path }) => existsSync(path));
+  return [...names].map((name) => resolve(folder, name.replace(/ with \{.*\}$/, "")));
 };
 
-/** Differs between platforms, so it is not hashed. */
-const isAddon = (path: string): boolean => path.endsWith(".node");
+/** A file and all that it imports by literal paths in Node, whether or not those imports run. */
+export const staticFiles = async (path: string): Promise<readonly string[]> => {
+  const { metafile } = await withEsbuild(({ build }) =>
+    build({ ...optionsFor(path, "node"), loader: { ".node": "empty" } }),
+  );
+  return inputsOf(metafile, dirname(path));
+};
 
-/** Many CommonJS packages find their own files and addons at run time, which would fail in a bundle. */
-const needsNode = ({ path, isCommonJs }: Input): boolean =>
-  isAddon(path) || (isCommonJs && /\.c?js$/.test(path) && path.split(sep).includes("node_modules"));
+/** Native addons differ between platforms, and this package has its own version. */
+const isUsersCode = (path: string): boolean =>
+  existsSync(path) &&
+  !path.endsWith(".node") &&
+  pathToFileURL(path).href !== manifestUrl.href &&
+  libraryPath(path, "") === undefined;
+
+/** The hash of a file, its static imports, and the other files that it loaded when it ran. */
+export const hashOfProgram = async (path: string, loaded: readonly string[]): Promise<string> => {
+  // Node runs some programs that the bundler refuses.
+  const known = new Set(await staticFiles(path).catch(() => [path]));
+  const read = (files: Iterable<string>) =>
+    [...files].filter(isUsersCode).map((file) => readSource(dirname(path), file));
+  const others = read(new Set(loaded.filter((file) => !known.has(file))));
+  others.sort((one, other) => (one.name + one.text < other.name + other.text ? -1 : 1));
+  return sourceHash([...read(known), ...others]);
+};
 
 const absoluteMap = (text: string, folder: string): SourceMapPayload => {
   const map = JSON.parse(text) as SourceMapPayload;
@@ -86,26 +89,15 @@ const absoluteMap = (text: string, folder: string): SourceMapPayload => {
 };
 
 /** Bundles with esbuild, the compiler of tsx. The hash is that of Node's files, so the studio and the command agree. */
-export const buildBundle = async (given: BundleRequest): Promise<Bundle> => {
-  const request = { ...given, folder: realpathSync(given.folder) };
-  const { folder, platform } = request;
-  const graph = await build({ ...optionsFor({ ...request, platform: "node" }), loader: { ".node": "empty" } });
-  const inputs = inputsOf(graph.metafile, folder);
-  const paths = inputs.map(({ path }) => path).filter((path) => !isAddon(path));
-  const entry = paths[0] ?? folder;
-  const unbundled = new Set(inputs.filter(needsNode).map(({ path }) => path));
-  const { outputFiles } = await build({
-    ...optionsFor(request, platform === "node" ? [leftToNode(unbundled)] : []),
-    banner: { js: platform === "node" ? `const { require } = ${contextExpression(entry)};` : "" },
-    sourcemap: "external",
-    sourcesContent: false,
-  });
-  const output = (extension: string): string => outputFiles.find(({ path }) => path.endsWith(extension))!.text;
+export const buildBundle = async (given: string): Promise<Bundle> => {
+  const path = realpathSync(given);
+  const { outputFiles } = await withEsbuild(({ build }) =>
+    build({ ...optionsFor(path, "browser"), sourcemap: "external", sourcesContent: false }),
+  );
+  const output = (extension: string): string => outputFiles.find((file) => file.path.endsWith(extension))!.text;
   return {
     code: output(".out"),
-    map: absoluteMap(output(".out.map"), folder),
-    paths,
-    hash: sourceHash(paths.map((path) => readSource(dirname(entry), path))),
-    isCommonJs: inputs[0]?.isCommonJs ?? false,
+    map: absoluteMap(output(".out.map"), dirname(path)),
+    hash: await hashOfProgram(path, []),
   };
 };

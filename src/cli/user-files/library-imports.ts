@@ -1,9 +1,8 @@
 import { createRequire } from "node:module";
 import { relative, resolve } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
-import type { OnResolveResult, Plugin } from "esbuild";
+import { fileURLToPath } from "node:url";
+import type { OnResolveResult, Platform, Plugin } from "esbuild";
 import { builtFile, manifestUrl } from "../built-files.ts";
-import type { BundleRequest } from "./bundle.ts";
 
 const dist = fileURLToPath(builtFile(""));
 const nodeEntries = ["quorate/node", "quorate/client", "quorate/testing"];
@@ -12,9 +11,13 @@ const nodeEntries = ["quorate/node", "quorate/client", "quorate/testing"];
 export const nodeOnlyText = (specifier: string): string =>
   `it imports "${specifier}", which needs Node, but the studio runs in a browser. Write a trace with \`quorate run FILE --trace TRACE\`, and open that`;
 
+/** Whether an import names this package. */
+export const isLibraryName = (specifier: string): boolean =>
+  specifier === "quorate" || specifier.startsWith("quorate/");
+
 /** The file of this package that an import names. `quorate` means the running copy, wherever the importer is. */
 export const libraryPath = (specifier: string, folder: string): string | undefined => {
-  if (specifier === "quorate" || specifier.startsWith("quorate/")) {
+  if (isLibraryName(specifier)) {
     const require = createRequire(manifestUrl);
     const { exports } = require("./package.json") as {
       readonly exports: Record<string, { readonly default?: string }>;
@@ -28,11 +31,10 @@ export const libraryPath = (specifier: string, folder: string): string | undefin
   return path.startsWith(dist) ? path : undefined;
 };
 
-const urlOf = (path: string, platform: BundleRequest["platform"]): string =>
-  platform === "node" ? pathToFileURL(path).href : `/${relative(dist, path).replaceAll("\\", "/")}`;
+const urlOf = (path: string): string => `/${relative(dist, path).replaceAll("\\", "/")}`;
 
 /** Keeps this package out of a bundle: a second copy would have its own classes and state. */
-export const libraryImports = (platform: BundleRequest["platform"]): Plugin => ({
+export const libraryImports = (platform: Platform): Plugin => ({
   name: "library-imports",
   setup: (build) => {
     build.onResolve({ filter: /./ }, ({ path: written, resolveDir, kind }): OnResolveResult | undefined => {
@@ -44,7 +46,7 @@ export const libraryImports = (platform: BundleRequest["platform"]): Plugin => (
         if (path.endsWith(".json")) return { path };
         // Only an import can stay in an ES module, so `require` gets a module that re-exports.
         if (kind === "require-call" || kind === "entry-point") return { path, namespace: "library" };
-        return { path: urlOf(path, platform), external: true };
+        return { path: urlOf(path), external: true };
       } catch (thrown) {
         return { errors: [{ text: (thrown as Error).message }] };
       }

@@ -1,0 +1,108 @@
+import { dirname } from "node:path";
+import { type ImportSpecifier, init, parse } from "es-module-lexer";
+import type { BuildOptions } from "esbuild";
+import { withEsbuild } from "./esbuild-service.ts";
+
+/** One source file as JavaScript that Node can run. */
+export interface CompiledModule {
+  readonly format: "module" | "commonjs";
+  readonly source: string;
+  /** Set if a replica runs the file differently from the simulator. */
+  readonly warning?: string | undefined;
+}
+
+/** Marks an import that is only run for its side effects, and only if Node can resolve it. */
+export const unusedScheme = "quorate-unused:";
+
+const stripsTypes = Boolean(Reflect.get(process.features, "typescript"));
+
+/** tsx offers these in projects without `"type": "module"`. */
+const commonJsNames = {
+  __dirname: "import.meta.dirname",
+  __filename: "import.meta.filename",
+  require: "$require$",
+};
+const requireBanner = 'var $require$ = globalThis.process.getBuiltinModule("module").createRequire(import.meta.url);';
+
+/** The `import` and `export … from` statements of JavaScript. */
+export const staticImports = (code: string): readonly ImportSpecifier[] => parse(code)[0].filter(({ d }) => d === -1);
+
+const compile = async (path: string, options: BuildOptions): Promise<string> => {
+  const { outputFiles } = await withEsbuild(({ build }) =>
+    build({
+      entryPoints: [path],
+      absWorkingDir: dirname(path),
+      platform: "node",
+      target: "es2023",
+      supported: { "import-attributes": true, "import-assertions": true },
+      keepNames: true,
+      logLevel: "silent",
+      ...options,
+      write: false,
+    }),
+  );
+  return outputFiles[0]!.text;
+};
+
+const isCommonJs = (path: string, code: string): boolean => {
+  const [, exports, , hasModuleSyntax] = parse(code);
+  if (path.endsWith(".mts") || exports.length > 0) return false;
+  return (hasModuleSyntax ? /^module\.exports\b/m : /\bexports\b|\brequire\(/).test(code) || path.endsWith(".cts");
+};
+
+/** Code that tests for a name with `typeof` expects that an ES module lacks it. */
+const commonJsDefines = (code: string): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(commonJsNames).filter(([name]) => code.includes(name) && !code.includes(`typeof ${name}`)),
+  );
+
+const importedBy = (code: string): readonly string[] => [
+  ...new Set(staticImports(code).flatMap(({ n: specifier, a: attributes }) => (attributes === -1 ? specifier! : []))),
+];
+
+interface Settings {
+  readonly options: BuildOptions;
+  readonly banner: string;
+  readonly warning?: string | undefined;
+}
+
+const asTsx: Settings = { options: {}, banner: "" };
+
+/**
+ * A log must replay to the state that release 0.2.0 computed. That release ignores tsconfig.json, and lets Node strip
+ * types if it can, which keeps unused imports.
+ */
+const replicaSettings = async (path: string, simulated: string): Promise<Settings> => {
+  // JSX and legacy decorators don't work without tsconfig.json.
+  if (!/\.[cm]?ts$/.test(path) || simulated.includes("__decorateClass(")) return asTsx;
+  const plain = await compile(path, { tsconfigRaw: {} });
+  const verbatim = { tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } } };
+  const released = stripsTypes ? await compile(path, verbatim) : plain;
+  const imports = importedBy(released);
+  const keepsImports = `${imports}` !== `${importedBy(plain)}`;
+  const differs = simulated !== released && (keepsImports || simulated.replace('"use strict";\n', "") !== plain);
+  return {
+    options: { tsconfigRaw: {}, keepNames: stripsTypes },
+    banner: keepsImports ? imports.map((name) => `import ${JSON.stringify(unusedScheme + name)};`).join("") : "",
+    warning: differs
+      ? `${path} may run differently in replicas and in the simulator. Write \`import type\` for types and \`import "…"\` for side effects, and set "useDefineForClassFields": true in tsconfig.json.`
+      : undefined,
+  };
+};
+
+/** Compiles one file and leaves its imports to Node. */
+export const compileModule = async (path: string, isReplica: boolean): Promise<CompiledModule> => {
+  await init;
+  const code = await compile(path, {});
+  const { options, banner, warning } = isReplica ? await replicaSettings(path, code) : asTsx;
+  const mapped = { ...options, sourcemap: "inline" } as const;
+  if (isCommonJs(path, code))
+    return { format: "commonjs", source: await compile(path, { ...mapped, format: "cjs" }), warning };
+  const define = commonJsDefines(code);
+  const js = banner + ("require" in define ? requireBanner : "");
+  return {
+    format: "module",
+    source: await compile(path, { ...mapped, format: "esm", define, banner: { js } }),
+    warning,
+  };
+};

@@ -1,0 +1,31 @@
+import type { CompiledModule } from "./compile-module.ts";
+
+/** What the thread that runs a user's code can ask of the thread of its module hooks. */
+export interface LoaderCalls {
+  /** Begins to load a user's file. */
+  begin(isReplica: boolean): null;
+  /** The warnings since `begin`. */
+  warnings(): readonly string[];
+  /** The hash of a file, its static imports, these required files, and all that was imported since `begin`. */
+  hash(path: string, required: readonly string[]): string;
+  /** Throws the first error that the bundler finds. */
+  diagnose(path: string): null;
+  resolveRequire(specifier: string, importer: string): string | null;
+  /** With `link`, imports are resolved, and `imports` lists the files that must be required first. */
+  compile(path: string, link: boolean): CompiledModule & { readonly imports: readonly string[] };
+}
+
+/** The scheme of the URLs that carry calls and their results. */
+export const callScheme = "quorate-loader:";
+
+/** A call or result as a URL. */
+export const encodeCall = (value: unknown): string => callScheme + encodeURIComponent(JSON.stringify(value));
+
+/** The inverse of `encodeCall`. */
+export const decodeCall = <Value>(url: string): Value => JSON.parse(decodeURIComponent(url.slice(callScheme.length)));
+
+/** `require` can't wait for a message, and `import.meta.resolve` is Node's synchronous call to the hooks. */
+export const callLoader = <Name extends keyof LoaderCalls>(
+  name: Name,
+  ...args: Parameters<LoaderCalls[Name]>
+): ReturnType<LoaderCalls[Name]> => decodeCall(import.meta.resolve(encodeCall([name, args])));

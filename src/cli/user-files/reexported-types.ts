@@ -1,0 +1,42 @@
+// A compiler that sees one file keeps `export { Type } from "./a"`, and Node would refuse the missing export.
+import { parse } from "es-module-lexer";
+import { staticImports } from "./compile-module.ts";
+import { inlineModule } from "./named-imports.ts";
+
+/** Access to a program's modules by their URLs. */
+export interface ModuleGraph {
+  /** Undefined unless it is a compiled ES module. */
+  sourceOf(url: string): Promise<string | undefined>;
+  resolve(specifier: string, parentUrl: string): Promise<string>;
+}
+
+/** Undefined if they are not all known. */
+const exportsOf = async (start: string, graph: ModuleGraph): Promise<ReadonlySet<string> | undefined> => {
+  const names = new Set<string>();
+  const urls = new Set([start]);
+  for (const url of urls) {
+    const source = await graph.sourceOf(url);
+    if (source === undefined) return undefined;
+    for (const { n: name } of parse(source)[1]) if (name !== "default" || url === start) names.add(name);
+    for (const { n: specifier, ss: at } of staticImports(source))
+      if (source.startsWith("export * from", at)) urls.add(await graph.resolve(specifier!, url));
+  }
+  return names;
+};
+
+/** A module that re-exports `url`, with placeholders for types. Undefined if the importer re-exports no type. */
+export const withTypes = async (
+  url: string,
+  names: readonly string[],
+  importerSource: string,
+  graph: ModuleGraph,
+): Promise<string | undefined> => {
+  const reexported = names.filter((name) => parse(importerSource)[1].some(({ ln: local }) => local === name));
+  const values = reexported.length === 0 ? undefined : await exportsOf(url, graph);
+  const types = reexported.filter((name) => values?.has(name) === false);
+  if (types.length === 0) return undefined;
+  const from = `from ${JSON.stringify(url)};`;
+  return inlineModule(
+    `export * ${from} export { ${values!.has("default") ? "default" : ""} } ${from} export var ${types};`,
+  );
+};

@@ -1,0 +1,59 @@
+// Module hooks don't apply to `require`. Node 20 has no public replacement, so this extends the CommonJS loader.
+import Module from "node:module";
+import { isLibraryName, libraryPath } from "./library-imports.ts";
+import { callLoader } from "./loader-calls.ts";
+import { isInPackage, needsCompiler } from "./module-path.ts";
+
+interface LoadingModule extends Module {
+  _compile(source: string, path: string, format: string): void;
+}
+
+const loader = Module as unknown as {
+  readonly _extensions: object;
+  _resolveFilename(specifier: string, parent: Module | undefined, ...rest: unknown[]): string;
+};
+
+/** Older Nodes call no hooks for the imports of a required ES module, but find them if they are loaded already. */
+const needsLinking = !("registerHooks" in Module);
+const linking = new Set<string>();
+
+const requireImports = (module: Module, imports: readonly string[]): void => {
+  linking.add(module.filename);
+  try {
+    for (const path of imports) {
+      if (linking.has(path))
+        throw new Error(`Node ${process.versions.node} cannot require ${path}, whose imports form a cycle: use import`);
+      module.require(path);
+    }
+  } finally {
+    linking.delete(module.filename);
+  }
+};
+
+const compile = (module: LoadingModule, path: string): void => {
+  const { source, format, imports } = callLoader("compile", path, needsLinking);
+  if (imports.some(needsCompiler)) requireImports(module, imports);
+  // An ES module stays one, so `import` gets the same instance.
+  module._compile(source, path, format);
+};
+
+/** Lets `require` find and compile the same files as `import`. */
+export const registerRequireHooks = (): void => {
+  // Not enumerable, or Node would prefer a.ts to a/index.js.
+  for (const extension of [".ts", ".cts", ".mts", ".tsx", ".jsx"])
+    Object.defineProperty(loader._extensions, extension, { value: compile, configurable: true, writable: true });
+  const resolveInNode = loader._resolveFilename.bind(loader);
+  loader._resolveFilename = (specifier, parent, ...rest) => {
+    const importer = parent?.filename;
+    if (!importer || (isInPackage(importer) && !needsCompiler(importer)))
+      return resolveInNode(specifier, parent, ...rest);
+    if (isLibraryName(specifier)) return libraryPath(specifier, "")!;
+    try {
+      return resolveInNode(specifier, parent, ...rest);
+    } catch (thrown) {
+      const path = callLoader("resolveRequire", specifier, importer);
+      if (path === null) throw thrown;
+      return path;
+    }
+  };
+};
