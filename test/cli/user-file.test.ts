@@ -419,7 +419,8 @@ describe("where esbuild is missing", () => {
     mkdirSync(join(installed, "quorate"), { recursive: true });
     for (const part of ["dist", "package.json"])
       cpSync(join(root, part), join(installed, "quorate", part), { recursive: true });
-    symlinkSync(join(root, "node_modules", "commander"), join(installed, "commander"), "junction");
+    for (const name of ["commander", "es-module-lexer"])
+      symlinkSync(join(root, "node_modules", name), join(installed, name), "junction");
     const { status, stderr } = spawnSync(
       process.execPath,
       [join(installed, "quorate", "dist", "cli", "main.js"), "run", save(source("")), "--runs", "5"],
