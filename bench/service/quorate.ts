@@ -112,6 +112,8 @@ export const startQuorate = async ({
     fill: (filling) => fill(client, filling, [...children.keys()].map(logOf)),
     async killLeader() {
       leader = await leaderOf(client);
+      // The session of this client may have expired while other clients were measured.
+      await client.put("warm", "up");
       const killed = performance.now();
       children.get(leader)!.kill("SIGKILL");
       await client.put("after", "1");
