@@ -119,6 +119,8 @@ export const startQuorate = async ({
       await client.put("after", "1");
       const tookMs = performance.now() - killed;
       startOne(leader);
+      // Until it has replayed its log, the next kill would leave the cluster without a majority that is ready.
+      await applied(file, leader, await appliedAt(file, await leaderOf(client)));
       return tookMs;
     },
     async restartAll() {
