@@ -176,3 +176,11 @@ it("a put without a lease does not keep the key of a leader beyond its lease", (
   store.apply({ kind: "revoke", lease: 1 });
   expect(store.read(prefixKeys(""))).toMatchObject({ response: { entries: [{ key: "plain" }] } });
 });
+
+it("comparing long keys counts as work, also if few of them are returned", () => {
+  const store = new RandomStore(1);
+  for (let at = 0; at < 200; at++) store.apply(put(`${"k".repeat(60_000)}${at}`));
+  const first = { kind: "range", ...prefixKeys("k"), sort: { by: "version", descending: false }, limit: 1 } as const;
+  expect(metered(store, first).kind).toBe("done");
+  expect(metered(store, all(many(128, () => first)))).toMatchObject({ why: "too large" });
+});

@@ -12,7 +12,7 @@ import {
   type ValueForm,
 } from "./leaf-values.ts";
 import { queueCandidates } from "./queue-index.ts";
-import { emptyHeap, popKey, pushKey, type SortHeap, sortKeys } from "./sort-heap.ts";
+import { emptyHeap, keyComparisonWork, popKey, pushKey, type SortHeap, sortKeys } from "./sort-heap.ts";
 import { type Span, spanOf } from "./span.ts";
 import { keyBytes } from "./sums.ts";
 import { treeFind } from "./tree.ts";
@@ -112,7 +112,7 @@ const scan = (reading: Reading, cursor: RangeCursor, span: Span): void => {
       cursor.span = descending ? { from: span.from, end: `${key}\0` } : { from: key, end: span.end };
       return false;
     }
-    meter.spent += visitWork + (pastLease === undefined ? 0 : lengthAt(values, at));
+    meter.spent += visitWork + keyComparisonWork(key) + (pastLease === undefined ? 0 : lengthAt(values, at));
     if (!isWanted) return true;
     if (heap !== null) pushKey(heap, key, values, at, meter);
     else {

@@ -44,12 +44,16 @@ const rankAt = { value: valueRankAt, create: createRevisionAt, mod: modRevisionA
 
 const comparisonWork = 2;
 
+/** Long keys may share all but their last byte. Comparing bytes is far cheaper than returning them. */
+export const keyComparisonWork = (key: Bytes): number => key.length >>> 5;
+
 /** Keys of equal rank ascend in both directions. */
 const precedes = ({ by, descending }: SortHeap, one: Row, other: Row, meter: Meter): boolean => {
   meter.spent += comparisonWork;
   const order = one.rank - other.rank || (by === "value" ? compareValues(one, other, meter) : 0);
-  if (order === 0) return one.key < other.key;
-  return descending ? order > 0 : order < 0;
+  if (order !== 0) return descending ? order > 0 : order < 0;
+  meter.spent += keyComparisonWork(one.key);
+  return one.key < other.key;
 };
 
 const insert = (heap: SortHeap, row: Row, meter: Meter): void => {

@@ -29,6 +29,7 @@ import { ttlOf } from "./leases.ts";
 import { fitsReserve, leaseAfter } from "./queue-rules.ts";
 import { hasTooManyKeys, range, visitWork } from "./range.ts";
 import { refusal as refusalFor, revisionRefusal } from "./refusal.ts";
+import { keyComparisonWork } from "./sort-heap.ts";
 import { spanOf } from "./span.ts";
 import { keyBytes } from "./sums.ts";
 import { type Place, treeFind } from "./tree.ts";
@@ -68,7 +69,7 @@ const holds = (state: KeyValueState, compare: KeyValueCompare, meter: Meter): bo
   let all = true;
   visitKeys(state, spanOf(compare), null, false, (key, values, at) => {
     found = true;
-    meter.spent += visitWork + (compare.target === "value" ? lengthAt(values, at) : 0);
+    meter.spent += visitWork + keyComparisonWork(key) + (compare.target === "value" ? lengthAt(values, at) : 0);
     const lease = compare.target === "lease" ? leaseOfKey(state, key) : 0;
     all = !isExhausted(meter) && fulfils(compare, { values, at, lease });
     return all;
