@@ -169,7 +169,7 @@ const addBackups = (kv: Command, finish: Finish): void => {
       .command("import")
       .summary("import the keys of an export")
       .description(
-        "Verifies the whole file, then writes its keys. If the cluster is new, and takes the place of the exported one, its revisions are raised first, and all its leases and watches end. If an import is interrupted, repeat it with --overwrite.",
+        "Verifies the whole file, then writes its keys. If the cluster is new, and takes the place of the exported one, its revisions are raised, and all its leases and watches end. If an import is interrupted, repeat it with --overwrite, and in such a cluster with --restore too.",
       )
       .argument("<FILE>"),
   )

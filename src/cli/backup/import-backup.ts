@@ -163,9 +163,13 @@ class Writer {
 /**
  * Writes the keys of a backup in order. Returns their number. Leased keys are skipped: a restored lock would never expire.
  *
- * @throws CliError that says how many keys were written if the import failed.
+ * @throws CliError that says how many keys were written, and names the options `again` for another attempt.
  */
-export const importBackup = async ({ count, entries }: Backup, client: KeyValueClient): Promise<number> => {
+export const importBackup = async (
+  { count, entries }: Backup,
+  client: KeyValueClient,
+  again = "--overwrite",
+): Promise<number> => {
   const writer = new Writer(client);
   try {
     for await (const entry of entries) if (!entry.lease) await writer.add(entry);
@@ -174,12 +178,8 @@ export const importBackup = async ({ count, entries }: Backup, client: KeyValueC
   } catch (error) {
     const { exitCode, message } = failureOf(error);
     const how = `stopped after the first ${writer.written} of ${count} keys; some later ones may have been written too`;
-    throw new CliError(
-      exitCode,
-      `${how}. ${asSentence(message)} To write all of them, import again with --overwrite.`,
-      {
-        cause: error,
-      },
-    );
+    throw new CliError(exitCode, `${how}. ${asSentence(message)} To write all of them, import again with ${again}.`, {
+      cause: error,
+    });
   }
 };

@@ -70,7 +70,7 @@ const restoreBackup = async (
   const raisedTo = await raiseRevisions(client, Math.max(target.revision, backup.header?.revision ?? 0), flags);
   if (raisedTo === null) return importBackup(backup, client);
   complain("Restoring. If this is interrupted, repeat it with --overwrite --restore.");
-  const count = await importBackup(backup, client);
+  const count = await importBackup(backup, client, "--overwrite --restore");
   // A client that took a lock meanwhile has seen only a part of the keys, and its writes may be replaced.
   const { revision } = await client.range("\0", { countOnly: true });
   await raiseRevisions(client, revision, { revision: revision + 1 });
