@@ -16,6 +16,7 @@ export const codeParts: readonly string[] = [
   "cli/user-files/build-bundle.ts",
   "cli/user-files/compile-module.ts",
   "cli/user-files/import-user-file.ts",
+  "cli/user-files/module-format.ts",
   "cli/user-files/module-hooks.ts",
   "cli/user-files/named-imports.ts",
   "cli/user-files/require-hooks.ts",

@@ -98,3 +98,46 @@ const result = [sloppy, one === two, early, typeof require, (a)=>a+0x1];`,
     expect(messages.includes("may run differently")).toBe(stripsTypes);
   });
 });
+
+describe("a replica's loader", () => {
+  const esm = { "package.json": '{ "type": "module" }' };
+
+  it("keeps the fields of a class with legacy decorators, with a warning", () => {
+    const messages = messagesOf(asReplica, {
+      "main.ts":
+        "const d = () => {}; class S { owner?: 1; n = 0; @d m() {} }\nexport const result = Object.keys(new S());",
+      "tsconfig.json": '{ "compilerOptions": { "target": "es2021", "experimentalDecorators": true } }',
+    });
+    expect(messages).toContain("<owner,n>");
+    expect(messages).toContain("may run differently");
+  });
+
+  it("does not take words for CommonJS, and imports names beyond ASCII", () => {
+    const files = {
+      "main.ts": 'import "./a.ts"; import "./b.ts"; import { größe } from "./c.cjs"; const result = [mode, größe];',
+      "a.ts": 'try { Object.freeze({ exports: 1 }).exports = 2; } catch { globalThis.mode = "strict"; }',
+      "b.ts": 'import "node:fs"; globalThis.text = await `\nmodule.exports = 1`;',
+      "c.cjs": "exports.größe = 2;",
+    };
+    expect(messagesOf(asReplica, { ...files, ...esm })).toContain("<strict,2>");
+  });
+
+  it.each(["index.ts", "a.cjs"])("refuses a misspelt name from %s", (file) => {
+    const files = {
+      "main.ts": `import { limt } from "./${file}"; const result = limt;`,
+      "index.ts": 'export { limt } from "./a.ts";',
+      "a.ts": "export const limit = 1;",
+      "a.cjs": "exports.limit = 1;",
+    };
+    expect(messagesOf(asReplica, { ...files, ...esm })).toMatch(/export.*limt/s);
+  });
+
+  it("runs no file as the main module, and warns of a renamed class", () => {
+    const messages = messagesOf(asReplica, {
+      "main.ts":
+        "new Map(); const f = () => { class Map {} return Map.name; };\nexport const result = [require.main === module, f()];",
+    });
+    expect(messages).toContain(stripsTypes ? "<false,Map>" : "<false,Map2>");
+    expect(messages.includes("may run differently")).toBe(!stripsTypes);
+  });
+});

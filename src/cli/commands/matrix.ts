@@ -21,6 +21,7 @@ import type { CellReport, CellTask, ScenarioReference } from "../search/search-t
 import { jobsOf, type Shard } from "../shards/shard.ts";
 import { shardJson } from "../shards/shard-file.ts";
 import { complain, drawingOf } from "../terminal.ts";
+import { isCovered, type LoadedCode, watchLoadedCode } from "../user-files/late-code.ts";
 import { expandWildcards } from "../wildcards.ts";
 
 /** Options of `quorate matrix`. */
@@ -146,6 +147,7 @@ const searchPlaces = async (
   readonly cells: ReadonlyMap<Place, CellReport>;
   readonly failures: readonly CliError[];
   readonly interrupted: boolean;
+  readonly loaded: readonly LoadedCode[];
 }> => {
   const code = codeVersion();
   const cache = new ResultCache<Kept>("matrix", code);
@@ -153,41 +155,47 @@ const searchPlaces = async (
   const stepSecondsOf = ({ subject }: Place): number => stepSecondsFor(subject.reference, stepSeconds);
   const given = new Map<Place, number>();
   const failures: CliError[] = [];
-  const interrupted = await searchAll<Place, CellReport>({
-    jobs: places.filter((place) => !cells.has(place)),
-    seconds,
-    workers,
-    noun: "cells",
-    taskOf: (place, granted = seconds): CellTask => {
-      given.set(place, granted);
-      return {
-        kind: "cell",
-        scenario: place.subject.reference,
-        code,
-        model: place.model,
-        set: place.set,
-        seconds: granted,
-      };
-    },
-    silenceMsMaxOf: (place) => stepSecondsOf(place) * 1_000,
-    onLost: (place, task, lost, pulse, note) => {
-      const seconds = stepSecondsOf(place);
-      const cell = lostCell(task as CellTask, place.subject.description, lost, pulse, note, seconds);
-      if (cell === undefined) throw lossError(lost, place.subject.reference, seconds);
-      return cell;
-    },
-    onFailure: (place, failure) => {
-      failures.push(failure);
-      return failed(place, failure);
-    },
-    onReport: (place, report) => {
-      cells.set(place, report);
-      if (report.verdict !== "unknown") cache.set(keyOf(place), { report, seconds: given.get(place) ?? 0 });
-    },
-  });
+  const search = () =>
+    searchAll<Place, CellReport>({
+      jobs: places.filter((place) => !cells.has(place)),
+      seconds,
+      workers,
+      noun: "cells",
+      taskOf: (place, granted = seconds): CellTask => {
+        given.set(place, granted);
+        return {
+          kind: "cell",
+          scenario: place.subject.reference,
+          code,
+          model: place.model,
+          set: place.set,
+          seconds: granted,
+        };
+      },
+      silenceMsMaxOf: (place) => stepSecondsOf(place) * 1_000,
+      onLost: (place, task, lost, pulse, note) => {
+        const seconds = stepSecondsOf(place);
+        const cell = lostCell(task as CellTask, place.subject.description, lost, pulse, note, seconds);
+        if (cell === undefined) throw lossError(lost, place.subject.reference, seconds);
+        return cell;
+      },
+      onFailure: (place, failure) => {
+        failures.push(failure);
+        return failed(place, failure);
+      },
+      onReport: (place, report) => {
+        cells.set(place, report);
+      },
+    });
+  const { interrupted, loaded } = await watchLoadedCode(async () => ({ interrupted: await search() }));
+  const replayIds = places.map(({ subject }) => subject.description.replayId);
+  const cachesFiles = isCovered(loaded, replayIds);
+  for (const [place, report] of cells)
+    if (given.has(place) && report.verdict !== "unknown" && (cachesFiles || place.subject.reference.kind === "id"))
+      cache.set(keyOf(place), { report, seconds: given.get(place)! });
   cache.save();
   if (!interrupted) await nameLoops(cells, code, stepSecondsOf);
-  return { cells, failures, interrupted };
+  return { cells, failures, interrupted, loaded };
 };
 
 /** Prints why cells failed, and asks for a report of internal errors. */
@@ -205,7 +213,7 @@ export const matrix = async (texts: readonly string[], flags: MatrixFlags): Prom
   const subjects = await subjectsOf(expandWildcards(texts), flags);
   const all = placesOf(subjects, flags.all ?? false, flags.set ?? {});
   const places = jobsOf(all, flags.shard);
-  const { cells: found, failures, interrupted } = await searchPlaces(places, flags);
+  const { cells: found, failures, interrupted, loaded } = await searchPlaces(places, flags);
   // If every search failed, there is no table to print.
   if (failures.length > 0 && failures.length === places.length) throw failures[0];
   const cells = places.map((place) => found.get(place) ?? unreached(place));
@@ -214,7 +222,11 @@ export const matrix = async (texts: readonly string[], flags: MatrixFlags): Prom
     cells: cells.map((report, at) => ({ subject: subjects.indexOf(places[at]!.subject), report })),
   };
   const presentation = matrixPresentation(table, flags.markdown ?? false);
-  present(presentation, flags, shardJson(flags.shard, all.map(keyOf), interrupted, { kind: "matrix", matrix: table }));
+  present(
+    presentation,
+    flags,
+    shardJson(flags.shard, all.map(keyOf), interrupted, { kind: "matrix", matrix: table }, loaded),
+  );
   reportFailures(cells, failures);
   if (interrupted) complain("quorate: interrupted: cells that were not searched are unknown.");
   return exitCodeOfSearch(presentation.outcome, interrupted);

@@ -20,6 +20,7 @@ import { storyNamed } from "../search/tell-story.ts";
 import { type Shard, seedsOf } from "../shards/shard.ts";
 import { shardJson } from "../shards/shard-file.ts";
 import { complain, drawingOf } from "../terminal.ts";
+import { watchLoadedCode } from "../user-files/late-code.ts";
 import { listBugs } from "./list-bugs.ts";
 
 /** Options of `quorate run`. */
@@ -141,10 +142,12 @@ export const run = async (text: string, flags: RunFlags): Promise<number> => {
   if (typeof flags.story === "string" && scenario.kind === "id") storyNamed(scenarioOf(scenario.id), flags.story);
   // Before the search, since the file may be edited while it runs.
   const described = flags.shard && (await describeReference(scenario, {}, flags.stepSeconds));
-  const { report, interrupted } = await search(taskOf(scenario, flags), stepSecondsFor(scenario, flags.stepSeconds));
+  const { report, interrupted, loaded } = await watchLoadedCode(() =>
+    search(taskOf(scenario, flags), stepSecondsFor(scenario, flags.stepSeconds)),
+  );
   if (flags.saveTest !== undefined) saveTest(report, flags.saveTest);
   const file = scenario.kind === "file" ? fileArguments(text, flags.upgradeFrom) : undefined;
   const campaign = described && campaignOf(described.replayId, report, flags);
   const result = { kind: "run", report: { ...report, trace: undefined, savedRun: undefined }, file } as const;
-  return finishReport(report, interrupted, flags, file, shardJson(flags.shard, campaign, interrupted, result));
+  return finishReport(report, interrupted, flags, file, shardJson(flags.shard, campaign, interrupted, result, loaded));
 };

@@ -7,6 +7,7 @@ import type { MatrixResult } from "../matrix-report.ts";
 import type { FileArguments } from "../report.ts";
 import type { MutantReport, RunReport } from "../search/search-task.ts";
 import { complain } from "../terminal.ts";
+import type { LoadedCode } from "../user-files/late-code.ts";
 import type { Shard } from "./shard.ts";
 
 /** What a shard found. */
@@ -22,6 +23,8 @@ export interface ShardRecord extends Shard {
   readonly search: string;
   readonly interrupted: boolean;
   readonly result: ShardResult;
+  /** Code that was required during the search, which `search` does not cover. */
+  readonly lateCode: readonly LoadedCode[];
 }
 
 const hashOf = (value: unknown): string =>
@@ -33,6 +36,7 @@ export const shardJson = (
   search: unknown,
   interrupted: boolean,
   result: ShardResult,
+  loaded: readonly LoadedCode[] = [],
 ): object => {
   if (shard === undefined) return {};
   const record: ShardRecord = {
@@ -41,6 +45,7 @@ export const shardJson = (
     search: hashOf([result.kind, shard.count, search]),
     interrupted,
     result,
+    lateCode: [...new Map(loaded.filter(({ kind }) => kind === "late").map((code) => [hashOf(code), code])).values()],
   };
   return { shard: { ...record, checksum: hashOf(record) } };
 };
@@ -72,6 +77,15 @@ const isUnfinished = (path: string): boolean => {
   }
 };
 
+const checkLateCode = (records: readonly ShardRecord[]): void => {
+  const hashes = new Map<string, string>();
+  for (const { name, hash } of records.flatMap(({ lateCode }) => lateCode)) {
+    if ((hashes.get(name) ?? hash) !== hash)
+      throw usage(`the shards ran different code for ${name}: import it at the top of that file, and run them again.`);
+    hashes.set(name, hash);
+  }
+};
+
 /**
  * Reads the shards of one search, in their order. Refuses a shard of another search, and a shard given twice. Unfinished
  * files are skipped, so that they do not hide the findings of the others.
@@ -93,5 +107,6 @@ export const readShards = (given: readonly string[]): readonly ShardRecord[] => 
     if (seen.has(index)) throw usage(`${seen.get(index)} and ${path} are both shard ${index}: give each shard once.`);
     seen.set(index, path);
   }
+  checkLateCode(records);
   return records.sort((one, other) => one.index - other.index);
 };

@@ -2,6 +2,7 @@ import { dirname } from "node:path";
 import { type ImportSpecifier, init, parse } from "es-module-lexer";
 import type { BuildOptions } from "esbuild";
 import { withEsbuild } from "./esbuild-service.ts";
+import { isCommonJs, isDeclaredModule } from "./module-format.ts";
 
 /** One source file as JavaScript that Node can run. */
 export interface CompiledModule {
@@ -44,12 +45,6 @@ const compile = async (path: string, options: BuildOptions): Promise<string> => 
   return outputFiles[0]!.text;
 };
 
-const isCommonJs = (path: string, code: string): boolean => {
-  const [, exports, , hasModuleSyntax] = parse(code);
-  if (path.endsWith(".mts") || exports.length > 0) return false;
-  return (hasModuleSyntax ? /^module\.exports\b/m : /\bexports\b|\brequire\(/).test(code) || path.endsWith(".cts");
-};
-
 /** Code that tests for a name with `typeof` expects that an ES module lacks it. */
 const commonJsDefines = (code: string): Record<string, string> =>
   Object.fromEntries(
@@ -68,25 +63,42 @@ interface Settings {
 
 const asTsx: Settings = { options: {}, banner: "" };
 
+/** Without `keepNames`, esbuild appends a number to the name of a class or function that shadows another name. */
+const renamingWarning = (path: string, plain: string): string | undefined => {
+  for (const [, name, number] of plain.matchAll(/\b(?:class|function\*?) ([\w$]+?)(\d+)\b/g))
+    if (plain.includes(`__name(this, "${name}")`) || plain.includes(`__name(${name}${number}, "${name}")`))
+      return `${path} may run differently in replicas, where ${name} has the name "${name}${number}". Don't let the state depend on that name.`;
+  return undefined;
+};
+
+/** Legacy decorators need their option. All other options stay off, so classes keep the fields that 0.2.0 gave them. */
+const legacyDecoratorSettings = (path: string): Settings => ({
+  options: { tsconfigRaw: { compilerOptions: { experimentalDecorators: true } }, keepNames: stripsTypes },
+  banner: "",
+  warning: `${path} may run differently in replicas of 0.2.0, which call its decorators as standard ones, and in the simulator. Use standard decorators, and set "useDefineForClassFields": true in tsconfig.json.`,
+});
+
 /**
  * A log must replay to the state that release 0.2.0 computed. That release ignores tsconfig.json, and lets Node strip
  * types if it can, which keeps unused imports.
  */
 const replicaSettings = async (path: string, simulated: string): Promise<Settings> => {
-  // JSX and legacy decorators don't work without tsconfig.json.
-  if (!/\.[cm]?ts$/.test(path) || simulated.includes("__decorateClass(")) return asTsx;
+  // JSX doesn't work without tsconfig.json.
+  if (!/\.[cm]?ts$/.test(path)) return asTsx;
+  if (/^var __decorateClass = /m.test(simulated)) return legacyDecoratorSettings(path);
   const plain = await compile(path, { tsconfigRaw: {} });
   const verbatim = { tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } } };
   const released = stripsTypes ? await compile(path, verbatim) : plain;
   const imports = importedBy(released);
   const keepsImports = `${imports}` !== `${importedBy(plain)}`;
   const differs = simulated !== released && (keepsImports || simulated.replace('"use strict";\n', "") !== plain);
+  const renaming = stripsTypes ? undefined : renamingWarning(path, plain);
   return {
     options: { tsconfigRaw: {}, keepNames: stripsTypes },
     banner: keepsImports ? imports.map((name) => `import ${JSON.stringify(unusedScheme + name)};`).join("") : "",
     warning: differs
       ? `${path} may run differently in replicas and in the simulator. Write \`import type\` for types and \`import "…"\` for side effects, and set "useDefineForClassFields": true in tsconfig.json.`
-      : undefined,
+      : renaming,
   };
 };
 
@@ -96,9 +108,16 @@ export const compileModule = async (path: string, isReplica: boolean): Promise<C
   const code = await compile(path, {});
   const { options, banner, warning } = isReplica ? await replicaSettings(path, code) : asTsx;
   const mapped = { ...options, sourcemap: "inline" } as const;
-  if (isCommonJs(path, code))
-    return { format: "commonjs", source: await compile(path, { ...mapped, format: "cjs" }), warning };
+  if (await isCommonJs(path, code)) {
+    // Where Node can't strip types, 0.2.0 runs every .ts file in strict mode.
+    const isStrict = isDeclaredModule(path) || (isReplica && !stripsTypes && path.endsWith(".ts"));
+    const source = await compile(path, { ...mapped, format: "cjs", banner: { js: isStrict ? '"use strict";' : "" } });
+    return { format: "commonjs", source, warning };
+  }
   const define = commonJsDefines(code);
+  // A user's file is never the main module, so any object will do for this comparison.
+  if (/require\.main [!=]==? module\b|\bmodule [!=]==? require\.main/.test(code) && !code.includes("typeof module"))
+    define["module"] = "import.meta";
   const js = banner + ("require" in define ? requireBanner : "");
   return {
     format: "module",

@@ -1,11 +1,14 @@
 import { existsSync, realpathSync } from "node:fs";
 import { createRequire, register } from "node:module";
+import { dirname, isAbsolute, relative } from "node:path";
 import { pathToFileURL } from "node:url";
 import { builtFile } from "../built-files.ts";
 import { usage } from "../cli-error.ts";
+import { readSource, sourceHash } from "../source-hash.ts";
+import { announceCode } from "./late-code.ts";
 import { loadError } from "./load-error.ts";
 import { callLoader } from "./loader-calls.ts";
-import { registerRequireHooks } from "./require-hooks.ts";
+import { onRequire, registerRequireHooks } from "./require-hooks.ts";
 
 type Exports = { readonly [name: string]: unknown };
 
@@ -66,18 +69,56 @@ const loading = async <Loaded>(
   }
 };
 
+/** The user's file that this thread searches. Undefined while a file loads. */
+let searched: { readonly path: string; readonly seen: Set<string> } | undefined;
+
+const hashOfRequired = (specifier: string, importer: string): string => {
+  try {
+    const path = createRequire(importer).resolve(specifier);
+    // Native addons differ between platforms.
+    if (path.endsWith(".node")) return "native";
+    const { text } = readSource(dirname(path), path);
+    // This runs inside a timed step, so only ES modules go to the bundler. CommonJS announces its own dependencies.
+    if (!/(?:^|[;}/])\s*(?:import|export)[\s{*"']/m.test(text)) return sourceHash([{ name: "", text }]);
+    callLoader("begin", false);
+    return callLoader("hash", path, []);
+  } catch {
+    // `require` reports the cause. A verdict may depend on that failure too.
+    return "missing";
+  }
+};
+
+const announceLateRequire = (specifier: string, importer: string): void => {
+  const key = `${importer}\0${specifier}`;
+  if (searched === undefined || searched.seen.has(key)) return;
+  searched.seen.add(key);
+  const folder = dirname(searched.path);
+  const portable = (path: string): string => (isAbsolute(path) ? relative(folder, path).replaceAll("\\", "/") : path);
+  const name = `"${portable(specifier)}" in ${portable(importer)}`;
+  announceCode({ kind: "late", name, hash: hashOfRequired(specifier, importer) });
+};
+
+const runAndHash = async (path: string): Promise<UserModule> => {
+  const requiredBefore = new Set(Object.keys(requireCache));
+  const namespace = await run(path, false);
+  const required = Object.keys(requireCache).filter((file) => !requiredBefore.has(file));
+  const hash = callLoader("hash", path, required);
+  announceCode({ kind: "entry", name: path, hash });
+  return { exports: commonJsExports(path, namespace) ?? namespace, hash };
+};
+
 /**
  * Runs a user's file in TypeScript or JavaScript, once per thread. `quorate` in it means this package. Throws a usage
  * error that calls the file `shown`.
  */
 export const importUserFile = (path: string, shown: string): Promise<UserModule> =>
   loading(path, shown, async (real) => {
-    if (modules.has(real)) return modules.get(real)!;
-    const requiredBefore = new Set(Object.keys(requireCache));
-    const namespace = await run(real, false);
-    const required = Object.keys(requireCache).filter((file) => !requiredBefore.has(file));
-    const module = { exports: commonJsExports(real, namespace) ?? namespace, hash: callLoader("hash", real, required) };
+    if (searched?.path === real) return modules.get(real)!;
+    searched = undefined;
+    const module = modules.get(real) ?? (await runAndHash(real));
+    if (modules.size === 0) onRequire(announceLateRequire);
     modules.set(real, module);
+    searched = { path: real, seen: new Set() };
     return module;
   });
 

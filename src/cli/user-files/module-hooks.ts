@@ -9,7 +9,7 @@ import { isLibraryName, libraryPath } from "./library-imports.ts";
 import { callScheme, decodeCall, encodeCall, type LoaderCalls } from "./loader-calls.ts";
 import { isInPackage, needsCompiler } from "./module-path.ts";
 import { importedNames, inlineModule, isScript, withNames } from "./named-imports.ts";
-import { type ModuleGraph, withTypes } from "./reexported-types.ts";
+import { type ModuleGraph, possibleTypes, withTypes } from "./reexported-types.ts";
 import { resolveAsTypeScript } from "./resolve-module.ts";
 
 type Context = Parameters<ResolveHook>[1];
@@ -78,9 +78,10 @@ const resolveImport = async (specifier: string, context: Context, next: Next): P
   const path = pathOf(found.url);
   const isJson = path.endsWith(".json");
   const names = importer === undefined ? [] : importedNames(importer.source, specifier);
+  const types = possibleTypes(pathOf(context.parentURL), importer?.source ?? "", names);
   if (names.length > 0 && (isJson || (await isCommonJs(path))))
-    return { url: withNames(found.url, names), importAttributes: {} };
-  const typed = importer && (await withTypes(found.url, names, importer.source, graphOf(context, next)));
+    return { url: withNames(found.url, names, types), importAttributes: {} };
+  const typed = await withTypes(found.url, types, graphOf(context, next));
   if (typed !== undefined) return { url: typed };
   return isJson ? { ...found, importAttributes: { type: "json" } } : found;
 };

@@ -10,7 +10,9 @@ export const inlineModule = (code: string): string => `data:text/javascript,${en
 export const importedNames = (code: string, specifier: string): readonly string[] => {
   const names = staticImports(code)
     .filter(({ n }) => n === specifier)
-    .flatMap(({ ss: start, s: end }) => code.slice(start, end).match(/(?<=\{\s*|\{[^}]*,\s*)[\w$]+/g) ?? []);
+    .flatMap(
+      ({ ss: start, s: end }) => code.slice(start, end).match(/(?<=\{\s*|\{[^}]*,\s*)(?:[\w$]|\\u\{\w+\}|\\u)+/g) ?? [],
+    );
   return [...new Set(names)].filter((name) => name !== "default");
 };
 
@@ -24,13 +26,20 @@ export const isScript = (path: string): boolean => {
   }
 };
 
-/** A module that re-exports the one instance of a CommonJS or JSON module, with these names too. */
-export const withNames = (url: string, names: readonly string[]): string => {
+/** Re-exports the one instance of a CommonJS or JSON module, with these names too. Only `optional` ones may be missing. */
+export const withNames = (url: string, names: readonly string[], optional: readonly string[] = []): string => {
   const from = JSON.stringify(url) + (url.endsWith(".json") ? ' with { type: "json" }' : "");
   const named = names.map(
     (name) => `const $${name} = ("${name}" in all ? all : all.default).${name}; export { $${name} as ${name} };`,
   );
+  const complaint = JSON.stringify(`The requested module '${url}' does not provide an export named `);
+  const checks = names
+    .filter((name) => !optional.includes(name))
+    .map(
+      (name) => `if (!("${name}" in all || "${name}" in Object(all.default)) && all.default?.${name} === undefined)
+      throw new SyntaxError(${complaint} + "'${name}'");`,
+    );
   return inlineModule(
-    `import * as all from ${from}; export * from ${from}; export default all.default; ${named.join("")}`,
+    `import * as all from ${from}; export * from ${from}; export default all.default; ${[...checks, ...named].join("")}`,
   );
 };

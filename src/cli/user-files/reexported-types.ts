@@ -1,6 +1,7 @@
 // A compiler that sees one file keeps `export { Type } from "./a"`, and Node would refuse the missing export.
 import { parse } from "es-module-lexer";
 import { staticImports } from "./compile-module.ts";
+import { isDeclaredModule } from "./module-format.ts";
 import { inlineModule } from "./named-imports.ts";
 
 /** Access to a program's modules by their URLs. */
@@ -24,14 +25,18 @@ const exportsOf = async (start: string, graph: ModuleGraph): Promise<ReadonlySet
   return names;
 };
 
+/** The imported names that may be types. As with tsx, a declared ES module must write `export type`. */
+export const possibleTypes = (path: string, source: string, names: readonly string[]): readonly string[] => {
+  const reexported = names.filter((name) => parse(source)[1].some(({ ln: local }) => local === name));
+  return reexported.length > 0 && isDeclaredModule(path) ? [] : reexported;
+};
+
 /** A module that re-exports `url`, with placeholders for types. Undefined if the importer re-exports no type. */
 export const withTypes = async (
   url: string,
-  names: readonly string[],
-  importerSource: string,
+  reexported: readonly string[],
   graph: ModuleGraph,
 ): Promise<string | undefined> => {
-  const reexported = names.filter((name) => parse(importerSource)[1].some(({ ln: local }) => local === name));
   const values = reexported.length === 0 ? undefined : await exportsOf(url, graph);
   const types = reexported.filter((name) => values?.has(name) === false);
   if (types.length === 0) return undefined;

@@ -1,5 +1,5 @@
 // Module hooks don't apply to `require`. Node 20 has no public replacement, so this extends the CommonJS loader.
-import Module from "node:module";
+import Module, { isBuiltin } from "node:module";
 import { isLibraryName, libraryPath } from "./library-imports.ts";
 import { callLoader } from "./loader-calls.ts";
 import { isInPackage, needsCompiler } from "./module-path.ts";
@@ -35,6 +35,16 @@ const compile = (module: LoadingModule, path: string): void => {
   if (imports.some(needsCompiler)) requireImports(module, imports);
   // An ES module stays one, so `import` gets the same instance.
   module._compile(source, path, format);
+};
+
+/** Calls `listener` before each `require` of a user's code, also if the module is cached or missing. */
+export const onRequire = (listener: (specifier: string, importer: string) => void): void => {
+  const requireInNode = Module.prototype.require;
+  Module.prototype.require = function (this: Module, specifier: string) {
+    const isForeign = typeof specifier === "string" && !isBuiltin(specifier) && !isLibraryName(specifier);
+    if (isForeign && this?.filename && libraryPath(this.filename, "") === undefined) listener(specifier, this.filename);
+    return requireInNode.call(this, specifier);
+  };
 };
 
 /** Lets `require` find and compile the same files as `import`. */

@@ -1,0 +1,29 @@
+import { existsSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { parse } from "es-module-lexer";
+import { readSource } from "../source-hash.ts";
+import { withEsbuild } from "./esbuild-service.ts";
+
+const packageType = (folder: string): unknown => {
+  if (basename(folder) === "node_modules") return undefined;
+  const manifest = join(folder, "package.json");
+  if (existsSync(manifest)) return JSON.parse(readSource(folder, manifest).text).type;
+  return dirname(folder) === folder ? undefined : packageType(dirname(folder));
+};
+
+/** Whether a file's extension or package.json says that it is an ES module. */
+export const isDeclaredModule = (path: string): boolean =>
+  path.endsWith(".mts") || (!path.endsWith(".cts") && packageType(dirname(path)) === "module");
+
+/** Whether a file with this compiled code is CommonJS. As in 0.2.0, `module.exports` works in any type of package. */
+export const isCommonJs = async (path: string, code: string): Promise<boolean> => {
+  if (parse(code)[1].length > 0) return false;
+  if (path.endsWith(".cts")) return true;
+  const { metafile } = await withEsbuild(({ build }) =>
+    build({ stdin: { contents: code }, format: "esm", metafile: true, write: false, logLevel: "silent" }),
+  );
+  const { format } = Object.values(metafile.inputs)[0]!;
+  if (format !== undefined) return format === "cjs" && !path.endsWith(".mts");
+  // Imports and exports of types leave no trace in the compiled code.
+  return !isDeclaredModule(path) && !/^\s*(?:import|export)\s/m.test(readFileSync(path, "utf8"));
+};

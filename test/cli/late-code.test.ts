@@ -1,0 +1,32 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { quotingScenario, writeFiles } from "../support/project.ts";
+import { quorate, scratchFolder } from "./command.ts";
+
+const cwd = scratchFolder();
+afterAll(() => rmSync(cwd, { recursive: true }));
+
+/** Runs a command on a scenario whose property requires the reason of its violation. */
+const outputWith = (reason: string, command: string, ...options: string[]): string => {
+  writeFiles(cwd, {
+    "mine.ts": `import { createRequire } from "node:module"; const load = createRequire(import.meta.url);
+${quotingScenario.replace("violated(words", 'violated(load("./late.cjs")')}`,
+    "words.ts": 'export const words = "words";',
+    "late.cjs": `module.exports = "${reason}";`,
+  });
+  const env = { XDG_CACHE_HOME: join(cwd, "cache") };
+  return quorate([command, "mine.ts", "--json", "--workers", "1", ...options], { cwd, env }).stdout;
+};
+
+it("matrix caches no verdict on code that was required during the search", () => {
+  for (const reason of ["old reason", "new reason"])
+    expect(outputWith(reason, "matrix", "--shard", "1/100")).toContain(reason);
+});
+
+it("merge refuses shards only if they required different code", () => {
+  const shard = (reason: string, part: string) => outputWith(reason, "run", "--runs", "200", "--shard", part);
+  writeFiles(cwd, { first: shard("old", "1/2"), same: shard("old", "2/2"), changed: shard("new", "2/2") });
+  expect(quorate(["merge", "first", "same"], { cwd }).status).toBe(1);
+  expect(quorate(["merge", "first", "changed"], { cwd }).stderr).toContain("different code");
+});
