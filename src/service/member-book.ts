@@ -49,6 +49,8 @@ export class MemberBook {
   readonly #self: NodeId;
   readonly #path: string;
   readonly #file: ReadonlyMap<NodeId, MemberAddresses>;
+  /** Has the moves since the last snapshot, which the log repeats only once there is a leader. */
+  readonly #knownAtStart: ReadonlyMap<NodeId, MemberAddress>;
   #known: ReadonlyMap<NodeId, MemberAddress>;
   #removed: ReadonlySet<NodeId>;
   #removedBy: NodeId | null;
@@ -59,6 +61,7 @@ export class MemberBook {
     this.#path = join(directory, fileName);
     this.#file = new Map(members.map((member) => [member.id, member]));
     this.#known = new Map(known.members.map(({ id, peer, client }) => [id, { peer, client }]));
+    this.#knownAtStart = this.#known;
     this.#removed = new Set(known.removed);
     this.#removedBy = known.removedBy ?? null;
   }
@@ -78,8 +81,11 @@ export class MemberBook {
       const inLog = id === this.#self ? undefined : addressOf(this.#known.get(id)?.peer ?? "");
       const first = inLog ?? inFile;
       if (first !== undefined) addresses.set(id, first);
-      if (inLog !== undefined && inFile !== undefined && addressText(inLog) !== addressText(inFile))
-        alternates.set(id, inFile);
+      if (inLog === undefined) continue;
+      const other = [inFile, addressOf(this.#knownAtStart.get(id)?.peer ?? "")].find(
+        (address) => address !== undefined && addressText(address) !== addressText(inLog),
+      );
+      if (other !== undefined) alternates.set(id, other);
     }
     return { addresses, alternates, removed: this.#removed };
   }
@@ -116,7 +122,8 @@ export class MemberBook {
     const gone = [...this.#file.keys(), ...this.#known.keys(), ...this.#removed].filter(
       (id) => members.size > 0 && id !== this.#self && !members.has(id) && !addresses.has(id),
     );
-    this.#known = new Map(addresses);
+    // After a restart these are the addresses of the last snapshot. Members that joined since may be needed for a quorum.
+    this.#known = new Map([...[...this.#known].filter(([id]) => members.has(id)), ...addresses]);
     this.#removed = new Set(gone);
     this.#save();
   }
