@@ -103,6 +103,14 @@ describe.concurrent("the command under a lock", () => {
     expect(await output).toBe("");
   });
 
+  it("finishes the clean-up that Ctrl-C has begun", async () => {
+    writeFileSync(join(folder, "interruptible.sh"), worker.replace("TERM", "INT"));
+    const { child, holder, worker: pid } = await holding("ctrl-c", "exec sh interruptible.sh ctrl-c", onTerminal);
+    for (const target of [pid, holder]) process.kill(target, "SIGINT");
+    expect(await doneAtHandover("ctrl-c")).toBe("cleaned\n");
+    child.stdin!.end("\n");
+  });
+
   it("keeps the terminal, is suspended with quorate, and leaves no orphan there", async ({ expect }) => {
     const { child, holder, worker } = await holding("tty", "(sh worker.sh tty >/dev/tty &); sleep 200", onTerminal);
     const isSuspended = () => [holder, worker].map((pid) => /\) [TD]/.test(readFileSync(`/proc/${pid}/stat`, "utf8")));

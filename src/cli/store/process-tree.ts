@@ -55,9 +55,14 @@ export class ProcessTree {
     this.signal("SIGTERM");
     // A suspended process could not clean up.
     this.signal("SIGCONT");
+    await this.grace();
+    for (let kills = 0; kills < killsMax && this.signal("SIGKILL"); kills++) await sleep(pollMs);
+  }
+
+  /** Waits until all processes have ended, or their time to clean up is over. */
+  async grace(): Promise<void> {
     const dueMs = performance.now() + graceMs;
     while (performance.now() < dueMs && this.signal(0)) await sleep(pollMs);
-    for (let kills = 0; kills < killsMax && this.signal("SIGKILL"); kills++) await sleep(pollMs);
   }
 
   /** Parents come first: a shell that saw its child end would begin the next step. */

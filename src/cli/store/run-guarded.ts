@@ -60,12 +60,19 @@ const suspendTogether = (tree: ProcessTree): Disposable => {
 const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, signal: AbortSignal): Promise<number> => {
   using _suspension = suspendTogether(tree);
   let terminated: Promise<void> | undefined;
+  let isInterrupted = false;
+  const onInterrupt = (): void => {
+    isInterrupted = hasTerminal();
+  };
+  process.prependOnceListener("SIGINT", onInterrupt);
   const terminate = (): void => {
-    terminated ??= tree.terminate();
+    // Ctrl-C has reached the command too. SIGTERM would cut off the clean-up that it has begun.
+    terminated ??= isInterrupted ? tree.grace().then(() => tree.terminate()) : tree.terminate();
   };
   const forget = onAbort(signal, terminate);
   if (signal.aborted) terminate();
   const [code, killedBy] = (await once(child, "exit")) as [number | null, NodeJS.Signals];
+  if (killedBy === "SIGINT") onInterrupt();
   // A script that was killed leaves its current step running.
   if (code === null) terminate();
   if (terminated === undefined && tree.signal(0)) {
@@ -74,6 +81,7 @@ const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, signal: AbortS
     await nextTurn();
   }
   forget();
+  process.off("SIGINT", onInterrupt);
   await terminated;
   return code ?? signalBase + constants.signals[killedBy];
 };
