@@ -273,7 +273,11 @@ export class ServerConnections {
     if (wasOpen && !this.#closed)
       this.#listener.onNews({ kind: "ended", peer: server.member, session: server.session });
     const wasLost = wasOpen && error !== null;
-    this.#failed(server, error ?? new Error("closed by the replica"), wasLost ? backOffMsMax : refusedBackOffMsMax);
+    this.#failed(
+      server,
+      error ?? new Error("closed by the replica: it stopped, has too many clients, or does not trust this certificate"),
+      wasLost ? backOffMsMax : refusedBackOffMsMax,
+    );
     this.#onEnded();
   }
 

@@ -5,7 +5,7 @@ export { ArgumentError } from "../model/argument-error.ts";
 const commandTexts: { readonly [K in CommandFailure]: string } = {
   timeout: "no replica responded in time",
   "session expired":
-    "the session expired (expiryMs, 60 s by default), so the replicas no longer know which of its commands were applied",
+    "the session expired (expiryMs, 60 s by default) or was lost in a restore, so the replicas no longer know which of its commands were applied",
   "answer forgotten": "it was applied, but its answer is no longer stored",
   overloaded: "the replicas are overloaded (at most 10000 commands wait by default, see waitingMax); try again later",
   "disk full": "the disk of the leader is full; writes work again once there is space",
