@@ -17,11 +17,13 @@ it("a replica that restarts from an older snapshot still reaches members that jo
       [2, at("joined")],
     ]),
     configuration,
+    true,
   );
   await before.saved();
-  const after = await MemberBook.open(0, directory, []);
-  after.learn(new Map([[1, at("first")]]), configuration);
-  await after.saved();
-  expect(after.peers.addresses.get(2)?.host).toBe("joined");
-  expect(after.peers.alternates.get(1)?.host).toBe("moved");
+  for (let restart = 0; restart < 2; restart++) {
+    const after = await MemberBook.open(0, directory, []);
+    after.learn(new Map([[1, at("first")]]), configuration, false);
+    await after.saved();
+    expect([1, 2].map((id) => after.peers.addresses.get(id)?.host)).toEqual(["moved", "joined"]);
+  }
 });

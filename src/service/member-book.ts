@@ -49,8 +49,6 @@ export class MemberBook {
   readonly #self: NodeId;
   readonly #path: string;
   readonly #file: ReadonlyMap<NodeId, MemberAddresses>;
-  /** Has the moves since the last snapshot, which the log repeats only once there is a leader. */
-  readonly #knownAtStart: ReadonlyMap<NodeId, MemberAddress>;
   #known: ReadonlyMap<NodeId, MemberAddress>;
   #removed: ReadonlySet<NodeId>;
   #removedBy: NodeId | null;
@@ -61,7 +59,6 @@ export class MemberBook {
     this.#path = join(directory, fileName);
     this.#file = new Map(members.map((member) => [member.id, member]));
     this.#known = new Map(known.members.map(({ id, peer, client }) => [id, { peer, client }]));
-    this.#knownAtStart = this.#known;
     this.#removed = new Set(known.removed);
     this.#removedBy = known.removedBy ?? null;
   }
@@ -81,11 +78,8 @@ export class MemberBook {
       const inLog = id === this.#self ? undefined : addressOf(this.#known.get(id)?.peer ?? "");
       const first = inLog ?? inFile;
       if (first !== undefined) addresses.set(id, first);
-      if (inLog === undefined) continue;
-      const other = [inFile, addressOf(this.#knownAtStart.get(id)?.peer ?? "")].find(
-        (address) => address !== undefined && addressText(address) !== addressText(inLog),
-      );
-      if (other !== undefined) alternates.set(id, other);
+      if (inLog !== undefined && inFile !== undefined && addressText(inLog) !== addressText(inFile))
+        alternates.set(id, inFile);
     }
     return { addresses, alternates, removed: this.#removed };
   }
@@ -115,17 +109,20 @@ export class MemberBook {
   /**
    * Takes over the addresses of a committed log entry. A member of the file counts as removed if it is not in the
    * configuration and the log has no address for it: `member remove` deletes the address as its last step.
+   *
+   * After a restart the log has the addresses of its last snapshot, and repeats later joins and moves only once there is
+   * a leader. Those members may be needed to elect one, so until then the stored addresses count.
    */
-  learn(addresses: ReadonlyMap<NodeId, MemberAddress>, configuration: Configuration): void {
+  learn(addresses: ReadonlyMap<NodeId, MemberAddress>, configuration: Configuration, hasLeader: boolean): void {
     const members = membersIn(configuration);
     // A replica that is joining has no configuration yet.
     const gone = [...this.#file.keys(), ...this.#known.keys(), ...this.#removed].filter(
       (id) => members.size > 0 && id !== this.#self && !members.has(id) && !addresses.has(id),
     );
-    // After a restart these are the addresses of the last snapshot. Members that joined since may be needed for a quorum.
-    this.#known = new Map([...[...this.#known].filter(([id]) => members.has(id)), ...addresses]);
+    const stored = [...this.#known].filter(([id]) => members.has(id));
+    this.#known = new Map(hasLeader ? [...stored, ...addresses] : [...addresses, ...stored]);
     this.#removed = new Set(gone);
-    this.#save();
+    if (hasLeader) this.#save();
   }
 
   /** Removed members are back in the configuration. Returns whether there are any. */

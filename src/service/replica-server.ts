@@ -439,10 +439,10 @@ export class ReplicaServer implements AsyncDisposable {
     this.#replica.askStatus();
   }
 
-  #updateMembers({ configuration }: ReplicaStatus): void {
+  #updateMembers({ configuration, leader }: ReplicaStatus): void {
     if (this.#newAddresses !== null) {
-      this.#book.learn(this.#newAddresses, configuration);
-      this.#newAddresses = null;
+      this.#book.learn(this.#newAddresses, configuration, leader !== null);
+      if (leader !== null) this.#newAddresses = null;
     } else if (!this.#book.readmit(configuration)) return;
     const { addresses, ...options } = this.#book.peers;
     this.#host.setAddresses(addresses, options);

@@ -188,7 +188,7 @@ export class Transport {
       const other = alternates?.get(peer);
       const all = other === undefined ? [address] : [address, other];
       const callee = this.#callees.get(peer);
-      if (callee !== undefined) Object.assign(callee, { addresses: all, at: 0 });
+      if (callee !== undefined) Object.assign(callee, { addresses: all });
       else {
         const fresh: Callee = { addresses: all, at: 0, attempts: 0, isRefused: false, timer: null, call: null };
         this.#callees.set(peer, fresh);
