@@ -30,3 +30,19 @@ it("merge refuses shards only if they required different code", () => {
   expect(quorate(["merge", "first", "same"], { cwd }).status).toBe(1);
   expect(quorate(["merge", "first", "changed"], { cwd }).stderr).toContain("different code");
 });
+
+it("merge refuses shards that differ in an import of a required ES module", () => {
+  const shard = (words: string, part: string) => {
+    writeFiles(cwd, {
+      "mine.ts": quotingScenario,
+      "words.ts": `import { createRequire } from "node:module";
+export const { words } = createRequire(import.meta.url)("./outer.mjs");`,
+      "outer.mjs": 'export { words } from "./inner.mjs";',
+      "inner.mjs": `export const words = "${words}";`,
+    });
+    return quorate(["run", "mine.ts", "--json", "--runs", "200", "--shard", part], { cwd }).stdout;
+  };
+  writeFiles(cwd, { first: shard("old", "1/2"), same: shard("old", "2/2"), changed: shard("new", "2/2") });
+  expect(quorate(["merge", "first", "same"], { cwd }).status).toBe(1);
+  expect(quorate(["merge", "first", "changed"], { cwd }).status).toBe(64);
+});

@@ -21,7 +21,7 @@ import type { CellReport, CellTask, ScenarioReference } from "../search/search-t
 import { jobsOf, type Shard } from "../shards/shard.ts";
 import { shardJson } from "../shards/shard-file.ts";
 import { complain, drawingOf } from "../terminal.ts";
-import { isCovered, type LoadedCode, watchLoadedCode } from "../user-files/late-code.ts";
+import { type LoadedCode, watchLoadedCode } from "../user-files/late-code.ts";
 import { expandWildcards } from "../wildcards.ts";
 
 /** Options of `quorate matrix`. */
@@ -188,10 +188,9 @@ const searchPlaces = async (
       },
     });
   const { interrupted, loaded } = await watchLoadedCode(async () => ({ interrupted: await search() }));
-  const replayIds = places.map(({ subject }) => subject.description.replayId);
-  const cachesFiles = isCovered(loaded, replayIds);
+  // No hash covers all that a user's file may depend on, such as data files and the environment.
   for (const [place, report] of cells)
-    if (given.has(place) && report.verdict !== "unknown" && (cachesFiles || place.subject.reference.kind === "id"))
+    if (given.has(place) && report.verdict !== "unknown" && place.subject.reference.kind === "id")
       cache.set(keyOf(place), { report, seconds: given.get(place)! });
   cache.save();
   if (!interrupted) await nameLoops(cells, code, stepSecondsOf);

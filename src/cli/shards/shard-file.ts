@@ -45,7 +45,7 @@ export const shardJson = (
     search: hashOf([result.kind, shard.count, search]),
     interrupted,
     result,
-    lateCode: [...new Map(loaded.filter(({ kind }) => kind === "late").map((code) => [hashOf(code), code])).values()],
+    lateCode: [...new Map(loaded.map((code) => [hashOf(code), code])).values()],
   };
   return { shard: { ...record, checksum: hashOf(record) } };
 };

@@ -8,6 +8,7 @@ import { readSource, sourceHash } from "../source-hash.ts";
 import { withEsbuild } from "./esbuild-service.ts";
 import { libraryImports, libraryPath } from "./library-imports.ts";
 import { moduleLocations } from "./module-locations.ts";
+import { mayImport } from "./module-path.ts";
 
 /** A user's file and its imports as one ES module for a browser. */
 export interface Bundle {
@@ -78,7 +79,14 @@ export const hashOfProgram = async (path: string, loaded: readonly string[]): Pr
   const known = new Set(await staticFiles(path).catch(() => [path]));
   const read = (files: Iterable<string>) =>
     [...files].filter(isUsersCode).map((file) => readSource(dirname(path), file));
-  const others = read(new Set(loaded.filter((file) => !known.has(file))));
+  // The imports of a required ES module pass no hook.
+  const reached = new Set<string>();
+  for (const file of loaded.filter((one) => !known.has(one) && isUsersCode(one))) {
+    if (!reached.has(file) && mayImport(readSource(dirname(path), file).text))
+      for (const imported of await staticFiles(file).catch(() => [])) reached.add(imported);
+    reached.add(file);
+  }
+  const others = read([...reached].filter((file) => !known.has(file)));
   others.sort((one, other) => (one.name + one.text < other.name + other.text ? -1 : 1));
   return sourceHash([...read(known), ...others]);
 };

@@ -102,11 +102,21 @@ const replicaSettings = async (path: string, simulated: string): Promise<Setting
   };
 };
 
+/** Where Node can't strip types, 0.2.0 runs every .ts file as an ES module, which lacks the names of CommonJS. */
+const commonJsWarning = (path: string, code: string): string | undefined =>
+  !stripsTypes &&
+  path.endsWith(".ts") &&
+  /\b(?:require\(|typeof (?:require|module)\b|__dirname|__filename|module\.exports)/.test(code) &&
+  !code.includes("import.meta")
+    ? `${path} uses names of CommonJS, so it may run differently in replicas of 0.2.0. Use \`import\`, \`export\` and \`import.meta\`.`
+    : undefined;
+
 /** Compiles one file and leaves its imports to Node. */
 export const compileModule = async (path: string, isReplica: boolean): Promise<CompiledModule> => {
   await init;
   const code = await compile(path, {});
-  const { options, banner, warning } = isReplica ? await replicaSettings(path, code) : asTsx;
+  const settings = isReplica ? await replicaSettings(path, code) : asTsx;
+  const { options, banner, warning = isReplica ? commonJsWarning(path, code) : undefined } = settings;
   const mapped = { ...options, sourcemap: "inline" } as const;
   if (await isCommonJs(path, code)) {
     // Where Node can't strip types, 0.2.0 runs every .ts file in strict mode.

@@ -6,8 +6,10 @@ import { builtFile } from "../built-files.ts";
 import { usage } from "../cli-error.ts";
 import { readSource, sourceHash } from "../source-hash.ts";
 import { announceCode } from "./late-code.ts";
+import { libraryPath } from "./library-imports.ts";
 import { loadError } from "./load-error.ts";
 import { callLoader } from "./loader-calls.ts";
+import { mayImport } from "./module-path.ts";
 import { onRequire, registerRequireHooks } from "./require-hooks.ts";
 
 type Exports = { readonly [name: string]: unknown };
@@ -79,7 +81,7 @@ const hashOfRequired = (specifier: string, importer: string): string => {
     if (path.endsWith(".node")) return "native";
     const { text } = readSource(dirname(path), path);
     // This runs inside a timed step, so only ES modules go to the bundler. CommonJS announces its own dependencies.
-    if (!/(?:^|[;}/])\s*(?:import|export)[\s{*"']/m.test(text)) return sourceHash([{ name: "", text }]);
+    if (!mayImport(text)) return sourceHash([{ name: "", text }]);
     callLoader("begin", false);
     return callLoader("hash", path, []);
   } catch {
@@ -95,15 +97,31 @@ const announceLateRequire = (specifier: string, importer: string): void => {
   const folder = dirname(searched.path);
   const portable = (path: string): string => (isAbsolute(path) ? relative(folder, path).replaceAll("\\", "/") : path);
   const name = `"${portable(specifier)}" in ${portable(importer)}`;
-  announceCode({ kind: "late", name, hash: hashOfRequired(specifier, importer) });
+  announceCode({ name, hash: hashOfRequired(specifier, importer) });
+};
+
+/** The files that were required since the present user's file began to load. Undefined before the first one. */
+let required: Set<string> | undefined;
+
+const noteRequire = (specifier: string, importer: string): void => {
+  if (searched !== undefined) return announceLateRequire(specifier, importer);
+  try {
+    required!.add(createRequire(importer).resolve(specifier));
+  } catch {
+    // `require` reports the cause.
+  }
 };
 
 const runAndHash = async (path: string): Promise<UserModule> => {
-  const requiredBefore = new Set(Object.keys(requireCache));
+  if (required === undefined) onRequire(noteRequire);
+  const files = new Set<string>();
+  required = files;
   const namespace = await run(path, false);
-  const required = Object.keys(requireCache).filter((file) => !requiredBefore.has(file));
-  const hash = callLoader("hash", path, required);
-  announceCode({ kind: "entry", name: path, hash });
+  // A module that an earlier file has loaded does not require its dependencies again.
+  for (const file of files)
+    if (libraryPath(file, "") === undefined)
+      for (const { filename } of requireCache[file]?.children ?? []) files.add(filename);
+  const hash = callLoader("hash", path, [...files]);
   return { exports: commonJsExports(path, namespace) ?? namespace, hash };
 };
 
@@ -116,7 +134,6 @@ export const importUserFile = (path: string, shown: string): Promise<UserModule>
     if (searched?.path === real) return modules.get(real)!;
     searched = undefined;
     const module = modules.get(real) ?? (await runAndHash(real));
-    if (modules.size === 0) onRequire(announceLateRequire);
     modules.set(real, module);
     searched = { path: real, seen: new Set() };
     return module;

@@ -2,9 +2,8 @@
 // such code at once, because a worker may end without a report.
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 
-/** Code that a worker loaded: a user's file, or a module that was required after that file had run. */
+/** A module that a worker required after the user's file had run. */
 export interface LoadedCode {
-  readonly kind: "entry" | "late";
   readonly name: string;
   readonly hash: string;
 }
@@ -37,7 +36,3 @@ export const watchLoadedCode = async <Result extends object>(
     channel.close();
   }
 };
-
-/** Whether the hashes in these replay ids cover all loaded code. They don't if a file was edited during the search. */
-export const isCovered = (loaded: readonly LoadedCode[], replayIds: readonly string[]): boolean =>
-  canWatch && loaded.every(({ kind, hash }) => kind === "entry" && replayIds.includes(`file:${hash}`));

@@ -19,6 +19,8 @@ export const isDeclaredModule = (path: string): boolean =>
 export const isCommonJs = async (path: string, code: string): Promise<boolean> => {
   if (parse(code)[1].length > 0) return false;
   if (path.endsWith(".cts")) return true;
+  // CommonJS would refuse these declarations.
+  if (/^(?:const|let) (?:__dirname|__filename|require|module|exports) /m.test(code)) return false;
   const { metafile } = await withEsbuild(({ build }) =>
     build({ stdin: { contents: code }, format: "esm", metafile: true, write: false, logLevel: "silent" }),
   );
