@@ -8,9 +8,13 @@ export interface Source {
   readonly text: string;
 }
 
-/** Reads a source. Its name is relative to `folder`, or to node_modules, whose layout depends on the package manager. */
+/** A name relative to `folder`, or to node_modules, whose layout depends on the package manager. */
+export const sourceName = (folder: string, path: string): string =>
+  relative(folder, path).replaceAll("\\", "/").split("node_modules/").at(-1)!;
+
+/** Reads a source. */
 export const readSource = (folder: string, path: string): Source => ({
-  name: relative(folder, path).replaceAll("\\", "/").split("node_modules/").at(-1)!,
+  name: sourceName(folder, path),
   text: readFileSync(path, "utf8")
     .replace(/^\uFEFF/, "")
     .replaceAll("\r\n", "\n"),

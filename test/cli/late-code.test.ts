@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
+import { hashOfProgram } from "../../src/cli/user-files/build-bundle.ts";
 import { quotingScenario, writeFiles } from "../support/project.ts";
 import { quorate, scratchFolder } from "./command.ts";
 
@@ -45,4 +46,19 @@ export const { words } = createRequire(import.meta.url)("./outer.mjs");`,
   writeFiles(cwd, { first: shard("old", "1/2"), same: shard("old", "2/2"), changed: shard("new", "2/2") });
   expect(quorate(["merge", "first", "same"], { cwd }).status).toBe(1);
   expect(quorate(["merge", "first", "changed"], { cwd }).status).toBe(64);
+});
+
+it("the hash changes if an alias points to another of the loaded files", async () => {
+  const hashWith = (target: string) => {
+    writeFiles(cwd, {
+      "alias/package.json": JSON.stringify({ imports: { "#rule": target } }),
+      "alias/main.js": 'import "./a.js"; import "./b.js"; export * from "#rule";',
+      "alias/a.js": "export const rule = 1;",
+      "alias/b.js": "export const rule = 2;",
+    });
+    return hashOfProgram(join(cwd, "alias/main.js"), []);
+  };
+  const first = await hashWith("./a.js");
+  expect(await hashWith("./b.js")).not.toBe(first);
+  expect(await hashWith("./a.js")).toBe(first);
 });

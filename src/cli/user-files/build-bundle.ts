@@ -4,7 +4,7 @@ import { dirname, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { BuildOptions, Metafile, Platform, Plugin } from "esbuild";
 import { manifestUrl } from "../built-files.ts";
-import { readSource, sourceHash } from "../source-hash.ts";
+import { readSource, sourceHash, sourceName } from "../source-hash.ts";
 import { withEsbuild } from "./esbuild-service.ts";
 import { libraryImports, libraryPath } from "./library-imports.ts";
 import { moduleLocations } from "./module-locations.ts";
@@ -50,21 +50,28 @@ const optionsFor = (path: string, platform: Platform) =>
   }) satisfies BuildOptions;
 
 /** The files of a build, breadth first from its entry. */
-const inputsOf = ({ inputs, outputs }: Metafile, folder: string): readonly string[] => {
+const inputsOf = ({ inputs, outputs }: Metafile): readonly string[] => {
   const names = new Set(Object.values(outputs).flatMap(({ entryPoint }) => entryPoint ?? []));
   for (const name of names) for (const { path } of inputs[name]?.imports ?? []) if (path in inputs) names.add(path);
   // The files that a computed `require` may name are inputs without an importer.
   for (const name of Object.keys(inputs).sort()) names.add(name);
-  return [...names].map((name) => resolve(folder, name.replace(/ with \{.*\}$/, "")));
+  return [...names];
 };
 
-/** A file and all that it imports by literal paths in Node, whether or not those imports run. */
-export const staticFiles = async (path: string): Promise<readonly string[]> => {
+/** `targets` are what aliases and names of packages resolve to, which the sources alone do not show. */
+const staticGraph = async (path: string): Promise<Record<"files" | "targets", readonly string[]>> => {
   const { metafile } = await withEsbuild(({ build }) =>
     build({ ...optionsFor(path, "node"), loader: { ".node": "empty" } }),
   );
-  return inputsOf(metafile, dirname(path));
+  const fileOf = (name: string): string => resolve(dirname(path), name.replace(/ with \{.*\}$/, ""));
+  const names = inputsOf(metafile);
+  const imports = names.flatMap((name) => metafile.inputs[name]?.imports ?? []);
+  const named = imports.filter(({ external, original = "." }) => external !== true && !original.startsWith("."));
+  return { files: names.map(fileOf), targets: named.map((target) => fileOf(target.path)) };
 };
+
+/** A file and all that it imports by literal paths in Node, whether or not those imports run. */
+export const staticFiles = async (path: string): Promise<readonly string[]> => (await staticGraph(path)).files;
 
 /** Native addons differ between platforms, and this package has its own version. */
 const isUsersCode = (path: string): boolean =>
@@ -76,7 +83,8 @@ const isUsersCode = (path: string): boolean =>
 /** The hash of a file, its static imports, and the other files that it loaded when it ran. */
 export const hashOfProgram = async (path: string, loaded: readonly string[]): Promise<string> => {
   // Node runs some programs that the bundler refuses.
-  const known = new Set(await staticFiles(path).catch(() => [path]));
+  const graph = await staticGraph(path).catch(() => ({ files: [path], targets: [] }));
+  const known = new Set(graph.files);
   const read = (files: Iterable<string>) =>
     [...files].filter(isUsersCode).map((file) => readSource(dirname(path), file));
   // The imports of a required ES module pass no hook.
@@ -88,7 +96,10 @@ export const hashOfProgram = async (path: string, loaded: readonly string[]): Pr
   }
   const others = read([...reached].filter((file) => !known.has(file)));
   others.sort((one, other) => (one.name + one.text < other.name + other.text ? -1 : 1));
-  return sourceHash([...read(known), ...others]);
+  const targets = graph.targets
+    .filter(isUsersCode)
+    .map((file) => ({ name: sourceName(dirname(path), file), text: "" }));
+  return sourceHash([...read(known), ...others, ...targets]);
 };
 
 const absoluteMap = (text: string, folder: string): SourceMapPayload => {

@@ -47,7 +47,7 @@ export class CompactedError extends Error {
 
   constructor(oldestRevision: number) {
     super(
-      `the revisions before ${oldestRevision} are already compacted. Read the current keys, and continue from the revision of that read.`,
+      `the revisions before ${oldestRevision} are already compacted, or the cluster was restored. Read the current keys, and continue from the revision of that read.`,
     );
     this.oldestRevision = oldestRevision;
   }
