@@ -15,7 +15,7 @@ describe("a faulty build is found by faults on real processes", () => {
   });
 
   it("one whose leader answers reads when it was deposed", () => {
-    const { status, stdout } = chaos("--seconds", "3", "--seed", "18536", "--broken", "stale-reads", "--json");
+    const { status, stdout } = chaos("--seconds", "120", "--seed", "18536", "--broken", "stale-reads", "--json");
     expect(resultOf(stdout).violations.join("\n")).toContain("the history is not linearizable: get(");
     expect(status).toBe(1);
   });
