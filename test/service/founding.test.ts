@@ -22,7 +22,7 @@ describe("replicas with new data directories", () => {
       }
     };
     await eventually("all have it", () =>
-      [...replicas.servers.values()].every((server) => server.status().applied >= 3),
+      [...replicas.servers.values()].every((server) => server.status().stateSize?.entries === 1),
     );
     await loseTwo();
     for (const id of [0, 1]) await replicas.startOne(id);
@@ -76,7 +76,7 @@ describe("replicas with new data directories", () => {
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
     await client.put("a", "1");
     const late = await replicas.startOne(0);
-    await eventually("the late one has all", () => late.waitsFor === null && late.status().applied >= 3);
+    await eventually("the late one has all", () => late.waitsFor === null && late.status().stateSize?.entries === 1);
     await replicas.stopOne(0);
     loseDisk(replicas, 0);
     await replicas.startOne(0);
