@@ -4,7 +4,9 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { scenarios } from "../../dist/entries/scenarios.js";
 import { hashOf, idle, open, replayedHash } from "./browser.ts";
 
 const types: Record<string, string> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
@@ -44,4 +46,16 @@ it.each([
 it("the built site computes the same run as the command", async () => {
   const page = await open(urlOf("consensus/paxos"));
   expect(await hashOf(page)).toBe(await replayedHash(page));
+});
+
+it("the built site loads at most 250 kB gzipped, and no other scenario", async () => {
+  const page = await open("about:blank", { reducedMotion: "reduce" });
+  const loaded = new Set<string>();
+  page.on("request", (request) => loaded.add(request.url()));
+  await page.goto(urlOf(""));
+  await page.locator("canvas").waitFor();
+  const texts = await Promise.all([...loaded].map(async (file) => (await fetch(file)).text()));
+  const included = scenarios.filter(({ title }) => texts.some((text) => text.includes(title)));
+  expect(included.map(({ id }) => id)).toEqual(["consensus/raft-stale-read"]);
+  expect(texts.reduce((sum, text) => sum + gzipSync(text).length, 0)).toBeLessThan(250_000);
 });

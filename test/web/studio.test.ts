@@ -1,9 +1,7 @@
 import { readFileSync } from "node:fs";
-import { gzipSync } from "node:zlib";
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
-import { scenarios } from "../../dist/entries/scenarios.js";
 import { click, hangMs, hashOf, idle, open, replayedHash, serve, startStudio } from "./browser.ts";
 
 let url: string;
@@ -54,18 +52,6 @@ describe("the story", () => {
 
   it("is served on another port by a second studio", async () => {
     expect(await startStudio()).not.toBe(await startStudio());
-  });
-
-  it("loads at most 250 kB gzipped, and no other scenario", async () => {
-    const page = await open("about:blank", { reducedMotion: "reduce" });
-    const loaded = new Set<string>();
-    page.on("request", (request) => loaded.add(request.url()));
-    await page.goto(url);
-    await page.locator("canvas").waitFor();
-    const texts = await Promise.all([...loaded].map(async (file) => (await fetch(file)).text()));
-    const included = scenarios.filter(({ title }) => texts.some((text) => text.includes(title)));
-    expect(included.map(({ id }) => id)).toEqual(["consensus/raft-stale-read"]);
-    expect(texts.reduce((sum, text) => sum + gzipSync(text).length, 0)).toBeLessThan(250_000);
   });
 });
 
