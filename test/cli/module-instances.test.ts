@@ -132,6 +132,25 @@ describe("a replica's loader", () => {
     expect(messagesOf(asReplica, { ...files, ...esm })).toMatch(/export.*limt/s);
   });
 
+  it("awaits the imports of an ES module that also assigns module.exports", () => {
+    const files = {
+      "main.ts": 'import "./a.ts"; export const result = globalThis.value;',
+      "a.ts":
+        'import { v } from "./b.ts"; globalThis.value = v; if (typeof module !== "undefined") module.exports = v;',
+      "b.ts": "export const v = await 1;",
+    };
+    expect(messagesOf(asReplica, { ...files, ...esm })).toContain("<1>");
+  });
+
+  it.each([
+    ["require('node:os')", false],
+    ["__dirname", !stripsTypes],
+  ])("warns only of CommonJS names that the file does not declare: %s", (use, warns) => {
+    const messages = messagesOf(asReplica, { "main.ts": `${requiring} export const result = Boolean(${use});` });
+    expect(messages).toContain("<true>");
+    expect(messages.includes("uses names of CommonJS")).toBe(warns);
+  });
+
   it("runs no file as the main module, and warns of a renamed class", () => {
     const messages = messagesOf(asReplica, {
       "main.ts":

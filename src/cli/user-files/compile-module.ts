@@ -1,8 +1,8 @@
 import { dirname } from "node:path";
-import { type ImportSpecifier, init, parse } from "es-module-lexer";
+import { init } from "es-module-lexer";
 import type { BuildOptions } from "esbuild";
 import { withEsbuild } from "./esbuild-service.ts";
-import { isCommonJs, isDeclaredModule } from "./module-format.ts";
+import { declaredCommonJsNames, isCommonJs, isDeclaredModule, staticImports } from "./module-format.ts";
 
 /** One source file as JavaScript that Node can run. */
 export interface CompiledModule {
@@ -24,9 +24,6 @@ const commonJsNames = {
   require: "$require$",
 };
 const requireBanner = 'var $require$ = globalThis.process.getBuiltinModule("module").createRequire(import.meta.url);';
-
-/** The `import` and `export … from` statements of JavaScript. */
-export const staticImports = (code: string): readonly ImportSpecifier[] => parse(code)[0].filter(({ d }) => d === -1);
 
 const compile = async (path: string, options: BuildOptions): Promise<string> => {
   const { outputFiles } = await withEsbuild(({ build }) =>
@@ -102,12 +99,17 @@ const replicaSettings = async (path: string, simulated: string): Promise<Setting
   };
 };
 
+const usesCommonJsNames = (code: string): boolean => {
+  const used = code.match(
+    /\b(?:require(?=\()|(?<=typeof )(?:require|module)\b|__dirname|__filename|module(?=\.exports))/g,
+  );
+  const declared = declaredCommonJsNames(code);
+  return used?.some((name) => !declared.includes(name)) ?? false;
+};
+
 /** Where Node can't strip types, 0.2.0 runs every .ts file as an ES module, which lacks the names of CommonJS. */
 const commonJsWarning = (path: string, code: string): string | undefined =>
-  !stripsTypes &&
-  path.endsWith(".ts") &&
-  /\b(?:require\(|typeof (?:require|module)\b|__dirname|__filename|module\.exports)/.test(code) &&
-  !code.includes("import.meta")
+  !stripsTypes && path.endsWith(".ts") && usesCommonJsNames(code)
     ? `${path} uses names of CommonJS, so it may run differently in replicas of 0.2.0. Use \`import\`, \`export\` and \`import.meta\`.`
     : undefined;
 

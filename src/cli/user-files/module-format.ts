@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { parse } from "es-module-lexer";
+import { type ImportSpecifier, parse } from "es-module-lexer";
 import { readSource } from "../source-hash.ts";
 import { withEsbuild } from "./esbuild-service.ts";
 
@@ -11,16 +11,25 @@ const packageType = (folder: string): unknown => {
   return dirname(folder) === folder ? undefined : packageType(dirname(folder));
 };
 
+/** The `import` and `export … from` statements of JavaScript. */
+export const staticImports = (code: string): readonly ImportSpecifier[] => parse(code)[0].filter(({ d }) => d === -1);
+
 /** Whether a file's extension or package.json says that it is an ES module. */
 export const isDeclaredModule = (path: string): boolean =>
   path.endsWith(".mts") || (!path.endsWith(".cts") && packageType(dirname(path)) === "module");
+
+/** The names of CommonJS that compiled code declares itself, as in `const require = createRequire(…)`. */
+export const declaredCommonJsNames = (code: string): readonly string[] =>
+  code.match(/(?<=^(?:const|let) )(?:__dirname|__filename|require|module|exports)(?= )/gm) ?? [];
 
 /** Whether a file with this compiled code is CommonJS. As in 0.2.0, `module.exports` works in any type of package. */
 export const isCommonJs = async (path: string, code: string): Promise<boolean> => {
   if (parse(code)[1].length > 0) return false;
   if (path.endsWith(".cts")) return true;
   // CommonJS would refuse these declarations.
-  if (/^(?:const|let) (?:__dirname|__filename|require|module|exports) /m.test(code)) return false;
+  if (declaredCommonJsNames(code).length > 0) return false;
+  // As calls of `require`, its imports could not use top-level `await`.
+  if (isDeclaredModule(path) && staticImports(code).length > 0) return false;
   const { metafile } = await withEsbuild(({ build }) =>
     build({ stdin: { contents: code }, format: "esm", metafile: true, write: false, logLevel: "silent" }),
   );

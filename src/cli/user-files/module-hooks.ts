@@ -1,12 +1,14 @@
 // Node links and runs a user's modules, so each has one instance. These hooks add what tsx adds. They have their own
 // thread, which keeps the timers that a simulation forbids.
+
 import { isBuiltin, type LoadHook, type ResolveFnOutput, type ResolveHook } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { init } from "es-module-lexer";
 import { hashOfProgram, staticFiles } from "./build-bundle.ts";
-import { type CompiledModule, compileModule, staticImports, unusedScheme } from "./compile-module.ts";
+import { type CompiledModule, compileModule, unusedScheme } from "./compile-module.ts";
 import { isLibraryName, libraryPath } from "./library-imports.ts";
 import { callScheme, decodeCall, encodeCall, type LoaderCalls } from "./loader-calls.ts";
+import { staticImports } from "./module-format.ts";
 import { isInPackage, needsCompiler } from "./module-path.ts";
 import { importedNames, inlineModule, isScript, withNames } from "./named-imports.ts";
 import { type ModuleGraph, possibleTypes, withTypes } from "./reexported-types.ts";

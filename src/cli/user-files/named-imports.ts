@@ -1,7 +1,8 @@
 // Node finds only some named exports of CommonJS and none of JSON. With tsx, TypeScript can import all of them.
+
 import { readFileSync } from "node:fs";
 import { parse } from "es-module-lexer";
-import { staticImports } from "./compile-module.ts";
+import { staticImports } from "./module-format.ts";
 
 /** The URL of a module with this code. */
 export const inlineModule = (code: string): string => `data:text/javascript,${encodeURIComponent(code)}`;

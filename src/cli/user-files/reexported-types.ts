@@ -1,7 +1,7 @@
 // A compiler that sees one file keeps `export { Type } from "./a"`, and Node would refuse the missing export.
+
 import { parse } from "es-module-lexer";
-import { staticImports } from "./compile-module.ts";
-import { isDeclaredModule } from "./module-format.ts";
+import { isDeclaredModule, staticImports } from "./module-format.ts";
 import { inlineModule } from "./named-imports.ts";
 
 /** Access to a program's modules by their URLs. */
