@@ -1,6 +1,7 @@
 import type { Bytes, Keys, KeyValueOperation } from "../../state-machines/index.ts";
-import { CommandError, QueryError } from "../service-errors.ts";
+import { CommandError } from "../service-errors.ts";
 import type { RawCalls } from "./store-calls.ts";
+import { failCommand } from "./store-calls.ts";
 import { replyOf } from "./store-errors.ts";
 
 /** After this many conflicts, each attempt takes half as many keys. No new key fits into the range of a single one. */
@@ -30,11 +31,7 @@ export const deleteFirst = async (
   signal: AbortSignal | undefined,
 ): Promise<{ readonly deleted: number; readonly revision: number }> => {
   for (let attempt = 1, wanted = limit; attempt <= attemptsMax; attempt++) {
-    const result = await query({ ...keys, limit: wanted, keysOnly: true }, "linearizable", signal).catch(
-      (error: unknown) => {
-        throw error instanceof QueryError ? new CommandError(error.why, "no") : error;
-      },
-    );
+    const result = await query({ ...keys, limit: wanted, keysOnly: true }, "linearizable", signal).catch(failCommand);
     const read = replyOf("done", result);
     const { entries } = read.response;
     if (entries.length === 0) return { deleted: 0, revision: read.revision };

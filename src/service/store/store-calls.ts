@@ -29,7 +29,8 @@ export type Perform = (
 const enableAttemptsMax = 10;
 const enablePauseMs = 150;
 
-const failCommand = (error: unknown): never => {
+/** Reports the failure of a read that a command needs as a failure of that command, which was not sent. */
+export const failCommand = (error: unknown): never => {
   throw error instanceof QueryError ? new CommandError(error.why, "no") : error;
 };
 
