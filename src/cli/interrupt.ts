@@ -1,18 +1,15 @@
-import { constants } from "node:os";
 import { StopRequest } from "./cluster/stop-request.ts";
 import { exitInterrupted } from "./exit-code.ts";
+import { exitCodeOfSignal, stopSignals } from "./signals.ts";
 
 /** Time for a search to return its results after it was asked to stop. */
 const graceMs = 3_000;
-
-/** The signals that ask a command to stop. */
-export const stopSignals: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP"];
 
 let interruptedBy: NodeJS.Signals = "SIGINT";
 
 /** Makes the exit code of an interrupted search 128 plus the number of its signal, as if that had ended the process. */
 export const withSignalNumber = (exitCode: number): number =>
-  exitCode === exitInterrupted ? 128 + constants.signals[interruptedBy] : exitCode;
+  exitCode === exitInterrupted ? exitCodeOfSignal(interruptedBy) : exitCode;
 
 /**
  * Asks a search to stop and return its results: on a signal, or if the npx that started it is gone. A second Ctrl-C, or no

@@ -1,9 +1,9 @@
 import { rmSync, statSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
-import { constants } from "node:os";
 import { nodeFiles } from "../../node/index.ts";
 import { missing, usage } from "../cli-error.ts";
 import { checkOutputFile } from "../output-file.ts";
+import { exitCodeOfSignal, stopSignals } from "../signals.ts";
 
 /** A sink with back-pressure: `write` resolves when it can take more. */
 export interface Output {
@@ -18,8 +18,6 @@ export const standardOutput: Output = {
       else process.stdout.once("drain", resolve);
     }),
 };
-
-const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 const isOther = (path: string): boolean => {
   const stats = statSync(path, { throwIfNoEntry: false });
@@ -46,7 +44,7 @@ export const writeNewFile = async <T>(path: string, write: (output: Output) => P
   const removeIt = (): void => rmSync(unfinished, { force: true });
   const interrupted = (signal: NodeJS.Signals): never => {
     removeIt();
-    process.exit(128 + constants.signals[signal]);
+    process.exit(exitCodeOfSignal(signal));
   };
   for (const signal of stopSignals) process.once(signal, interrupted);
   let file: FileHandle | null = null;

@@ -1,10 +1,9 @@
 import { spawn } from "node:child_process";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
-import { constants } from "node:os";
 import { exitCodeOf } from "../exit-code.ts";
-import { stopSignals } from "../interrupt.ts";
 import { writeJunit } from "../junit.ts";
 import type { OutputFlags } from "../presentation.ts";
+import { exitCodeOfSignal, stopSignals } from "../signals.ts";
 import { print, printJson, terminalOf } from "../terminal.ts";
 import { markOf } from "../verdict-text.ts";
 import { historyFileOf } from "./read-history-files.ts";
@@ -96,7 +95,7 @@ export const checkLargeHistory = async (
   // When the system runs out of memory, it kills the process that uses the most.
   if (signal !== "SIGKILL" && !outOfMemory.test(text)) {
     process.stderr.write(text);
-    return code ?? 128 + constants.signals[signal!];
+    return code ?? exitCodeOfSignal(signal!);
   }
   const reason = `the heap of ${megabytes} MB is too small for this history: split it by key or by time, or check a weaker model`;
   if (json === true) printJson({ verdict: "unknown", reason });

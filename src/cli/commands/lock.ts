@@ -40,7 +40,7 @@ const hold = async (
     finished = await runGuarded(
       command,
       { QUORATE_TOKEN: `${token}`, QUORATE_LEASE: `${lease}`, QUORATE_LOCK_KEY: key },
-      signal,
+      { signal, lockLost: held.signal },
     );
   else {
     print(json === true ? JSON.stringify({ token, lease, key }) : `acquired with token ${token}`);

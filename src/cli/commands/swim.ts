@@ -5,7 +5,7 @@ import { type Belief, isMember, type MemberStatus, type SwimMessage, swim } from
 import { CliError } from "../cli-error.ts";
 import { StopRequest } from "../cluster/stop-request.ts";
 import { exitUnavailable } from "../exit-code.ts";
-import { stopSignals } from "../interrupt.ts";
+import { stopSignals } from "../signals.ts";
 import { beliefTable } from "../swim/belief-table.ts";
 import { openSwimSocket } from "../swim/swim-socket.ts";
 import { complain, print, printJson, terminalOf } from "../terminal.ts";

@@ -28,6 +28,7 @@ import { startCommandOf } from "../cluster/start-command.ts";
 import { StopRequest } from "../cluster/stop-request.ts";
 import { exitUnavailable } from "../exit-code.ts";
 import { sayFailure } from "../say-failure.ts";
+import { stopSignals } from "../signals.ts";
 import { studioPort } from "../studio-port.ts";
 import { startStudio } from "../studio-server.ts";
 import { complain, counted, type Paint, print, printJson, terminalOf, wrapText } from "../terminal.ts";
@@ -288,7 +289,7 @@ const serveStudio = async (): Promise<Server> => {
 /** Runs the replicas of a cluster until it receives a request to stop. */
 const run = async (cluster: LocalCluster, flags: UpFlags): Promise<number> => {
   const processes = processesOf(cluster, flags.restart === true);
-  using stop = new StopRequest(["SIGINT", "SIGTERM", "SIGHUP"]);
+  using stop = new StopRequest(stopSignals);
   // The timer also keeps this process alive when every replica was killed and restarted by hand.
   let studio: Server | undefined;
   const daily = setInterval(() => void renew(cluster), dayMs);

@@ -59,10 +59,10 @@ export class ProcessTree {
     for (let kills = 0; kills < killsMax && this.signal("SIGKILL"); kills++) await sleep(pollMs);
   }
 
-  /** Waits until all processes have ended, or their time to clean up is over. */
-  async grace(): Promise<void> {
+  /** Waits until all processes have ended, their time to clean up is over, or `cancel` is aborted. */
+  async grace(cancel?: AbortSignal): Promise<void> {
     const dueMs = performance.now() + graceMs;
-    while (performance.now() < dueMs && this.signal(0)) await sleep(pollMs);
+    while (performance.now() < dueMs && cancel?.aborted !== true && this.signal(0)) await sleep(pollMs);
   }
 
   /** Parents come first: a shell that saw its child end would begin the next step. */

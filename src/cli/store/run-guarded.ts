@@ -2,16 +2,14 @@ import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process"
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
-import { constants } from "node:os";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { onAbort } from "../../node/abort-actions.ts";
 import { builtFile } from "../built-files.ts";
 import { missing } from "../cli-error.ts";
+import { exitCodeOfSignal } from "../signals.ts";
 import { ProcessTree } from "./process-tree.ts";
 
-/** Shells report death by a signal as this plus its number. */
-const signalBase = 128;
 /** Ctrl-C and service managers signal the command too, and its exit may be noticed this long before the signal. */
 const signalDelayMsMax = 500;
 const suspendingSignals = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
@@ -57,7 +55,14 @@ const suspendTogether = (tree: ProcessTree): Disposable => {
   };
 };
 
-const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, signal: AbortSignal): Promise<number> => {
+/** The reasons to stop a command. */
+export interface Guards {
+  /** Aborted for any reason, a lost lock included. */
+  readonly signal: AbortSignal;
+  readonly lockLost: AbortSignal;
+}
+
+const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, { signal, lockLost }: Guards): Promise<number> => {
   using _suspension = suspendTogether(tree);
   let terminated: Promise<void> | undefined;
   let isInterrupted = false;
@@ -67,7 +72,7 @@ const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, signal: AbortS
   process.prependOnceListener("SIGINT", onInterrupt);
   const terminate = (): void => {
     // Ctrl-C has reached the command too. SIGTERM would cut off the clean-up that it has begun.
-    terminated ??= isInterrupted ? tree.grace().then(() => tree.terminate()) : tree.terminate();
+    terminated ??= isInterrupted ? tree.grace(lockLost).then(() => tree.terminate()) : tree.terminate();
   };
   const forget = onAbort(signal, terminate);
   if (signal.aborted) terminate();
@@ -83,7 +88,7 @@ const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, signal: AbortS
   forget();
   process.off("SIGINT", onInterrupt);
   await terminated;
-  return code ?? signalBase + constants.signals[killedBy];
+  return code ?? exitCodeOfSignal(killedBy);
 };
 
 /** A command that has exited. */
@@ -97,9 +102,9 @@ export interface FinishedCommand {
 export const runGuarded = async (
   command: readonly string[],
   env: NodeJS.ProcessEnv,
-  signal: AbortSignal,
+  guards: Guards,
 ): Promise<FinishedCommand> => {
-  signal.throwIfAborted();
+  guards.signal.throwIfAborted();
   // The name is unique, so that a command under two locks has both markers.
   const marker = `QUORATE_RUN_${randomBytes(8).toString("hex")}`;
   const watchdog = await start([process.execPath, fileURLToPath(builtFile("cli/store/watchdog.js")), marker], {
@@ -117,7 +122,7 @@ export const runGuarded = async (
     });
     watchdog.stdin!.write(`${child.pid}`);
     const tree = new ProcessTree(child.pid!, marker);
-    return { exitCode: await exitCodeOf(child, tree, signal), tree };
+    return { exitCode: await exitCodeOf(child, tree, guards), tree };
   } finally {
     watchdog.kill("SIGKILL");
   }
