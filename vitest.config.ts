@@ -6,14 +6,14 @@ const isCampaign = process.env["QUORATE_CAMPAIGN"] === "1";
 const long = isCampaign ? [] : ["**/*.long.test.ts"];
 
 const commands = [
-  "test/*.test.ts",
-  "test/{cli,conformance,determinism}/**/*.test.ts",
-  "src/{cli,service}/**/*.test.ts",
+  "test/repository/*.test.ts",
+  "test/{e2e/cli,conformance,determinism}/**/*.test.ts",
+  "src/{cli,wire,client,server}/**/*.test.ts",
 ];
 
 /** Files share their modules, and Node itself loads the build: loading both for each file would take minutes. */
 const withProcesses = {
-  exclude: ["test/gates/**", "test/web/**", ...long],
+  exclude: ["test/repository/gates/**", "test/web/**", ...long],
   pool: "forks" as const,
   isolate: false,
   server: { deps: { external: [/[\\/]dist[\\/]/] } },
@@ -30,7 +30,7 @@ export default defineConfig({
         test: {
           name: "pure",
           include: ["src/**/*.test.ts"],
-          exclude: ["src/{node,cli,service}/**", ...long],
+          exclude: ["src/{host,wire,client,server,cli}/**", ...long],
           setupFiles: ["test/support/fast-check-seed.ts"],
           pool: "forks",
           experimental: { viteModuleRunner: false, nodeLoader: false },
@@ -65,7 +65,7 @@ export default defineConfig({
         test: {
           ...withProcesses,
           name: "processes",
-          include: ["test/**/*.test.ts", "src/node/**/*.test.ts"],
+          include: ["test/**/*.test.ts", "src/host/**/*.test.ts"],
           exclude: [...withProcesses.exclude, ...commands],
           maxWorkers: 1,
           sequence: { groupOrder: 2 },

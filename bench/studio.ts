@@ -86,7 +86,7 @@ const firstFrame = async (page: Page): Promise<readonly Measurement[]> => {
   await page.locator("canvas.diagram").waitFor();
   const runMs = performance.now() - start;
   const firstMs = Number(await page.evaluate('performance.getEntriesByType("paint").at(-1).startTime'));
-  const site = new URL("../../scripts/site.mjs", import.meta.url).href;
+  const site = new URL("../../scripts/build/site.mjs", import.meta.url).href;
   const { firstFrameBytes } = (await import(site)) as { readonly firstFrameBytes: () => number };
   return [
     {

@@ -1,4 +1,4 @@
-// `npm run bench [-- --parts NAME,…] [--json|--markdown]`: the tables of README.md and docs/performance.md. Other options,
+// `npm run bench [-- --parts NAME,…] [--json|--markdown]`: the tables of README.md and docs/reference/performance.md. Other options,
 // such as `--etcd PATH`, go to the benches.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";

@@ -1,9 +1,9 @@
 // `npm run bench -- NAME …`: compiles bench/ and runs one of its files in a process of its own, outside the test runner,
-// whose module wrapper would halve the figures. Without a name it measures all that docs/performance.md shows.
+// whose module wrapper would halve the figures. Without a name it measures all that docs/reference/performance.md shows.
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { compile, ensureReady, refuse, root } from "./setup.mjs";
+import { compile, ensureReady, refuse, root } from "./build/setup.mjs";
 
 const folder = join(root, "bench");
 const names = existsSync(folder) ? readdirSync(folder).flatMap((file) => /^([a-z-]+)\.ts$/.exec(file)?.[1] ?? []) : [];

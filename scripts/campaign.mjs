@@ -3,7 +3,7 @@
 // `npm run campaign -- tests|chaos` runs one part; `--chaos-seconds N` says how long faults occur.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { ensureReady, refuse, root } from "./setup.mjs";
+import { ensureReady, refuse, root } from "./build/setup.mjs";
 
 const parts = ["tests", "chaos"];
 const args = process.argv.slice(2);

@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ensureInstalled, ensureNode, root } from "./setup.mjs";
+import { ensureInstalled, ensureNode, root } from "./build/setup.mjs";
 
 ensureNode();
 ensureInstalled();

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { compile, ensureInstalled, ensureNode, refuse, root } from "./setup.mjs";
+import { compile, ensureInstalled, ensureNode, refuse, root } from "./build/setup.mjs";
 
 const folders = process.argv.slice(2);
 if (folders.length === 0) refuse(64, "name at least one folder: npm run quick -- src/textbook/links");

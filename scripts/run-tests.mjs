@@ -2,7 +2,7 @@
 // mostly wait. Their output follows at the end.
 import { spawn } from "node:child_process";
 import { join } from "node:path";
-import { root } from "./setup.mjs";
+import { root } from "./build/setup.mjs";
 
 const run = (projects, stdio) =>
   spawn(

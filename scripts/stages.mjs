@@ -1,7 +1,7 @@
 // Runs named stages one after the other, prints the time of each, and stops at the first that fails.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { build, compile, ensureInstalled, ensureNode, refuse, root } from "./setup.mjs";
+import { build, compile, ensureInstalled, ensureNode, refuse, root } from "./build/setup.mjs";
 
 const bin = (...path) => join(root, "node_modules", ...path);
 const node = (...args) => spawnSync(process.execPath, args, { cwd: root, stdio: "inherit" }).status === 0;
@@ -22,7 +22,7 @@ export const stages = [
   },
   {
     name: "style",
-    run: () => node("--import", "tsx", "scripts/check-style.ts"),
+    run: () => node("--import", "tsx", "scripts/gates/check-style.ts"),
     remedy: "each line above names the place and the rule of CONTRIBUTING.md.",
   },
   {
@@ -35,8 +35,12 @@ export const stages = [
     run: () => node(bin("typedoc", "bin", "typedoc"), "--emit", "none", "--logLevel", "Warn"),
     remedy: "give each export named above a docstring.",
   },
-  { name: "api", run: () => node("scripts/api.mjs", "--check"), remedy: "" },
-  { name: "package", run: () => node("scripts/package.mjs"), remedy: "the shape of the package is wrong, see above." },
+  { name: "api", run: () => node("scripts/gates/api.mjs", "--check"), remedy: "" },
+  {
+    name: "package",
+    run: () => node("scripts/gates/package.mjs"),
+    remedy: "the shape of the package is wrong, see above.",
+  },
   { name: "tests", run: () => node("scripts/run-tests.mjs"), remedy: "" },
 ];
 

@@ -1,6 +1,6 @@
 // `npm start`: sets the clone up and runs `quorate up` in this very process, so that Ctrl-C and the exit code need no
 // forwarding.
-import { ensureReady, refuse } from "./setup.mjs";
+import { ensureReady, refuse } from "./build/setup.mjs";
 
 const parent = process.ppid;
 ensureReady();

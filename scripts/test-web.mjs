@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { ensureReady, refuse, root } from "./setup.mjs";
+import { ensureReady, refuse, root } from "./build/setup.mjs";
 
 const usual = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
 const candidates = process.env.CHROMIUM ? [process.env.CHROMIUM] : usual;

@@ -39,7 +39,7 @@ const ratio = (
   peer: string,
 ): Pick<Measurement, "measured" | "unit" | "beside"> =>
   ours === undefined || theirs === undefined
-    ? { measured: null, unit: "×", beside: `needs ${peer}: see docs/performance.md` }
+    ? { measured: null, unit: "×", beside: `needs ${peer}: see docs/reference/performance.md` }
     : { measured: ours / theirs, unit: "×", beside: `${figure(ours)}; ${peer}: ${figure(theirs)}` };
 
 /** Puts of the shared client, beside peers that have no client. */

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { KeyValueClient } from "quorate/client";
 import { makeLocalCluster } from "quorate/node";
-import { readClusterFile, replicaNodeOptions } from "#service";
+import { readClusterFile, replicaNodeOptions } from "#internals";
 import { cpuSeconds, end, start } from "./processes.ts";
 
 /** How the replicas agree. */

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { KeyValueClient } from "quorate/client";
 import { makeLocalCluster } from "quorate/node";
-import { type ClusterFile, readClusterFile, replicaNodeOptions } from "#service";
+import { type ClusterFile, readClusterFile, replicaNodeOptions } from "#internals";
 import { load } from "./load.ts";
 import { cpuSeconds, end, start } from "./processes.ts";
 import { bring, folderBytes, readFolder } from "./restart.ts";

@@ -1,4 +1,4 @@
-/** A row of docs/performance.md. Each bench lists its own under `measurements` in its JSON. */
+/** A row of docs/reference/performance.md. Each bench lists its own under `measurements` in its JSON. */
 export interface Measurement {
   readonly what: string;
   /** Null if the peer is not on this machine. */
@@ -29,6 +29,6 @@ export const measurementsText = (measurements: readonly Measurement[]): string =
 export const markdownTable = (rows: readonly (readonly string[])[]): string =>
   rows.map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 
-/** Measurements as a table of docs/performance.md. */
+/** Measurements as a table of docs/reference/performance.md. */
 export const measurementsMarkdown = (measurements: readonly Measurement[]): string =>
   markdownTable([["what", "measured", "figures"], ["---", "---:", "---"], ...measurements.map(cellsOf)]);

@@ -1,5 +1,5 @@
 import type { Outcome } from "../check/index.ts";
-import type { BoundedSystem, BoundsCell } from "../lab/bounds.ts";
+import type { BoundedSystem, BoundsCell } from "../lab/catalog/bounds.ts";
 import { commandText } from "./scenario-text.ts";
 import type { CellReport } from "./search/search-task.ts";
 import { counted, type Terminal, wrapText } from "./terminal.ts";

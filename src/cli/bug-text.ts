@@ -1,4 +1,4 @@
-import type { ChangedRule, KnownBug } from "../lab/bugs.ts";
+import type { ChangedRule, KnownBug } from "../lab/catalog/bugs.ts";
 import type { BugReport } from "./search/bugs.ts";
 import { type Terminal, wrapText } from "./terminal.ts";
 

@@ -1,4 +1,4 @@
-import { errorText } from "../node/error-text.ts";
+import { errorText } from "../host/error-text.ts";
 import { exitFault, exitMissing, exitStorage, exitUnavailable, exitUsage } from "./exit-code.ts";
 
 /** Ends the command with one sentence and an exit code. */

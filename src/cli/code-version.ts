@@ -9,6 +9,7 @@ import { readSource, sourceHash } from "./source-hash.ts";
  */
 export const codeParts: readonly string[] = [
   "check",
+  "consensus",
   "cli/search/forbidden-globals.ts",
   "cli/search/load-scenario.ts",
   "cli/search/mutants.ts",
@@ -41,12 +42,11 @@ export const codeParts: readonly string[] = [
   "explore",
   "lab",
   "model",
-  "pbft",
-  "raft",
+  "replication",
   "simulate",
-  "state-machines",
+  "store",
   "textbook",
-  "trace/counted-events.ts",
+  "trace/view/counted-events.ts",
 ];
 
 const isCode = (name: string): boolean => name.endsWith(".ts") && !/\.test(-d)?\.ts$/.test(name);
@@ -56,7 +56,7 @@ const modulesIn = (path: string): string[] => {
   if (!statSync(path).isDirectory()) return [path];
   return readdirSync(path).flatMap((name) => {
     const inside = join(path, name);
-    if (name === "testing") return [];
+    if (name === "test-support") return [];
     return statSync(inside).isDirectory() || isCode(name) ? modulesIn(inside) : [];
   });
 };

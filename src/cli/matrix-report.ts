@@ -1,5 +1,5 @@
 import { worst } from "../check/index.ts";
-import { isClaimed } from "../lab/claimed-models.ts";
+import { isClaimed } from "../lab/catalog/claimed-models.ts";
 import type { TestCase } from "./junit.ts";
 import { evidence, type MatrixBlock, matrixMarkdown, matrixText } from "./matrix-table.ts";
 import type { Presentation } from "./presentation.ts";

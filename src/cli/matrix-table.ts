@@ -1,4 +1,4 @@
-import { type Claim, claimedModels, describeStep, isClaimed } from "../lab/claimed-models.ts";
+import { type Claim, claimedModels, describeStep, isClaimed } from "../lab/catalog/claimed-models.ts";
 import { describeModel, type SystemModel } from "../model/index.ts";
 import type { CellReport } from "./search/search-task.ts";
 import { modelText } from "./search-head.ts";

@@ -1,4 +1,4 @@
-import { type SearchedStep, weakestOf } from "../lab/minimum-models.ts";
+import { type SearchedStep, weakestOf } from "../lab/catalog/minimum-models.ts";
 import { commandText } from "./scenario-text.ts";
 import type { CellReport } from "./search/search-task.ts";
 import { counted, type Terminal, wrapText } from "./terminal.ts";

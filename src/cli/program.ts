@@ -1,8 +1,8 @@
 import { Argument, Command, Option } from "commander";
 import { networkModels, nodeModels, timingModels } from "../model/index.ts";
-import { packageVersion } from "../service/package-version.ts";
-import { dialDefinitions, dialNames } from "../simulate/dials.ts";
+import { dialDefinitions, dialNames } from "../simulate/scenario/dials.ts";
 import { exportFormats } from "../trace/index.ts";
+import { packageVersion } from "../wire/package-version.ts";
 import { addClusterCommands } from "./cluster-program.ts";
 import {
   exitCodes,

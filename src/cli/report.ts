@@ -1,5 +1,5 @@
+import { shellWord } from "../host/shell-word.ts";
 import { describe } from "../model/index.ts";
-import { shellWord } from "../node/shell-word.ts";
 import { sentenceOf } from "../trace/index.ts";
 import { bugText } from "./bug-text.ts";
 import type { TestCase } from "./junit.ts";

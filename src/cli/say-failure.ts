@@ -1,4 +1,4 @@
-import { packageVersion } from "../service/package-version.ts";
+import { packageVersion } from "../wire/package-version.ts";
 import { failureOf } from "./cli-error.ts";
 import { exitFault } from "./exit-code.ts";
 import { complain } from "./terminal.ts";

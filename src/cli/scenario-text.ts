@@ -1,5 +1,5 @@
-import { bugsOf } from "../lab/bugs.ts";
-import { claimedModels } from "../lab/claimed-models.ts";
+import { bugsOf } from "../lab/catalog/bugs.ts";
+import { claimedModels } from "../lab/catalog/claimed-models.ts";
 import { findScenario } from "../lab/index.ts";
 import { dialDefinitions, type ParameterDefinition } from "../simulate/index.ts";
 import { rangeOf } from "./parameter-range.ts";

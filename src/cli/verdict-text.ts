@@ -1,5 +1,5 @@
 import type { Outcome, Strength, Verdict } from "../check/index.ts";
-import { propertyNames } from "../lab/property-names.ts";
+import { propertyNames } from "../lab/catalog/property-names.ts";
 import { counted, escapeControls, type Style, type Terminal, wrapText } from "./terminal.ts";
 
 const marks: { readonly [K in Outcome]: string } = { holds: "✔", violated: "✘", unknown: "?" };

@@ -314,7 +314,7 @@ export {
   oneVote,
   raftProperties,
   stateMachineSafety,
-} from "../raft/invariants/figure-3.ts";
+} from "../consensus/raft/verification/invariants/figure-3.ts";
 export {
   committedAgree,
   committedOnQuorum,
@@ -322,15 +322,19 @@ export {
   leaderIsAhead,
   raftInvariants,
   readsAreFresh,
-} from "../raft/invariants/log-safety.ts";
+} from "../consensus/raft/verification/invariants/log-safety.ts";
 export {
   configurationFromLog,
   indicationsAreCurrent,
   membershipInvariants,
   oneChangeAtATime,
   snapshotHasConfiguration,
-} from "../raft/invariants/membership.ts";
-export { leaderAsWished, membersAsWished, nothingTakenInTransfer } from "../raft/invariants/operator-requests.ts";
+} from "../consensus/raft/verification/invariants/membership.ts";
+export {
+  leaderAsWished,
+  membersAsWished,
+  nothingTakenInTransfer,
+} from "../consensus/raft/verification/invariants/operator-requests.ts";
 
 // Properties of replicated services.
 
@@ -340,7 +344,7 @@ export {
   noAlarm,
   outcomesAreTrue,
   sameStateAtIndex,
-} from "../state-machines/properties.ts";
+} from "../replication/verification/properties.ts";
 
 // The same properties, checked on a saved trace.
 

@@ -4,8 +4,8 @@
 
 // The key-value store.
 
-export { type BytesLike, type Entry, KeyValueClient, KeyValueError, type RangeOptions } from "../service/index.ts";
-export type { KeyValueRefusal } from "../state-machines/key-value/index.ts";
+export { type BytesLike, type Entry, KeyValueClient, KeyValueError, type RangeOptions } from "../client/index.ts";
+export type { KeyValueRefusal } from "../store/index.ts";
 
 // Transactions, watches, leases, locks and elections.
 
@@ -34,7 +34,7 @@ export {
   type WatchBatch,
   type WatchEvent,
   type WatchOptions,
-} from "../service/index.ts";
+} from "../client/index.ts";
 
 // Any replicated service.
 
@@ -46,17 +46,18 @@ export {
   connect,
   type MembersChange,
   ServiceConnection,
-} from "../service/index.ts";
-export type { Consistency } from "../state-machines/index.ts";
+} from "../client/index.ts";
+export type { Consistency } from "../replication/index.ts";
 
 // The file that says where the replicas are.
 
-export { type ClusterFile, type ClusterMember, readClusterFile } from "../service/index.ts";
+export { type ClusterFile, type ClusterMember, readClusterFile } from "../wire/index.ts";
 
 // Errors, and what they say about the command.
 
-export { ArgumentError } from "../model/argument-error.ts";
-export { ClientClosedError, CommandError, ConfigurationError, OperatorError, QueryError } from "../service/index.ts";
-export type { CommandFailure, Happened, QueryFailure } from "../state-machines/index.ts";
+export { ClientClosedError, CommandError, OperatorError, QueryError } from "../client/index.ts";
+export { ArgumentError } from "../model/arguments/argument-error.ts";
+export type { CommandFailure, Happened, QueryFailure } from "../replication/index.ts";
+export { ConfigurationError } from "../wire/index.ts";
 
 export * from "./released/client.ts";

@@ -16,7 +16,7 @@ export {
   type StateMachine,
   type StateSize,
   type Turn,
-} from "../state-machines/index.ts";
+} from "../replication/index.ts";
 
 // The key-value store.
 
@@ -41,7 +41,7 @@ export {
   type RangeRequest,
   type RangeResponse,
   type SortTarget,
-} from "../state-machines/key-value/index.ts";
+} from "../store/index.ts";
 
 // A replicated service: a state machine above a replicated log.
 
@@ -57,7 +57,7 @@ export {
   type ServiceReplica,
   type ServiceRules,
   type SessionLimits,
-} from "../state-machines/index.ts";
+} from "../replication/index.ts";
 
 // The client's side: sessions, retries, outcomes.
 
@@ -74,6 +74,6 @@ export {
   type ServiceClientRules,
   type ServiceMessage,
   serviceClient,
-} from "../state-machines/index.ts";
+} from "../replication/index.ts";
 
 export * from "./released/machines.ts";

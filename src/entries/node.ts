@@ -8,26 +8,28 @@ export {
   type AnyService,
   eventText,
   type ReplicaEvent,
-  type ReplicaReport,
   ReplicaServer,
   type ReplicaServerOptions,
   type ServedService,
-} from "../service/index.ts";
-export { type ServeOptions, serve } from "../service/serve.ts";
+} from "../server/index.ts";
+export { type ServeOptions, serve } from "../server/serve.ts";
+export type { ReplicaReport } from "../wire/index.ts";
 
 // The configuration of a replica, and clusters on one computer.
 
 export {
-  ConfigurationError,
   type LocalCluster,
   type LocalClusterOptions,
   type MemberAddresses,
   makeLocalCluster,
-  memberMax,
   type ReplicaConfiguration,
   readLocalCluster,
   readReplicaConfiguration,
-} from "../service/index.ts";
+} from "../server/index.ts";
+export {
+  ConfigurationError,
+  memberMax,
+} from "../wire/index.ts";
 
 // Hosts: a durable one, and one without a disk log.
 
@@ -46,7 +48,7 @@ export {
   type SessionNews,
   type StorageOptions,
   type TransportLimits,
-} from "../node/index.ts";
+} from "../host/index.ts";
 
 // Data directories.
 
@@ -59,7 +61,7 @@ export {
   nodeFiles,
   type ReadLogOptions,
   readLog,
-} from "../node/index.ts";
+} from "../host/index.ts";
 
 // Certificates.
 
@@ -70,11 +72,10 @@ export {
   issueCertificates,
   readClientCredentials,
   readCredentials,
-} from "../node/index.ts";
+} from "../host/index.ts";
 
 // Errors.
 
-export { ArgumentError } from "../model/argument-error.ts";
 export {
   CertificateError,
   DirectoryLockedError,
@@ -88,6 +89,7 @@ export {
   type RefusalReason,
   StorageError,
   StorageFailedError,
-} from "../node/index.ts";
+} from "../host/index.ts";
+export { ArgumentError } from "../model/arguments/argument-error.ts";
 
 export * from "./released/node.ts";

@@ -386,7 +386,7 @@ export {
   type SnapshotHead,
   type Term,
   type TimeoutNow,
-} from "../raft/index.ts";
+} from "../consensus/raft/index.ts";
 
 // Atomic commit.
 
@@ -429,4 +429,4 @@ export {
   type PbftReplica,
   pbftClient,
   pbftReplica,
-} from "../pbft/index.ts";
+} from "../consensus/pbft/index.ts";

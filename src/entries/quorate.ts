@@ -63,14 +63,14 @@ export {
 
 // Your own state machine, replicated: `serve` runs it, `run` checks it.
 
-export type { StateMachine, Turn } from "../state-machines/index.ts";
+export type { StateMachine, Turn } from "../replication/index.ts";
 export {
   type Replicated,
   type ReplicationRules,
   replicate,
   type ServiceScenario,
-} from "../state-machines/replicate.ts";
-export type { CallMaker, ServiceCall } from "../state-machines/scenarios/service-workload.ts";
+} from "../replication/replicate.ts";
+export type { CallMaker, ServiceCall } from "../replication/verification/service-workload.ts";
 
 // The lab: every scenario and every known bug.
 

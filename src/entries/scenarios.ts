@@ -9,7 +9,12 @@ export { twoGeneralsOf } from "../textbook/generals/two-generals.scenario.ts";
 
 // Scripted scenarios of Raft.
 
-export { type Performance, perform, raftSituations, type Situation } from "../raft/scripted/index.ts";
+export {
+  type Performance,
+  perform,
+  raftSituations,
+  type Situation,
+} from "../consensus/raft/verification/scripted/index.ts";
 
 // Your own state machine, replicated: a service to serve, and a scenario that checks it.
 
@@ -18,5 +23,5 @@ export {
   type ReplicationRules,
   replicate,
   type ServiceScenario,
-} from "../state-machines/replicate.ts";
-export type { CallMaker, ServiceCall } from "../state-machines/scenarios/service-workload.ts";
+} from "../replication/replicate.ts";
+export type { CallMaker, ServiceCall } from "../replication/verification/service-workload.ts";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { prepare, runCampaign } from "../simulate/index.ts";
 import { explore } from "./explore.ts";
 import type { ExploreOptions } from "./explore-options.ts";
-import { smallProtocol } from "./testing/small-protocols.ts";
+import { smallProtocol } from "./test-support/small-protocols.ts";
 
 const seeds = Array.from({ length: 60 }, (_, seed) => seed);
 

@@ -15,7 +15,7 @@ import { drawDiagram } from "../trace/index.ts";
 import { cutsOf } from "./cuts.ts";
 import { explore } from "./explore.ts";
 import type { ExploreOptions } from "./explore-options.ts";
-import { smallProtocol } from "./testing/small-protocols.ts";
+import { smallProtocol } from "./test-support/small-protocols.ts";
 
 const asynchronous: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" };
 

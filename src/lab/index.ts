@@ -1,13 +1,14 @@
-import { pbftMutants } from "../pbft/known-bugs.ts";
-import { pbftScenario } from "../pbft/scenarios/register.ts";
-import { figure2Mutants } from "../raft/figure-2.known-bugs.ts";
-import { raftMutants } from "../raft/known-bugs.ts";
-import { raftScenarios } from "../raft/scenarios/index.ts";
-import { raftCourse } from "../raft/scripted/course/index.ts";
-import { couldTheseLogsBe } from "../raft/scripted/log-picture.ts";
+import { pbftMutants } from "../consensus/pbft/verification/known-bugs.ts";
+import { pbftScenario } from "../consensus/pbft/verification/register.scenario.ts";
+import { figure2Mutants } from "../consensus/raft/verification/figure-2/known-bugs.ts";
+import { raftMutants } from "../consensus/raft/verification/known-bugs.ts";
+import { raftScenarios } from "../consensus/raft/verification/scenarios/index.ts";
+import { raftCourse } from "../consensus/raft/verification/scripted/course/index.ts";
+import { couldTheseLogsBe } from "../consensus/raft/verification/scripted/log-picture.ts";
+import { serviceMutants } from "../replication/verification/known-bugs.ts";
 import type { AnyScenario, Mutant } from "../simulate/index.ts";
-import { serviceMutants } from "../state-machines/known-bugs.ts";
-import { serviceScenarios } from "../state-machines/scenarios/index.ts";
+import { storeMutants } from "../store/verification/known-bugs.ts";
+import { serviceScenarios } from "../store/verification/scenarios.ts";
 import { broadcastMutants, broadcastScenarios } from "../textbook/broadcast/scenarios.ts";
 import { byzantineMutants, byzantineScenarios } from "../textbook/byzantine/scenarios.ts";
 import { clocksMutants } from "../textbook/clocks/known-bugs.ts";
@@ -30,7 +31,7 @@ import { rpcScenarios } from "../textbook/rpc/scenarios.ts";
 import { shardingMutants, shardingScenarios } from "../textbook/sharding/scenarios.ts";
 import { snapshotsMutants, snapshotsScenarios } from "../textbook/snapshots/scenarios.ts";
 import { transactionsMutants, transactionsScenarios } from "../textbook/transactions/scenarios.ts";
-import { replicatedLogScenario } from "./replicated-log.scenario.ts";
+import { replicatedLogScenario } from "./catalog/replicated-log.scenario.ts";
 
 /** The lab: every scenario, in the order of the textbook. */
 export const scenarios: readonly AnyScenario[] = [
@@ -78,6 +79,7 @@ export const mutants: readonly Mutant[] = [
   ...figure2Mutants,
   ...raftMutants,
   ...serviceMutants,
+  ...storeMutants,
   ...byzantineMutants,
   ...pbftMutants,
   ...commitMutants,

@@ -3,12 +3,12 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { readCommand } from "../../test/support/read-command.ts";
 import { prepare } from "../simulate/index.ts";
-import { bugsOf } from "./bugs.ts";
+import { bugsOf } from "./catalog/bugs.ts";
 import { findScenario } from "./index.ts";
 
 const source = fileURLToPath(new URL("..", import.meta.url));
 const topics = readdirSync(`${source}/textbook`, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-const folders = [...topics.map(({ name }) => `textbook/${name}`), "raft", "state-machines", "pbft"];
+const folders = [...topics.map(({ name }) => `textbook/${name}`), "consensus/raft", "consensus/pbft", "replication"];
 
 /** Throws where the scenario, a setting or the known bug does not exist. */
 const resolve = (command: string): void => {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { prepare, type RunResult, runOnce } from "../simulate/index.ts";
-import { stepsOf } from "../simulate/saved-run.ts";
-import { play } from "../simulate/scripted-run.ts";
+import { stepsOf } from "../simulate/replay/saved-run.ts";
+import { play } from "../simulate/replay/scripted-run.ts";
 import { findScenario } from "./index.ts";
 
 const eventsOf = ({ trace }: RunResult) => trace!.events.map(({ kind, node, name, path }) => [kind, node, name, path]);

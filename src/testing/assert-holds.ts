@@ -4,9 +4,17 @@ import { reportText } from "../cli/report.ts";
 import { againstAdversary, campaignReport } from "../cli/search/campaign-report.ts";
 import { outcomeOf } from "../cli/search/outcome.ts";
 import { painter } from "../cli/terminal.ts";
-import { aFunction, anObject, aPath, aText, checkFields, optional, wholeNumber } from "../model/check-argument.ts";
+import {
+  aFunction,
+  anObject,
+  aPath,
+  aText,
+  checkFields,
+  optional,
+  wholeNumber,
+} from "../model/arguments/check-argument.ts";
+import { type KnownOptions, warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../model/index.ts";
-import { type KnownOptions, warnOfUnknownOptions } from "../model/unknown-options.ts";
 import { type AnyScenario, prepare, runCampaign, UsageError } from "../simulate/index.ts";
 
 /** Options of `assertHolds`. None depends on time, so the result is the same on every machine. */

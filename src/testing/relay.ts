@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import type { Address } from "../node/index.ts";
+import type { Address } from "../host/index.ts";
 
 const host = "127.0.0.1";
 const connectionsMax = 10_000;

@@ -1,7 +1,8 @@
-import { checkFields, optional, wholeNumber } from "../model/check-argument.ts";
-import { type KnownOptions, warnOfUnknownOptions } from "../model/unknown-options.ts";
-import { connect, KeyValueClient, type ServiceConnection } from "../service/index.ts";
-import { keyValueMachine, type ReplicatedService, type StateMachine } from "../state-machines/index.ts";
+import { connect, KeyValueClient, type ServiceConnection } from "../client/index.ts";
+import { checkFields, optional, wholeNumber } from "../model/arguments/check-argument.ts";
+import { type KnownOptions, warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
+import type { ReplicatedService, StateMachine } from "../replication/index.ts";
+import { keyValueMachine } from "../store/index.ts";
 import { servedOf, TestCluster, type TestClusterOptions, type TestedService } from "./test-cluster.ts";
 
 const fields = {

@@ -2,17 +2,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { aList, checkValue, type Expected, oneOf, wholeNumber } from "../model/check-argument.ts";
+import { type ConnectOptions, OperatorError } from "../client/index.ts";
+import type { Address } from "../host/index.ts";
+import { aList, checkValue, type Expected, oneOf, wholeNumber } from "../model/arguments/check-argument.ts";
 import type { NodeId } from "../model/index.ts";
-import type { Address } from "../node/index.ts";
-import {
-  addressText,
-  type ClusterFile,
-  type ConnectOptions,
-  OperatorError,
-  type ServedService,
-} from "../service/index.ts";
-import { type ReplicaStatus, replicatedService } from "../state-machines/index.ts";
+import { type ReplicaStatus, replicatedService } from "../replication/index.ts";
+import type { ServedService } from "../server/index.ts";
+import { addressText, type ClusterFile } from "../wire/index.ts";
 import { type Party, TestNetwork } from "./test-network.ts";
 import { TestReplica } from "./test-replica.ts";
 

@@ -1,5 +1,5 @@
+import type { Address } from "../host/index.ts";
 import type { NodeId } from "../model/index.ts";
-import type { Address } from "../node/index.ts";
 import { Relay } from "./relay.ts";
 import type { TestReplica } from "./test-replica.ts";
 

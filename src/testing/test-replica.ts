@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { MemoryFiles } from "../node/storage/memory-files.ts";
-import { eventText, type ReplicaConfiguration, type ReplicaServer, type ServedService } from "../service/index.ts";
-import { serve } from "../service/serve.ts";
+import { MemoryFiles } from "../host/files/memory-files.ts";
+import { eventText, type ReplicaConfiguration, type ReplicaServer, type ServedService } from "../server/index.ts";
+import { serve } from "../server/serve.ts";
 
 /** Small, since each replica fills a segment with zeros before its first write. */
 const segmentBytes = 256 * 1024;

@@ -1,6 +1,13 @@
 import { HistoryError } from "../check/history.ts";
-import type { AnyProperty, Property, PropertyEvent, PropertyKind, Prospect, Report } from "../check/property.ts";
-import type { Outcome } from "../check/verdict.ts";
+import type {
+  AnyProperty,
+  Property,
+  PropertyEvent,
+  PropertyKind,
+  Prospect,
+  Report,
+} from "../check/properties/property.ts";
+import type { Outcome } from "../check/properties/verdict.ts";
 import type { NodeId, Trace, TraceEvent } from "../model/index.ts";
 import {
   bestEffortBroadcastProperties,

@@ -1,17 +1,21 @@
-export * from "./counted-events.ts";
-export { type DiagramOptions, drawDiagram } from "./diagram.ts";
-export { kindsDrawn } from "./diagram-kinds.ts";
-export { eventText } from "./event-text.ts";
-export * from "./export.ts";
-export * from "./export-formats.ts";
-export * from "./export-json.ts";
-export * from "./export-mermaid.ts";
-export * from "./export-perfetto.ts";
-export * from "./export-shiviz.ts";
-export * from "./export-svg.ts";
-export * from "./export-text.ts";
-export { messageText } from "./message-text.ts";
-export { fromJson, type Json, toJson } from "./plain-json.ts";
+export * from "./export/export.ts";
+export * from "./export/export-formats.ts";
+export * from "./export/export-json.ts";
+export * from "./export/export-mermaid.ts";
+export * from "./export/export-perfetto.ts";
+export * from "./export/export-shiviz.ts";
+export * from "./export/export-svg.ts";
+export * from "./export/export-text.ts";
+export { fromJson, type Json, toJson } from "./file/plain-json.ts";
+export * from "./file/trace-error.ts";
+export * from "./file/trace-file.ts";
+export { traceKinds } from "./file/trace-record.ts";
+export { SVG_EVENTS_MAX, type SvgOptions } from "./svg/svg-scene.ts";
+export { type DiagramOptions, drawDiagram } from "./text/diagram.ts";
+export * from "./view/counted-events.ts";
+export { kindsDrawn } from "./view/diagram-kinds.ts";
+export { eventText } from "./view/event-text.ts";
+export { messageText } from "./view/message-text.ts";
 export {
   type Causality,
   type ChainLink,
@@ -19,10 +23,12 @@ export {
   causalSlice,
   chainText,
   VECTOR_ENTRIES_MAX,
-} from "./stamps.ts";
-export { SVG_EVENTS_MAX, type SvgOptions } from "./svg-scene.ts";
-export * from "./trace-error.ts";
-export * from "./trace-file.ts";
-export { traceKinds } from "./trace-record.ts";
-export { isForgery, type TraceView, viewOf } from "./trace-view.ts";
-export { focusOn, sentenceOf, type ViolationFocus, type ViolationToDraw, withViolation } from "./violation-focus.ts";
+} from "./view/stamps.ts";
+export { isForgery, type TraceView, viewOf } from "./view/trace-view.ts";
+export {
+  focusOn,
+  sentenceOf,
+  type ViolationFocus,
+  type ViolationToDraw,
+  withViolation,
+} from "./view/violation-focus.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { exitCodeOf } from "../../chaos/exit-code.ts";
+import { exitCodeOf } from "./harness/exit-code.ts";
 import { chaos, resultOf, run, script } from "./run-chaos.ts";
 
 describe("faults on real processes", () => {

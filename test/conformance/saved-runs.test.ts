@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { property } from "../../src/check/index.ts";
 import { scenarios } from "../../src/lab/index.ts";
 import { type Prepared, prepare, runOnce, type Scenario } from "../../src/simulate/index.ts";
-import { saveRun } from "../../src/simulate/saved-run.ts";
+import { saveRun } from "../../src/simulate/replay/saved-run.ts";
 
 /** The scenario with one property, which is violated once its indications are `all`. */
 const endingWith = (prepared: Prepared, all: string | null, seen: (text: string) => void): Prepared => {

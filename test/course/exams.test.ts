@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { figure2Rules } from "../../src/raft/raft-rules.ts";
+import { figure2Rules } from "../../src/consensus/raft/raft-rules.ts";
 import { lastWriterWinsRegister } from "../../src/textbook/convergence/last-writer-wins-register.ts";
 import { RaftByHand } from "../support/raft-by-hand.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { prepare, runCampaign, runOnce } from "../../src/simulate/index.ts";
 import { partialFailureScenario } from "../../src/textbook/models/roll-call.scenario.ts";
-import { quorateHere } from "../cli/command.ts";
+import { quorateHere } from "../e2e/cli/command.ts";
 
 const tablesOf = async <Cell = number>(...args: readonly string[]): Promise<readonly { readonly rows: Cell[][] }[]> =>
   JSON.parse((await quorateHere(["measure", ...args, "--json"])).stdout).tables;

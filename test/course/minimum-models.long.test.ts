@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { quorateHere } from "../cli/command.ts";
+import { quorateHere } from "../e2e/cli/command.ts";
 
 it("finds the weakest model of each problem, and each printed command breaks it", { timeout: 3_600_000 }, async () => {
   const { stdout, status } = await quorateHere(["models", "--markdown", "--seconds", "3000"]);

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { bugsOf } from "../../src/lab/bugs.ts";
+import { bugsOf } from "../../src/lab/catalog/bugs.ts";
 import { scenarios } from "../../src/lab/index.ts";
 
 // Nothing runs here: the tests of each folder find every counterexample and known bug that its scenarios list.

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { connect, leaderIn } from "../../src/service/index.ts";
-import { reportsAtOneIndex } from "../processes/replica-processes.ts";
-import { expectNoCoordination } from "../service/without-coordination.ts";
+import { connect, leaderIn } from "../../src/client/index.ts";
+import { reportsAtOneIndex } from "../e2e/processes/replica-processes.ts";
+import { expectNoCoordination } from "../e2e/service/without-coordination.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 
 it("watches, leases and locks are refused until the last replica is upgraded", async () => {

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { needFeatures } from "../../src/host/directory/directory-identity.ts";
+import { nodeFiles } from "../../src/host/files/node-files.ts";
 import type { NodeId } from "../../src/model/index.ts";
-import { needFeatures } from "../../src/node/storage/directory-identity.ts";
-import { nodeFiles } from "../../src/node/storage/node-files.ts";
-import { eventually } from "../processes/replica-processes.ts";
+import { eventually } from "../e2e/processes/replica-processes.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 
 it("once the log needs this build, a replica of the release is refused, with a sentence", async () => {

@@ -1,6 +1,6 @@
+import { type KeyValueClient, leaderIn, OperatorError } from "../../src/client/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
-import { type KeyValueClient, leaderIn, OperatorError } from "../../src/service/index.ts";
-import { eventually } from "../processes/replica-processes.ts";
+import { eventually } from "../e2e/processes/replica-processes.ts";
 import type { Build, MixedCluster } from "./mixed-cluster.ts";
 
 /** A client that puts one key after the other, and remembers which were acknowledged. */

@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { KeyValueClient } from "../../src/client/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
-import { KeyValueClient } from "../../src/service/index.ts";
-import { eventually } from "../processes/replica-processes.ts";
+import { eventually } from "../e2e/processes/replica-processes.ts";
 import { type Release, type StoredCluster, settle, unpack } from "./release.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));

@@ -1,8 +1,9 @@
 import { rmSync } from "node:fs";
 import { expect, it } from "vitest";
+import { KeyValueClient } from "../../src/client/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
-import { KeyValueClient, readReplicaConfiguration } from "../../src/service/index.ts";
-import { eventually } from "../processes/replica-processes.ts";
+import { readReplicaConfiguration } from "../../src/server/index.ts";
+import { eventually } from "../e2e/processes/replica-processes.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 
 it("replicas of this build found a cluster beside a released one, and stop if that one has data", async () => {

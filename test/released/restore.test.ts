@@ -1,7 +1,7 @@
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { expectEnded, holdAndWatch } from "../service/holder.ts";
+import { expectEnded, holdAndWatch } from "../e2e/service/holder.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { releasedFile } from "./release.ts";
 

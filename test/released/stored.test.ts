@@ -1,12 +1,12 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { ServiceConnection } from "../../src/client/index.ts";
 import { scenarios } from "../../src/lab/index.ts";
-import { ServiceConnection } from "../../src/service/index.ts";
 import { runSaved } from "../../src/simulate/index.ts";
 import { readTrace } from "../../src/trace/index.ts";
-import { quorateHere } from "../cli/command.ts";
-import { reportsAtOneIndex } from "../processes/replica-processes.ts";
+import { quorateHere } from "../e2e/cli/command.ts";
+import { reportsAtOneIndex } from "../e2e/processes/replica-processes.ts";
 import { fieldsIn } from "./json-fields.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { releasedFile, releases } from "./release.ts";

@@ -1,4 +1,4 @@
-import type { Files, LogFile } from "../../src/node/index.ts";
+import type { Files, LogFile } from "../../src/host/index.ts";
 
 /** A file of which some operations are others. */
 export const fileWith = (file: LogFile, changed: Partial<LogFile>): LogFile => ({

@@ -1,8 +1,9 @@
 // A process that writes numbers down until its disk kills it with SIGKILL, at a write that its starter chose. It prints
 // one line for each number that it acknowledged, and before that how many it found when it started.
+
+import { type Files, holdingFiles, NodeHost, nodeFiles } from "../../src/host/index.ts";
 import type { Log, Module, Port } from "../../src/model/index.ts";
 import { stack } from "../../src/model/index.ts";
-import { type Files, holdingFiles, NodeHost, nodeFiles } from "../../src/node/index.ts";
 import { filesWith } from "./files-with.ts";
 
 /** What the process is told. */

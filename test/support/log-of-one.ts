@@ -1,6 +1,6 @@
+import type { ReplicatedLog } from "../../src/consensus/raft/index.ts";
 import type { Module } from "../../src/model/index.ts";
-import type { ReplicatedLog } from "../../src/raft/index.ts";
-import type { Entry, SnapshotChunk } from "../../src/state-machines/index.ts";
+import type { Entry, SnapshotChunk } from "../../src/replication/index.ts";
 
 /** The ideal log of one replica: what is proposed is committed at once. A test may look at each entry. */
 export const logOfOne = (

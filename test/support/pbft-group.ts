@@ -1,14 +1,16 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { ClientAuthenticator } from "../../src/client/pbft/client-authenticator.ts";
+import type { ClientMessage, Hello, Request } from "../../src/consensus/pbft/index.ts";
+import type { Authenticator } from "../../src/host/index.ts";
 import { decode, encode, type Message, type NodeId } from "../../src/model/index.ts";
-import type { Authenticator } from "../../src/node/index.ts";
-import type { ClientMessage, Hello, Request } from "../../src/pbft/index.ts";
-import { makeLocalCluster, readClusterFile, readReplicaConfiguration } from "../../src/service/index.ts";
-import { ClientAuthenticator } from "../../src/service/pbft/client-authenticator.ts";
-import { bytesOfOperation, resultIn } from "../../src/service/pbft/operation.ts";
-import { pbftHostOptions } from "../../src/service/pbft/replica-stack.ts";
-import { type KeyValueAnswer, keyValueMachine, type ReplicaStatus } from "../../src/state-machines/index.ts";
+import type { ReplicaStatus } from "../../src/replication/index.ts";
+import { makeLocalCluster, readReplicaConfiguration } from "../../src/server/index.ts";
+import { pbftHostOptions } from "../../src/server/pbft/replica-stack.ts";
+import { type KeyValueAnswer, keyValueMachine } from "../../src/store/index.ts";
+import { readClusterFile } from "../../src/wire/index.ts";
+import { bytesOfOperation, resultIn } from "../../src/wire/pbft/operation.ts";
 import { type ManualHost, manualHost } from "./manual-host.ts";
 
 type FromReplica = ClientMessage<Uint8Array, Uint8Array>;

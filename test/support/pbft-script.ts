@@ -1,6 +1,12 @@
+import type {
+  Order,
+  PreparedCertificate,
+  ReplicaMessage,
+  Request,
+  ViewChange,
+} from "../../src/consensus/pbft/messages.ts";
+import { pbftReplica } from "../../src/consensus/pbft/replica.ts";
 import { applyFrame, copyImage, type DiskImage, network, type Signed, stack } from "../../src/model/index.ts";
-import type { Order, PreparedCertificate, ReplicaMessage, Request, ViewChange } from "../../src/pbft/messages.ts";
-import { pbftReplica } from "../../src/pbft/replica.ts";
 import { type ManualHost, manualHost } from "./manual-host.ts";
 
 type Body = ReplicaMessage<string>;

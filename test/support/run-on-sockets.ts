@@ -6,11 +6,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Prospect } from "../../src/check/index.ts";
+import { type Address, BareHost, type IssuedCertificates, issueCertificates, NodeHost } from "../../src/host/index.ts";
 import { seeded } from "../../src/model/index.ts";
-import { type Address, BareHost, type IssuedCertificates, issueCertificates, NodeHost } from "../../src/node/index.ts";
+import { Recorder } from "../../src/simulate/engine/recorder.ts";
 import type { Prepared, Violation } from "../../src/simulate/index.ts";
-import { Recorder } from "../../src/simulate/recorder.ts";
-import { drawFrom, type Running, Workload } from "../../src/simulate/workload.ts";
+import { drawFrom, type Running, Workload } from "../../src/simulate/scenario/workload.ts";
 
 /** Ports that were free a moment ago. */
 export const freeAddresses = async (n: number): Promise<Address[]> => {

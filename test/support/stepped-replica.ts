@@ -12,7 +12,7 @@ import {
   type ServiceOptions,
   type StateMachine,
   type ToClient,
-} from "../../src/state-machines/index.ts";
+} from "../../src/replication/index.ts";
 import { logOfOne } from "./log-of-one.ts";
 
 /** A replica by itself, whose timers fire only when a test says so. */

@@ -1,4 +1,3 @@
-import { Random } from "../../chaos/random.ts";
 import { decode, encode } from "../../src/model/index.ts";
 import {
   type Keys,
@@ -8,7 +7,8 @@ import {
   type RangeRequest,
   type StoreCommand,
   storeMachine,
-} from "../../src/state-machines/index.ts";
+} from "../../src/store/index.ts";
+import { Random } from "../chaos/harness/random.ts";
 
 /** At most 12: beyond that, etcd's sort leaves ties in no particular order. */
 const keys = ["\x01", "a", "a\0", "a/1", "a/2", "ab", "b", "b\xff", "c", "\x80", "\xff", "\xff\xff"];

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
-import { command, type Finished } from "../cli/command.ts";
+import { command, type Finished } from "../e2e/cli/command.ts";
 
 /** A wait that takes this long will never end. */
 export const hangMs = 300_000;

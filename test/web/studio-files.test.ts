@@ -2,7 +2,7 @@ import { rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, describe, expect, it } from "vitest";
-import { scratchFolder } from "../cli/command.ts";
+import { scratchFolder } from "../e2e/cli/command.ts";
 import { ordinaryProject, ordinaryWords, writeFiles } from "../support/project.ts";
 import { click, hashOf, open, quorate, replayedHash, serve } from "./browser.ts";
 

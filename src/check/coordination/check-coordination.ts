@@ -1,5 +1,5 @@
 import { HistoryError } from "../history.ts";
-import type { Outcome } from "../verdict.ts";
+import type { Outcome } from "../properties/verdict.ts";
 import { type GuaranteeId, guarantees, type Judge } from "./guarantees.ts";
 import { checkLeases } from "./lease-checks.ts";
 import { checkLocks } from "./lock-checks.ts";

@@ -1,5 +1,5 @@
 import { fieldsOf, listOf, optional, type Shape, wholeNumber } from "../../model/index.ts";
-import { HistoryFormatError } from "../recorded/history-format-error.ts";
+import { HistoryFormatError } from "../formats/history-format-error.ts";
 import type { CoordinationRecord } from "./records.ts";
 
 const text: Shape = (value) => typeof value === "string";
@@ -43,7 +43,7 @@ const faultOf = (record: Fields | null): string | null => {
   const fields = fieldsByKind.get(record.kind);
   if (fields === undefined) return `"kind" must be one of: ${[...fieldsByKind.keys()].join(", ")}`;
   const wrong = Object.keys(fields).find((name) => !fields[name]!(record[name]));
-  if (wrong !== undefined) return `"${wrong}" is missing or has the wrong type: see docs/coordination.md`;
+  if (wrong !== undefined) return `"${wrong}" is missing or has the wrong type: see docs/guides/coordination.md`;
   return Number(record.endMs) < Number(record.startMs) ? '"endMs" is before "startMs": take both from one clock' : null;
 };
 

@@ -1,5 +1,5 @@
-import { type LogRecord, logAccessOf } from "./models/log-model.ts";
-import type { RecordedHistory, RecordedOperation } from "./recorded-history.ts";
+import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import { type LogRecord, logAccessOf } from "../models/log-model.ts";
 
 /** What is wrong with a log, and the operations that show it. */
 export interface LogFault {

@@ -1,29 +1,29 @@
 import { describe } from "../../model/plain/plain.ts";
-import { checkCausalConsistency } from "../causal-consistency.ts";
-import { checkCounterInterval } from "../counter-interval.ts";
-import { type History, HistoryError, type Operation } from "../history.ts";
-import { type CheckLimits, checkLinearizability } from "../linearizability.ts";
-import { checkPramConsistency } from "../pram-consistency.ts";
-import type { ReadWriteHistory } from "../reads-from.ts";
-import { checkSequentialConsistency } from "../sequential-consistency.ts";
+import { checkCausalConsistency } from "../consistency/causal-consistency.ts";
+import { checkCounterInterval } from "../consistency/counter-interval.ts";
+import { checkPramConsistency } from "../consistency/pram-consistency.ts";
+import type { ReadWriteHistory } from "../consistency/reads-from.ts";
+import { checkSequentialConsistency } from "../consistency/sequential-consistency.ts";
 import {
   checkMonotonicReads,
   checkMonotonicWrites,
   checkReadYourWrites,
   checkWritesFollowReads,
   type SessionVerdict,
-} from "../session-guarantees.ts";
-import { checkSetInterval } from "../set-interval.ts";
-import { describeOperation, type Specification } from "../specification.ts";
+} from "../consistency/session-guarantees.ts";
+import { checkSetInterval } from "../consistency/set-interval.ts";
+import { KeyNames } from "../formats/key-names.ts";
+import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import { type History, HistoryError, type Operation } from "../history.ts";
+import { type CheckLimits, checkLinearizability } from "../linearizability/linearizability.ts";
+import type { HistoryModel } from "../models/history-model.ts";
+import { historiesByKey, keyedModel, keyingOf } from "../models/keying.ts";
 import type { CounterInput } from "../specifications/counter.ts";
 import type { SetInput, SetOutput } from "../specifications/set.ts";
+import { describeOperation, type Specification } from "../specifications/specification.ts";
 import { findLogFault, hasPolled } from "./check-log.ts";
-import type { HistoryModel } from "./history-model.ts";
-import { KeyNames } from "./key-names.ts";
-import { historiesByKey, keyedModel, keyingOf } from "./keying.ts";
 import { nothingAnswered, withMissingCalls, withNames } from "./named-verdict.ts";
 import { objectOperations, type SourcedOperation } from "./object-history.ts";
-import type { RecordedHistory, RecordedOperation } from "./recorded-history.ts";
 import { type RecordedVerdict, type ToldCulprit, type ToldOperation, toldOperation } from "./recorded-verdict.ts";
 
 /** What a history of one object can be held to. */

@@ -1,4 +1,7 @@
+import { KeyNames } from "../formats/key-names.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
 import { HistoryError } from "../history.ts";
+import { historiesByKey, keyingOf } from "../models/keying.ts";
 import type { TransactionAnomaly } from "../transactions/anomaly.ts";
 import { checkListAppend, type TransactionOptions } from "../transactions/check-list-append.ts";
 import { checkRegisters } from "../transactions/check-registers.ts";
@@ -8,11 +11,8 @@ import type { ListAppendTransaction, RegisterTransaction } from "../transactions
 import type { TransactionsVerdict } from "../transactions/transactions-verdict.ts";
 import type { VersionAssumptions } from "../transactions/version-order.ts";
 import { fromInitial } from "./initial-transactions.ts";
-import { KeyNames } from "./key-names.ts";
-import { historiesByKey, keyingOf } from "./keying.ts";
 import { tryLastAppends } from "./last-appends.ts";
 import { nothingAnswered, withMissingCalls, withNames } from "./named-verdict.ts";
-import type { RecordedHistory } from "./recorded-history.ts";
 import {
   type RecordedVerdict,
   type ToldCulprit,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { type EventLine, recordedEvents, simulatedObjects } from "../testing/recorded-events.ts";
+import { type RecordedHistory, readHistory, readHistoryFiles } from "../formats/recorded-history.ts";
+import { guessModel } from "../models/guess-model.ts";
+import { historyModels } from "../models/history-models.ts";
+import { type EventLine, recordedEvents, simulatedObjects } from "../test-support/recorded-events.ts";
 import { checkRecorded, type ObjectConsistency } from "./check-recorded.ts";
-import { guessModel } from "./guess-model.ts";
-import { historyModels } from "./history-models.ts";
-import { type RecordedHistory, readHistory, readHistoryFiles } from "./recorded-history.ts";
 
 type Line = Omit<Partial<EventLine>, "process"> & { readonly process: unknown };
 

@@ -1,7 +1,7 @@
 import { equalContent } from "../content-equality.ts";
 import { HistoryError } from "../history.ts";
+import { InitialValueError } from "../models/history-model.ts";
 import type { Transaction } from "../transactions/transaction.ts";
-import { InitialValueError } from "./history-model.ts";
 import type { TransactionPart, TransactionWorkload } from "./transaction-history.ts";
 
 /** What stands for a value that cannot be there, since every key begins with another one. */

@@ -1,4 +1,4 @@
-import type { RecordedHistory } from "./recorded-history.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 
 /** The verdict on a history in which no operation has an answer: nothing there can be wrong, or right. */

@@ -1,10 +1,10 @@
+import { standardName } from "../formats/function-names.ts";
+import { KeyNames } from "../formats/key-names.ts";
+import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
 import type { Operation } from "../history.ts";
-import { standardName } from "./function-names.ts";
-import type { HistoryModel, Translate, Translated } from "./history-model.ts";
-import { historyModels } from "./history-models.ts";
-import { KeyNames } from "./key-names.ts";
-import { RecordedCall, UnfitOperation } from "./recorded-call.ts";
-import type { RecordedHistory, RecordedOperation } from "./recorded-history.ts";
+import type { HistoryModel, Translate, Translated } from "../models/history-model.ts";
+import { historyModels } from "../models/history-models.ts";
+import { RecordedCall, UnfitOperation } from "../models/recorded-call.ts";
 
 /** An operation on an object, with the record that it came from. */
 export interface SourcedOperation extends Operation<unknown, unknown> {

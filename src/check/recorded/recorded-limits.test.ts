@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { readHistory } from "../formats/recorded-history.ts";
+import { ownModel, type RecordedSpecification } from "../models/custom-model.ts";
+import { historyModels } from "../models/history-models.ts";
 import { checkRecorded, type ObjectConsistency } from "./check-recorded.ts";
 import { checkRecordedTransactions } from "./check-transactions.ts";
-import { historyModels } from "./history-models.ts";
-import { ownModel, type RecordedSpecification } from "./own-model.ts";
-import { readHistory } from "./recorded-history.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 
 type Event = readonly [process: number, type: "invoke" | "ok", f: string, value: unknown];

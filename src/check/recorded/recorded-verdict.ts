@@ -1,5 +1,5 @@
-import type { Outcome } from "../verdict.ts";
-import type { RecordedHistory, RecordedOperation } from "./recorded-history.ts";
+import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { Outcome } from "../properties/verdict.ts";
 
 /** An operation as it is reported: plain data. */
 export interface ToldOperation {

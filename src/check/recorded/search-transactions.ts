@@ -1,8 +1,8 @@
+import { checkSequentialConsistency } from "../consistency/sequential-consistency.ts";
 import type { Operation } from "../history.ts";
-import { type CheckLimits, checkLinearizability } from "../linearizability.ts";
-import { checkSequentialConsistency } from "../sequential-consistency.ts";
-import { illegal, type Specification } from "../specification.ts";
+import { type CheckLimits, checkLinearizability } from "../linearizability/linearizability.ts";
 import type { Key } from "../specifications/key-value.ts";
+import { illegal, type Specification } from "../specifications/specification.ts";
 import type { ConsistencyModel } from "../transactions/consistency-models.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import type { RecordedVerdict, ToldOperation } from "./recorded-verdict.ts";

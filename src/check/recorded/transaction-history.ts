@@ -1,8 +1,8 @@
 import { describe } from "../../model/plain/plain.ts";
+import { KeyNames } from "../formats/key-names.ts";
+import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
 import type { Key } from "../specifications/key-value.ts";
 import type { Transaction, TransactionValue } from "../transactions/transaction.ts";
-import { KeyNames } from "./key-names.ts";
-import type { RecordedHistory, RecordedOperation } from "./recorded-history.ts";
 
 /** What transactions are made of: appends to lists and reads of them, or writes of registers and reads of them. */
 export type TransactionWorkload = "list-append" | "rw-register";

@@ -1,8 +1,8 @@
 import { describe } from "../../model/plain/plain.ts";
 import { equalContent } from "../content-equality.ts";
-import type { RegisterAccess } from "../register-view.ts";
-import { type Applied, type Specification, specificationOf } from "../specification.ts";
 import { describeRegister, type RegisterInput, readOrWrite } from "./register.ts";
+import type { RegisterAccess } from "./register-view.ts";
+import { type Applied, type Specification, specificationOf } from "./specification.ts";
 
 /** What a client asks of a register with compare-and-set. */
 export type CasRegisterInput<V> = RegisterInput<V> | { readonly kind: "cas"; readonly expected: V; readonly value: V };

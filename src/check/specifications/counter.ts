@@ -1,6 +1,6 @@
 import { describe } from "../../model/plain/plain.ts";
-import { counterMonitor } from "../monitors/counter-monitor.ts";
-import { type Specification, specificationOf } from "../specification.ts";
+import { counterMonitor } from "../linearizability/monitors/counter-monitor.ts";
+import { type Specification, specificationOf } from "./specification.ts";
 
 /** What a client asks of a counter. */
 export type CounterInput = { readonly kind: "read" } | { readonly kind: "add"; readonly delta: number };

@@ -1,8 +1,8 @@
 import { describe } from "../../model/plain/plain.ts";
 import { equalContent } from "../content-equality.ts";
-import type { RegisterAccess } from "../register-view.ts";
-import { type Applied, type Specification, specificationOf } from "../specification.ts";
 import { casAccess } from "./cas-register.ts";
+import type { RegisterAccess } from "./register-view.ts";
+import { type Applied, type Specification, specificationOf } from "./specification.ts";
 
 /** The name of a key. */
 export type Key = string | number;

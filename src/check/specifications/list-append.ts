@@ -1,7 +1,7 @@
 import { describe } from "../../model/plain/plain.ts";
-import type { RegisterView } from "../register-view.ts";
-import { type Applied, type Specification, specificationOf } from "../specification.ts";
 import type { Key } from "./key-value.ts";
+import type { RegisterView } from "./register-view.ts";
+import { type Applied, type Specification, specificationOf } from "./specification.ts";
 
 /** What a client asks of lists that only grow. */
 export type ListAppendInput<V> =

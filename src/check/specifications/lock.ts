@@ -1,5 +1,5 @@
 import { describe } from "../../model/plain/plain.ts";
-import { type Applied, type Specification, specificationOf } from "../specification.ts";
+import { type Applied, type Specification, specificationOf } from "./specification.ts";
 
 /** Who asks for a lock: a client, or a client's session. */
 export type Owner = string | number;

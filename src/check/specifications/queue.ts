@@ -1,6 +1,6 @@
 import { describe } from "../../model/plain/plain.ts";
-import { queueMonitor } from "../monitors/queue-monitor.ts";
-import { type Applied, type Specification, specificationOf } from "../specification.ts";
+import { queueMonitor } from "../linearizability/monitors/queue-monitor.ts";
+import { type Applied, type Specification, specificationOf } from "./specification.ts";
 
 /** What a client asks of a queue. */
 export type QueueInput<V> = { readonly kind: "enqueue"; readonly value: V } | { readonly kind: "dequeue" };

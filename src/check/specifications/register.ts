@@ -1,6 +1,6 @@
 import { describe } from "../../model/plain/plain.ts";
-import type { RegisterAccess } from "../register-view.ts";
-import { type Specification, specificationOf } from "../specification.ts";
+import type { RegisterAccess } from "./register-view.ts";
+import { type Specification, specificationOf } from "./specification.ts";
 
 /** What a client asks of a register. */
 export type RegisterInput<V> = { readonly kind: "read" } | { readonly kind: "write"; readonly value: V };

@@ -1,6 +1,6 @@
 import { describe } from "../../model/plain/plain.ts";
-import { setMonitor } from "../monitors/set-monitor.ts";
-import { type Applied, illegal, type Specification, specificationOf } from "../specification.ts";
+import { setMonitor } from "../linearizability/monitors/set-monitor.ts";
+import { type Applied, illegal, type Specification, specificationOf } from "./specification.ts";
 
 /** What a client asks of a set. */
 export type SetInput<V> =

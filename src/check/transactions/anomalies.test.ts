@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { lists, registers } from "../testing/transaction-notation.ts";
+import { lists, registers } from "../test-support/transaction-notation.ts";
 import { checkListAppend } from "./check-list-append.ts";
 import { checkRegisters } from "./check-registers.ts";
 import type { AnomalyKind, PlainAnomalyKind } from "./consistency-models.ts";

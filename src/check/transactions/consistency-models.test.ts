@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { HistoryError } from "../history.ts";
-import { lists } from "../testing/transaction-notation.ts";
+import { lists } from "../test-support/transaction-notation.ts";
 import { checkListAppend } from "./check-list-append.ts";
 import { anomaliesForbiddenBy, type ConsistencyModel, consistencyModels } from "./consistency-models.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { drawing } from "../testing/random-histories.ts";
+import { drawing } from "../test-support/random-histories.ts";
 import { Arena } from "./arena.ts";
 import { DependencyEdges, type DependencyGraph, dependency } from "./dependency-graph.ts";
 import { ShortestPaths } from "./shortest-path.ts";

@@ -1,4 +1,4 @@
-import { grown } from "../configuration-table.ts";
+import { grown } from "../linearizability/configuration-table.ts";
 import { Patience } from "../patience.ts";
 import { Arena } from "./arena.ts";
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { agree } from "../testing/agree.ts";
-import { explainsInOrder, inAnyOrder } from "../testing/brute-force-transactions.ts";
-import { drawing } from "../testing/random-histories.ts";
-import { randomListTransactions } from "../testing/random-transactions.ts";
-import { compareWithSerialOrders, compareWithSnapshots } from "../testing/transaction-comparison.ts";
-import { lists } from "../testing/transaction-notation.ts";
+import { agree } from "../test-support/agree.ts";
+import { explainsInOrder, inAnyOrder } from "../test-support/brute-force-transactions.ts";
+import { drawing } from "../test-support/random-histories.ts";
+import { randomListTransactions } from "../test-support/random-transactions.ts";
+import { compareWithSerialOrders, compareWithSnapshots } from "../test-support/transaction-comparison.ts";
+import { lists } from "../test-support/transaction-notation.ts";
 import { checkListAppend } from "./check-list-append.ts";
 import { consistencyModels, modelsRuledOutBy } from "./consistency-models.ts";
 import type { ListAppendTransaction } from "./transaction.ts";

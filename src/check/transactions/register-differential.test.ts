@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { explainsInOrder } from "../testing/brute-force-transactions.ts";
-import { drawing } from "../testing/random-histories.ts";
-import { randomRegisterTransactions } from "../testing/random-transactions.ts";
-import { compareWithSerialOrders, compareWithSnapshots, serialModels } from "../testing/transaction-comparison.ts";
+import { explainsInOrder } from "../test-support/brute-force-transactions.ts";
+import { drawing } from "../test-support/random-histories.ts";
+import { randomRegisterTransactions } from "../test-support/random-transactions.ts";
+import { compareWithSerialOrders, compareWithSnapshots, serialModels } from "../test-support/transaction-comparison.ts";
 import { checkRegisters } from "./check-registers.ts";
 import type { RegisterTransaction } from "./transaction.ts";
 

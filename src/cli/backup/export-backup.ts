@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
-import { type ClusterFile, KeyValueClient } from "../../service/index.ts";
-import { bytesOf } from "../../service/latin1-bytes.ts";
-import { streamRange } from "../../service/range-stream.ts";
-import type { Consistency } from "../../state-machines/index.ts";
-import { prefixKeys } from "../../state-machines/key-value/prefix-keys.ts";
+import { KeyValueClient } from "../../client/index.ts";
+import { bytesOf } from "../../client/kv/latin1-bytes.ts";
+import { streamRange } from "../../client/kv/range-stream.ts";
+import type { Consistency } from "../../replication/index.ts";
+import { prefixKeys } from "../../store/kv/prefix-keys.ts";
+import type { ClusterFile } from "../../wire/index.ts";
 import { endLine, entryLine, headerLine } from "./backup-format.ts";
 import { originOf } from "./import-target.ts";
 import type { Output } from "./new-file.ts";

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { statSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
-import { CommandError, type KeyValueClient, KeyValueError } from "../../service/index.ts";
-import { bytesOf, copyOf } from "../../service/latin1-bytes.ts";
-import { keyValueLimits } from "../../state-machines/key-value/key-value-types.ts";
+import { CommandError, type KeyValueClient, KeyValueError } from "../../client/index.ts";
+import { bytesOf, copyOf } from "../../client/kv/latin1-bytes.ts";
+import { keyValueLimits } from "../../store/kv/key-value-types.ts";
 import { CliError, failureOf, usage } from "../cli-error.ts";
 import { asSentence } from "../say-failure.ts";
 import { type BackupEntry, type BackupHeader, readEnd, readEntry, readHeader, readListing } from "./backup-format.ts";

@@ -1,5 +1,5 @@
-import { checkedCalls } from "../../service/checked-calls.ts";
-import { type KeyValueClient, OperatorError } from "../../service/index.ts";
+import { checkedCalls } from "../../client/connection/checked-calls.ts";
+import { type KeyValueClient, OperatorError } from "../../client/index.ts";
 import { usage } from "../cli-error.ts";
 import { complain } from "../terminal.ts";
 import type { BackupHeader } from "./backup-format.ts";

@@ -1,6 +1,6 @@
 import { rmSync, statSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
-import { nodeFiles } from "../../node/index.ts";
+import { nodeFiles } from "../../host/index.ts";
 import { missing, usage } from "../cli-error.ts";
 import { checkOutputFile } from "../output-file.ts";
 import { exitCodeOfSignal, stopSignals } from "../signals.ts";

@@ -1,5 +1,5 @@
-import { floorMax } from "../../service/client-protocol.ts";
-import type { Restore } from "../../state-machines/index.ts";
+import type { Restore } from "../../replication/index.ts";
+import { floorMax } from "../../wire/client-protocol.ts";
 import { usage } from "../cli-error.ts";
 
 /** The option of every command that restores. */

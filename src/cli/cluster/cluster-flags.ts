@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { shellWord } from "../../node/shell-word.ts";
-import { hasLocalCluster } from "../../service/index.ts";
+import { shellWord } from "../../host/shell-word.ts";
+import { hasLocalCluster } from "../../server/index.ts";
 import { usage } from "../cli-error.ts";
 import { dataDefault } from "./data-default.ts";
 

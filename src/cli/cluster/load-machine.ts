@@ -1,5 +1,6 @@
-import type { AnyService, ReplicaConfiguration } from "../../service/index.ts";
-import { keyValueMachine, replicatedService, type StateMachine } from "../../state-machines/index.ts";
+import { replicatedService, type StateMachine } from "../../replication/index.ts";
+import type { AnyService, ReplicaConfiguration } from "../../server/index.ts";
+import { keyValueMachine } from "../../store/index.ts";
 import { usage } from "../cli-error.ts";
 import { importStateMachine } from "../user-files/import-user-file.ts";
 

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import type { NodeId } from "../../model/index.ts";
-import { replicaNodeOptions } from "../../service/index.ts";
+import { replicaNodeOptions } from "../../server/index.ts";
 import { builtFile } from "../built-files.ts";
 import { permanentExitCodes } from "../exit-code.ts";
 

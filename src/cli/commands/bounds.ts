@@ -1,6 +1,6 @@
 import type { Outcome } from "../../check/index.ts";
 import { worst } from "../../check/index.ts";
-import { type BoundsCell, boundsCells } from "../../lab/bounds.ts";
+import { type BoundsCell, boundsCells } from "../../lab/catalog/bounds.ts";
 import { boundsMarkdown, boundsText, type FoundCell } from "../bounds-table.ts";
 import { broadcastTable } from "../broadcast-table.ts";
 import { codeVersion } from "../code-version.ts";

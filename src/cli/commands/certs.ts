@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { issueCertificates } from "../../node/index.ts";
-import { clusterNameRule, isClusterName } from "../../node/security/member-name.ts";
+import { issueCertificates } from "../../host/index.ts";
+import { clusterNameRule, isClusterName } from "../../host/tls/member-name.ts";
 import { usage } from "../cli-error.ts";
 import { complain, print, printJson, terminalOf, wrapText } from "../terminal.ts";
 

@@ -1,6 +1,4 @@
 import type { EventId, TraceEvent } from "../../model/index.ts";
-import { judgeCut, type Relation, relationsIn } from "../../trace/causal-questions.ts";
-import { oneLine } from "../../trace/event-text.ts";
 import {
   type Causality,
   causalityOf,
@@ -11,7 +9,9 @@ import {
   type TraceView,
   viewOf,
 } from "../../trace/index.ts";
-import { isStep } from "../../trace/stamps.ts";
+import { judgeCut, type Relation, relationsIn } from "../../trace/view/causal-questions.ts";
+import { oneLine } from "../../trace/view/event-text.ts";
+import { isStep } from "../../trace/view/stamps.ts";
 import { usage } from "../cli-error.ts";
 import { exitHolds, exitUnknown, exitViolated } from "../exit-code.ts";
 import { readInput } from "../input-file.ts";

@@ -1,5 +1,6 @@
-import { KeyValueClient, readClusterFile } from "../../service/index.ts";
-import { RangeBrokenError } from "../../service/range-stream.ts";
+import { KeyValueClient } from "../../client/index.ts";
+import { RangeBrokenError } from "../../client/kv/range-stream.ts";
+import { readClusterFile } from "../../wire/index.ts";
 import { type Exported, type ExportOptions, exportBackup } from "../backup/export-backup.ts";
 import { type Backup, importBackup, openBackup } from "../backup/import-backup.ts";
 import {

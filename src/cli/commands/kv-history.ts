@@ -1,5 +1,5 @@
-import { bytesJson, entryJson } from "../../service/entry-json.ts";
-import type { WatchEvent } from "../../service/index.ts";
+import type { WatchEvent } from "../../client/index.ts";
+import { bytesJson, entryJson } from "../../client/kv/entry-json.ts";
 import { standardOutput } from "../backup/new-file.ts";
 import { exitInterrupted } from "../exit-code.ts";
 import { quotedBytes } from "../store/quoted-bytes.ts";

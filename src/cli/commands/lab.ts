@@ -1,4 +1,4 @@
-import { findInCourse } from "../../lab/find-in-course.ts";
+import { findInCourse } from "../../lab/course/find-in-course.ts";
 import { findScenario, scenarios } from "../../lab/index.ts";
 import type { AnyScenario, Scenario } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";

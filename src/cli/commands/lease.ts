@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { bytesJson } from "../../service/entry-json.ts";
-import { KeyValueError } from "../../service/index.ts";
-import { throughOutages } from "../../service/store/outages.ts";
+import { throughOutages } from "../../client/coordination/outages.ts";
+import { KeyValueError } from "../../client/index.ts";
+import { bytesJson } from "../../client/kv/entry-json.ts";
 import { CliError } from "../cli-error.ts";
 import { quotedBytes } from "../store/quoted-bytes.ts";
 import { untilStopped } from "../store/until-stopped.ts";

@@ -1,4 +1,4 @@
-import { bugsOf } from "../../lab/bugs.ts";
+import { bugsOf } from "../../lab/catalog/bugs.ts";
 import type { AnyScenario } from "../../simulate/index.ts";
 import { bugListText } from "../bug-text.ts";
 import { exitHolds } from "../exit-code.ts";

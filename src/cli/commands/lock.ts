@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { hostname } from "node:os";
-import { bytesJson } from "../../service/entry-json.ts";
-import type { KeyValueClient, Leader, Lock } from "../../service/index.ts";
+import type { KeyValueClient, Leader, Lock } from "../../client/index.ts";
+import { bytesJson } from "../../client/kv/entry-json.ts";
 import { CliError, usage } from "../cli-error.ts";
 import { exitInterrupted, exitUnavailable } from "../exit-code.ts";
 import { quotedBytes } from "../store/quoted-bytes.ts";

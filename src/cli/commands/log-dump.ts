@@ -1,9 +1,9 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { type LogLine, readLog } from "../../host/index.ts";
 import { describe } from "../../model/index.ts";
 import { encodedIn } from "../../model/plain/describe.ts";
-import { type LogLine, readLog } from "../../node/index.ts";
-import { readReplicaConfiguration } from "../../service/index.ts";
+import { readReplicaConfiguration } from "../../server/index.ts";
 import { usage } from "../cli-error.ts";
 import { print } from "../terminal.ts";
 

@@ -1,6 +1,6 @@
-import { readReplicaConfiguration } from "../../service/index.ts";
-import { readLocalCluster } from "../../service/local-cluster.ts";
-import { markRestored } from "../../service/restore-marker.ts";
+import { readReplicaConfiguration } from "../../server/index.ts";
+import { readLocalCluster } from "../../server/local-cluster/local-cluster.ts";
+import { markRestored } from "../../server/replica/restore-marker.ts";
 import { type FloorFlags, restoreAfter } from "../backup/restore-floor.ts";
 import { usage } from "../cli-error.ts";
 import { print, printJson } from "../terminal.ts";

@@ -1,4 +1,4 @@
-import { isClaimed, isSameModel, modelsAround } from "../../lab/claimed-models.ts";
+import { isClaimed, isSameModel, modelsAround } from "../../lab/catalog/claimed-models.ts";
 import { scenarios } from "../../lab/index.ts";
 import { describeModel, type SystemModel } from "../../model/index.ts";
 import type { Scenario } from "../../simulate/index.ts";

@@ -1,4 +1,4 @@
-import { parseParameter } from "../../simulate/prepare.ts";
+import { parseParameter } from "../../simulate/scenario/prepare.ts";
 import { usage } from "../cli-error.ts";
 import { exitHolds } from "../exit-code.ts";
 import type { MeasuredTable, Measurement } from "../measure/measurement.ts";

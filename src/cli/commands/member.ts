@@ -1,11 +1,5 @@
-import {
-  leaderIn,
-  OperatorError,
-  type ReplicaReport,
-  readClusterFile,
-  ServiceConnection,
-  setClusterMember,
-} from "../../service/index.ts";
+import { leaderIn, OperatorError, ServiceConnection } from "../../client/index.ts";
+import { type ReplicaReport, readClusterFile, setClusterMember } from "../../wire/index.ts";
 import { usage } from "../cli-error.ts";
 import { type ClusterFlags, clusterFileOf } from "../cluster/cluster-flags.ts";
 import { complain, print, printJson } from "../terminal.ts";

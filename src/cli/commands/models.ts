@@ -1,7 +1,7 @@
 import type { Outcome } from "../../check/index.ts";
-import { counterexampleCommand } from "../../lab/commands.ts";
+import { counterexampleCommand } from "../../lab/catalog/commands.ts";
+import { type ModelStep, nextStep, problems, stepsMax, weakestOf } from "../../lab/catalog/minimum-models.ts";
 import { findScenario } from "../../lab/index.ts";
-import { type ModelStep, nextStep, problems, stepsMax, weakestOf } from "../../lab/minimum-models.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { codeVersion } from "../code-version.ts";
 import { exitCodeOfSearch } from "../exit-code.ts";

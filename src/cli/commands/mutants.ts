@@ -1,5 +1,5 @@
 import { type Outcome, worst } from "../../check/index.ts";
-import { knownBugs } from "../../lab/bugs.ts";
+import { knownBugs } from "../../lab/catalog/bugs.ts";
 import { mutants as allMutants } from "../../lab/index.ts";
 import type { Mutant } from "../../simulate/index.ts";
 import { bugText } from "../bug-text.ts";

@@ -1,6 +1,6 @@
-import { raftSituations } from "../../raft/scripted/index.ts";
-import { type Performance, perform } from "../../raft/scripted/perform.ts";
-import type { Situation } from "../../raft/scripted/situation.ts";
+import { raftSituations } from "../../consensus/raft/verification/scripted/index.ts";
+import { type Performance, perform } from "../../consensus/raft/verification/scripted/perform.ts";
+import type { Situation } from "../../consensus/raft/verification/scripted/situation.ts";
 import { drawDiagram, writeTrace } from "../../trace/index.ts";
 import { usage } from "../cli-error.ts";
 import { codeVersion } from "../code-version.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { ReplicaServer, readReplicaConfiguration } from "../../service/index.ts";
-import { markRestored } from "../../service/restore-marker.ts";
+import { ReplicaServer, readReplicaConfiguration } from "../../server/index.ts";
+import { markRestored } from "../../server/replica/restore-marker.ts";
 import { type FloorFlags, restoreAfter } from "../backup/restore-floor.ts";
 import { CliError, usage } from "../cli-error.ts";
 import { loadService } from "../cluster/load-machine.ts";

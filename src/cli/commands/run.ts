@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { SystemModel } from "../../model/index.ts";
-import { runsToCover } from "../../simulate/fault-coverage.ts";
+import { runsToCover } from "../../simulate/campaign/fault-coverage.ts";
 import { usage } from "../cli-error.ts";
 import { codeVersion } from "../code-version.ts";
 import { exitCodeOfSearch } from "../exit-code.ts";

@@ -1,11 +1,6 @@
 import { closeSync, openSync } from "node:fs";
-import {
-  addressText,
-  eventText,
-  ReplicaServer,
-  type ReplicaServerOptions,
-  readReplicaConfiguration,
-} from "../../service/index.ts";
+import { eventText, ReplicaServer, type ReplicaServerOptions, readReplicaConfiguration } from "../../server/index.ts";
+import { addressText } from "../../wire/index.ts";
 import { usage } from "../cli-error.ts";
 import { loadService } from "../cluster/load-machine.ts";
 import { startCommandOf } from "../cluster/start-command.ts";

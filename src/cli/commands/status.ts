@@ -1,13 +1,7 @@
+import { leaderIn, ServiceConnection } from "../../client/index.ts";
 import type { NodeId } from "../../model/index.ts";
-import {
-  addressText,
-  leaderIn,
-  type ReplicaReport,
-  readClusterFile,
-  readLocalCluster,
-  ServiceConnection,
-  waitingText,
-} from "../../service/index.ts";
+import { readLocalCluster, waitingText } from "../../server/index.ts";
+import { addressText, type ReplicaReport, readClusterFile } from "../../wire/index.ts";
 import { type ClusterFlags, clusterFileOf } from "../cluster/cluster-flags.ts";
 import { dataDefault } from "../cluster/data-default.ts";
 import { startCommandOf } from "../cluster/start-command.ts";

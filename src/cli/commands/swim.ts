@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { ClientHost, sessionsOfClient } from "../../client/connection/client-host.ts";
 import { type Links, type Module, type Sessions, stack } from "../../model/index.ts";
-import { ClientHost, sessionsOfClient } from "../../service/client-host.ts";
 import { type Belief, isMember, type MemberStatus, type SwimMessage, swim } from "../../textbook/membership/index.ts";
 import { CliError } from "../cli-error.ts";
 import { StopRequest } from "../cluster/stop-request.ts";

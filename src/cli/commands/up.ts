@@ -1,25 +1,21 @@
 import type { Server } from "node:http";
 import { relative, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { shellWord } from "../../node/shell-word.ts";
+import { leaderIn, ServiceConnection } from "../../client/index.ts";
+import { shellWord } from "../../host/shell-word.ts";
 import {
-  addressText,
-  type ClusterFile,
   clusterHolder,
   hasLocalCluster,
   type LocalCluster,
-  leaderIn,
   lockCluster,
   makeLocalCluster,
-  type ReplicaReport,
-  readClusterFile,
   readLocalCluster,
   readReplicaConfiguration,
   renewLocalCertificates,
   replicasThatRun,
-  ServiceConnection,
-} from "../../service/index.ts";
-import { tooFewForPbft } from "../../service/pbft/limits.ts";
+} from "../../server/index.ts";
+import { addressText, type ClusterFile, type ReplicaReport, readClusterFile } from "../../wire/index.ts";
+import { tooFewForPbft } from "../../wire/pbft/limits.ts";
 import { usage } from "../cli-error.ts";
 import { dataDefault } from "../cluster/data-default.ts";
 import { loadService } from "../cluster/load-machine.ts";

@@ -1,5 +1,5 @@
 import type { ExploreOptions } from "../../explore/index.ts";
-import type { KnownBug } from "../../lab/bugs.ts";
+import type { KnownBug } from "../../lab/catalog/bugs.ts";
 import { type Prepared, prepare, type StateSearch } from "../../simulate/index.ts";
 import { asReplayable, type Loaded } from "./load-scenario.ts";
 import { searchesDefault, searchOptions } from "./mutant-states.ts";

@@ -1,4 +1,4 @@
-import { bugsOf, type KnownBug, knownBugs } from "../../lab/bugs.ts";
+import { bugsOf, type KnownBug, knownBugs } from "../../lab/catalog/bugs.ts";
 import type { AnyScenario, Scenario } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
 import { nearest, quoteBack } from "../nearest.ts";

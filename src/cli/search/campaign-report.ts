@@ -1,5 +1,5 @@
 import type { Verdict } from "../../check/index.ts";
-import type { KnownBug } from "../../lab/bugs.ts";
+import type { KnownBug } from "../../lab/catalog/bugs.ts";
 import type { CampaignResult, Prepared } from "../../simulate/index.ts";
 import {
   type AdversaryFinding,

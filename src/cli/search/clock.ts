@@ -1,4 +1,4 @@
-import { pulseBeat, pulseStop } from "../../node/worker-pool.ts";
+import { pulseBeat, pulseStop } from "../../host/worker-pool.ts";
 import type { CampaignOptions } from "../../simulate/index.ts";
 import { phaseRunning, phaseShrinking, pulsePhase, pulseRuns, pulseViolated } from "./search-task.ts";
 

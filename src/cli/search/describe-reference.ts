@@ -1,4 +1,4 @@
-import { WorkerLostError } from "../../node/worker-pool.ts";
+import { WorkerLostError } from "../../host/worker-pool.ts";
 import type { Settings } from "../option-values.ts";
 import { stepSecondsFor } from "../scenario-argument.ts";
 import { scenarioOf } from "./load-scenario.ts";

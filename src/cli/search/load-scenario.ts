@@ -1,8 +1,8 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
 import { findScenario, scenarios } from "../../lab/index.ts";
+import { upgradeScenario } from "../../replication/upgrade/upgrade.scenario.ts";
 import type { AnyScenario, RunOptions, Scenario, Setup } from "../../simulate/index.ts";
-import { upgradeScenario } from "../../state-machines/upgrade/upgrade.scenario.ts";
 import { usage } from "../cli-error.ts";
 import { nearest, quoteBack } from "../nearest.ts";
 import { importUserFile, registerLoader } from "../user-files/import-user-file.ts";

@@ -1,5 +1,5 @@
 import type { Verdict } from "../../check/index.ts";
-import type { WorkerLostError } from "../../node/worker-pool.ts";
+import type { WorkerLostError } from "../../host/worker-pool.ts";
 import { heapMegabytesMax, loopText, lossError, whyUndecided } from "./lost-report.ts";
 import { type ExploreReport, type ExploreTask, pulseGenerated, pulseRuns, type SearchNote } from "./search-task.ts";
 

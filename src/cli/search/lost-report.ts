@@ -1,6 +1,6 @@
 import type { Verdict } from "../../check/index.ts";
+import type { WorkerLostError } from "../../host/worker-pool.ts";
 import { activities } from "../../model/index.ts";
-import type { WorkerLostError } from "../../node/worker-pool.ts";
 import { replayString } from "../../simulate/index.ts";
 import { CliError } from "../cli-error.ts";
 import { exitFault, exitUsage } from "../exit-code.ts";

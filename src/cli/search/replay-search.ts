@@ -1,7 +1,6 @@
 import { basename } from "node:path";
 import type { Verdict } from "../../check/index.ts";
 import type { Trace } from "../../model/index.ts";
-import { withoutUnfairVerdicts } from "../../simulate/fairness.ts";
 import {
   countEvents,
   type Prepared,
@@ -12,6 +11,7 @@ import {
   tooHard,
   withFaults,
 } from "../../simulate/index.ts";
+import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
 import { withViolation, writeTrace } from "../../trace/index.ts";
 import { usage } from "../cli-error.ts";
 import { replayAdversary, violationBy } from "./adversary-search.ts";

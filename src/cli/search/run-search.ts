@@ -1,4 +1,4 @@
-import type { KnownBug } from "../../lab/bugs.ts";
+import type { KnownBug } from "../../lab/catalog/bugs.ts";
 import {
   type AnyScenario,
   type CampaignOptions,

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { makePulse } from "../../host/worker-pool.ts";
 import { findScenario } from "../../lab/index.ts";
-import { makePulse } from "../../node/worker-pool.ts";
 import { prepare, runCampaign } from "../../simulate/index.ts";
 import { receiveRuns, sendRuns } from "./runs-ahead.ts";
 import type { AheadTask } from "./search-task.ts";

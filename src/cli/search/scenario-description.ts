@@ -1,7 +1,7 @@
 import type { AnyProperty } from "../../check/index.ts";
-import { counterexampleCommand } from "../../lab/commands.ts";
+import { shellWord } from "../../host/shell-word.ts";
+import { counterexampleCommand } from "../../lab/catalog/commands.ts";
 import type { SystemModel } from "../../model/index.ts";
-import { shellWord } from "../../node/shell-word.ts";
 import {
   dialDefinitions,
   dialNames,

@@ -1,4 +1,4 @@
-import { makePulse, pulseStop, WorkerLostError } from "../../node/worker-pool.ts";
+import { makePulse, pulseStop, WorkerLostError } from "../../host/worker-pool.ts";
 import { CliError } from "../cli-error.ts";
 import { exitFault } from "../exit-code.ts";
 import { Interrupt } from "../interrupt.ts";

@@ -1,4 +1,4 @@
-import { WorkerPool } from "../../node/worker-pool.ts";
+import { WorkerPool } from "../../host/worker-pool.ts";
 import { builtFile } from "../built-files.ts";
 import { heapMegabytesMax } from "./lost-report.ts";
 

@@ -1,5 +1,5 @@
+import { serveTasks, type TaskSite } from "../../host/worker-task.ts";
 import { activity } from "../../model/index.ts";
-import { serveTasks, type TaskSite } from "../../node/worker-task.ts";
 import { CliError, failureOf } from "../cli-error.ts";
 import { exitFault, exitUsage } from "../exit-code.ts";
 import { searchCell } from "./cell-search.ts";

@@ -1,6 +1,6 @@
 import type { Verdict } from "../../check/index.ts";
 import { hashWord } from "../../model/index.ts";
-import { runsToCover } from "../../simulate/fault-coverage.ts";
+import { runsToCover } from "../../simulate/campaign/fault-coverage.ts";
 import { afterThrowing } from "../search/after-throwing.ts";
 import { hashText } from "../search/campaign-report.ts";
 import type { RunReport } from "../search/search-task.ts";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
-import { readJsonFile } from "../../service/json-file.ts";
+import { readJsonFile } from "../../wire/json-file.ts";
 import { usage } from "../cli-error.ts";
 import { codeVersion } from "../code-version.ts";
 import type { MatrixResult } from "../matrix-report.ts";

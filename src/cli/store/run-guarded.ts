@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { onAbort } from "../../node/abort-actions.ts";
+import { onAbort } from "../../host/abort-actions.ts";
 import { builtFile } from "../built-files.ts";
 import { missing } from "../cli-error.ts";
 import { exitCodeOfSignal } from "../signals.ts";

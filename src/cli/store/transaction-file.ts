@@ -1,7 +1,7 @@
-import { entryJson } from "../../service/entry-json.ts";
-import { compare, type KeySelector, KeyValueError, op, type StoreOperation } from "../../service/index.ts";
-import type { JsonFields } from "../../service/json-fields.ts";
-import { type KeyValueCompare, keyValueLimits } from "../../state-machines/index.ts";
+import { compare, type KeySelector, KeyValueError, op, type StoreOperation } from "../../client/index.ts";
+import { entryJson } from "../../client/kv/entry-json.ts";
+import { type KeyValueCompare, keyValueLimits } from "../../store/index.ts";
+import type { JsonFields } from "../../wire/json-fields.ts";
 
 /** An operation, and how its result is printed. */
 interface Step {

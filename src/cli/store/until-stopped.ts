@@ -1,4 +1,4 @@
-import type { KeyValueClient } from "../../service/index.ts";
+import type { KeyValueClient } from "../../client/index.ts";
 import { StopRequest } from "../cluster/stop-request.ts";
 import { type KeyValueFlags, withClient } from "../commands/kv.ts";
 import { exitInterrupted } from "../exit-code.ts";

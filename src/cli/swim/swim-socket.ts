@@ -1,7 +1,7 @@
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
-import { kindsOf, listOf, optional, type Shape, wholeNumber } from "../../model/shape.ts";
-import { errorText } from "../../node/error-text.ts";
+import { errorText } from "../../host/error-text.ts";
+import { kindsOf, listOf, optional, type Shape, wholeNumber } from "../../model/contract/shape.ts";
 import { memberStatuses, type SwimMessage } from "../../textbook/membership/swim-types.ts";
 import { CliError } from "../cli-error.ts";
 import { exitUnavailable } from "../exit-code.ts";

@@ -24,7 +24,7 @@ export const libraryPath = (specifier: string, folder: string): string | undefin
     };
     const target = exports[specifier.replace("quorate", ".")];
     if (target === undefined)
-      throw new Error(`"${specifier}" is not an entry of quorate: docs/platforms.md lists them`);
+      throw new Error(`"${specifier}" is not an entry of quorate: docs/reference/platforms.md lists them`);
     return fileURLToPath(new URL(target.default ?? "package.json", manifestUrl));
   }
   const path = resolve(folder, specifier);

@@ -7,7 +7,7 @@ export { uniformHierarchicalConsensus } from "../../textbook/consensus/fail-stop
 
 // Replicated logs with one port, and Byzantine consensus on them.
 
-export { raftCommandLog } from "../../raft/command-log.ts";
+export { raftCommandLog } from "../../consensus/raft/command-log.ts";
 export {
   type ByzantineConsensusOptions,
   byzantineConsensus,

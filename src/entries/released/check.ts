@@ -24,4 +24,4 @@ export {
 // biome-ignore format: one name a line would take pages
 export {
   raftViews,
-} from "../../raft/invariants/state-views.ts";
+} from "../../consensus/raft/verification/invariants/state-views.ts";

@@ -7,5 +7,4 @@
 
 // biome-ignore format: one name a line would take pages
 export {
-  leaderIn,
-} from "../../service/index.ts";
+  leaderIn } from "../../client/index.ts";

@@ -8,11 +8,11 @@
 // biome-ignore format: one name a line would take pages
 export {
   type CertificateName, FrameLog, nameIn, PeerLinks, sessionChannelPrefix,
-} from "../../node/index.ts";
+} from "../../host/index.ts";
 
 /** @deprecated Internal to quorate. Use `readReplicaConfiguration` or `makeLocalCluster` from `quorate/node`. */
 
+export { freePorts, hasLocalCluster } from "../../server/index.ts";
 // biome-ignore format: one name a line would take pages
 export {
-  addressAt, addressOf, addressText, freePorts, hasLocalCluster, securityAt,
-} from "../../service/index.ts";
+  addressAt, addressOf, addressText, securityAt } from "../../wire/index.ts";

@@ -10,7 +10,7 @@ export {
   type ConfigurationAt, changed, configurationOf, hasQuorum, isJoint, isVoter, type Leading, type LogEnd, logIgnored,
   majorityAmong, membersOf, type OpenChange, type Progress, type RaftIO, type RaftSpec, type ReadBatch,
   type StoredSnapshot, type TermAndVote, type Transfer, type VoteCase, type VoteGiven,
-} from "../../raft/index.ts";
+} from "../../consensus/raft/index.ts";
 
 /** @deprecated Internal to quorate. Use `eagerProbabilisticBroadcast` from `quorate/protocols`. */
 

@@ -7,7 +7,7 @@ import { Search } from "../search.ts";
 import { beginAll, inputOf } from "../search-setup.ts";
 import { initialStates } from "../states/initial-states.ts";
 import { waysOfTaking } from "../steps/ways-of-taking.ts";
-import { type CourierTable, courierProtocol, courierTable, courierWords } from "../testing/courier-protocols.ts";
+import { type CourierTable, courierProtocol, courierTable, courierWords } from "../test-support/courier-protocols.ts";
 import { LassoGraph } from "./lasso-graph.ts";
 import { decideByLassos } from "./lassos.ts";
 import { lookForRest } from "./runs-at-rest.ts";

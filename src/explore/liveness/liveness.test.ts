@@ -4,7 +4,12 @@ import { findScenario, mutants } from "../../lab/index.ts";
 import { type AnyScenario, type Prepared, prepare, scenario } from "../../simulate/index.ts";
 import { type ExploreResult, explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
-import { insistingScenario, pesteredScenario, philosophersScenario, ringScenario } from "../testing/lasso-protocols.ts";
+import {
+  insistingScenario,
+  pesteredScenario,
+  philosophersScenario,
+  ringScenario,
+} from "../test-support/lasso-protocols.ts";
 import { decideLiveness } from "./liveness.ts";
 
 type Given = NonNullable<Parameters<typeof prepare>[1]>;

@@ -3,7 +3,7 @@ import { findScenario } from "../../lab/index.ts";
 import { type Prepared, prepare } from "../../simulate/index.ts";
 import { type ExploreResult, explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
-import { equalProtocol } from "../testing/small-protocols.ts";
+import { equalProtocol } from "../test-support/small-protocols.ts";
 
 const groups = [[1, 2, 3]];
 // Most are small enough to see every state on each kind of network, and some break.

@@ -5,8 +5,8 @@ import { type ExploreResult, explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
 import { abdReference } from "../reference/abd.ts";
 import { paxosReference } from "../reference/paxos.ts";
-import { gatheringProtocol } from "../testing/gathering-protocols.ts";
-import { smallProtocol } from "../testing/small-protocols.ts";
+import { gatheringProtocol } from "../test-support/gathering-protocols.ts";
+import { smallProtocol } from "../test-support/small-protocols.ts";
 
 // The first four tell a step that sends something else when it comes later from one that does not.
 const seeds = [172, 185, 224, 263, ...Array.from({ length: 20 }, (_, seed) => seed)];

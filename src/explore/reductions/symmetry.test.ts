@@ -4,7 +4,7 @@ import { prepare } from "../../simulate/index.ts";
 import { type ExploreResult, explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
 import { abdReference } from "../reference/abd.ts";
-import { equalProtocol } from "../testing/small-protocols.ts";
+import { equalProtocol } from "../test-support/small-protocols.ts";
 
 const groups = [[1, 2, 3]];
 const search = (seed: number, biased: boolean, options: ExploreOptions): ExploreResult =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type Prepared, prepare } from "../../simulate/index.ts";
 import { flpScenario } from "../../textbook/consensus/flp.scenario.ts";
-import { coordinatedConsensus } from "../testing/coordinated-consensus.ts";
+import { coordinatedConsensus } from "../test-support/coordinated-consensus.ts";
 import { classify } from "./classification.ts";
 import { Configurations } from "./configuration.ts";
 import { fairnessOf } from "./fairness.ts";

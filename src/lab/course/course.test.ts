@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Scenario } from "../../simulate/index.ts";
-import { findInCourse } from "../find-in-course.ts";
 import { scenarios } from "../index.ts";
+import { findInCourse } from "./find-in-course.ts";
 import { course } from "./index.ts";
 
 const concepts = course.flatMap((chapter) => chapter.concepts);

@@ -1,9 +1,9 @@
-import { bugsOf, type ChangedRule, type KnownBug } from "../../lab/bugs.ts";
-import { describeStep, isClaimed, modelsAround } from "../../lab/claimed-models.ts";
+import { bugsOf, type ChangedRule, type KnownBug } from "../../lab/catalog/bugs.ts";
+import { describeStep, isClaimed, modelsAround } from "../../lab/catalog/claimed-models.ts";
+import { propertyNames } from "../../lab/catalog/property-names.ts";
+import { shownBy } from "../../lab/course/find-in-course.ts";
 import { type Concept, course } from "../../lab/course/index.ts";
-import { shownBy } from "../../lab/find-in-course.ts";
 import { findScenario, scenarios } from "../../lab/index.ts";
-import { propertyNames } from "../../lab/property-names.ts";
 import type { SystemModel } from "../../model/index.ts";
 import {
   type AnyScenario,

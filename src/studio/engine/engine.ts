@@ -1,4 +1,4 @@
-import { raftStaleReadScenario } from "../../raft/scenarios/stale-read.ts";
+import { raftStaleReadScenario } from "../../consensus/raft/verification/scenarios/stale-read.ts";
 import { type AnyScenario, type Prepared, parseReplay, prepare, withFaults } from "../../simulate/index.ts";
 import { exportTrace, writeTrace } from "../../trace/index.ts";
 import { EventBook } from "./event-details.ts";

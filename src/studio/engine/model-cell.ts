@@ -1,4 +1,4 @@
-import { propertyNames } from "../../lab/property-names.ts";
+import { propertyNames } from "../../lab/catalog/property-names.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { type Prepared, replayString, runCampaign } from "../../simulate/index.ts";
 import { titleOfProperty } from "./property-title.ts";

@@ -1,6 +1,6 @@
 import type { EventId, Trace, TraceEvent } from "../../model/index.ts";
-import { withoutUnfairVerdicts } from "../../simulate/fairness.ts";
 import { type MessageFate, type Prepared, runOnce, sliceOf } from "../../simulate/index.ts";
+import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
 import { countedAs, viewOf } from "../../trace/index.ts";
 import { eventSentence } from "./event-details.ts";
 import type { MessageControl } from "./message-control.ts";

@@ -1,7 +1,6 @@
 import type { AnyProperty } from "../../check/index.ts";
 import type { EventId, Trace } from "../../model/index.ts";
-import { countEvents, sliceOf } from "../../simulate/counted-events.ts";
-import { withoutUnfairVerdicts } from "../../simulate/fairness.ts";
+import { countEvents, sliceOf } from "../../simulate/campaign/counted-events.ts";
 import {
   type AfterStep,
   declaredFaults,
@@ -12,6 +11,7 @@ import {
   type Script,
   type Setup,
 } from "../../simulate/index.ts";
+import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
 import { callText, type NextSteps, nextStepsOf } from "./manual-steps.ts";
 import { MessageControl, NotingAgenda } from "./message-control.ts";
 import type { Replies } from "./operations.ts";

@@ -6,7 +6,7 @@ import {
   type ToldRun,
   tellRun,
 } from "../../simulate/index.ts";
-import { play } from "../../simulate/scripted-run.ts";
+import { play } from "../../simulate/replay/scripted-run.ts";
 import { countedAs } from "../../trace/index.ts";
 import { hashText, observed, type PerformedRun } from "./perform-run.ts";
 import { recordedRun } from "./recorded-run.ts";

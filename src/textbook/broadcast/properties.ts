@@ -1,4 +1,4 @@
-import { type AnyProperty, properties, property } from "../../check/property.ts";
+import { type AnyProperty, properties, property } from "../../check/properties/property.ts";
 import { describe, type EventId, type NodeId } from "../../model/index.ts";
 import { noDuplication } from "../links/properties.ts";
 

@@ -1,4 +1,4 @@
-import { type AnyProperty, type PropertyEvent, property } from "../../check/property.ts";
+import { type AnyProperty, type PropertyEvent, property } from "../../check/properties/property.ts";
 import { describe, type NodeId } from "../../model/index.ts";
 
 /** A delivery by a correct process: origin, message and event. */

@@ -1,4 +1,4 @@
-import { type AnyProperty, type PropertyEvent, property } from "../../check/property.ts";
+import { type AnyProperty, type PropertyEvent, property } from "../../check/properties/property.ts";
 import { describe, type NodeId } from "../../model/index.ts";
 
 /** An order obeyed by a loyal lieutenant. */

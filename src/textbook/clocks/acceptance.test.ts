@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { emptyComputation, happened, happenedBefore } from "../../check/happens-before.ts";
 import type { PropertyEvent } from "../../check/index.ts";
+import { emptyComputation, happened, happenedBefore } from "../../check/properties/happens-before.ts";
 import { network, stack, type Trace } from "../../model/index.ts";
 import { prepare, runCampaign, runOnce, type Script, type Setup, scenario } from "../../simulate/index.ts";
 import { causalityOf } from "../../trace/index.ts";

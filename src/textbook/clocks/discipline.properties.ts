@@ -1,4 +1,4 @@
-import { type AnyProperty, property } from "../../check/property.ts";
+import { type AnyProperty, property } from "../../check/properties/property.ts";
 import type { NodeId } from "../../model/index.ts";
 
 /** Clock readings have a resolution of one microsecond, and each figure combines several of them. */

@@ -4,8 +4,8 @@ import {
   type Happening,
   happened,
   happenedBefore,
-} from "../../check/happens-before.ts";
-import { type AnyProperty, property } from "../../check/property.ts";
+} from "../../check/properties/happens-before.ts";
+import { type AnyProperty, property } from "../../check/properties/property.ts";
 import { describe, type NodeId } from "../../model/index.ts";
 
 /** Whether one stamp precedes another in the order of the clock. */

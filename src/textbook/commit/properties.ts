@@ -1,4 +1,4 @@
-import { type AnyProperty, type PropertyEvent, property } from "../../check/property.ts";
+import { type AnyProperty, type PropertyEvent, property } from "../../check/properties/property.ts";
 
 interface Decided {
   readonly node: number;

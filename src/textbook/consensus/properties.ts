@@ -1,5 +1,5 @@
-import { processNames } from "../../check/process-names.ts";
-import { type AnyProperty, type PropertyEvent, property, type Report } from "../../check/property.ts";
+import { processNames } from "../../check/properties/process-names.ts";
+import { type AnyProperty, type PropertyEvent, property, type Report } from "../../check/properties/property.ts";
 import { describe, type Incarnation, type NodeId } from "../../model/index.ts";
 
 const textOf = (value: unknown): string => describe(value, 10_000);

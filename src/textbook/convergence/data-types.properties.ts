@@ -1,4 +1,4 @@
-import { type AnyProperty, property } from "../../check/property.ts";
+import { type AnyProperty, property } from "../../check/properties/property.ts";
 import { describe, type EventId, equal, type NodeId } from "../../model/index.ts";
 import type { MapUpdate, MapValue } from "./maps.ts";
 import { isOverwritten, type ReplicatedSpecification, type VisibleUpdate } from "./properties.ts";

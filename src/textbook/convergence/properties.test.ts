@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Property, PropertyEvent, RunSite } from "../../check/property.ts";
+import type { Property, PropertyEvent, RunSite } from "../../check/properties/property.ts";
 import { replicatedCounter, replicatedValue } from "./properties.ts";
 
 const site: RunSite = {

@@ -1,14 +1,14 @@
-import type { History } from "../../check/history.ts";
-import { historyProperty, type Operations } from "../../check/linearizability-properties.ts";
-import type { AnyProperty } from "../../check/property.ts";
-import { type ReadWriteInput, readsFrom } from "../../check/reads-from.ts";
+import { type ReadWriteInput, readsFrom } from "../../check/consistency/reads-from.ts";
 import {
   checkMonotonicReads,
   checkMonotonicWrites,
   checkReadYourWrites,
   checkWritesFollowReads,
-} from "../../check/session-guarantees.ts";
-import type { SessionKnowledge } from "../../check/version-knowledge.ts";
+} from "../../check/consistency/session-guarantees.ts";
+import type { SessionKnowledge } from "../../check/consistency/version-knowledge.ts";
+import type { History } from "../../check/history.ts";
+import { historyProperty, type Operations } from "../../check/properties/linearizability-properties.ts";
+import type { AnyProperty } from "../../check/properties/property.ts";
 import type { NodeId } from "../../model/index.ts";
 import { isLater, type Timestamp } from "../registers/timestamp.ts";
 import type { SessionGuarantee } from "./session-guarantees.ts";

@@ -1,4 +1,4 @@
-import { type AnyProperty, property } from "../../check/property.ts";
+import { type AnyProperty, property } from "../../check/properties/property.ts";
 import type { NodeId } from "../../model/index.ts";
 
 /** Current suspicions: by process, the suspected processes with the event of the suspicion. */

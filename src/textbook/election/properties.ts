@@ -1,4 +1,4 @@
-import { type AnyProperty, property } from "../../check/property.ts";
+import { type AnyProperty, property } from "../../check/properties/property.ts";
 import type { NodeId } from "../../model/index.ts";
 
 /** A leader indication: which process named which leader, and when. */

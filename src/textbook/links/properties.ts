@@ -1,4 +1,4 @@
-import { type AnyProperty, type PropertyEvent, property } from "../../check/property.ts";
+import { type AnyProperty, type PropertyEvent, property } from "../../check/properties/property.ts";
 import { describe } from "../../model/index.ts";
 
 /** One sent message: sender, receiver, content, and its events. */

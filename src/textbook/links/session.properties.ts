@@ -1,4 +1,4 @@
-import { type AnyProperty, type PropertyEvent, property } from "../../check/property.ts";
+import { type AnyProperty, type PropertyEvent, property } from "../../check/properties/property.ts";
 import { describe } from "../../model/index.ts";
 
 /** The messages of one direction in one session, in the order of sending and of delivery. */

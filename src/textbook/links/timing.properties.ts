@@ -1,4 +1,4 @@
-import { type AnyProperty, property } from "../../check/property.ts";
+import { type AnyProperty, property } from "../../check/properties/property.ts";
 import { describe, encode } from "../../model/index.ts";
 
 interface Timed {

@@ -1,8 +1,8 @@
-import { checkCausalConsistency } from "../../check/causal-consistency.ts";
-import { historyProperty, linearizable, type Operations } from "../../check/linearizability-properties.ts";
-import { checkPramConsistency } from "../../check/pram-consistency.ts";
-import type { AnyProperty } from "../../check/property.ts";
-import { checkSequentialConsistency } from "../../check/sequential-consistency.ts";
+import { checkCausalConsistency } from "../../check/consistency/causal-consistency.ts";
+import { checkPramConsistency } from "../../check/consistency/pram-consistency.ts";
+import { checkSequentialConsistency } from "../../check/consistency/sequential-consistency.ts";
+import { historyProperty, linearizable, type Operations } from "../../check/properties/linearizability-properties.ts";
+import type { AnyProperty } from "../../check/properties/property.ts";
 import { type KeyValueInput, keyValue } from "../../check/specifications/key-value.ts";
 
 type Input = Extract<KeyValueInput<string>, { readonly kind: "get" | "put" }>;

@@ -1,5 +1,5 @@
 import { equalContent } from "../../check/content-equality.ts";
-import { type AnyProperty, property } from "../../check/property.ts";
+import { type AnyProperty, property } from "../../check/properties/property.ts";
 import { describe, type EventId, type NodeId } from "../../model/index.ts";
 
 interface Turn {

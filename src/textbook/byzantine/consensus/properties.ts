@@ -1,4 +1,4 @@
-import { type AnyProperty, type PropertyEvent, property } from "../../../check/property.ts";
+import { type AnyProperty, type PropertyEvent, property } from "../../../check/properties/property.ts";
 import { describe, equal } from "../../../model/index.ts";
 
 const decides = ({ kind, name }: PropertyEvent): boolean => kind === "indication" && name === "decide";

@@ -3,7 +3,7 @@ import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
 import { answersIn, failuresIn } from "../../../../test/support/outcomes.ts";
 import { runsOf } from "../../../../test/support/scale.ts";
 import { prepare, tellRun } from "../../../simulate/index.ts";
-import { play } from "../../../simulate/scripted-run.ts";
+import { play } from "../../../simulate/replay/scripted-run.ts";
 import { proposes, receives, type Steps, syncs, timesOut } from "../../consensus/story-steps.setup.ts";
 import { hotStuffScenario } from "./hotstuff.scenario.ts";
 import { threeChain } from "./hotstuff.story.ts";

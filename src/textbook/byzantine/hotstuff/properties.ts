@@ -1,4 +1,4 @@
-import { type AnyProperty, type Inspection, type PropertyEvent, property } from "../../../check/property.ts";
+import { type AnyProperty, type Inspection, type PropertyEvent, property } from "../../../check/properties/property.ts";
 import type { NodeId, SystemModel } from "../../../model/index.ts";
 import { simulatedDigest } from "../simulated-digest.ts";
 import { type BlockVote, faultyMax } from "./blocks.ts";

@@ -1,4 +1,4 @@
-import { type AnyProperty, property } from "../../../check/property.ts";
+import { type AnyProperty, property } from "../../../check/properties/property.ts";
 import type { NodeId } from "../../../model/index.ts";
 
 /** POW1. Garay, Kiayias, Leonardos 2015, The Bitcoin Backbone Protocol. */

@@ -1,4 +1,4 @@
-import { type AnyProperty, type PropertyEvent, property } from "../../../check/property.ts";
+import { type AnyProperty, type PropertyEvent, property } from "../../../check/properties/property.ts";
 import { describe, equal, type NodeId, perNode, type SystemModel } from "../../../model/index.ts";
 
 const commits = ({ kind, name }: PropertyEvent): boolean => kind === "indication" && name === "committed";

@@ -1,0 +1,152 @@
+// Bundles src/ into dist/: a few files that Node loads in a tenth of the time that the modules would take. `--types` bundles the
+// declarations too, from what the compiler wrote to .cache/types/.
+
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { isAbsolute, join, relative, sep } from "node:path";
+import { pathToFileURL } from "node:url";
+import { rolldown } from "rolldown";
+import { dts } from "rolldown-plugin-dts";
+import { markDeprecated } from "./deprecations.mjs";
+import { entries, root, typedEntries } from "./entries.mjs";
+
+const dist = join(root, "dist");
+
+/** In the bundle: the bundler's own helpers for syntax that Node 20 lacks, such as `using`, and what only the web page needs. */
+const bundled = /^(?:@oxc-project\/runtime\/|preact|@preact\/)/;
+
+/** Other packages and node: modules stay imports. */
+const external = (id) => /^[^./\0]/.test(id) && !bundled.test(id) && !isAbsolute(id);
+
+const output = {
+  dir: dist,
+  format: "esm",
+  // The maps point to src/, which is in the package.
+  sourcemap: true,
+  sourcemapExcludeSources: true,
+  entryFileNames: "[name].js",
+  chunkFileNames: "chunks/[name].js",
+};
+
+const inputOf = (names, folder, ending) =>
+  Object.fromEntries(
+    names.map((name) => {
+      const path = join(folder, name + ending);
+      return [name, existsSync(path) ? path : `${path}x`];
+    }),
+  );
+
+/** The line on which a text begins, from 1. A rule stands in an interface as well, as `readonly`. */
+const lineOf = (file, text) => {
+  const lines = readFileSync(join(root, file), "utf8").split("\n");
+  const [first] = text.split("\n");
+  return lines.findIndex((line) => line.includes(first) && !/^\s*readonly /.test(line)) + 1;
+};
+
+/** Says where the rules stand that known bugs change. An edit above them moves them, so the sources do not keep the lines. */
+const lineNumbers = {
+  name: "line-numbers",
+  transform: {
+    filter: { id: /src.lab.catalog.changed-rules\.json$/ },
+    handler: (json) => ({
+      code: JSON.stringify(JSON.parse(json), (_key, value) =>
+        typeof value?.file === "string"
+          ? { file: value.file, line: lineOf(value.file, value.anchor ?? value.text), text: value.text }
+          : value,
+      ),
+      map: { mappings: "" },
+    }),
+  },
+};
+
+/** Preact is bundled into the page. Its files are not in the package, so no source map may point to them. */
+const unmappedPackages = {
+  name: "unmapped-packages",
+  transform: { filter: { id: /node_modules.@?preact/ }, handler: (code) => ({ code, map: { mappings: "" } }) },
+};
+
+async function bundleCode(input, platform, options) {
+  const bundle = await rolldown({
+    input,
+    cwd: root,
+    platform,
+    external,
+    transform: { target: "es2023" },
+    plugins: [lineNumbers, unmappedPackages],
+    // As package.json says of the whole package.
+    treeshake: { moduleSideEffects: false },
+  });
+  return (await bundle.write({ ...output, ...options })).output;
+}
+
+const sourcesOf = (names) => inputOf(names, join(root, "src"), ".ts");
+const exportedEntries = typedEntries.filter((entry) => entry.startsWith("entries/"));
+
+const bundleModules = () => bundleCode(sourcesOf(entries), "neutral");
+
+/** For loaders that cannot require an ES module, such as Jest's. Node can, so a program never gets both copies. */
+const bundleCommonJs = () =>
+  bundleCode(sourcesOf(exportedEntries), "node", {
+    format: "cjs",
+    strict: true,
+    dynamicImportInCjs: false,
+    entryFileNames: "commonjs/[name].cjs",
+    chunkFileNames: "commonjs/chunks/[name].cjs",
+  });
+
+/** Passes on the compiler's maps, so that "go to definition" ends in src/. */
+const declarationMaps = {
+  name: "declaration-maps",
+  load: {
+    filter: { id: /\.d\.ts$/ },
+    handler: (id) => ({ code: readFileSync(id, "utf8"), map: readFileSync(`${id}.map`, "utf8") }),
+  },
+};
+
+const isDeclaration = (name) => /\.d\.ts(\.map)?$/.test(name);
+
+async function bundleTypes() {
+  const bundle = await rolldown({
+    input: inputOf(typedEntries, join(root, ".cache", "types"), ".d.ts"),
+    cwd: root,
+    external,
+    plugins: [declarationMaps, dts({ dtsInput: true, sourcemap: true, tsconfig: false })],
+  });
+  return (await bundle.write(output)).output;
+}
+
+/** Removes what an earlier build left and this one did not write. */
+function removeOthers(kept, isOurs) {
+  for (const path of readdirSync(dist, { recursive: true, withFileTypes: true })) {
+    if (!path.isFile()) continue;
+    const name = relative(dist, join(path.parentPath, path.name)).split(sep).join("/");
+    if (isOurs(name) && !kept.has(name)) rmSync(join(dist, name));
+  }
+}
+
+/** The page and its style, with the version of the code that replay strings name. */
+function writePage(version) {
+  const from = join(root, "src", "studio");
+  const page = readFileSync(join(from, "index.html"), "utf8");
+  writeFileSync(join(dist, "studio", "index.html"), page.replace('content="unknown"', `content="${version}"`));
+  copyFileSync(join(from, "studio.css"), join(dist, "studio", "studio.css"));
+}
+
+mkdirSync(dist, { recursive: true });
+const withTypes = process.argv.includes("--types");
+const [modules, commonJs, types] = await Promise.all([
+  bundleModules(),
+  bundleCommonJs(),
+  withTypes ? bundleTypes() : [],
+]);
+const namesOf = (files) => new Set(files.map(({ fileName }) => fileName));
+removeOthers(namesOf([...modules, ...commonJs]), (name) => !isDeclaration(name));
+if (withTypes) {
+  removeOthers(namesOf(types), isDeclaration);
+  for (const entry of exportedEntries) markDeprecated(entry.slice("entries/".length));
+}
+for (const entry of exportedEntries)
+  writeFileSync(join(dist, "commonjs", `${entry}.d.cts`), `export * from "../../${entry}.js";\n`);
+const { codeHash } = await import(pathToFileURL(join(dist, "cli", "code-version.js")).href);
+const version = codeHash(join(root, "src"));
+writeFileSync(join(dist, "code-version"), version);
+writePage(version);

@@ -1,0 +1,25 @@
+// What the build in dist/ is made of: each entry is a module of src/ that keeps its path, `src/a/b.ts` as `dist/a/b.js`. The
+// modules that entries share lie in dist/chunks/.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+export const root = fileURLToPath(new URL("../..", import.meta.url));
+const { exports, imports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+
+/** What package.json names: these have types. */
+export const publicEntries = Object.values({ ...exports, ...imports }).flatMap(
+  (target) => /^\.\/dist\/(.+)\.js$/.exec(target.default ?? target)?.[1] ?? [],
+);
+
+/** The command, and what it loads by path: workers and child processes. */
+const commandEntries = ["cli/main", "cli/store/watchdog", "cli/search/search-worker", "cli/user-files/module-hooks"];
+
+/** What tests and scripts of this repository call in their own process, so that it shares its modules with the entries above. */
+const testedEntries = ["cli/command-line", "cli/code-version"];
+
+/** The web page and its worker. */
+export const pageEntries = ["studio/page/main", "studio/engine/worker"];
+
+export const typedEntries = [...publicEntries, ...testedEntries];
+export const entries = [...typedEntries, ...commandEntries, ...pageEntries];

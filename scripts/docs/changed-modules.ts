@@ -1,0 +1,153 @@
+// Known bugs that wrap a module instead of changing one of its rules: the line of the correct protocol that the bug undoes,
+// and the line that would do the same.
+import type { ChangedRule } from "../../src/lab/catalog/bugs.ts";
+
+const changed = (file: string, text: string, wrong: string, about?: string): ChangedRule => ({
+  ...(about === undefined ? {} : { about }),
+  correct: { file: `src/${file}`, text },
+  wrong,
+});
+
+const acceptorMemory = "disk: { promised: noBallot, accepted: null }";
+const forgetsPromise = changed(
+  "textbook/consensus/paxos/acceptor.ts",
+  acceptorMemory,
+  "state: { promised: noBallot, accepted: null } // a crash clears it",
+  "An acceptor keeps its promise and its vote on disk.",
+);
+const broadcast = (strength: string): ChangedRule =>
+  changed(
+    "textbook/convergence/operation-based.scenario.ts",
+    "(rules.broadcast ?? ((asked) => asked))",
+    `(() => "${strength}")`,
+    "Operations travel by the broadcast that was asked for.",
+  );
+
+/** By the id of the bug. */
+export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } = {
+  "paxos/P1": [forgetsPromise],
+  "consensus/paxos/forgets-promise": [forgetsPromise],
+  "paxos/P7": [
+    { ...forgetsPromise, wrong: `${acceptorMemory} // cleared 100 ms after the last message of a proposer` },
+  ],
+  "register/quorums-that-miss": [
+    changed(
+      "textbook/registers/regular-register.scenario.ts",
+      "waitsFor = (members) => members",
+      "waitsFor = (members) => members - 1",
+      "How many processes of a write quorum a writer waits for.",
+    ),
+  ],
+  "register/half-is-majority": ["isRead", "isWrite"].map((name) =>
+    changed(
+      "textbook/registers/quorums.ts",
+      `${name}: (members, all) => members.length >= majorityOf(all.length)`,
+      `${name}: (members, all) => 2 * members.length >= all.length`,
+    ),
+  ),
+  "membership/M7": [
+    changed(
+      "consensus/raft/raft.ts",
+      "s.currentTerm = termAndVote.value.term;\n  s.votedFor = termAndVote.value.votedFor;",
+      "s.currentTerm = 0;\ns.votedFor = null; // and the log is empty",
+      "A restarted server reads its term, its vote and its log from disk.",
+    ),
+  ],
+  "membership/snapshot-has-present-members": [
+    changed(
+      "consensus/raft/snapshot-store.ts",
+      "const configuration = configurationAt(s, index);",
+      "const configuration = configurationOfServer(s);",
+    ),
+  ],
+  "membership/keeps-members-at-install": [
+    changed(
+      "consensus/raft/snapshot-store.ts",
+      "s.configurations = [{ index: lastIncludedIndex, configuration }, ...later];",
+      "s.configurations = [{ index: lastIncludedIndex, configuration: configurationOfServer(s) }];",
+    ),
+  ],
+  "membership/voters-of-file-at-restart": [
+    changed(
+      "consensus/raft/log.ts",
+      "const configuration = snapshot.value?.head.configuration ?? configurationOf(voters ?? io.nodes, learners);",
+      "const configuration = configurationOf(io.nodes, []);",
+    ),
+  ],
+  "reads/any-answer-confirms": [
+    changed(
+      "consensus/raft/replication.ts",
+      "progress.roundAcknowledged = reply.round;",
+      "progress.roundAcknowledged = leading.round;",
+      "An answer confirms the reads that came before its question, and no later ones.",
+    ),
+  ],
+  "reads/lease-after-transfer": [
+    changed(
+      "consensus/raft/leadership-transfer.ts",
+      "leading.leaseForfeited = true;",
+      "leading.leaseForfeited = false;",
+      "A leader that hands over gives up its lease.",
+    ),
+  ],
+  "raft/counts-applied-bytes": [
+    changed(
+      "consensus/raft/proposals.ts",
+      "leading.tailBytes += settings.bytesOf(command);",
+      "leading.tailBytes += settings.bytesOf(command) + 1;",
+      "Bytes of commands that are not applied yet. Applying a command subtracts its size.",
+    ),
+  ],
+  "raft/counts-refused-reads": [
+    changed("consensus/raft/roles.ts", "s.readsOpen -= ids.length;", "", "Refused reads are no longer pending."),
+  ],
+  "raft/claims-disk-space": [
+    changed(
+      "consensus/raft/disk-space.ts",
+      "hasSpace: s.noSpace === null",
+      "hasSpace: true",
+      "A voter says whether it has space.",
+    ),
+  ],
+  "service/counts-answered-requests": [
+    changed(
+      "replication/replica/forwarding.ts",
+      "f.pending.delete(id);",
+      "",
+      "An answered request is no longer pending.",
+    ),
+  ],
+  "service/counts-answered-bytes": [
+    changed(
+      "replication/replica/forwarding.ts",
+      "f.bytes -= one.bytes;",
+      "",
+      "Bytes of answered requests are not pending.",
+    ),
+  ],
+  "service/counts-refused-commands": [
+    changed(
+      "replication/replica/commands.ts",
+      'if (waiting.kind === "execute") s.commands -= waiting.commands;',
+      "",
+      "Refused commands are no longer pending.",
+    ),
+  ],
+  "key-value/deletes-end": [
+    changed(
+      "store/kv/span.ts",
+      'return { from: key, end: end === "\\0" ? null : end };',
+      'return { from: key, end: end === "\\0" ? null : end + "\\0" };',
+      "The end of a range does not belong to the range.",
+    ),
+  ],
+  "key-value/version-off-by-one": [
+    changed(
+      "store/kv/transaction.ts",
+      'if (relation === "=") return is === value;',
+      'if (relation === "=") return is === value + 1;',
+    ),
+  ],
+  "crdt/V8": [broadcast("reliable")],
+  "crdt/operations-over-best-effort": [broadcast("best-effort")],
+};

@@ -1,0 +1,18 @@
+// `npm run docs:lab` writes what repeats the lab. Tests compare:
+// - docs/guides/course.md, from src/lab/course;
+// - docs/reference/scenarios.md, from what `quorate lab --json` prints;
+// - src/lab/catalog/changed-rules.json, from the sources.
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { changedRulesFile, findChangedRules } from "./changed-rules.ts";
+import { coursePage } from "./course-page.ts";
+import { lab, scenariosPage } from "./lab-pages.ts";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+const scenarios = lab();
+writeFileSync(join(root, "docs", "guides", "course.md"), coursePage());
+writeFileSync(join(root, "docs", "reference", "scenarios.md"), scenariosPage(scenarios));
+const bugs = findChangedRules();
+writeFileSync(join(root, "src", "lab", "changed-rules.json"), changedRulesFile(bugs));
+console.log(`docs:lab: ${scenarios.length} scenarios, ${Object.keys(bugs).length} known bugs`);

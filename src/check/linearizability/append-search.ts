@@ -1,0 +1,248 @@
+/*
+ * A fast path for a text that is read, written and appended to, also where values repeat. The general search tries the
+ * k! orders of k concurrent appends. This one places a write only where a read can see it, or where it must.
+ * It pays for the rows "linearizability of c01 … c50" of `npm run bench -- checkers`.
+ */
+import { type EndpointOrder, never } from "../endpoint-order.ts";
+import type { Patience } from "../patience.ts";
+import type { Specification } from "../specifications/specification.ts";
+
+/** An operation on the text. */
+interface Access {
+  /** Its number in the history, in the order of invocation. */
+  readonly member: number;
+  readonly kind: "read" | "write" | "append";
+  /** Null for a read that found no text. */
+  readonly text: string | null;
+  readonly invoked: number;
+  /** The rank by which it takes effect in the current search; `never` if it need not. */
+  deadline: number;
+}
+
+/** A value of the register, as a node in a trie of what was read. */
+interface Prefix {
+  readonly id: number;
+  /** -1 if there is no text. */
+  readonly length: number;
+  /** The reads whose answer begins with it. */
+  readonly reads: readonly Access[];
+  /** Most prefixes are extended by one piece only, and need no map. */
+  first: { readonly piece: string; readonly longer: Prefix } | undefined;
+  others: Map<string, Prefix> | undefined;
+}
+
+const prefixOf = (id: number, length: number, reads: readonly Access[]): Prefix => ({
+  id,
+  length,
+  reads,
+  first: undefined,
+  others: undefined,
+});
+
+/** All texts with which no answer begins are equivalent. */
+const unread: Prefix = prefixOf(0, 0, []);
+
+interface Configuration {
+  readonly parent: Configuration | undefined;
+  /** The operation that led here from the parent. */
+  readonly placed: Access | undefined;
+  /** Whether it took effect unseen, just before the last write. */
+  readonly isOverwritten: boolean;
+  readonly value: Prefix;
+  /** How many operations were called so far, and those of them that are not placed. */
+  readonly called: number;
+  readonly open: readonly Access[];
+  /** The operation whose return comes next; `undefined` if all returns are explained. */
+  readonly urgent: Access | undefined;
+  /** The rank just before which the last write took effect: it can have overwritten all that was open then. */
+  readonly writtenAt: number;
+  /** How many of its moves were tried. */
+  tried: number;
+}
+
+/** The order that explains the most returns, and the operation whose return it can't explain, if any. */
+export interface AppendOrder {
+  readonly order: readonly number[];
+  readonly misfit: number | undefined;
+}
+
+const keyOf = ({ value, open, writtenAt }: Configuration): string => {
+  let key = `${value.id}`;
+  for (const { member, invoked } of open) key += `${invoked < writtenAt ? "-" : "+"}${member}`;
+  return key;
+};
+
+/** Whether a read that is not placed yet begins with a value. */
+const isAwaited = ({ reads }: Prefix, { open, urgent }: Configuration): boolean => {
+  for (let at = reads.length - 1; at >= 0; at--) {
+    const read = reads[at]!;
+    if (read.deadline !== never && (read.invoked > urgent!.deadline || open.includes(read))) return true;
+  }
+  return false;
+};
+
+const legalRead = ({ open, value }: Configuration): Access | undefined =>
+  open.find((one) => one.kind === "read" && (one.text?.length ?? -1) === value.length && value.reads.includes(one));
+
+const orderOf = (last: Configuration): AppendOrder => {
+  const order: number[] = [];
+  const overwritten: number[] = [];
+  for (let at = last; at.placed !== undefined; at = at.parent!) {
+    (at.isOverwritten ? overwritten : order).push(at.placed.member);
+    if (!at.isOverwritten && at.placed.kind === "write") while (overwritten.length > 0) order.push(overwritten.pop()!);
+  }
+  return { order: order.reverse(), misfit: last.urgent?.member };
+};
+
+/**
+ * Searches for linearizations of the operations on one text. No order is missed: an operation that no read sees is
+ * followed by a write before the next read. So it can wait until its return, and then either takes effect, or counts as
+ * overwritten by a write that took effect while it was open.
+ */
+export class AppendSearch {
+  /** The work of the last search. */
+  steps = 0;
+  readonly #accesses: readonly Access[];
+  readonly #patience: Patience;
+  readonly #empty: Prefix;
+  readonly #initial: Prefix;
+  #prefixes = 2;
+  #selected: readonly Access[] = [];
+
+  private constructor(accesses: readonly Access[], initial: "" | null, patience: Patience) {
+    this.#accesses = accesses;
+    this.#patience = patience;
+    const reads = accesses.filter(({ kind }) => kind === "read");
+    this.#empty = prefixOf(1, 0, reads);
+    this.#initial = initial === "" ? this.#empty : prefixOf(2, -1, reads);
+  }
+
+  /** `undefined` unless the operations are reads, writes and at least one append of one text. */
+  static of<State, Input, Output>(
+    { operations, invoked, returned }: EndpointOrder<Input, Output>,
+    { register }: Specification<State, Input, Output>,
+    members: readonly number[],
+    patience: Patience,
+  ): AppendSearch | undefined {
+    if (register === undefined || (register.initial !== "" && register.initial !== null)) return undefined;
+    const accesses: Access[] = [];
+    const key = register.keyOf?.(operations[members[0]!]!.input);
+    for (const member of members) {
+      const { input, output } = operations[member]!;
+      const access = register.access(input, returned[member] === never ? undefined : output);
+      if (access === undefined || register.keyOf?.(input) !== key) return undefined;
+      const { kind } = access;
+      if (kind === "nothing" && returned[member] === never) continue;
+      if (kind !== "read" && kind !== "write" && kind !== "append") return undefined;
+      const text = kind === "append" ? access.item : access.value;
+      if (typeof text !== "string" && (text !== null || kind !== "read")) return undefined;
+      accesses.push({ member, kind, text, invoked: invoked[member]!, deadline: never });
+    }
+    const appends = accesses.some(({ kind }) => kind === "append");
+    return appends ? new AppendSearch(accesses, register.initial, patience) : undefined;
+  }
+
+  /**
+   * Searches from the initial value; `undefined` if the steps don't suffice.
+   * @param deadlineOf The rank of an operation's return, or `never` if it may take effect at any later time, or not at all.
+   */
+  run(deadlineOf: (member: number) => number, stepsMax: number): AppendOrder | undefined {
+    for (const access of this.#accesses) access.deadline = deadlineOf(access.member);
+    this.#selected = this.#accesses.filter(({ kind, deadline }) => kind !== "read" || deadline !== never);
+    this.steps = 0;
+    // By number of calls, so that no key is built until the search returns to where it has failed.
+    const failed: Set<string>[] = [];
+    let best = this.#after(undefined, undefined, this.#initial, false);
+    for (let here: Configuration | undefined = best; here !== undefined; ) {
+      if (here.urgent === undefined) return orderOf(here);
+      if (here.urgent.deadline > best.urgent!.deadline) best = here;
+      if (this.steps >= stepsMax) return undefined;
+      const next = this.#nextMove(here);
+      if (next === undefined) {
+        failed[here.called] = (failed[here.called] ?? new Set<string>()).add(keyOf(here));
+        here = here.parent;
+      } else if (failed[next.called]?.has(keyOf(next)) !== true) here = next;
+    }
+    return orderOf(best);
+  }
+
+  /** Optional operations are tried last, so that an order contains few of them. */
+  #nextMove(here: Configuration): Configuration | undefined {
+    const { open, value } = here;
+    const moves = 2 * open.length + 2;
+    const read = here.tried === 0 ? legalRead(here) : undefined;
+    if (read !== undefined) {
+      here.tried = moves;
+      return this.#after(here, read, value, false);
+    }
+    while (here.tried < moves) {
+      const move = here.tried++ - open.length;
+      const next =
+        move < 0
+          ? this.#seen(here, open[move + open.length]!, false)
+          : move < 2
+            ? this.#unseen(here, move === 0)
+            : this.#seen(here, open[move - 2]!, true);
+      if (next !== undefined) return next;
+    }
+    return undefined;
+  }
+
+  /** Places a write or an append if a read can see its result. */
+  #seen(here: Configuration, access: Access, isOptional: boolean): Configuration | undefined {
+    if (access.kind === "read" || (access.deadline === never) !== isOptional) return undefined;
+    const isFirst = access.kind === "write" || here.value.length < 0;
+    const value = this.#extended(isFirst ? this.#empty : here.value, access.text!);
+    return isAwaited(value, here) ? this.#after(here, access, value, false) : undefined;
+  }
+
+  /** Places the urgent operation where no read sees it: before the last write, or now. */
+  #unseen(here: Configuration, isOverwritten: boolean): Configuration | undefined {
+    const urgent = here.urgent!;
+    if (urgent.kind === "read") return undefined;
+    const wasOpen = urgent.invoked < here.writtenAt;
+    if (isOverwritten) return wasOpen ? this.#after(here, urgent, here.value, true) : undefined;
+    return wasOpen && urgent.kind === "append" ? undefined : this.#after(here, urgent, unread, false);
+  }
+
+  #extended(prefix: Prefix, piece: string): Prefix {
+    if (prefix === unread) return unread;
+    const known = prefix.first?.piece === piece ? prefix.first.longer : prefix.others?.get(piece);
+    if (known !== undefined) return known;
+    this.#spend(prefix.reads.length >> 4);
+    const length = prefix.length + piece.length;
+    const reads = prefix.reads.filter(
+      ({ text }) => text !== null && text.length >= length && text.slice(prefix.length, length) === piece,
+    );
+    const longer = reads.length === 0 ? unread : prefixOf(++this.#prefixes, length, reads);
+    if (prefix.first === undefined) prefix.first = { piece, longer };
+    else prefix.others = (prefix.others ?? new Map<string, Prefix>()).set(piece, longer);
+    return longer;
+  }
+
+  #after(
+    parent: Configuration | undefined,
+    placed: Access | undefined,
+    value: Prefix,
+    isOverwritten: boolean,
+  ): Configuration {
+    const selected = this.#selected;
+    const open = parent === undefined ? [] : parent.open.filter((access) => access !== placed);
+    let called = parent?.called ?? 0;
+    let urgent: Access | undefined;
+    for (const access of open) if (access.deadline < (urgent?.deadline ?? never)) urgent = access;
+    while (called < selected.length && selected[called]!.invoked < (urgent?.deadline ?? never)) {
+      const access = selected[called++]!;
+      open.push(access);
+      if (access.deadline < (urgent?.deadline ?? never)) urgent = access;
+    }
+    this.#spend(1 + (open.length >> 3));
+    const writtenAt = placed?.kind === "write" && !isOverwritten ? parent!.urgent!.deadline : (parent?.writtenAt ?? -1);
+    return { parent, placed, isOverwritten, value, called, open, urgent, writtenAt, tried: 0 };
+  }
+
+  #spend(steps: number): void {
+    this.steps += steps;
+    this.#patience.spend(steps);
+  }
+}

@@ -1,0 +1,216 @@
+import { describe } from "../../../model/plain/plain.ts";
+import { never } from "../../endpoint-order.ts";
+import type { SetInput, SetOutput } from "../../specifications/set.ts";
+import { contradiction, type MonitorVerdict, type ObservedOperations, undecided, withFree } from "./monitor.ts";
+import { orderByPrecedence } from "./precedence.ts";
+import { type Lifetime, type Look, none, SetLifetimes } from "./set-lifetimes.ts";
+
+type Observed<V> = ObservedOperations<SetInput<V>, SetOutput<V>>;
+
+/** An addition or a removal, or a read with its members, that may still be under way. */
+interface Change<V> {
+  readonly node: number;
+  readonly lifetime: Lifetime<V>;
+}
+interface Read<V> {
+  readonly node: number;
+  readonly members: ReadonlySet<V>;
+}
+
+/** Those whose time is not over, among some that were added one by one. */
+class UnderWay<Item extends { readonly node: number }> {
+  readonly #before: readonly number[];
+  #items: Item[] = [];
+  #lookAt = 32;
+
+  constructor(before: readonly number[]) {
+    this.#before = before;
+  }
+
+  add(item: Item, now: number): void {
+    if (this.#items.length >= this.#lookAt) {
+      this.#items = this.#items.filter(({ node }) => this.#before[node]! >= now);
+      this.#lookAt = 2 * this.#items.length + 32;
+    }
+    this.#items.push(item);
+  }
+
+  *at(now: number): Iterable<Item> {
+    for (const item of this.#items) if (this.#before[item.node]! >= now) yield item;
+  }
+}
+
+/**
+ * Decides a set whose elements are added once and removed once, at most. Then every answer tells which additions and
+ * removals came before it, and which after it. Where these and real time leave an order, it is one of the history.
+ */
+export class ChangingSet<V extends string | number> {
+  readonly #observed: Observed<V>;
+  readonly #lifetimes: SetLifetimes<V>;
+  /** Operations that saw or changed something, by node; and between which ranks each took effect. */
+  readonly #operations: number[] = [];
+  readonly #after: number[] = [];
+  readonly #before: number[] = [];
+  readonly #pairs: number[] = [];
+  /** By node: what it adds or removes, or looks at. */
+  readonly #changes = new Map<number, Lifetime<V>>();
+  readonly #looks = new Map<number, Look<V>>();
+  readonly #adders = new Map<V, number>();
+  readonly #removers = new Map<V, number>();
+
+  constructor(observed: Observed<V>, initial: readonly V[]) {
+    this.#observed = observed;
+    this.#lifetimes = new SetLifetimes(observed, initial);
+  }
+
+  verdict(initial: readonly V[]): MonitorVerdict {
+    if (!this.#lifetimes.sort()) return undecided;
+    const { invoked, returned } = this.#observed;
+    for (const lifetime of this.#lifetimes.of.values()) this.#addChanges(lifetime);
+    for (const look of this.#lifetimes.looks) {
+      const lifetime = this.#lifetimes.of.get(look.value);
+      const { operation } = look;
+      const node = this.#node(operation, invoked[operation]!, returned[operation]!);
+      this.#looks.set(node, look);
+      if (lifetime !== undefined) this.#relate(node, lifetime, look.isThere);
+    }
+    for (const read of this.#lifetimes.reads) this.#node(read, invoked[read]!, returned[read]!);
+    this.#relateReads();
+    const found = orderByPrecedence({
+      after: Float64Array.from(this.#after),
+      before: Float64Array.from(this.#before),
+      pairs: this.#pairs,
+    });
+    if (found.kind === "cycle") return this.#contradicting(found.cycle);
+    const order = found.order.map((node) => this.#operations[node]!);
+    return (
+      this.#misfit(found.order, initial) ?? {
+        kind: "holds",
+        order: withFree(order, this.#lifetimes.free, this.#observed),
+      }
+    );
+  }
+
+  #node(operation: number, after: number, before: number): number {
+    this.#after.push(after);
+    this.#before.push(before);
+    return this.#operations.push(operation) - 1;
+  }
+
+  #addChanges(lifetime: Lifetime<V>): void {
+    const { value, adder, remover, addedAfter, addedBefore, removedAfter, removedBefore } = lifetime;
+    if (adder !== none) {
+      const node = this.#node(adder, addedAfter, addedBefore);
+      this.#changes.set(node, lifetime);
+      this.#adders.set(value, node);
+    }
+    if (remover === none) return;
+    const node = this.#node(remover, removedAfter, removedBefore);
+    this.#changes.set(node, lifetime);
+    this.#removers.set(value, node);
+    if (adder !== none) this.#pairs.push(this.#adders.get(value)!, node);
+  }
+
+  /** An answer that shows an element belongs between its addition and its removal, any other before or after both. */
+  #relate(node: number, lifetime: Lifetime<V>, isThere: boolean): void {
+    const adder = this.#adders.get(lifetime.value);
+    const remover = this.#removers.get(lifetime.value);
+    if (isThere) {
+      if (adder !== undefined) this.#pairs.push(adder, node);
+      if (remover !== undefined) this.#pairs.push(node, remover);
+    } else if (this.#isBefore(node, lifetime)) {
+      if (adder !== undefined) this.#pairs.push(node, adder);
+    } else this.#pairs.push(remover!, node);
+  }
+
+  #isBefore(node: number, lifetime: Lifetime<V>): boolean {
+    if (lifetime.remover === none || this.#before[node]! < lifetime.removedAfter) return true;
+    if (lifetime.addedBefore < this.#after[node]!) return false;
+    // It may have been there and gone while some client looked.
+    lifetime.isGuessed = true;
+    return this.#after[node]! <= lifetime.addedAfter;
+  }
+
+  /** Reads tell about every element, but real time leaves open only what was added or removed meanwhile. */
+  #relateReads(): void {
+    const changes = new UnderWay<Change<V>>(this.#before);
+    const reads = new UnderWay<Read<V>>(this.#before);
+    const { inputs, outputs } = this.#observed;
+    const nodes = Int32Array.from(this.#operations.keys()).sort((a, b) => this.#after[a]! - this.#after[b]!);
+    for (const node of nodes) {
+      const now = this.#after[node]!;
+      const lifetime = this.#changes.get(node);
+      if (lifetime !== undefined) {
+        for (const read of reads.at(now)) this.#relate(read.node, lifetime, read.members.has(lifetime.value));
+        changes.add({ node, lifetime }, now);
+      } else if (inputs[this.#operations[node]!]!.kind === "read") {
+        const members = new Set(outputs[this.#operations[node]!] as readonly V[]);
+        for (const change of changes.at(now)) this.#relate(node, change.lifetime, members.has(change.lifetime.value));
+        reads.add({ node, members }, now);
+      }
+    }
+  }
+
+  #contradicting(cycle: readonly number[]): MonitorVerdict {
+    const lifetimes = cycle.map((node) => this.#changes.get(node)).filter((lifetime) => lifetime !== undefined);
+    if (lifetimes.some(({ isGuessed }) => isGuessed)) return undecided;
+    const operations = cycle.map((node) => this.#operations[node]!);
+    const sentence = `${operations.length} operations have no order: by real time and by what was seen, each has to come before another one of them`;
+    return contradiction([...operations, ...lifetimes.flatMap((lifetime) => this.#evidence(lifetime))], sentence);
+  }
+
+  /** Who tells of additions and removals that got no answer. */
+  #evidence({ adder, remover, firstSeen, missed }: Lifetime<V>): readonly number[] {
+    const { returned } = this.#observed;
+    const isLost = (operation: number): boolean => operation !== none && returned[operation] === never;
+    return [adder, remover, ...(isLost(adder) ? [firstSeen] : []), ...(isLost(remover) ? [missed] : [])].filter(
+      (operation) => operation !== none,
+    );
+  }
+
+  /** The first answer that is wrong in an order: about something that was over, or had not begun. */
+  #misfit(order: readonly number[], initial: readonly V[]): MonitorVerdict | undefined {
+    const members = new Set(initial);
+    for (const node of order) {
+      const lifetime = this.#changes.get(node);
+      const operation = this.#operations[node]!;
+      if (lifetime !== undefined) {
+        if (operation === lifetime.adder) members.add(lifetime.value);
+        else members.delete(lifetime.value);
+        continue;
+      }
+      const look = this.#looks.get(node);
+      const wrong = look === undefined ? this.#wrongIn(operation, members) : look.value;
+      if (wrong === undefined || (look !== undefined && members.has(look.value) === look.isThere)) continue;
+      return this.#wrong(operation, wrong, !members.has(wrong));
+    }
+    return undefined;
+  }
+
+  /** A value that a read shows and should not, or the other way round, or shows twice. */
+  #wrongIn(read: number, members: ReadonlySet<V>): V | undefined {
+    const shown = this.#observed.outputs[read] as readonly V[];
+    const foreign = shown.find((value) => !members.has(value));
+    if (foreign !== undefined || shown.length === members.size) {
+      if (foreign !== undefined || new Set(shown).size === shown.length) return foreign;
+    }
+    const once = new Set(shown);
+    return [...members].find((value) => !once.has(value)) ?? shown.find((value, at) => shown.indexOf(value) !== at);
+  }
+
+  #wrong(operation: number, value: V, isShown: boolean): MonitorVerdict {
+    const { invoked, returned } = this.#observed;
+    const lifetime = this.#lifetimes.of.get(value);
+    const what = `${this.#observed.inputs[operation]!.kind} ${isShown ? "shows" : "misses"} ${describe(value)}`;
+    if (lifetime === undefined) return contradiction([operation], `a ${what}, which no client added`);
+    const all = [operation, ...this.#evidence(lifetime)];
+    if (lifetime.isGuessed) return undecided;
+    if (isShown) {
+      if (returned[operation]! < lifetime.addedAfter) return contradiction(all, `a ${what} before it was added`);
+      if (lifetime.removedBefore < invoked[operation]!) return contradiction(all, `a ${what} after it was removed`);
+      return undecided;
+    }
+    const isThere = lifetime.addedBefore < invoked[operation]! && returned[operation]! < lifetime.removedAfter;
+    return isThere ? contradiction(all, `a ${what}, which was there`) : undecided;
+  }
+}

@@ -1,0 +1,167 @@
+/*
+ * A fast path for an object whose updates commute and whose reads show their sum, such as a bank. The general search tries
+ * each subset of the updates without an answer. This one goes from read to read, and looks for the fewest updates that make
+ * the difference. It finds orders only. It pays for the rows "bank" of `npm run bench -- histories`.
+ */
+import { never } from "../../endpoint-order.ts";
+import type { Patience } from "../../patience.ts";
+import { illegal } from "../../specifications/specification.ts";
+import type { ObservedOperations } from "./monitor.ts";
+
+/** An object with a linear hash: modulo 2^32, that of a read is the sum of those of the updates before it. */
+export interface Commuting<State, Input, Output> {
+  readonly initial: State;
+  /** Undefined if the first read may show anything. */
+  readonly initialHash: number | undefined;
+  isRead(input: Input): boolean;
+  hashOf(input: Input, output: Output | undefined): number;
+  step(state: State, input: Input, output: Output | undefined): State | typeof illegal;
+}
+
+/** The search right after a read. */
+interface Position<State> {
+  readonly state: State;
+  readonly hash: number | undefined;
+  /** The operations below this number were called; `open` are those of them that are not placed. */
+  readonly called: number;
+  readonly open: readonly number[];
+  /** The updates since the previous read, and this read. */
+  readonly placed: readonly number[];
+}
+
+/** The latest updates without an answer are tried in every combination, earlier ones only singly. */
+const pendingCombined = 3;
+/** How many reads the search can take back. */
+const readsKept = 64;
+const stepsWithoutProgressMax = 500_000;
+const stepsAnOperationMax = 1_000;
+
+function* subsets(items: readonly number[], size: number, from = 0): Generator<readonly number[]> {
+  if (size === 0) yield [];
+  for (let at = from; size > 0 && at + size <= items.length; at++)
+    for (const rest of subsets(items, size - 1, at + 1)) yield [items[at]!, ...rest];
+}
+
+class ReadToRead<State, Input, Output> {
+  readonly #observed: ObservedOperations<Input, Output>;
+  readonly #object: Commuting<State, Input, Output>;
+  readonly #patience: Patience;
+  readonly #hashes: Int32Array;
+  readonly #isPlaced: Uint8Array;
+  readonly #pendingByHash = new Map<number, number[]>();
+  #steps = 0;
+  #stepsMax = stepsWithoutProgressMax;
+
+  constructor(
+    observed: ObservedOperations<Input, Output>,
+    object: Commuting<State, Input, Output>,
+    patience: Patience,
+  ) {
+    this.#observed = observed;
+    this.#object = object;
+    this.#patience = patience;
+    this.#hashes = Int32Array.from(observed.inputs, (input, at) => object.hashOf(input, observed.outputs[at]));
+    this.#isPlaced = new Uint8Array(observed.inputs.length);
+    this.#hashes.forEach((hash, at) => {
+      if (observed.returned[at] !== never || this.#isRead(at)) return;
+      const same = this.#pendingByHash.get(hash) ?? [];
+      same.push(at);
+      this.#pendingByHash.set(hash, same);
+    });
+  }
+
+  order(): readonly number[] | undefined {
+    const { inputs, returned } = this.#observed;
+    const reads = returned.filter((rank, at) => rank !== never && this.#isRead(at)).length;
+    const { initial: state, initialHash: hash } = this.#object;
+    const choices = [this.#next({ state, hash, called: 0, open: [], placed: [] })];
+    const path: (readonly number[])[] = [];
+    for (let longest = 0; path.length < reads; ) {
+      if (choices.length === 0) return undefined;
+      const { value: position } = choices.at(-1)!.next();
+      if (position === undefined) {
+        choices.pop();
+        for (const at of path.pop() ?? []) this.#isPlaced[at] = 0;
+        continue;
+      }
+      for (const at of position.placed) this.#isPlaced[at] = 1;
+      if (choices.push(this.#next(position)) > readsKept) choices.shift();
+      if (path.push(position.placed) <= longest) continue;
+      longest++;
+      this.#stepsMax = stepsWithoutProgressMax + Math.min(this.#steps, stepsAnOperationMax * position.called);
+    }
+    return path.flat().concat([...inputs.keys()].filter((at) => returned[at] !== never && this.#isPlaced[at] === 0));
+  }
+
+  #isRead(at: number): boolean {
+    return this.#object.isRead(this.#observed.inputs[at]!);
+  }
+
+  /** With all that is called before the next return of a read, in the order of return. */
+  #widened({ state, hash, called: before, open: left }: Position<State>): Position<State> {
+    const { invoked, returned } = this.#observed;
+    const open = left.slice();
+    let deadline = open.reduce((first, at) => (this.#isRead(at) ? Math.min(first, returned[at]!) : first), never);
+    let called = before;
+    for (; called < invoked.length && invoked[called]! < deadline; called++) {
+      if (this.#isRead(called)) deadline = Math.min(deadline, returned[called]!);
+      if (!this.#isRead(called) || returned[called] !== never) open.push(called);
+    }
+    open.sort((a, b) => returned[a]! - returned[b]! || b - a);
+    const answered = open.filter((at) => returned[at] !== never).length;
+    return { state, hash, called, open: open.slice(0, answered + pendingCombined), placed: [] };
+  }
+
+  /** The ways to place one more read, those with the fewest updates first. */
+  *#next(before: Position<State>): Generator<Position<State>, undefined> {
+    const { invoked, returned } = this.#observed;
+    const here = this.#widened(before);
+    const updates = here.open.filter((at) => !this.#isRead(at));
+    const reads = here.open
+      .filter((at) => this.#isRead(at))
+      .map((read) => {
+        const needed = updates.filter((at) => returned[at]! < invoked[read]!);
+        const lacking = needed.reduce((sum, at) => sum - this.#hashes[at]!, this.#hashes[read]! - (here.hash ?? 0));
+        return { read, needed, optional: updates.slice(needed.length), lacking };
+      });
+    for (let size = 0; size <= updates.length; size++)
+      for (const { read, needed, optional, lacking } of reads)
+        for (const some of subsets(optional, size - needed.length)) {
+          this.#patience.tick();
+          if (++this.#steps > this.#stepsMax) return;
+          const more = this.#makingUp(here, some.reduce((sum, at) => sum - this.#hashes[at]!, lacking) | 0);
+          const next = more && this.#after(here, [...needed, ...some, ...more], read);
+          if (next !== undefined) yield next;
+        }
+  }
+
+  /** No update, or one without an answer, with this hash; undefined if there is none. */
+  #makingUp({ hash, called, open }: Position<State>, lacking: number): readonly number[] | undefined {
+    if (lacking === 0 || hash === undefined) return [];
+    const isFree = (at: number): boolean => at < called && this.#isPlaced[at] === 0 && !open.includes(at);
+    const found = this.#pendingByHash.get(lacking)?.find(isFree);
+    return found === undefined ? undefined : [found];
+  }
+
+  #after(here: Position<State>, updates: number[], read: number): Position<State> | undefined {
+    const { inputs, outputs, invoked, returned } = this.#observed;
+    const placed = [...updates.sort((a, b) => a - b), read];
+    const taken = new Set(placed);
+    const open = here.open.filter((at) => !taken.has(at));
+    if (open.some((at) => returned[at]! < invoked[updates.at(-1) ?? read]!)) return undefined;
+    let { state } = here;
+    for (const at of placed) {
+      const after = this.#object.step(state, inputs[at]!, outputs[at]);
+      if (after === illegal) return undefined;
+      state = after;
+    }
+    return { state, hash: this.#hashes[read]!, called: here.called, open, placed };
+  }
+}
+
+/** An order that explains every read, or undefined if none was found. Updates after the last read are not checked. */
+export const orderOfCommuting = <State, Input, Output>(
+  observed: ObservedOperations<Input, Output>,
+  object: Commuting<State, Input, Output>,
+  patience: Patience,
+): readonly number[] | undefined => new ReadToRead(observed, object, patience).order();

@@ -1,0 +1,210 @@
+import { never } from "../../endpoint-order.ts";
+import type { SetInput, SetOutput } from "../../specifications/set.ts";
+import type { ObservedOperations } from "./monitor.ts";
+
+/** No such operation: what is there from the beginning was added by none. */
+export const none = -1;
+
+/** When an element was in a set, as far as its operations tell. Operations are numbers, times are ranks. */
+export interface Lifetime<V> {
+  readonly value: V;
+  adder: number;
+  remover: number;
+  addedAfter: number;
+  addedBefore: number;
+  removedAfter: number;
+  removedBefore: number;
+  /** The first and the last operation that saw it, by their calls. */
+  firstSeen: number;
+  lastSeen: number;
+  /** The first operation that missed it after it was added. */
+  missed: number;
+  /** Whether one of the possible orders of its operations was taken for the right one. */
+  isGuessed: boolean;
+}
+
+/** An operation that saw whether an element is there. */
+export interface Look<V> {
+  readonly operation: number;
+  readonly value: V;
+  readonly isThere: boolean;
+}
+
+type Observed<V> = ObservedOperations<SetInput<V>, SetOutput<V>>;
+
+const always = Number.POSITIVE_INFINITY;
+
+/** The operations on a set whose elements are added once and removed once, at most. */
+export class SetLifetimes<V extends string | number> {
+  readonly #observed: Observed<V>;
+  readonly #removers = new Map<V, number>();
+  readonly of: Map<V, Lifetime<V>> = new Map();
+  /** Answered reads of all members, in the order of their calls. */
+  readonly reads: number[] = [];
+  readonly looks: Look<V>[] = [];
+  /** Operations that returned, changed nothing and saw nothing. */
+  readonly free: number[] = [];
+
+  constructor(observed: Observed<V>, initial: readonly V[]) {
+    this.#observed = observed;
+    for (const value of initial) this.#begin(value, none);
+  }
+
+  /** False where an element is added twice, or removed twice. */
+  sort(): boolean {
+    const { inputs } = this.#observed;
+    for (let at = 0; at < inputs.length; at++) if (!this.#take(inputs[at]!, at)) return false;
+    for (const [value, remover] of this.#removers) {
+      const lifetime = this.of.get(value);
+      if (lifetime !== undefined) lifetime.remover = remover;
+      else if (this.#isAnswered(remover)) this.#withoutAdder(value, remover);
+    }
+    for (const { operation, value, isThere } of this.looks) if (isThere) this.#seen(value, operation);
+    for (const read of this.reads) {
+      for (const value of this.#observed.outputs[read] as readonly V[]) this.#seen(value, read);
+    }
+    for (const lifetime of this.of.values()) this.#settleAddition(lifetime);
+    for (const look of this.looks) this.#missed(look);
+    const missed = this.#missedReads();
+    for (const lifetime of this.of.values()) this.#settleRemoval(lifetime, missed.get(lifetime.value));
+    this.free.sort((a, b) => a - b);
+    return true;
+  }
+
+  #begin(value: V, adder: number): void {
+    const isInitial = adder === none;
+    this.of.set(value, {
+      value,
+      adder,
+      remover: none,
+      addedAfter: isInitial ? -1 : this.#observed.invoked[adder]!,
+      addedBefore: isInitial ? -1 : this.#observed.returned[adder]!,
+      removedAfter: always,
+      removedBefore: always,
+      firstSeen: none,
+      lastSeen: none,
+      missed: none,
+      isGuessed: false,
+    });
+  }
+
+  #isAnswered(operation: number): boolean {
+    return this.#observed.returned[operation] !== never;
+  }
+
+  #take(input: SetInput<V>, at: number): boolean {
+    const output = this.#isAnswered(at) ? this.#observed.outputs[at] : undefined;
+    if (input.kind === "read" || input.kind === "contains") {
+      if (output === undefined) {
+        if (this.#isAnswered(at)) this.free.push(at);
+      } else if (input.kind === "read") this.reads.push(at);
+      else this.looks.push({ operation: at, value: input.value, isThere: output === true });
+      return true;
+    }
+    const { kind, value } = input;
+    if (output === false) {
+      this.looks.push({ operation: at, value, isThere: kind === "add" });
+      return true;
+    }
+    if (kind === "remove") {
+      if (this.#removers.has(value)) return false;
+      this.#removers.set(value, at);
+      return true;
+    }
+    if (this.of.has(value)) return false;
+    this.#begin(value, at);
+    return true;
+  }
+
+  /** What was never added can be removed only by one that found nothing. */
+  #withoutAdder(value: V, remover: number): void {
+    if (this.#observed.outputs[remover] === true) this.looks.push({ operation: remover, value, isThere: true });
+    else this.free.push(remover);
+  }
+
+  #seen(value: V, operation: number): void {
+    const lifetime = this.of.get(value);
+    if (lifetime === undefined) return;
+    if (lifetime.firstSeen === none || operation < lifetime.firstSeen) lifetime.firstSeen = operation;
+    lifetime.lastSeen = Math.max(lifetime.lastSeen, operation);
+  }
+
+  #missed({ operation, value, isThere }: Look<V>): void {
+    const lifetime = this.of.get(value);
+    if (isThere || lifetime === undefined || lifetime.missed !== none) return;
+    if (this.#observed.invoked[operation]! > lifetime.addedBefore) lifetime.missed = operation;
+  }
+
+  #settleAddition(lifetime: Lifetime<V>): void {
+    const { adder, remover, value, firstSeen } = lifetime;
+    if (adder === none || this.#isAnswered(adder)) return;
+    const isRemoved = remover !== none && this.#observed.outputs[remover] === true;
+    if (firstSeen === none && !isRemoved) {
+      // Nothing tells that it was ever there: then its addition need not have happened.
+      if (remover !== none && this.#isAnswered(remover)) this.free.push(remover);
+      this.of.delete(value);
+      return;
+    }
+    lifetime.firstSeen = firstSeen === none ? remover : firstSeen;
+    lifetime.addedBefore = this.#observed.returned[lifetime.firstSeen]!;
+  }
+
+  /** By element whose removal got no answer: the first read that misses it after it was added. */
+  #missedReads(): ReadonlyMap<V, number> {
+    const missed = new Map<V, number>();
+    for (const { value, remover, addedBefore } of this.of.values()) {
+      if (remover !== none && !this.#isAnswered(remover)) missed.set(value, this.#firstReadAfter(addedBefore));
+    }
+    if (missed.size === 0) return missed;
+    for (const [place, read] of this.reads.entries()) {
+      for (const value of this.#observed.outputs[read] as readonly V[]) {
+        if (missed.get(value) === place) missed.set(value, place + 1);
+      }
+    }
+    return missed;
+  }
+
+  #settleRemoval(lifetime: Lifetime<V>, missedRead: number | undefined): void {
+    const { invoked, returned, outputs } = this.#observed;
+    const { remover } = lifetime;
+    if (remover === none) return;
+    if (this.#isAnswered(remover)) {
+      const isBefore = returned[remover]! < lifetime.addedAfter;
+      const isAfter = invoked[remover]! > lifetime.addedBefore;
+      if (outputs[remover] !== true && !isAfter) {
+        const isSeenLater = lifetime.lastSeen !== none && invoked[lifetime.lastSeen]! > returned[remover]!;
+        lifetime.isGuessed = !isBefore;
+        if (isBefore || isSeenLater) {
+          lifetime.remover = none;
+          this.looks.push({ operation: remover, value: lifetime.value, isThere: false });
+          return;
+        }
+      }
+    } else {
+      const read = this.reads[missedRead ?? this.reads.length] ?? none;
+      if (lifetime.missed === none || (read !== none && read < lifetime.missed)) lifetime.missed = read;
+      if (lifetime.missed === none) {
+        // Nothing tells that its removal happened, though a read that misses it may have come after both.
+        lifetime.remover = none;
+        lifetime.isGuessed = true;
+        return;
+      }
+    }
+    const end = this.#isAnswered(remover) ? remover : lifetime.missed;
+    lifetime.removedAfter = Math.max(invoked[remover]!, lifetime.addedAfter);
+    lifetime.removedBefore = returned[end]!;
+    lifetime.addedBefore = Math.min(lifetime.addedBefore, lifetime.removedBefore);
+  }
+
+  /** The place of the first read that was called after a rank. */
+  #firstReadAfter(rank: number): number {
+    const { invoked } = this.#observed;
+    let [low, high] = [0, this.reads.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (invoked[this.reads[middle]!]! < rank) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}

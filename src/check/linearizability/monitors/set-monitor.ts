@@ -1,0 +1,211 @@
+import { describe } from "../../../model/plain/plain.ts";
+import { never } from "../../endpoint-order.ts";
+import type { SetInput, SetOutput } from "../../specifications/set.ts";
+import { ChangingSet } from "./changing-set.ts";
+import {
+  contradiction,
+  type Monitor,
+  type MonitorVerdict,
+  type ObservedOperations,
+  type SequentialObject,
+  undecided,
+  withFree,
+} from "./monitor.ts";
+
+type Observed<V> = ObservedOperations<SetInput<V>, SetOutput<V>>;
+
+/** An answer that cannot be. */
+class Fault {
+  readonly verdict: MonitorVerdict;
+
+  constructor(operations: readonly number[], sentence: string) {
+    this.verdict = contradiction(operations, sentence);
+  }
+}
+
+/**
+ * Decides a set whose elements are added once and never removed. Then each read shows all that the smaller ones show, so
+ * the reads sorted by size are in order, and each addition belongs into the one gap between the last read that misses
+ * the element and the first that shows it. What is left is real time: no operation may have returned before one that
+ * stands in an earlier gap was called.
+ */
+class GrowingSet<V extends string | number> {
+  readonly #observed: Observed<V>;
+  readonly #initial: readonly V[];
+  /** By element: its addition; -1 where it is there from the beginning. */
+  readonly #adder = new Map<V, number>();
+  readonly #reads: number[] = [];
+  readonly #free: number[] = [];
+
+  constructor(observed: Observed<V>, initial: readonly V[]) {
+    this.#observed = observed;
+    this.#initial = initial;
+    for (const value of initial) this.#adder.set(value, -1);
+  }
+
+  verdict(): MonitorVerdict {
+    if (!this.#sort()) return undecided;
+    try {
+      const steps = this.#steps();
+      this.#checkTime(steps);
+      return { kind: "holds", order: withFree(steps.flat(), this.#free, this.#observed) };
+    } catch (thrown) {
+      if (thrown instanceof Fault) return thrown.verdict;
+      throw thrown;
+    }
+  }
+
+  /** False where an element is added twice, or something else than additions and reads is called. */
+  #sort(): boolean {
+    const { inputs, outputs, returned } = this.#observed;
+    for (let at = 0; at < inputs.length; at++) {
+      const input = inputs[at]!;
+      const output = outputs[at];
+      if (input.kind === "read") {
+        if (returned[at] !== never) (output === undefined ? this.#free : this.#reads).push(at);
+      } else if (input.kind !== "add" || output === false || this.#adder.has(input.value)) return false;
+      else this.#adder.set(input.value, at);
+    }
+    return true;
+  }
+
+  #membersOf(read: number): readonly V[] {
+    return this.#observed.outputs[read] as readonly V[];
+  }
+
+  /** Additions and reads in turn: the operations of a step come after those of all earlier ones. */
+  #steps(): readonly (readonly number[])[] {
+    const { invoked, returned } = this.#observed;
+    const bySize = this.#reads.slice().sort((a, b) => this.#membersOf(a).length - this.#membersOf(b).length || a - b);
+    const steps: number[][] = [];
+    /** By element that was shown: the last read that did. */
+    const shown = new Map<V, number>(this.#initial.map((value) => [value, -1]));
+    let smaller: number | undefined;
+    for (const read of bySize) {
+      const size = shown.size;
+      const added = this.#newIn(read, shown);
+      if (shown.size > this.#membersOf(read).length) this.#missing(read, smaller);
+      if (shown.size > size || steps.length === 0) steps.push(added, []);
+      steps.at(-1)!.push(read);
+      smaller = read;
+    }
+    const unseen = [...this.#adder].filter(([value, adder]) => adder >= 0 && !shown.has(value));
+    steps.push(unseen.map(([, adder]) => adder).filter((adder) => returned[adder] !== never));
+    for (const step of steps) step.sort((a, b) => invoked[a]! - invoked[b]!);
+    return steps;
+  }
+
+  /** The additions of what a read shows first. */
+  #newIn(read: number, shown: Map<V, number>): number[] {
+    const added: number[] = [];
+    for (const value of this.#membersOf(read)) {
+      const last = shown.get(value);
+      if (last === read) throw new Fault([read], `${this.#told(read)} names ${describe(value)} twice`);
+      shown.set(value, read);
+      if (last !== undefined) continue;
+      const adder = this.#adder.get(value);
+      if (adder === undefined)
+        throw new Fault([read], `${this.#told(read)} shows ${describe(value)}, which no client added`);
+      added.push(adder);
+    }
+    return added;
+  }
+
+  /** A read misses what was there from the beginning, or what a smaller read shows. */
+  #missing(read: number, smaller: number | undefined): never {
+    const members = new Set(this.#membersOf(read));
+    const initial = this.#initial.find((value) => !members.has(value));
+    if (initial !== undefined) {
+      throw new Fault([read], `${this.#told(read)} misses ${describe(initial)}, which was there from the beginning`);
+    }
+    const before = new Set(this.#membersOf(smaller!));
+    const missed = [...before].find((value) => !members.has(value))!;
+    // It is not smaller than the other one and names no member twice, so it shows one more.
+    const other = [...members].find((value) => !before.has(value))!;
+    const adders = [missed, other].map((value) => this.#adder.get(value)!);
+    throw new Fault(
+      [read, smaller!, ...adders.filter((adder) => adder >= 0)],
+      `${this.#told(read)} misses ${describe(missed)} and ${this.#told(smaller!)} misses ${describe(other)}, which the other one shows`,
+    );
+  }
+
+  /** No operation returned before one of an earlier step was called. */
+  #checkTime(steps: readonly (readonly number[])[]): void {
+    const { invoked, returned } = this.#observed;
+    let latest = -1;
+    let latestStep = -1;
+    for (const [step, operations] of steps.entries()) {
+      for (const at of operations) {
+        if (latest >= 0 && returned[at]! < invoked[latest]!) this.#late(steps, latestStep, latest, step, at);
+      }
+      const last = operations.at(-1);
+      if (last !== undefined && (latest < 0 || invoked[last]! > invoked[latest]!)) [latest, latestStep] = [last, step];
+    }
+  }
+
+  /** `late` has to come before `early`, as a read tells, and was called after its return. */
+  #late(
+    steps: readonly (readonly number[])[],
+    lateStep: number,
+    late: number,
+    earlyStep: number,
+    early: number,
+  ): never {
+    // Every other step is one of reads: the next one after an addition shows it, and misses what comes later.
+    const reads = lateStep | 1;
+    const witness = earlyStep === reads ? early : lateStep === reads ? late : steps[reads]![0]!;
+    const { inputs } = this.#observed;
+    const [first, second] = [late, early].map((at) => {
+      const input = inputs[at]!;
+      return input.kind === "read" ? this.#told(at) : `add(${describe((input as { readonly value: V }).value)})`;
+    });
+    throw new Fault(
+      [late, early, witness, ...this.#differing(late, early)],
+      `${first} was called after ${second} had returned, and has to come before it by what was read`,
+    );
+  }
+
+  /** Of two reads, the addition that only the larger one shows. */
+  #differing(late: number, early: number): readonly number[] {
+    const { inputs } = this.#observed;
+    if (inputs[late]!.kind !== "read" || inputs[early]!.kind !== "read") return [];
+    const smaller = new Set(this.#membersOf(late));
+    const more = this.#membersOf(early).find((value) => !smaller.has(value))!;
+    return [this.#adder.get(more)!].filter((adder) => adder >= 0);
+  }
+
+  #told(read: number): string {
+    return `a read of ${this.#membersOf(read).length} members`;
+  }
+}
+
+const replay = <V extends string | number>(initial: readonly V[]): SequentialObject<SetInput<V>, SetOutput<V>> => {
+  const members = new Set(initial);
+  return {
+    next: (input, output) => {
+      if (input.kind === "read") {
+        if (output === undefined) return true;
+        const shown = output as readonly V[];
+        return (
+          shown.length === members.size &&
+          new Set(shown).size === members.size &&
+          shown.every((value) => members.has(value))
+        );
+      }
+      const isThere = members.has(input.value);
+      if (input.kind === "add") members.add(input.value);
+      if (input.kind === "remove") members.delete(input.value);
+      const due = input.kind === "add" ? !isThere : isThere;
+      return output === undefined || output === due;
+    },
+  };
+};
+
+/** Decides sets of elements that are added once, and removed once at most. */
+export const setMonitor = <V extends string | number>(initial: readonly V[]): Monitor<SetInput<V>, SetOutput<V>> => ({
+  decide: (observed) => {
+    const verdict = new GrowingSet(observed, initial).verdict();
+    return verdict.kind === "undecided" ? new ChangingSet(observed, initial).verdict(initial) : verdict;
+  },
+  replay: () => replay(initial),
+});

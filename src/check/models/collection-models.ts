@@ -1,0 +1,82 @@
+import { type CounterInput, counter } from "../specifications/counter.ts";
+import { type LockInput, lock } from "../specifications/lock.ts";
+import { type SetInput, set } from "../specifications/set.ts";
+import { type HistoryModel, InitialValueError, type Translate } from "./history-model.ts";
+import type { RecordedCall } from "./recorded-call.ts";
+import { agreement, initialList } from "./register-models.ts";
+
+type SetAnswer = boolean | readonly (string | number)[];
+
+const changeSet =
+  (kind: "add" | "remove" | "contains"): Translate<SetInput<string | number>, SetAnswer> =>
+  (call) => ({ input: { kind, value: call.scalar() }, output: call.agreed });
+
+/** A set of scalars. */
+export const setModel: HistoryModel<unknown, SetInput<string | number>, SetAnswer> = {
+  name: "set",
+  text: "a set: add, remove, contains, read",
+  functions: {
+    add: changeSet("add"),
+    remove: changeSet("remove"),
+    contains: changeSet("contains"),
+    read: (call) => ({ input: { kind: "read" }, output: call.list() }),
+  },
+  specification: (initial) => set(initialList("set", initial)) as never,
+};
+
+/** A set that replicas spread among themselves. */
+export const gSetModel: HistoryModel<unknown, SetInput<string | number>, SetAnswer> = {
+  ...setModel,
+  name: "g-set",
+  text: "a set of replicas that converge: add, read",
+  usual: "final-interval",
+};
+
+/** Messages that every replica gets some time. */
+export const broadcastModel: HistoryModel<unknown, SetInput<string | number>, SetAnswer> = {
+  ...gSetModel,
+  name: "broadcast",
+  text: "messages that reach every replica: broadcast, read",
+  functions: { ...setModel.functions, broadcast: changeSet("add") },
+};
+
+/** Who asks for a lock: whom the call names, else the client, which has a new number after a crash. */
+const ownerOf = (call: RecordedCall): string | number =>
+  call.argument === null ? (call.client ?? call.operation.thread ?? call.process) : call.scalar();
+
+/** A lock that is not re-entrant. */
+export const lockModel: HistoryModel<unknown, LockInput, boolean> = {
+  name: "lock",
+  text: "a lock that is not re-entrant: acquire, release",
+  functions: {
+    acquire: (call) => ({ input: { kind: "acquire", owner: ownerOf(call) }, output: agreement(call) }),
+    release: (call) => ({ input: { kind: "release", owner: ownerOf(call) }, output: agreement(call) }),
+  },
+  specification: (initial = null) => {
+    if (initial === null || typeof initial === "string" || typeof initial === "number") return lock(initial) as never;
+    throw new InitialValueError("lock", "the owner that holds it, or null", initial);
+  },
+};
+
+/** A counter. */
+export const counterModel: HistoryModel<unknown, CounterInput, number> = {
+  name: "counter",
+  text: "a counter: add, read",
+  functions: {
+    add: (call) => ({ input: { kind: "add", delta: call.typed("number") }, output: undefined }),
+    // A store has no value for a counter before the first addition.
+    read: (call) => ({ input: { kind: "read" }, output: call.result === null ? 0 : call.number() }),
+  },
+  specification: (initial = 0) => {
+    if (typeof initial === "number") return counter(initial) as never;
+    throw new InitialValueError("counter", "a number", initial);
+  },
+};
+
+/** A counter of replicas that converge. */
+export const gCounterModel: HistoryModel<unknown, CounterInput, number> = {
+  ...counterModel,
+  name: "g-counter",
+  text: "a counter of replicas that converge: add, read",
+  usual: "final-interval",
+};

@@ -1,0 +1,110 @@
+import { describe } from "../../model/plain/plain.ts";
+import { isError } from "../../model/plain/realm.ts";
+import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import { illegal, type Specification } from "../specifications/specification.ts";
+import type { HistoryModel } from "./history-model.ts";
+
+/** What a custom specification gets as input: an operation as the history has it. */
+export interface RecordedInput {
+  readonly process: number;
+  /** The function that was called. */
+  readonly f: string;
+  readonly key: unknown;
+  /** What it was called with. */
+  readonly value: unknown;
+}
+
+/** A custom specification; its output is the value of the completion. */
+export interface RecordedSpecification extends Specification<unknown, RecordedInput, unknown> {
+  /** The object before its first operation; `initial` is what `--initial` says, undefined without it. */
+  init(initial?: unknown): unknown;
+}
+
+/** Runs the rules of a specification; where they throw, the operation that they were asked about is to blame. */
+class Guard {
+  readonly #history: RecordedHistory;
+  readonly #specification: RecordedSpecification;
+  /** By input: where it stands. */
+  readonly #records = new Map<RecordedInput, RecordedOperation>();
+
+  constructor(history: RecordedHistory, specification: RecordedSpecification) {
+    this.#history = history;
+    this.#specification = specification;
+  }
+
+  inputOf(record: RecordedOperation): RecordedInput {
+    const { process, name = "txn", key = null, argument: value } = record;
+    const input = { process, f: name, key, value };
+    this.#records.set(input, record);
+    return input;
+  }
+
+  guarded(initial: unknown): RecordedSpecification {
+    const { init, step, keyOf, readOnly, describe: tell } = this.#specification;
+    const specification = this.#specification;
+    return {
+      name: specification.name ?? "object",
+      init: () => this.#begun(() => init.call(specification, initial)),
+      step: (state, input, output) => {
+        const after = this.#run("step", input, () => step.call(specification, state, input, output));
+        if (after !== undefined || after === illegal) return after;
+        throw this.#error(input, "step gave nothing: expected the next state, or illegal");
+      },
+      ...(keyOf === undefined
+        ? {}
+        : { keyOf: (input: RecordedInput) => this.#run("keyOf", input, () => keyOf.call(specification, input)) }),
+      ...(readOnly === undefined
+        ? {}
+        : {
+            readOnly: (input: RecordedInput, output: unknown) =>
+              this.#run("readOnly", input, () => readOnly.call(specification, input, output)),
+          }),
+      describe: (input, output) =>
+        this.#run("describe", input, () => tell?.call(specification, input, output)) ?? told(input, output),
+    };
+  }
+
+  #begun<Value>(ask: () => Value): Value {
+    try {
+      return ask();
+    } catch (thrown) {
+      throw this.#history.source.error(
+        `the specification of the ${this.#specification.name ?? "object"}: init threw (${wordsOf(thrown)}): expected the state before all operations`,
+        this.#history.operations[0]?.invokeOffset ?? 0,
+      );
+    }
+  }
+
+  #run<Value>(rule: string, input: RecordedInput, ask: () => Value): Value {
+    try {
+      return ask();
+    } catch (thrown) {
+      throw this.#error(input, `${rule} threw (${wordsOf(thrown)}): expected it to be defined for every operation`);
+    }
+  }
+
+  #error(input: RecordedInput, message: string): Error {
+    const record = this.#records.get(input);
+    const name = `the specification of the ${this.#specification.name ?? "object"}`;
+    return this.#history.source.error(`${name}: ${message}, at ${told(input, undefined)}`, record?.invokeOffset ?? 0);
+  }
+}
+
+const wordsOf = (thrown: unknown): string => (isError(thrown) ? thrown.message : String(thrown));
+
+const told = ({ f, key, value }: RecordedInput, output: unknown): string => {
+  const words = [key, value].filter((part) => part !== null).map((part) => describe(part));
+  return `${f}(${words.join(", ")})${output === undefined ? "" : ` → ${describe(output)}`}`;
+};
+
+/** The model of a custom specification, for one history. Where a rule throws, so does the check, with the line. */
+export const ownModel = (history: RecordedHistory, specification: RecordedSpecification): HistoryModel => {
+  const guard = new Guard(history, specification);
+  return {
+    name: specification.name ?? "object",
+    text: "a custom specification",
+    functions: {},
+    other: (call) => ({ input: guard.inputOf(call.operation), output: call.result }),
+    specification: (initial) => guard.guarded(initial),
+  } as HistoryModel;
+};

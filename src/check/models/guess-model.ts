@@ -1,0 +1,72 @@
+import { standardName } from "../formats/function-names.ts";
+import { isMap } from "../formats/operation-fields.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import { isTransaction, keyingOf } from "./keying.ts";
+
+/** Functions that only one model has. */
+const models: { readonly [name: string]: string } = {
+  enqueue: "queue",
+  dequeue: "queue",
+  drain: "queue",
+  acquire: "lock",
+  release: "lock",
+  transfer: "bank",
+  generate: "unique-ids",
+  broadcast: "broadcast",
+  send: "kafka",
+  poll: "kafka",
+  contains: "set",
+  remove: "set",
+};
+
+/** Whether reads in transactions answer single values: lists are read as lists. */
+const readsScalars = ({ operations }: RecordedHistory, keying: ReturnType<typeof keyingOf>): boolean =>
+  operations.some(({ result }) => {
+    const answers = keying === "pairs" && Array.isArray(result) ? (result[1] as unknown) : result;
+    return (
+      isTransaction(answers) &&
+      (answers as unknown[][]).some(([, , value = null]) => value !== null && !Array.isArray(value))
+    );
+  });
+
+/** The workload of transactions, by what they are made of. */
+const workloadOf = (history: RecordedHistory, keying: ReturnType<typeof keyingOf>): string => {
+  const kinds = new Set<unknown>();
+  for (const { argument } of history.operations) {
+    const transaction = keying === "pairs" ? (argument as readonly unknown[])[1] : argument;
+    if (isTransaction(transaction)) for (const [kind] of transaction as readonly string[][]) kinds.add(kind);
+  }
+  if (kinds.has("send") || kinds.has("poll")) return "kafka";
+  if (kinds.has("append")) return "list-append";
+  return kinds.has("w") || kinds.has("write") || readsScalars(history, keying) ? "rw-register" : "list-append";
+};
+
+const microOperations: ReadonlySet<unknown> = new Set(["r", "read", "w", "write", "append", "send", "poll"]);
+
+/** Tells a transaction from a value that is a list of pairs. */
+const hasMicroOperations = (value: unknown): boolean =>
+  isTransaction(value) && (value as unknown[][]).some(([kind]) => microOperations.has(kind));
+
+const isBalances = (value: unknown): boolean =>
+  isMap(value) && Object.values(value).every((balance) => typeof balance === "number");
+
+/** The object that a history is most likely one of, by its functions. */
+export const guessModel = (history: RecordedHistory): string => {
+  const { operations } = history;
+  const names = new Set([...new Set(operations.map(({ name }) => name ?? "txn"))].map(standardName));
+  const has = (...some: readonly string[]): boolean => some.some((name) => names.has(name));
+  const keying = keyingOf(history);
+  for (const name of names) if (Object.hasOwn(models, name)) return models[name]!;
+  if (has("txn") || operations.some(({ argument }) => hasMicroOperations(argument))) return workloadOf(history, keying);
+  const returnsLists = operations.some(
+    ({ name, result }) =>
+      /^r(?:ead)?$/i.test(name ?? "") &&
+      Array.isArray(keying === "pairs" && Array.isArray(result) && result.length === 2 ? result[1] : result),
+  );
+  if (has("append")) return returnsLists ? "list-append" : "kv";
+  if (has("add")) return returnsLists ? "set" : "counter";
+  if (names.size === 1 && has("read") && operations.some(({ result }) => isBalances(result))) return "bank";
+  // A read of a register is called with nothing; where reads name a key, there are several.
+  if (keying !== "none") return "kv";
+  return has("cas") ? "cas-register" : "register";
+};

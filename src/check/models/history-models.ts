@@ -1,0 +1,27 @@
+import { bankModel, bankTotalModel, noOverdraftModel } from "./bank-model.ts";
+import { broadcastModel, counterModel, gCounterModel, gSetModel, lockModel, setModel } from "./collection-models.ts";
+import type { HistoryModel } from "./history-model.ts";
+import { kafkaModel } from "./log-model.ts";
+import { queueModel } from "./queue-model.ts";
+import { casModel, kvModel, listAppendModel, registerModel } from "./register-models.ts";
+import { uniqueIdsModel } from "./unique-ids-model.ts";
+
+/** The objects that a recorded history can be one of. */
+export const historyModels: readonly HistoryModel[] = [
+  registerModel,
+  casModel,
+  kvModel,
+  listAppendModel,
+  setModel,
+  queueModel,
+  lockModel,
+  counterModel,
+  bankModel,
+  broadcastModel,
+  gSetModel,
+  gCounterModel,
+  uniqueIdsModel,
+  kafkaModel,
+  noOverdraftModel,
+  bankTotalModel,
+] as unknown as readonly HistoryModel[];

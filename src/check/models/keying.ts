@@ -1,0 +1,139 @@
+import { contentText } from "../formats/key-names.ts";
+import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { Monitor } from "../linearizability/monitors/monitor.ts";
+import type { Key } from "../specifications/key-value.ts";
+import { illegal, type Specification } from "../specifications/specification.ts";
+import type { HistoryModel, Translate, Translated } from "./history-model.ts";
+
+/** How a history names the object that an operation is on: in a field, in pairs [key value], or not at all. */
+export type Keying = "field" | "pairs" | "none";
+
+const isPair = (value: unknown): value is readonly [unknown, unknown] => Array.isArray(value) && value.length === 2;
+
+/** Whether a value is a list of operations of a transaction: `[["append", 1, 2], ["r", 1, null]]`. */
+export const isTransaction = (value: unknown): boolean =>
+  Array.isArray(value) &&
+  value.length > 0 &&
+  value.every((part) => Array.isArray(part) && typeof part[0] === "string" && (part.length >= 2 || part[0] === "poll"));
+
+/** Whether what an operation was called with is a key and its argument, as Jepsen's `independent` has them. */
+const isKeyAndArgument = ({ name, argument }: RecordedOperation): boolean => {
+  if (!isPair(argument)) return false;
+  if (name === "cas") return isPair(argument[1]);
+  if (name === undefined || name === "txn") return !isTransaction(argument) && isTransaction(argument[1]);
+  return true;
+};
+
+/** How a history names its objects. */
+export const keyingOf = ({ operations }: RecordedHistory): Keying => {
+  if (operations.some(({ key }) => key !== undefined)) return "field";
+  return operations.length > 0 && operations.every(isKeyAndArgument) ? "pairs" : "none";
+};
+
+/** An operation on one of several objects. */
+interface KeyedInput {
+  readonly key: Key;
+  readonly input: unknown;
+}
+
+type Objects = ReadonlyMap<Key, unknown>;
+
+type AnySpecification = Specification<unknown, unknown, unknown>;
+
+const partKeyOf = (specification: AnySpecification, { key, input }: KeyedInput): Key => {
+  const part = specification.keyOf?.(input);
+  return part === undefined ? key : contentText([key, part]);
+};
+
+/** The monitor of one object, for operations that name its key. */
+const keyedMonitor = ({ decide, replay }: Monitor<unknown, unknown>): Monitor<KeyedInput, unknown> => ({
+  decide: (observed, patience) => decide({ ...observed, inputs: observed.inputs.map(({ input }) => input) }, patience),
+  replay: () => {
+    const object = replay();
+    return { next: ({ input }, output) => object.next(input, output) };
+  },
+});
+
+/**
+ * Several objects of one kind, by key. Where each key is looked at alone (`isLocal`), the state is that of its object, else
+ * that of all.
+ */
+export const keyedSpecification = (one: AnySpecification, isLocal: boolean): AnySpecification => {
+  const { register, readOnly, describe, monitor, elementOf } = one;
+  const stepOfAll = (state: Objects, { key, input }: KeyedInput, output: unknown): Objects | typeof illegal => {
+    const before = state.has(key) ? state.get(key) : one.init();
+    const after = one.step(before, input, output);
+    if (after === illegal) return illegal;
+    return after === before ? state : new Map(state).set(key, after);
+  };
+  const keyed: Specification<unknown, KeyedInput, unknown> = {
+    name: one.name,
+    init: () => (isLocal ? one.init() : new Map()),
+    step: (state, input, output) =>
+      isLocal ? one.step(state, input.input, output) : stepOfAll(state as Objects, input, output),
+    keyOf: (input) => partKeyOf(one, input),
+    ...(readOnly === undefined ? {} : { readOnly: ({ input }, output) => readOnly.call(one, input, output) }),
+    ...(register === undefined
+      ? {}
+      : {
+          register: {
+            initial: register.initial,
+            keyOf: (input: KeyedInput) => partKeyOf(one, input),
+            access: ({ input }: KeyedInput, output: unknown) => register.access(input, output),
+          },
+        }),
+    ...(monitor === undefined || (monitor.step ?? one.step) !== one.step || !isLocal
+      ? {}
+      : { monitor: keyedMonitor(monitor) }),
+    ...(elementOf === undefined ? {} : { elementOf: ({ input }: KeyedInput) => elementOf.call(one, input) }),
+    ...(describe === undefined
+      ? {}
+      : { describe: ({ key, input }, output) => `[${key}] ${describe.call(one, input, output)}` }),
+  };
+  return keyed as AnySpecification;
+};
+
+const keyedTranslation =
+  (translate: Translate<unknown, unknown>): Translate<unknown, unknown> =>
+  (call) => {
+    const { key } = call;
+    const keyed = ({ input, output, parts }: Translated<unknown, unknown>): Translated<unknown, unknown> => ({
+      input: { key, input },
+      output,
+      ...(parts === undefined ? {} : { parts: parts.map(keyed) }),
+    });
+    return keyed(translate(call));
+  };
+
+/** The model of several objects, by key, of which a model knows one. */
+export const keyedModel = (model: HistoryModel, isLocal: boolean): HistoryModel => {
+  if (model.keyed !== undefined) return model.keyed;
+  const functions = Object.entries(model.functions).map(([name, translate]) => [name, keyedTranslation(translate)]);
+  return {
+    ...model,
+    isKeyed: true,
+    functions: Object.fromEntries(functions) as HistoryModel["functions"],
+    specification: (initial) => keyedSpecification(model.specification(initial), isLocal),
+  };
+};
+
+/** The histories of the single objects, by key. Throws `HistoryFormatError` where an operation names none. */
+export const historiesByKey = (
+  history: RecordedHistory,
+  keying: Exclude<Keying, "none">,
+  nameOf: (key: unknown) => Key,
+): ReadonlyMap<Key, RecordedHistory> => {
+  const parts = new Map<Key, RecordedOperation[]>();
+  const withoutKey = (value: unknown): unknown => (keying === "pairs" && isPair(value) ? value[1] : value);
+  for (const operation of history.operations) {
+    const { argument, result, invokeOffset } = operation;
+    const key = keying === "pairs" ? (argument as readonly unknown[])[0] : operation.key;
+    if (key === undefined || key === null)
+      throw history.source.expected("a key, as other operations have", invokeOffset);
+    const name = nameOf(key);
+    const part = parts.get(name) ?? [];
+    if (part.length === 0) parts.set(name, part);
+    part.push({ ...operation, key: undefined, argument: withoutKey(argument), result: withoutKey(result) });
+  }
+  return new Map([...parts].map(([key, operations]) => [key, { ...history, operations }]));
+};

@@ -1,0 +1,38 @@
+import { standardName } from "../formats/function-names.ts";
+import { contentText } from "../formats/key-names.ts";
+import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import { keyingOf } from "./keying.ts";
+
+const isPendingDrain = ({ name = "", outcome }: RecordedOperation): boolean =>
+  outcome === "info" && standardName(name) === "drain";
+
+/** By how many elements an operation makes its queue longer, at most. */
+const growthOf = ({ name = "", outcome, result }: RecordedOperation, hasPairs: boolean): number => {
+  if (standardName(name) === "enqueue") return outcome === "fail" ? 0 : 1;
+  const answer: unknown = hasPairs && Array.isArray(result) && result.length === 2 ? result[1] : result;
+  if (outcome !== "ok" || answer === null) return 0;
+  return standardName(name) === "drain" && Array.isArray(answer) ? -answer.length : -1;
+};
+
+/**
+ * A drain without an answer may remove any number of elements, at any time after its call. So the first one of each queue
+ * is repeated for each element that no client received.
+ */
+export const withPendingDrains = (history: RecordedHistory, initialLength: number): readonly RecordedOperation[] => {
+  const { operations } = history;
+  if (!operations.some(isPendingDrain)) return operations;
+  const hasPairs = keyingOf(history) === "pairs";
+  const queueOf = ({ key = null, argument }: RecordedOperation): string =>
+    contentText(hasPairs ? (argument as readonly unknown[])[0] : key);
+  const lengths = new Map<string, number>();
+  for (const operation of operations) {
+    const queue = queueOf(operation);
+    lengths.set(queue, (lengths.get(queue) ?? initialLength) + growthOf(operation, hasPairs));
+  }
+  return operations.flatMap((operation) => {
+    if (!isPendingDrain(operation)) return operation;
+    const length = Math.max(1, lengths.get(queueOf(operation)) ?? 0);
+    lengths.delete(queueOf(operation));
+    return Array.from({ length }, () => operation);
+  });
+};

@@ -1,0 +1,104 @@
+import { isLinearization, type Monitor, undecided } from "../linearizability/monitors/monitor.ts";
+import { queueMonitor } from "../linearizability/monitors/queue-monitor.ts";
+import { type QueueInput, queue } from "../specifications/queue.ts";
+import { illegal, type Specification } from "../specifications/specification.ts";
+import type { HistoryModel, Translated } from "./history-model.ts";
+import { withPendingDrains } from "./pending-drains.ts";
+import type { RecordedCall } from "./recorded-call.ts";
+import { initialList } from "./register-models.ts";
+
+type Element = string | number;
+
+/** One dequeue of several that a client made in one call, until the queue was empty. */
+interface Drained {
+  readonly kind: "dequeue";
+  /** Which call. */
+  readonly drain: number;
+  /** Which dequeue of it, from 0. */
+  readonly at: number;
+  readonly isLast: boolean;
+}
+
+type Input = QueueInput<Element> | Drained;
+
+/** The queue, and how far each drain has come that is under way. */
+interface Draining {
+  readonly items: readonly Element[];
+  readonly done: ReadonlyMap<number, number>;
+}
+
+type State = readonly Element[] | Draining;
+
+const isDraining = (state: State): state is Draining => !Array.isArray(state);
+
+/** A queue in which the dequeues of one drain keep their order, while those of others come between. */
+const drainable = (initial: readonly Element[]): Specification<State, Input, Element | null> => {
+  const plain = queue<Element>(initial);
+  return {
+    ...(plain as unknown as Specification<State, Input, Element | null>),
+    step: (state, input, output) => {
+      const { items, done } = isDraining(state) ? state : { items: state, done: new Map<number, number>() };
+      const after = plain.step(items, input, output);
+      if (after === illegal) return illegal;
+      if (!("drain" in input)) return isDraining(state) ? { items: after, done } : after;
+      if ((done.get(input.drain) ?? 0) !== input.at) return illegal;
+      const rest = new Map(done);
+      if (input.isLast) rest.delete(input.drain);
+      else rest.set(input.drain, input.at + 1);
+      return rest.size === 0 ? after : { items: after, done: rest };
+    },
+    readOnly: (input, output) => !("drain" in input) && (plain.readOnly?.(input, output) ?? false),
+    monitor: drainMonitor(initial),
+  };
+};
+
+const drainOf = (input: Input): number | undefined => ("drain" in input ? input.drain : undefined);
+
+/** The monitor of a queue. If the order that it finds does not fit the drains, the search decides. */
+const drainMonitor = (initial: readonly Element[]): Monitor<Input, Element | null> => {
+  const plain = queueMonitor(initial, drainOf);
+  const replay: Monitor<Input, Element | null>["replay"] = () => {
+    const object = plain.replay();
+    const done = new Map<number, number>();
+    return {
+      next: (input, output) => {
+        if ("drain" in input) {
+          if ((done.get(input.drain) ?? 0) !== input.at) return false;
+          done.set(input.drain, input.at + 1);
+        }
+        return object.next(input, output);
+      },
+    };
+  };
+  return {
+    decide: (observed, patience) => {
+      const verdict = plain.decide(observed, patience);
+      return verdict.kind !== "holds" || isLinearization(observed, verdict.order, replay()) ? verdict : undecided;
+    },
+    replay,
+  };
+};
+
+const drain = (call: RecordedCall): Translated<Input, Element | null> => {
+  const elements = call.operation.outcome === "fail" ? [] : call.list();
+  if (elements === undefined) return { input: { kind: "dequeue" }, output: undefined };
+  const answers = [...elements, null];
+  const parts = answers.map((output, at) => ({
+    input: { kind: "dequeue", drain: call.operation.invokeOffset, at, isLast: at === elements.length } as const,
+    output,
+  }));
+  return { ...parts[0]!, parts };
+};
+
+/** A first-in-first-out queue. */
+export const queueModel: HistoryModel<State, Input, Element | null> = {
+  name: "queue",
+  text: "a first-in-first-out queue: enqueue, dequeue, drain",
+  functions: {
+    enqueue: (call) => ({ input: { kind: "enqueue", value: call.scalar() }, output: undefined }),
+    dequeue: (call) => ({ input: { kind: "dequeue" }, output: call.element() }),
+    drain,
+  },
+  expanded: (history, initial) => withPendingDrains(history, initialList("queue", initial).length),
+  specification: (initial) => drainable(initialList("queue", initial)),
+};

@@ -1,0 +1,52 @@
+// Validates the options of a client, for callers in JavaScript. The content of files is validated where they are read.
+
+import { securityOptions } from "../host/known-options.ts";
+import {
+  aFunction,
+  aList,
+  anAbortSignal,
+  anObject,
+  aPath,
+  aText,
+  checkFields,
+  type ExpectedFields,
+  milliseconds,
+  oneOf,
+  optional,
+} from "../model/arguments/check-argument.ts";
+import type { KnownOptions } from "../model/arguments/unknown-options.ts";
+import { warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
+import type { ConnectMachineOptions } from "./connection/service-connection.ts";
+
+/** The options of a client. */
+const connectOptions: KnownOptions<ConnectMachineOptions<unknown>> = {
+  cluster: { file: true, cluster: true, members: true, consensus: true, security: securityOptions },
+  timeoutMs: true,
+  signal: true,
+  onMark: true,
+  join: true,
+  commandsArePlain: true,
+};
+
+const connectFields: ExpectedFields = {
+  cluster: oneOf(aPath, { ...anObject, words: "what readClusterFile returns" }),
+  timeoutMs: optional(milliseconds),
+  signal: optional(anAbortSignal),
+  onMark: optional(aFunction),
+  join: optional(aFunction),
+};
+
+/** Validates the options of a client. @throws ArgumentError. */
+export const checkConnectOptions = (call: string, options: unknown): void => {
+  checkFields(call, options, connectFields, `${call}({ cluster: "cluster.json" })`);
+  // One name for all ways to open a client, since they call each other.
+  warnOfUnknownOptions("connect", options, connectOptions);
+  const { cluster } = options as { readonly cluster: unknown };
+  if (typeof cluster === "object")
+    checkFields(
+      `${call}: cluster`,
+      cluster,
+      { cluster: aText, members: aList, security: anObject },
+      `${call}({ cluster: readClusterFile("cluster.json") })`,
+    );
+};

@@ -1,0 +1,27 @@
+import type { Consistency } from "../../replication/index.ts";
+import type { LeaderRequest } from "./connected-cluster.ts";
+
+/**
+ * The calls of a connection, without validating and copying each command and query, which takes a tenth of a client's
+ * CPU time. Only for clients of this package that build plain data from validated arguments and never modify it.
+ */
+export interface CheckedCalls<Command, Answer, Query, Result> {
+  /** A command that `waits` has no timeout. */
+  readonly execute: (command: Command, signal: AbortSignal | undefined, waits?: boolean) => Promise<Answer>;
+  readonly query: (query: Query, consistency: Consistency, signal: AbortSignal | undefined) => Promise<Result>;
+  /**
+   * The parts of a result, all from one state. A slow reader pauses the connection to that replica, so other calls of the
+   * client have to fail over. On PBFT there is one part, since f + 1 replicas have to agree on it.
+   */
+  readonly stream: (query: Query, consistency: Consistency) => AsyncIterable<Result>;
+  /** Sends an operator request to the leader; null on PBFT. @throws OperatorError. */
+  readonly lead: ((request: LeaderRequest) => Promise<void>) | null;
+  /** Whether every connected replica has all features of this release. */
+  readonly isUpgraded: () => boolean;
+  /** Aborted when the connection has closed. */
+  readonly stopped: AbortSignal;
+}
+
+/** By connection. Not exported by the package: a command that is not plain data would crash the client. */
+// biome-ignore lint/suspicious/noExplicitAny: connections to any state machine.
+export const checkedCalls: WeakMap<object, CheckedCalls<any, any, any, any>> = new WeakMap();

@@ -1,0 +1,316 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Address, SessionNews } from "../../host/index.ts";
+import type { NodeId } from "../../model/index.ts";
+import type { Happened } from "../../replication/index.ts";
+import { epochsFeature } from "../../replication/timeline.ts";
+import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "../../wire/client-protocol.ts";
+import type { ClusterFile } from "../../wire/cluster-file.ts";
+import { ConfigurationError } from "../../wire/configuration-error.ts";
+import { addressOf, addressText } from "../../wire/configuration-fields.ts";
+import { notOfferedByPbft } from "../../wire/pbft/limits.ts";
+import { ClientClosedError, OperatorError } from "../service-errors.ts";
+import { refusalText } from "./refusal-text.ts";
+import { type Dial, ServerConnections } from "./server-connections.ts";
+
+const operatorMs = 15_000;
+const statusMs = 3_000;
+/** Time for the other replicas to respond once one has. */
+const othersMs = 1_000;
+/** Interval between two checks whether a leader that has not answered was replaced. */
+const successorMs = 1_000;
+/** Interval between two requests for the member list. */
+const refreshMs = 10_000;
+/**
+ * If replicas name a leader that is unreachable, wait this long before asking for its address: after a crash another
+ * one leads by then. Each status request makes a replica hash its state, and all clients would send one at the same
+ * time.
+ */
+const missingMs = 2_000;
+/**
+ * Number of addresses kept for each replica, besides the one in the client's own file: the latest that replicas
+ * reported.
+ */
+const reportedMax = 3;
+
+type Request = OperatorRequest extends infer R ? (R extends { readonly id: number } ? Omit<R, "id"> : never) : never;
+
+/** An operator request for the leader. */
+export type LeaderRequest = Exclude<Request, { readonly kind: "status" }>;
+
+const featureOf = (request: LeaderRequest): string | null => {
+  if (request.kind === "enable") return request.feature;
+  return request.kind === "restore" ? epochsFeature : null;
+};
+
+interface Pending {
+  readonly resolve: (answer: OperatorAnswer) => void;
+  readonly reject: (error: Error) => void;
+}
+
+/** Receives the events of the replicas. */
+export interface ClusterListener {
+  readonly onNews: (news: SessionNews) => void;
+  readonly onMessage: (from: NodeId, message: unknown) => void;
+}
+
+/** The current leader. A deposed leader that does not know it yet also reports itself as leader, with a lower term. */
+export const leaderIn = (reports: readonly (ReplicaReport | null)[]): ReplicaReport | null => {
+  let latest: ReplicaReport | null = null;
+  for (const report of reports) if (report?.role === "leader" && report.term > (latest?.term ?? -1)) latest = report;
+  return latest;
+};
+
+/** Whether to retry after a refusal. The change that is in progress may be an earlier copy of this request. */
+const isPassing = (why: string, happened: Happened): boolean =>
+  why === "not leader" || why === "too early" || (why === "busy" && happened === "maybe");
+
+/** A client's view of the cluster: its members, their addresses, and operator requests. */
+export class ConnectedCluster {
+  /** In ascending order. Updated in place when members change, since the client's modules read it too. */
+  readonly members: NodeId[];
+  readonly connections: ServerConnections;
+  /** The addresses in the client's own file. */
+  readonly #own: ReadonlyMap<NodeId, Address>;
+  /** The addresses that replicas reported, the latest first. */
+  readonly #reported = new Map<NodeId, readonly Address[]>();
+  /** Log index of the latest known member list. */
+  #membersAt = 0;
+  readonly #learning: NodeJS.Timeout;
+  #isLearning = false;
+  /** The leader that cannot be reached, and since when. */
+  #missing: { readonly leader: NodeId; readonly sinceMs: number } | null = null;
+  readonly #pending = new Map<number, Pending>();
+  #last = 0;
+  /** Members and addresses are those of the client's file. */
+  readonly #isFixed: boolean;
+  /** Set when the client is closed. */
+  #closed: ClientClosedError | null = null;
+
+  constructor({ cluster, members, consensus }: ClusterFile, dial: Dial, { onNews, onMessage }: ClusterListener) {
+    // One of the replicas may lie about the others.
+    this.#isFixed = consensus === "pbft";
+    this.#own = new Map(members.map(({ id, client }) => [id, client]));
+    this.members = [...this.#own.keys()].sort((one, other) => one - other);
+    this.connections = new ServerConnections(cluster, this.#addresses(this.members), dial, {
+      onNews: (news) => {
+        onNews(news);
+        if (news.kind === "opened") this.#learn(news.peer);
+      },
+      onMessage: (from, message) => {
+        onMessage(from, message);
+        const { leader } = message as { readonly leader?: NodeId | null };
+        if (typeof leader === "number") this.#leaderNamed(leader, from);
+      },
+      onOperatorAnswer: (_from, answer) => this.#pending.get(answer.id)?.resolve(answer),
+    });
+    this.#learning = setInterval(() => {
+      const [member] = this.connections.open;
+      if (member !== undefined) this.#learn(member);
+      // A restore may have brought members back that were removed.
+      else this.#setMembers([...this.members, ...this.#own.keys(), ...this.#reported.keys()]);
+    }, refreshMs).unref();
+  }
+
+  /** The status of each replica, by id; null if it is unreachable, or much slower than another one. */
+  async status(): Promise<ReadonlyMap<NodeId, ReplicaReport | null>> {
+    await this.#anyReplica();
+    const reports = await this.#statusOf([...this.members]);
+    // The responses may have added members.
+    const others = this.members.filter((member) => !reports.has(member));
+    if (others.length > 0) {
+      await this.#anyReplica();
+      for (const [member, report] of await this.#statusOf(others)) reports.set(member, report);
+    }
+    return new Map(this.members.map((member) => [member, reports.get(member) ?? null]));
+  }
+
+  /** Sends a request to the leader, and retries while leadership changes. */
+  async lead(request: LeaderRequest): Promise<void> {
+    if (this.#isFixed) throw new ConfigurationError(`${notOfferedByPbft}.`);
+    const until = performance.now() + operatorMs;
+    let happened: Happened = "no";
+    for (;;) {
+      const leader: ReplicaReport | null =
+        happened === "no" ? leaderIn([...(await this.status()).values()]) : await this.#leaderIfAny();
+      if (leader !== null) {
+        if (happened === "maybe" && request.kind === "transfer" && request.to === leader.member) return;
+        const answer = await this.#askLeader(leader, request, until);
+        if (answer === null) happened = "maybe";
+        else if (answer.kind === "done") return;
+        else if (answer.kind === "failed" && !isPassing(answer.why, happened))
+          throw new OperatorError(answer.why, `the leader rejected the request: ${refusalText(answer.why)}`, happened);
+      }
+      if (this.#closed !== null) throw new ClientClosedError(happened);
+      if (performance.now() > until)
+        throw new OperatorError(
+          "no leader",
+          "the cluster has no leader: is a majority of the replicas running?",
+          happened,
+        );
+      await sleep(100);
+    }
+  }
+
+  /** The replicas that could not be reached, for the text of an error that this may have caused. */
+  get unreachable(): string {
+    const { failures } = this.connections;
+    return failures === "" ? "" : ` Unreachable: ${failures}.`;
+  }
+
+  /** Rejects pending requests, then closes the connections. */
+  async close(failure: Error | undefined): Promise<void> {
+    this.#closed = new ClientClosedError("no", failure);
+    clearInterval(this.#learning);
+    for (const { reject } of this.#pending.values()) reject(new ClientClosedError("maybe", failure));
+    this.#pending.clear();
+    await this.connections.close();
+  }
+
+  #leaderIfAny(): Promise<ReplicaReport | null> {
+    return this.status().then(
+      (reports) => leaderIn([...reports.values()]),
+      () => null,
+    );
+  }
+
+  /** Null if the leader was replaced before it answered. Operator requests are idempotent, so its successor can be asked. */
+  async #askLeader(
+    { member, term }: ReplicaReport,
+    request: LeaderRequest,
+    untilMs: number,
+  ): Promise<OperatorAnswer | null> {
+    // An older release would close the connection.
+    const feature = featureOf(request);
+    if (feature !== null && !this.connections.featuresOf(member).includes(feature))
+      throw new OperatorError("unsupported", refusalText("unsupported"));
+    const asked = this.#ask(member, request, Math.max(1, untilMs - performance.now()));
+    for (;;) {
+      const answer = await Promise.race([asked, sleep(successorMs, null, { ref: false })]);
+      if (answer !== null) return answer;
+      // An answer that has come in the meantime wins the race.
+      if (((await this.#leaderIfAny())?.term ?? term) > term) return Promise.race([asked, null]);
+    }
+  }
+
+  async #statusOf(members: readonly NodeId[]): Promise<Map<NodeId, ReplicaReport | null>> {
+    const reports = new Map<NodeId, ReplicaReport | null>(members.map((member) => [member, null]));
+    const answered = members.map(async (member) => {
+      const report = await this.#reportOf(member);
+      reports.set(member, report);
+      return report === null ? Promise.reject(new Error("no response")) : report;
+    });
+    const all = Promise.allSettled(answered);
+    let late: NodeJS.Timeout | undefined;
+    // A paused replica delays the result by at most this long.
+    const enough = Promise.any(answered).then(
+      () =>
+        new Promise((resolve) => {
+          late = setTimeout(resolve, othersMs);
+        }),
+      () => all,
+    );
+    await Promise.race([all, enough]);
+    // The timer would keep the process alive.
+    clearTimeout(late);
+    return reports;
+  }
+
+  async #reportOf(member: NodeId): Promise<ReplicaReport | null> {
+    const answer = await this.#ask(member, { kind: "status" }, statusMs).catch(() => null);
+    if (answer?.kind !== "report") return null;
+    this.#updateMembers(answer.report);
+    return answer.report;
+  }
+
+  /** Asks a replica for the member list. Only one request is pending at a time. */
+  #learn(member: NodeId): void {
+    // A replica may accept a connection after the client was closed. A request would then keep the process alive.
+    if (this.#isLearning || this.#isFixed || this.#closed !== null) return;
+    this.#isLearning = true;
+    void this.#reportOf(member).finally(() => {
+      this.#isLearning = false;
+    });
+  }
+
+  /** A replica named the leader, which may be new or have moved. */
+  #leaderNamed(leader: NodeId, from: NodeId): void {
+    if (this.connections.isOpen(leader)) return;
+    const nowMs = performance.now();
+    if (this.#missing?.leader !== leader) this.#missing = { leader, sinceMs: nowMs };
+    if (this.members.includes(leader) && nowMs < this.#missing.sinceMs + missingMs) return;
+    this.#missing = null;
+    this.#learn(from);
+  }
+
+  /** Updates members and addresses from a status report. */
+  #updateMembers({ applied, configuration, endpoints, role, leader }: ReplicaReport): void {
+    if (this.#closed !== null || this.#isFixed || endpoints.length === 0) return;
+    for (const { id, client } of endpoints) this.#addAddress(id, addressOf(client));
+    // After a restore the current list has a lower index than the one that this client knows.
+    if (applied >= this.#membersAt || role === "leader" || (leader !== null && !this.members.includes(leader))) {
+      this.#membersAt = applied;
+      const { voters, votersOutgoing, learners } = configuration;
+      this.#setMembers([...voters, ...votersOutgoing, ...learners]);
+    } else this.#setMembers(this.members);
+  }
+
+  #setMembers(members: readonly NodeId[]): void {
+    const reachable = [...new Set(members)].filter((id) => this.#own.has(id) || this.#reported.has(id));
+    this.members.splice(0, this.members.length, ...reachable.sort((one, other) => one - other));
+    this.connections.setMembers(this.#addresses(this.members));
+  }
+
+  #addAddress(id: NodeId, address: Address | undefined): void {
+    if (address === undefined) return;
+    const text = addressText(address);
+    const others = (this.#reported.get(id) ?? []).filter((other) => addressText(other) !== text);
+    this.#reported.set(id, [address, ...others].slice(0, reportedMax));
+  }
+
+  /** The client's own file comes first, since clients may not be able to use the addresses that replicas use. */
+  #addresses(members: readonly NodeId[]): Map<NodeId, readonly Address[]> {
+    return new Map(
+      members.map((id) => {
+        const own = this.#own.get(id);
+        const reported = this.#reported.get(id) ?? [];
+        if (own === undefined) return [id, reported];
+        return [id, [own, ...reported.filter((address) => addressText(address) !== addressText(own))]];
+      }),
+    );
+  }
+
+  /** Waits until at least one replica can be reached. */
+  async #anyReplica(): Promise<void> {
+    const until = performance.now() + statusMs;
+    while (this.#closed === null && this.connections.open.length < this.members.length && performance.now() < until) {
+      // Running replicas respond at once; the others get a moment.
+      if (this.connections.open.length > 0 && performance.now() > until - statusMs + 300) return;
+      await new Promise((resolve) => setTimeout(resolve, 5));
+    }
+    if (this.#closed !== null) throw this.#closed;
+    if (this.connections.open.length === 0)
+      throw new OperatorError("unreachable", `no replica can be reached.${this.unreachable}`);
+  }
+
+  #ask(member: NodeId, request: Request, timeoutMs: number): Promise<OperatorAnswer> {
+    const id = ++this.#last;
+    return new Promise<OperatorAnswer>((resolve, reject) => {
+      if (!this.connections.send(member, { ...request, id }))
+        return reject(new OperatorError("unreachable", `replica ${member} cannot be reached`));
+      const late = setTimeout(
+        () => reject(new OperatorError("timeout", `replica ${member} did not respond in time`, "maybe")),
+        timeoutMs,
+      );
+      this.#pending.set(id, {
+        resolve: (answer) => {
+          clearTimeout(late);
+          resolve(answer);
+        },
+        reject: (error) => {
+          clearTimeout(late);
+          reject(error);
+        },
+      });
+    }).finally(() => this.#pending.delete(id));
+  }
+}

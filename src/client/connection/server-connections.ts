@@ -1,0 +1,297 @@
+import type { Socket } from "node:net";
+import type { Address, SessionNews } from "../../host/index.ts";
+import { featureNames, signsOfLife } from "../../host/transport/features.ts";
+import { handshakeFailureText } from "../../host/transport/handshake-failure.ts";
+import type { NodeId } from "../../model/index.ts";
+import { clientProtocol, type OperatorAnswer, type ReplicaHello } from "../../wire/client-protocol.ts";
+import { addressText } from "../../wire/configuration-fields.ts";
+import { FrameSocket, tendMs } from "../../wire/frame-socket.ts";
+
+/** Opens an authenticated connection to a replica. Rejects if that fails, or `signal` is aborted. */
+export type Dial = (member: NodeId, address: Address, signal: AbortSignal, timeoutMs?: number) => Promise<Socket>;
+
+/** Receives the events of the connections. */
+export interface ConnectionListener {
+  readonly onNews: (news: SessionNews) => void;
+  readonly onMessage: (from: NodeId, message: unknown) => void;
+  readonly onOperatorAnswer: (from: NodeId, answer: OperatorAnswer) => void;
+}
+
+interface Server {
+  readonly member: NodeId;
+  /** Possible addresses, the best first. Tried in turn. */
+  addresses: readonly Address[];
+  /** The current address. */
+  address: Address;
+  socket: FrameSocket | null;
+  /** Whether the greetings were exchanged. */
+  isOpen: boolean;
+  /** The features in its latest greeting. */
+  features: readonly string[];
+  session: number;
+  backOffMs: number;
+  timer: NodeJS.Timeout | undefined;
+  /** Start of the current series of failed attempts; null while connected. */
+  failingSinceMs: number | null;
+  /** The error of the last failed attempt, with its address. */
+  lastFailure: { readonly address: Address; readonly error: Error } | null;
+}
+
+const limits = { frameBytesMax: 64 * 1024 * 1024, queueBytesMax: 256 * 1024 * 1024 };
+const backOffMsMin = 20;
+/** Short, since the network may recover at any time. The actual delay is up to twice as long. */
+const backOffMsMax = 350;
+/** For replicas that accept connections and then close them, since each attempt costs them a handshake. */
+const refusedBackOffMsMax = 1_000;
+/** Time limit of an attempt if there are other addresses. */
+const dialMsOfSeveral = 2_000;
+/**
+ * During this time, retry the same address: the replica is probably restarting, and its other addresses may not be
+ * reachable for clients.
+ */
+const restartMs = 1_000;
+/** Time for a replica to greet a new connection. */
+const welcomeMsMax = 5_000;
+/** Time for the replica to close its side of a connection. */
+const closeMsMax = 300;
+
+const serverAt = (member: NodeId, addresses: readonly Address[]): Server => ({
+  member,
+  addresses,
+  address: addresses[0]!,
+  socket: null,
+  isOpen: false,
+  features: [],
+  session: 0,
+  backOffMs: backOffMsMin,
+  timer: undefined,
+  failingSinceMs: null,
+  lastFailure: null,
+});
+
+/** Keeps a connection to each reachable replica, and reconnects when one ends. */
+export class ServerConnections {
+  readonly #cluster: string;
+  readonly #servers = new Map<NodeId, Server>();
+  readonly #dial: Dial;
+  readonly #listener: ConnectionListener;
+  /** Aborted when the connections are closed. */
+  readonly #closing = new AbortController();
+  /** Called when a connection ends while all of them are closing. */
+  #onEnded: () => void = () => undefined;
+  readonly #tending: NodeJS.Timeout;
+
+  constructor(
+    cluster: string,
+    addresses: ReadonlyMap<NodeId, readonly Address[]>,
+    dial: Dial,
+    listener: ConnectionListener,
+  ) {
+    this.#cluster = cluster;
+    this.#dial = dial;
+    this.#listener = listener;
+    for (const [member, places] of addresses) this.#servers.set(member, serverAt(member, places));
+    this.#tending = setInterval(() => {
+      for (const { socket } of this.#servers.values()) socket?.tend();
+    }, tendMs).unref();
+  }
+
+  /** Connects to every replica. */
+  start(): void {
+    for (const server of this.#servers.values()) this.#call(server);
+  }
+
+  /** Updates the set of replicas. Connects to new ones, and disconnects from removed ones. */
+  setMembers(addresses: ReadonlyMap<NodeId, readonly Address[]>): void {
+    for (const [member, { timer, socket }] of this.#servers) {
+      if (addresses.has(member)) continue;
+      clearTimeout(timer);
+      this.#servers.delete(member);
+      socket?.close();
+    }
+    for (const [member, places] of addresses) {
+      const known = this.#servers.get(member);
+      if (known !== undefined) {
+        known.addresses = places;
+        continue;
+      }
+      const server = serverAt(member, places);
+      this.#servers.set(member, server);
+      this.#call(server);
+    }
+  }
+
+  /** The current address of each replica. */
+  get addresses(): ReadonlyMap<NodeId, Address> {
+    return new Map([...this.#servers.values()].map(({ member, address }) => [member, address]));
+  }
+
+  /** Whether a replica is connected. */
+  isOpen(member: NodeId): boolean {
+    return this.#servers.get(member)?.isOpen === true;
+  }
+
+  /** Sends a message to a replica. Returns false if it is not connected. */
+  send(member: NodeId, message: unknown): boolean {
+    const server = this.#servers.get(member);
+    if (server?.isOpen !== true) return false;
+    server.socket?.send(message);
+    return true;
+  }
+
+  /** Stops reading from a replica, unless it runs release 0.1.0: that announces no features, and disconnects slow readers. */
+  pause(member: NodeId): void {
+    if (this.featuresOf(member).length > 0) this.#servers.get(member)?.socket?.pause();
+  }
+
+  /** Continues reading from a replica. */
+  resume(member: NodeId): void {
+    this.#servers.get(member)?.socket?.resume();
+  }
+
+  /** Ends the connection to a replica, and opens a new one. */
+  reconnect(member: NodeId): void {
+    this.#servers.get(member)?.socket?.destroy(new Error("reconnecting"));
+  }
+
+  /** Sends buffered messages now, at the end of a turn. */
+  flush(): void {
+    for (const { socket } of this.#servers.values()) socket?.flush();
+  }
+
+  /** The connected replicas. */
+  get open(): readonly NodeId[] {
+    return [...this.#servers.values()].filter(({ isOpen }) => isOpen).map(({ member }) => member);
+  }
+
+  /**
+   * The features that a replica announced on this connection. Messages of newer releases are only sent if it supports
+   * them.
+   */
+  featuresOf(member: NodeId): readonly string[] {
+    return this.#servers.get(member)?.features ?? [];
+  }
+
+  /** Whether every connected replica has all features of this release. */
+  get isUpgraded(): boolean {
+    return this.open.every((member) => featureNames.every((name) => this.featuresOf(member).includes(name)));
+  }
+
+  /** Why replicas could not be reached, for the text of an error. */
+  get failures(): string {
+    return [...this.#servers.values()]
+      .filter(({ isOpen }) => !isOpen)
+      .map(({ address, lastFailure }) =>
+        lastFailure === null
+          ? `${addressText(address)} (no response)`
+          : `${addressText(lastFailure.address)} (${handshakeFailureText(lastFailure.error)})`,
+      )
+      .join(", ");
+  }
+
+  /** Closes all connections after sending what is buffered. Takes at most `closeMsMax`. */
+  close(): Promise<void> {
+    this.#closing.abort();
+    clearInterval(this.#tending);
+    for (const { timer, socket } of this.#servers.values()) {
+      clearTimeout(timer);
+      socket?.close();
+    }
+    return new Promise((resolve) => {
+      // A paused replica does not close its side.
+      const late = setTimeout(() => {
+        for (const { socket } of this.#servers.values()) socket?.destroy();
+      }, closeMsMax);
+      this.#onEnded = () => {
+        if ([...this.#servers.values()].some(({ socket }) => socket !== null)) return;
+        clearTimeout(late);
+        resolve();
+      };
+      this.#onEnded();
+    });
+  }
+
+  get #closed(): boolean {
+    return this.#closing.signal.aborted;
+  }
+
+  #call(server: Server): void {
+    const { member, address, addresses } = server;
+    this.#dial(member, address, this.#closing.signal, addresses.length > 1 ? dialMsOfSeveral : undefined).then(
+      (socket) => (this.#isOver(server) ? socket.destroy() : this.#greet(server, socket)),
+      (error: Error) => this.#failed(server, error, backOffMsMax),
+    );
+  }
+
+  #isOver(server: Server): boolean {
+    return this.#closed || this.#servers.get(server.member) !== server;
+  }
+
+  #greet(server: Server, socket: Socket): void {
+    const frames = new FrameSocket(
+      socket,
+      limits,
+      {
+        onValue: (value) => (server.isOpen ? this.#hear(server, value) : this.#welcome(server, value as ReplicaHello)),
+        onEnd: (error) => this.#ended(server, error),
+      },
+      true,
+    );
+    server.socket = frames;
+    frames.greet({ protocol: clientProtocol, cluster: this.#cluster });
+    // Heartbeats start after the greeting, so a network failure before it needs a timeout.
+    const late = setTimeout(() => {
+      if (!server.isOpen && server.socket === frames) frames.destroy(new Error("connected, but not greeted in time"));
+    }, welcomeMsMax);
+    socket.once("close", () => clearTimeout(late));
+  }
+
+  #welcome(server: Server, hello: ReplicaHello): void {
+    if (hello.kind === "refused") throw new Error(`refused: ${hello.why}`);
+    if (hello.member !== server.member)
+      throw new Error(`${addressText(server.address)} is replica ${hello.member}, not ${server.member}`);
+    server.isOpen = true;
+    server.features = hello.features ?? [];
+    if (server.features.includes(signsOfLife)) server.socket?.exchangeSigns();
+    server.backOffMs = backOffMsMin;
+    server.failingSinceMs = null;
+    server.lastFailure = null;
+    this.#listener.onNews({ kind: "opened", peer: server.member, session: ++server.session });
+  }
+
+  #hear(server: Server, value: unknown): void {
+    const { kind } = value as { readonly kind?: unknown };
+    if (kind === "report" || kind === "done" || kind === "failed")
+      this.#listener.onOperatorAnswer(server.member, value as OperatorAnswer);
+    else this.#listener.onMessage(server.member, value);
+  }
+
+  #ended(server: Server, error: Error | null): void {
+    server.socket = null;
+    const wasOpen = server.isOpen;
+    server.isOpen = false;
+    if (wasOpen && !this.#closed)
+      this.#listener.onNews({ kind: "ended", peer: server.member, session: server.session });
+    const wasLost = wasOpen && error !== null;
+    this.#failed(
+      server,
+      error ?? new Error("closed by the replica: it stopped, has too many clients, or does not trust this certificate"),
+      wasLost ? backOffMsMax : refusedBackOffMsMax,
+    );
+    this.#onEnded();
+  }
+
+  #failed(server: Server, error: Error, backOffMsMost: number): void {
+    server.lastFailure = { address: server.address, error };
+    if (this.#isOver(server)) return;
+    const { addresses, address } = server;
+    const nowMs = performance.now();
+    server.failingSinceMs ??= nowMs;
+    // If the current address is no longer in the list, its index is -1, so the best one is next.
+    if (nowMs > server.failingSinceMs + restartMs)
+      server.address = addresses[(addresses.indexOf(address) + 1) % addresses.length]!;
+    // Random delay of up to twice the back-off, so that many clients do not reconnect at the same time.
+    server.timer = setTimeout(() => this.#call(server), server.backOffMs * (1 + Math.random()));
+    server.backOffMs = Math.min(2 * server.backOffMs, backOffMsMost);
+  }
+}

@@ -1,0 +1,206 @@
+import { onAbort } from "../../host/abort-actions.ts";
+import { type Bound, type Module, type Sessions, stack } from "../../model/index.ts";
+import type { CommandOutcome, Consistency, QueryOutcome } from "../../replication/index.ts";
+import { coordinator } from "../../store/coordinator/coordinator.ts";
+import type { Coordinator, Ending, Grant } from "../../store/coordinator/coordinator-port.ts";
+import type { StoreService } from "../../store/coordinator/coordinator-state.ts";
+import type { StoreAnswer, StoreCommand, StoreEvent, StoreQuery, StoreResult } from "../../store/index.ts";
+import { ClientHost, sessionsOfClient } from "../connection/client-host.ts";
+import type { StoreCalls } from "../kv/store-calls.ts";
+import { errorOf } from "../kv/store-errors.ts";
+import { ClientClosedError, CommandError } from "../service-errors.ts";
+import { throughOutages } from "./outages.ts";
+
+type Request = { readonly call: number } & (
+  | { readonly kind: "execute"; readonly command: StoreCommand }
+  | { readonly kind: "query"; readonly query: StoreQuery; readonly consistency: Consistency }
+  | { readonly kind: "cancel" }
+);
+
+type Reply = { readonly call: number } & (
+  | { readonly kind: "outcome"; readonly outcome: CommandOutcome<StoreAnswer> }
+  | { readonly kind: "result"; readonly outcome: QueryOutcome<StoreResult> }
+);
+
+const spareMax = 16_384;
+
+/** The process that stands for the connection. */
+const connection = 0;
+
+/** Hands the calls of the coordinator to its host. */
+const relay: Module<{
+  provides: StoreService;
+  uses: { host: Sessions<Request | Reply> };
+  state: Record<never, never>;
+}> = {
+  name: "relay to a connection",
+  source: "the contract",
+  init: () => ({}),
+  upon: {
+    request: {
+      execute: (_s, io, call, command) => io.host.send(connection, { kind: "execute", call, command }),
+      query: (_s, io, call, query, consistency) =>
+        io.host.send(connection, { kind: "query", call, query, consistency }),
+      cancel: (_s, io, call) => io.host.send(connection, { kind: "cancel", call }),
+      leave: () => undefined,
+    },
+    host: {
+      opened: () => undefined,
+      ended: () => undefined,
+      deliver(_s, io, _from, reply) {
+        if (reply.kind === "outcome") io.up.outcome(reply.call, reply.outcome);
+        else if (reply.kind === "result") io.up.result(reply.call, reply.outcome);
+      },
+    },
+  },
+};
+
+/** How a watch, lease or lock has ended. */
+export type End = "released" | "lost" | "taken" | Error;
+
+const endOf = (ending: Ending): End => {
+  if (ending.kind === "refused") return errorOf(ending);
+  return ending.kind === "failed" ? new CommandError(ending.why, "no") : ending.kind;
+};
+
+/** Receives the indications for one watch, lease or lock. */
+interface Listener {
+  readonly changed?: (events: readonly StoreEvent[], until: number) => void;
+  readonly renewed?: (untilMs: number) => void;
+  readonly acquired?: (grant: Grant) => void;
+  /** `revision` is that of the store, if it refused something. */
+  readonly ended: (end: End, revision?: number) => void;
+  /** The client is closing: the listener must release what it has. */
+  readonly closing: () => void;
+}
+
+/** Runs the module for watches, leases and locks beside a connection, so that plain puts and gets do not pass it. */
+export class CoordinatorHost {
+  readonly store: StoreCalls;
+  #host: ClientHost<Bound<Coordinator>> | null = null;
+  readonly #listeners = new Map<number, Listener>();
+  readonly #pending = new Map<number, AbortController>();
+  /** Controllers of finished calls, for reuse: with thousands of waiters, making them takes much of a client's time. */
+  readonly #spare: AbortController[] = [];
+  #last = 0;
+  #hasWarned = false;
+  #closed: Error | null = null;
+
+  constructor(store: StoreCalls) {
+    this.store = store;
+    onAbort(store.raw.stopped, () => this.#stop(store.raw.stopped.reason as Error));
+  }
+
+  /** The requests of the module, for ids that `listen` has returned. */
+  get requests(): Coordinator["requests"] {
+    return this.#host!.requests;
+  }
+
+  /** Whether the client is closing or closed. */
+  get isClosed(): boolean {
+    return this.#closed !== null;
+  }
+
+  /** The number of pending calls. After `releaseAll`, these are revocations. */
+  get pendingCalls(): number {
+    return this.#pending.size;
+  }
+
+  /** Waits through outages until the store is ready for a waiting call, or the signal is aborted. @throws UnsupportedError. */
+  ready(signal: AbortSignal | undefined): Promise<void> {
+    return throughOutages(
+      () => this.store.enabled(signal),
+      ({ message }) => {
+        // A wrong address or certificate looks like an outage, and must not make a program hang in silence.
+        if (!this.#hasWarned) process.emitWarning(`waiting for the cluster: ${message}`, { code: "QUORATE_WAITING" });
+        this.#hasWarned = true;
+      },
+    );
+  }
+
+  /** Returns a new id. @throws ClientClosedError. */
+  listen(listener: Listener): number {
+    if (this.#closed !== null) throw this.#closed;
+    if (this.#host === null) {
+      this.#host = this.#start();
+      this.#host.news({ kind: "opened", peer: connection, session: 1 });
+    }
+    this.#listeners.set(++this.#last, listener);
+    return this.#last;
+  }
+
+  /** Releases everything. */
+  releaseAll(): void {
+    this.#closed ??= new ClientClosedError("no");
+    for (const { closing } of this.#listeners.values()) closing();
+  }
+
+  #start(): ClientHost<Bound<Coordinator>> {
+    return new ClientHost({
+      stack: stack(coordinator(), { store: stack(relay, { host: sessionsOfClient<Request | Reply>() }) }),
+      self: connection + 1,
+      servers: [connection],
+      carrier: { send: (_to, request) => void this.#call(request as Request), flush: () => undefined },
+      on: {
+        changed: (id, events, until) => this.#notify(id, ({ changed }) => changed?.(events, until)),
+        renewed: (id, _lease, untilMs) => this.#notify(id, ({ renewed }) => renewed?.(untilMs)),
+        acquired: (id, grant) => this.#notify(id, ({ acquired }) => acquired?.(grant)),
+        ended: (id, ending) => this.#end(id, endOf(ending), ending.kind === "refused" ? ending.revision : undefined),
+        outcome: () => undefined,
+      },
+      onFailure: (error) => this.#stop(new ClientClosedError("maybe", error as Error)),
+    });
+  }
+
+  /** Listeners make requests and run code of users, so they are called after the step. */
+  #notify(id: number, call: (listener: Listener) => void): void {
+    const listener = this.#listeners.get(id);
+    if (listener !== undefined) queueMicrotask(() => call(listener));
+  }
+
+  #end(id: number, end: End, revision?: number): void {
+    this.#notify(id, ({ ended }) => ended(end, revision));
+    this.#listeners.delete(id);
+  }
+
+  #stop(error: Error): void {
+    this.#closed = error;
+    this.#host?.stop();
+    for (const id of this.#listeners.keys()) this.#end(id, error);
+  }
+
+  async #call(request: Request): Promise<void> {
+    const { call } = request;
+    if (request.kind === "cancel") this.#pending.get(call)?.abort("cancelled");
+    else {
+      const controller = this.#spare.pop() ?? new AbortController();
+      this.#pending.set(call, controller);
+      this.#host!.deliver(connection, await this.#replyTo(request, controller.signal));
+      if (!controller.signal.aborted && this.#spare.length < spareMax) this.#spare.push(controller);
+    }
+    this.#pending.delete(call);
+  }
+
+  async #replyTo(request: Exclude<Request, { kind: "cancel" }>, signal: AbortSignal): Promise<Reply> {
+    const { call } = request;
+    const { store } = this;
+    try {
+      if (request.kind === "execute")
+        return {
+          kind: "outcome",
+          call,
+          outcome: { kind: "answer", answer: await store.execute(request.command, signal) },
+        };
+      return {
+        kind: "result",
+        call,
+        outcome: { kind: "answer", result: await store.query(request.query, request.consistency, signal), index: 0 },
+      };
+    } catch (error) {
+      // The module retries a query whatever the reason.
+      if (request.kind === "query") return { kind: "result", call, outcome: { kind: "failed", why: "timeout" } };
+      const { why = "cancelled", happened = "maybe" } = error as Partial<CommandError>;
+      return { kind: "outcome", call, outcome: { kind: "failed", why, happened } };
+    }
+  }
+}

@@ -1,0 +1,26 @@
+export * from "./connect.ts";
+export * from "./connection/service-connection.ts";
+export type { Leader, Leadership } from "./coordination/election.ts";
+export type { Lease, LeaseInfo, LeaseOptions, ManualLeases } from "./coordination/lease.ts";
+export type { Lock } from "./coordination/lock.ts";
+export type { Watch, WatchBatch, WatchEvent, WatchOptions } from "./coordination/watch.ts";
+export type { BytesLike, Entry, KeySelector } from "./kv/entries.ts";
+export * from "./kv/key-value-client.ts";
+export {
+  type BranchResults,
+  compare,
+  op,
+  type PutOptions,
+  type RangeResult,
+  type ReadOptions,
+  type StoreOperation,
+} from "./kv/operations.ts";
+export {
+  CompactedError,
+  KeyValueError,
+  LeaseLostError,
+  LockLostError,
+  UnsupportedError,
+} from "./kv/store-errors.ts";
+export type { Transaction } from "./kv/transaction.ts";
+export * from "./service-errors.ts";

@@ -1,0 +1,107 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { onAbort } from "../../host/abort-actions.ts";
+import { type Consistency, coordinationFeature } from "../../replication/index.ts";
+import type {
+  KeyValueAnswer,
+  KeyValueOperation,
+  StoreAnswer,
+  StoreCommand,
+  StoreQuery,
+  StoreResult,
+} from "../../store/index.ts";
+import { needsCoordination } from "../../store/kv/command-shape.ts";
+import type { CheckedCalls } from "../connection/checked-calls.ts";
+import { refusalText } from "../connection/refusal-text.ts";
+import { CommandError, OperatorError, QueryError } from "../service-errors.ts";
+import { replyOf, UnsupportedError } from "./store-errors.ts";
+
+/** The calls of a connection to the store. */
+export type RawCalls = CheckedCalls<StoreCommand, StoreAnswer, StoreQuery, StoreResult>;
+
+/** Executes an operation. @throws CommandError, KeyValueError. */
+export type Perform = (
+  request: KeyValueOperation,
+  signal: AbortSignal | undefined,
+) => Promise<Extract<KeyValueAnswer, { kind: "done" }>>;
+
+/** In a cluster that is starting, the leader may not have seen every member yet. */
+const enableAttemptsMax = 10;
+const enablePauseMs = 150;
+
+/** Reports the failure of a read that a command needs as a failure of that command, which was not sent. */
+export const failCommand = (error: unknown): never => {
+  throw error instanceof QueryError ? new CommandError(error.why, "no") : error;
+};
+
+/** Calls that need leases or the history. The first one enables them for the cluster, which rules out release 0.1.0. */
+export class StoreCalls {
+  readonly raw: RawCalls;
+  #isEnabled = false;
+  #enabling: Promise<void> | null = null;
+
+  constructor(raw: RawCalls) {
+    this.raw = raw;
+  }
+
+  /** Waits until the feature is enabled, or the signal is aborted. @throws UnsupportedError, QueryError, OperatorError. */
+  async enabled(signal: AbortSignal | undefined): Promise<void> {
+    if (!this.#isEnabled) await this.#confirm(signal);
+  }
+
+  /** Asks the cluster again. It may be a new one, which has replaced the one in which the feature was enabled. */
+  async #confirm(signal: AbortSignal | undefined): Promise<void> {
+    if (signal?.aborted === true) return;
+    this.#enabling ??= this.#enable().finally(() => {
+      this.#enabling = null;
+    });
+    await new Promise<void>((resolve, reject) => {
+      this.#enabling!.then(resolve, reject).finally(signal && onAbort(signal, resolve));
+    });
+  }
+
+  /** Executes a command that needs the feature. */
+  async execute(command: StoreCommand, signal: AbortSignal | undefined): Promise<StoreAnswer> {
+    // Once it is enabled nothing is awaited, so that commands keep their order.
+    if (!this.#isEnabled) await this.#confirm(signal).catch(failCommand);
+    const answer = await this.raw.execute(command, signal);
+    if (answer?.kind !== "refused" || answer.why !== "malformed") return answer;
+    await this.#confirm(signal).catch(failCommand);
+    return this.raw.execute(command, signal);
+  }
+
+  /** Runs a query that needs the feature. */
+  async query(query: StoreQuery, consistency: Consistency, signal: AbortSignal | undefined): Promise<StoreResult> {
+    if (!this.#isEnabled) await this.#confirm(signal);
+    const result = await this.raw.query(query, consistency, signal);
+    if (result?.kind !== "refused") return result;
+    // A store without the feature tells every watch that it has no history.
+    if (result.oldest === result.revision + 1) await this.#confirm(signal).catch(() => undefined);
+    if (result.why !== "malformed") return result;
+    await this.#confirm(signal);
+    return this.raw.query(query, consistency, signal);
+  }
+
+  /** Executes an operation, which may or may not need the feature. */
+  readonly perform: Perform = async (request, signal) =>
+    replyOf("done", await (needsCoordination(request) ? this : this.raw).execute(request, signal));
+
+  async #enable(): Promise<void> {
+    const { lead, query } = this.raw;
+    if (lead === null) throw new UnsupportedError("this cluster uses PBFT, and they need Raft");
+    let failure = new OperatorError("no leader", "the leader changed repeatedly: try again");
+    for (let attempt = 0; attempt < enableAttemptsMax; attempt++) {
+      // No lease has this id. Without the feature, the query is malformed.
+      const { why } = replyOf("refused", await query({ kind: "lease", lease: 0 }, "linearizable", undefined));
+      this.#isEnabled = why === "lease ended";
+      if (this.#isEnabled) return;
+      try {
+        await lead({ kind: "enable", feature: coordinationFeature });
+      } catch (error) {
+        if (!(error instanceof OperatorError)) throw error;
+        failure = error;
+        await sleep(enablePauseMs);
+      }
+    }
+    throw failure.why === "unsupported" ? new UnsupportedError(refusalText(failure.why)) : failure;
+  }
+}

@@ -1,0 +1,75 @@
+import { describe, expect, it } from "vitest";
+import { type ManualHost, manualHost } from "../../../test/support/manual-host.ts";
+import { type DiskImage, network, stack } from "../../model/index.ts";
+import { pbftReplica } from "./replica.ts";
+
+const signed = <Body>(signer: number, body: Body) => ({ signer, body, proof: new Uint8Array([1]) });
+const digestOf = (value: unknown): string => JSON.stringify(value);
+const replicas = [0, 1, 2, 3];
+const replica = pbftReplica({
+  application: { init: () => ({}), apply: () => 0 },
+  replicas,
+  checkpointEvery: 2,
+  digestOf,
+});
+
+/** Replica 3, which the test feeds with messages. */
+const backup = (disk: DiskImage = new Map()): ManualHost => {
+  const host = manualHost(stack(replica, { replicas: network("pbft") }), { self: 3, nodes: replicas, disk });
+  host.machine.boot();
+  return host;
+};
+
+/** Whether the backup prepares an operation that the primary of a view orders. */
+const prepares = (host: ManualHost, view: number, sequence: number, operation: string): boolean => {
+  const batch = [signed(9, { client: 9, timestamp: 1, operation })];
+  const order = signed(view, { phase: "pre-prepare", view, sequence, digest: digestOf(batch) });
+  host.deliver("pbft", view, { kind: "pre-prepare", order, batch });
+  host.gate.advance(host.frames.at(-1)?.position ?? 0);
+  return host.messages.splice(0).some(({ body }) => (body as { readonly kind: string }).kind === "prepare");
+};
+
+const stable = { sequence: 4, digest: "state" };
+const proof = [0, 1, 2].map((signer) => signed(signer, stable));
+
+describe("a backup", () => {
+  it("prepares beyond its high watermark only after 2f + 1 replicas signed a checkpoint", () => {
+    const host = backup();
+    const prepared = proof.map((checkpoint) => {
+      host.deliver("pbft", checkpoint.signer, { kind: "checkpoint", checkpoint });
+      return prepares(host, 0, 5, "a");
+    });
+    expect(prepared).toEqual([false, false, true]);
+  });
+
+  it("remembers a prepare after a restart, even if it still lacks the state of the checkpoint before", () => {
+    const disk: DiskImage = new Map();
+    const prepared = ["a", "b"].map((operation) => {
+      const host = backup(disk);
+      for (const checkpoint of proof) host.deliver("pbft", checkpoint.signer, { kind: "checkpoint", checkpoint });
+      return prepares(host, 0, 5, operation);
+    });
+    expect(prepared).toEqual([true, false]);
+  });
+
+  it("that is behind prepares nothing below the checkpoint with which its view began", () => {
+    const host = backup();
+    const changes = [0, 1, 2].map((signer) => signed(signer, { view: 1, stable, proof, prepared: [] }));
+    host.deliver("pbft", 1, { kind: "new-view", newView: signed(1, { view: 1, changes, orders: [] }) });
+    expect([prepares(host, 1, 1, "a"), prepares(host, 1, 5, "a")]).toEqual([false, true]);
+  });
+
+  it("gives a primary that ignores a request no more time for executing other batches", () => {
+    const host = backup();
+    const batches = [8, 9].map((client) => [signed(client, { client, timestamp: 1, operation: "a" })]);
+    host.machine.request("request", batches[1]!);
+    const timers = (): number => host.armed.filter(({ name }) => name === "suspect").length;
+    const digest = digestOf(batches[0]);
+    for (const from of [0, 1]) host.deliver("pbft", from, { kind: "executed", sequence: 1, digest });
+    expect(timers()).toBe(1);
+    host.armed.length = 0;
+    host.deliver("pbft", 0, { kind: "batch", sequence: 1, batch: batches[0] });
+    expect(host.notes.join()).toContain("executes");
+    expect(timers()).toBe(0);
+  });
+});

@@ -1,0 +1,198 @@
+import {
+  equal,
+  type IO,
+  type Links,
+  type Module,
+  type NodeId,
+  type Port,
+  type Signed,
+  type Spec,
+} from "../../model/index.ts";
+import { type ClientMessage, type Hello, isClientMessage, type Reply, type Request } from "./messages.ts";
+
+/** A replicated service, as its client sees it. One operation at a time. */
+export interface Invocations<Operation, Result> extends Port {
+  readonly requests: {
+    /** Starts an operation. An indication ends it. */
+    readonly invoke: (operation: Operation) => void;
+  };
+  readonly indications: {
+    /** The result that the correct replicas gave. */
+    readonly returned: (result: Result) => void;
+    /** The replicas no longer know the result, or this client: the operation took effect, or it did not. */
+    readonly forgotten: () => void;
+  };
+}
+
+interface ClientState<Operation, Result> {
+  /** The number under which it makes requests, if that is no longer its process id. */
+  identity?: NodeId;
+  /** That of the last request; at most the number of batches that the replicas have executed. */
+  timestamp: number;
+  view: number;
+  /** An operation that waits for the replicas to welcome this client. */
+  next: { readonly operation: Operation } | null;
+  open: Signed<Request<Operation>> | null;
+  replies: Reply<Result>[];
+  repliedBy: NodeId[];
+  /** How far the replicas are that have welcomed this client since it last introduced itself. */
+  welcomes: Map<NodeId, number>;
+  /** When it last had news of the replicas; null before that. */
+  heardAtMs: number | null;
+}
+
+interface ClientSpec<Operation, Result> extends Spec {
+  provides: Invocations<Operation, Result>;
+  uses: { replicas: Links<ClientMessage<Operation, Result>> };
+  state: ClientState<Operation, Result>;
+  timers: { retry: [] };
+}
+
+/** How a client behaves. */
+export interface PbftClientOptions {
+  readonly replicas: readonly NodeId[];
+  /** Milliseconds until the request goes to all replicas. */
+  readonly retryMs?: number;
+  readonly bug?: "believes-first-reply" | undefined;
+}
+
+/** After this time the replicas may have forgotten the client, if they have many. */
+const silentMsMax = 10_000;
+
+/** Introduces this client to the replicas, which tell how far they are. */
+const greet = (
+  { welcomes, identity }: ClientState<unknown, unknown>,
+  io: ClientIO,
+  replicas: readonly NodeId[],
+): void => {
+  for (const to of replicas)
+    if (!welcomes.has(to))
+      io.replicas.send(to, { kind: "hello", hello: io.sign<Hello>({ client: identity ?? io.self, to }) });
+};
+
+type ClientIO = IO<ClientSpec<unknown, unknown>>;
+
+/** Sends the operation that waits to the primary. */
+const send = (s: ClientState<unknown, unknown>, io: ClientIO, replicas: readonly NodeId[], retryMs: number): void => {
+  if (s.next === null) return;
+  s.open = io.sign<Request<unknown>>({
+    client: s.identity ?? io.self,
+    timestamp: ++s.timestamp,
+    operation: s.next.operation,
+  });
+  s.next = null;
+  s.replies = [];
+  s.repliedBy = [];
+  io.replicas.send(replicas[s.view % replicas.length]!, { kind: "request", request: s.open });
+  io.timers.retry.set(retryMs);
+};
+
+/** Counts one reply of each replica, and returns the replies that agree with it. */
+const countReply = (
+  s: ClientState<unknown, unknown>,
+  io: ClientIO,
+  reply: Signed<Reply<unknown>>,
+): readonly Reply<unknown>[] => {
+  const { signer, body } = reply;
+  const isForOpen = body.timestamp === s.open?.body.timestamp && body.client === s.open.body.client;
+  const at = s.repliedBy.includes(signer) ? s.repliedBy.indexOf(signer) : s.repliedBy.length;
+  // A request that was ahead is executed once the sequence numbers have caught up.
+  const isFinal = at < s.replies.length && s.replies[at]!.outcome.kind !== "ahead";
+  if (!isForOpen || isFinal || !io.verify(reply)) return [];
+  s.repliedBy[at] = signer;
+  s.replies[at] = body;
+  return s.replies.filter(({ outcome }) => equal(outcome, body.outcome));
+};
+
+/**
+ * A client that continues under its next identity after the cluster was restored. It can't just lower its timestamp: it
+ * would take the reply to a replayed old request for that of a new one. Without identities it retries until the sequence
+ * numbers have caught up.
+ */
+export const clientWithIdentities = <Operation, Result>(
+  { replicas, retryMs = 300, bug }: PbftClientOptions,
+  nextIdentity: (() => NodeId) | null,
+): Module<ClientSpec<Operation, Result>> => {
+  const f = Math.floor((replicas.length - 1) / 3);
+  const enough = bug === "believes-first-reply" ? 1 : f + 1;
+  const client: Module<ClientSpec<unknown, unknown>> = {
+    name: "PBFT client",
+    source: "Castro and Liskov 1999, section 4.1",
+    init: () => ({
+      timestamp: 0,
+      view: 0,
+      next: null,
+      open: null,
+      replies: [],
+      repliedBy: [],
+      welcomes: new Map(),
+      heardAtMs: null,
+    }),
+    start: (s, io) => greet(s, io, replicas),
+    upon: {
+      request: {
+        invoke(s, io, operation) {
+          s.next = { operation };
+          if (s.heardAtMs !== null && io.clock("monotonic") - s.heardAtMs < silentMsMax)
+            return send(s, io, replicas, retryMs);
+          if (s.heardAtMs !== null) {
+            s.heardAtMs = null;
+            s.welcomes.clear();
+            greet(s, io, replicas);
+          }
+          io.timers.retry.set(retryMs);
+        },
+      },
+      replicas: {
+        deliver(s, io, from, m) {
+          if (!replicas.includes(from) || !isClientMessage(m)) return io.note("ignores a message from", from);
+          if (m.kind === "welcome") {
+            s.welcomes.set(from, m.sequence);
+            if (s.heardAtMs !== null || s.welcomes.size < replicas.length - f) return;
+            // Of the f + 1 that are furthest, one is correct.
+            const [sequence] = [...s.welcomes.values()].sort((a, b) => b - a).slice(f);
+            s.timestamp = Math.max(s.timestamp, sequence!);
+            s.heardAtMs = io.clock("monotonic");
+            return send(s, io, replicas, retryMs);
+          }
+          if (m.kind !== "reply" || m.reply.signer !== from) return;
+          const { body } = m.reply;
+          const agreeing = countReply(s, io, m.reply);
+          if (agreeing.length < enough || (body.outcome.kind === "ahead" && nextIdentity === null)) return;
+          // At least one of them is correct, so the lowest view is not an invention that misleads the client for long.
+          s.view = Math.min(...agreeing.map(({ view }) => view));
+          s.open = null;
+          s.heardAtMs = io.clock("monotonic");
+          io.timers.retry.cancel();
+          if (body.outcome.kind === "ahead") {
+            Object.assign(s, { identity: nextIdentity!(), timestamp: 0, heardAtMs: null, welcomes: new Map() });
+            greet(s, io, replicas);
+          }
+          if (body.outcome.kind === "result") io.up.returned(body.outcome.result);
+          else io.up.forgotten();
+        },
+      },
+      timer: {
+        retry(s, io) {
+          if (s.open !== null) {
+            // Signed anew: a host that gave codes for each replica before gives a signature, which all replicas accept.
+            s.open = io.sign(s.open.body);
+            for (const replica of replicas) io.replicas.send(replica, { kind: "request", request: s.open });
+          } else if (s.next !== null) greet(s, io, replicas);
+          else return;
+          io.timers.retry.set(retryMs);
+        },
+      },
+    },
+  };
+  return client as unknown as Module<ClientSpec<Operation, Result>>;
+};
+
+/**
+ * A client of PBFT. It asks the primary, and after a while all replicas; it believes a result that f + 1 replicas agree on,
+ * since one of them is correct.
+ *
+ * Source: Castro and Liskov 1999, section 4.1.
+ */
+export const pbftClient = <Operation, Result>(options: PbftClientOptions): Module<ClientSpec<Operation, Result>> =>
+  clientWithIdentities(options, null);

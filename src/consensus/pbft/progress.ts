@@ -1,0 +1,78 @@
+import type { NodeId } from "../../model/index.ts";
+import { fetchState } from "./checkpoints.ts";
+import type { Progress } from "./messages.ts";
+import { claimedDigest } from "./normal-case.ts";
+import { multicast, type PbftIO, type PbftState, primaryOf, type Settings, type Slot, slotsOf } from "./state.ts";
+
+/** How many sequence numbers are sent again at a time. */
+const againMax = 16;
+/** How often a replica is helped between two own reports: a faulty one could ask for everything all the time. */
+const helpMax = 32;
+
+/** Whether another replica may get what it asks for. */
+export const mayHelp = (s: PbftState, replica: NodeId): boolean => {
+  const count = s.helped.get(replica) ?? 0;
+  s.helped.set(replica, count + 1);
+  return count < helpMax;
+};
+
+/**
+ * Tells the others how far this replica is, at the start and from time to time: links lose messages when a connection or a
+ * process ends. What this replica itself waits for, it asks for again.
+ */
+export const reportProgress = (s: PbftState, io: PbftIO, settings: Settings): void => {
+  const { view, isInView, stable, executed } = s;
+  multicast(settings, io, { kind: "progress", progress: { view, isInView, stable: stable.sequence, executed } });
+  if (executed < stable.sequence && s.reported.get(io.self) === executed) fetchState(s, io, settings);
+  for (const slot of s.slots.values())
+    for (const digest of new Set([slot.order?.body.digest, claimedDigest(slot, settings)]))
+      if (digest != null && !slot.batches.has(digest))
+        multicast(settings, io, { kind: "fetch-batch", sequence: slot.sequence, digest });
+  const own = s.viewChanges.find(({ signer, body }) => signer === io.self && body.view === view);
+  if (!isInView && own !== undefined) multicast(settings, io, { kind: "view-change", change: own });
+  s.reported.set(io.self, executed);
+  s.helped.clear();
+  io.timers.progress.set(settings.progressMs);
+};
+
+/** Sends another replica what it lacks, if it has not moved since its last report. */
+export const receiveProgress = (
+  s: PbftState,
+  io: PbftIO,
+  settings: Settings,
+  from: NodeId,
+  { view, isInView, stable, executed }: Progress,
+): void => {
+  const isStuck = s.reported.get(from) === executed;
+  s.reported.set(from, executed);
+  if (s.isInView && s.newView !== null && (view < s.view || (view === s.view && !isInView)))
+    io.replicas.send(from, { kind: "new-view", newView: s.newView });
+  if (!isStuck) return;
+  if (stable < s.stable.sequence)
+    for (const checkpoint of s.proof) io.replicas.send(from, { kind: "checkpoint", checkpoint });
+  const own = s.checkpoints.filter(({ signer, body }) => signer === io.self && body.sequence > stable);
+  for (const checkpoint of own) io.replicas.send(from, { kind: "checkpoint", checkpoint });
+  const missing = slotsOf(s).filter(({ sequence }) => sequence > executed);
+  for (const { sequence, executedAs: digest } of missing.slice(0, againMax))
+    if (digest !== null) io.replicas.send(from, { kind: "executed", sequence, digest });
+  if (s.isInView && isInView && view === s.view) sendSlots(io, settings, from, missing.slice(0, againMax));
+};
+
+/** Sends again what this replica said about the next sequence numbers. */
+const sendSlots = (io: PbftIO, settings: Settings, to: NodeId, slots: readonly Slot[]): void => {
+  for (const { sequence, order, isAccepted, isPrepared, prepares, batches } of slots) {
+    if (order === null || !isAccepted) continue;
+    const { view, digest } = order.body;
+    const { batch } = batches.get(digest)!;
+    if (to !== primaryOf(settings, view)) io.replicas.send(to, { kind: "pre-prepare", order, batch });
+    const own = prepares.find(({ signer }) => signer === io.self);
+    if (own !== undefined) io.replicas.send(to, { kind: "prepare", order: own });
+    if (isPrepared) io.replicas.send(to, { kind: "commit", view, sequence, digest });
+  }
+};
+
+/** Another replica lacks the batch of an order. */
+export const sendBatch = (s: PbftState, io: PbftIO, to: NodeId, sequence: number, digest: string): void => {
+  const known = s.slots.get(sequence)?.batches.get(digest);
+  if (known !== undefined) io.replicas.send(to, { kind: "batch", sequence, batch: known.batch });
+};

@@ -1,0 +1,346 @@
+import type { IO, Links, NodeId, Port, Signed, Spec } from "../../model/index.ts";
+import type {
+  Batch,
+  Checkpoint,
+  Hello,
+  NewView,
+  Order,
+  Outcome,
+  PreparedCertificate,
+  ReplicaMessage,
+  Reply,
+  Request,
+  ViewChange,
+} from "./messages.ts";
+
+/** Where an operation stands in the order of all: the batch, and the request within it. */
+export interface Position {
+  readonly sequence: number;
+  readonly place: number;
+}
+
+/** The replicated application: deterministic, and its state is plain data. */
+export interface Application<State, Operation, Result> {
+  /** The state before the first operation. */
+  readonly init: () => State;
+  /** Changes the state and returns the result. */
+  readonly apply: (state: State, operation: Operation, at: Position) => Result;
+  /**
+   * The content of a state for checkpoints: the same at all replicas that executed the same operations. A copy of the state
+   * by default.
+   */
+  readonly save?: (state: State) => unknown;
+  /** The state with this content. */
+  readonly restore?: (saved: unknown) => State;
+}
+
+/** Known bugs, each with one omitted condition. */
+export type PbftBug =
+  | "quorum-2f"
+  | "view-change-without-certificates"
+  | "new-view-forgets"
+  | "counts-any-vote"
+  | "second-pre-prepare"
+  | "checkpoint-without-quorum";
+
+/** A batch, and whether this replica knows that clients made its requests. */
+export interface KnownBatch {
+  readonly batch: Batch<unknown>;
+  isGenuine: boolean;
+}
+
+/** What a prepare or a commit is for. A quorum consists of votes of one view. */
+export interface Vote {
+  readonly view: number;
+  readonly digest: string;
+}
+
+/** What a replica knows of one sequence number. The order and the votes are those of the present view. */
+export interface Slot {
+  readonly sequence: number;
+  /** What the primary ordered. */
+  order: Signed<Order> | null;
+  /** This replica stands behind the order: it has prepared it, or proposed it. */
+  isAccepted: boolean;
+  /** Also those that came before the order. */
+  prepares: Signed<Order>[];
+  isPrepared: boolean;
+  commits: (Vote & { readonly from: NodeId })[];
+  /** What other replicas say that they have executed. It holds in every view. */
+  claims: { readonly from: NodeId; readonly digest: string }[];
+  /** What this replica has executed. */
+  executedAs: string | null;
+  /** The proof that a batch is prepared, of the latest view in which one was. It outlives the view. */
+  certificate: PreparedCertificate | null;
+  /**
+   * By digest: at most one batch for each view, and the executed one. All stay until a stable checkpoint covers this
+   * number, because a faulty replica may hide the only certificate for a batch and show it in any later view change.
+   */
+  batches: Map<string, KnownBatch>;
+  /** Index of the first stored entry about this number. */
+  storedAt: number | null;
+}
+
+/** The last request of a client that was executed, with its result. */
+export interface LastReply {
+  readonly timestamp: number;
+  readonly outcome: Outcome<unknown>;
+}
+
+/** What the replicas agree on. */
+export interface Replicated {
+  application: unknown;
+  /** By client, the one that was silent for longest first. */
+  replies: Map<NodeId, LastReply>;
+  /** Clients without a reply may have made requests with timestamps up to this one. */
+  forgotten: number;
+}
+
+/** A checkpoint of this replica: its state in the form that digests and other replicas see. */
+export interface Snapshot {
+  readonly sequence: number;
+  readonly content: unknown;
+}
+
+/** A request that waits for its execution. */
+export interface Waiting {
+  readonly request: Signed<Request<unknown>>;
+  /** In this view, f + 1 replicas have passed it on. */
+  readonly isVouchedFor?: true;
+  /** It has a number in this view. */
+  isProposed: boolean;
+}
+
+/** A replica's state. */
+export interface PbftState {
+  view: number;
+  /** False from the moment that it asks for a new view until it enters one. */
+  isInView: boolean;
+  /** The last view that began here. */
+  lastView: number;
+  /** What began the present view; none for the first one. */
+  newView: Signed<NewView> | null;
+  /** The highest sequence number that this replica proposed as primary. */
+  proposed: number;
+  /** Requests in the last batch that this replica proposed. */
+  lastBatch: number;
+  /** The timer for a larger batch runs. */
+  isGathering: boolean;
+  /** Everything up to here is executed. */
+  executed: number;
+  replicated: Replicated;
+  slots: Map<number, Slot>;
+  /** The timer for the requests that wait runs. */
+  isTiming: boolean;
+  /** The request for which it runs; null if it runs for batches that the primary has ordered. */
+  timed: { readonly client: NodeId; readonly timestamp: number } | null;
+  /** The last view in which this replica's wait ended. Timeouts double with each view after it. */
+  workingView: number;
+  /** The timer for the new view runs. */
+  isTimingView: boolean;
+  /** By client, its latest request that is not executed. */
+  waiting: Map<NodeId, Waiting>;
+  /** By replica, the digests of requests that it passed on in this view and whose proof alone does not suffice. */
+  vouched?: Map<NodeId, Set<string>>;
+  /** The last stable checkpoint, and its proof. */
+  stable: Checkpoint;
+  proof: readonly Signed<Checkpoint>[];
+  /** Signatures for later checkpoints. */
+  checkpoints: Signed<Checkpoint>[];
+  /** Own states at the stable checkpoint and after it, for replicas that fell behind. */
+  snapshots: Snapshot[];
+  /** By replica, the view change with the highest view. */
+  viewChanges: Signed<ViewChange>[];
+  /** What each replica had executed when it last reported its progress. */
+  reported: Map<NodeId, number>;
+  /** How often each replica was helped since this one last reported its progress. */
+  helped: Map<NodeId, number>;
+}
+
+/** A change of this replica's view, durable before anybody learns of it. */
+export interface StoredView {
+  readonly view: number;
+  readonly isInView: boolean;
+  readonly lastView: number;
+  readonly newView: Signed<NewView> | null;
+  /** The window in which this replica speaks. It is ahead of the stored checkpoint while that state is missing. */
+  readonly stable?: Checkpoint;
+  readonly proof?: readonly Signed<Checkpoint>[];
+}
+
+/** The stable checkpoint from which a replica starts again. */
+export interface StoredCheckpoint {
+  readonly stable: Checkpoint;
+  readonly proof: readonly Signed<Checkpoint>[];
+  readonly content: unknown;
+}
+
+/** An entry of a replica's log: what it must not forget before it sends a prepare or a commit. */
+export type StoredEntry =
+  | { readonly kind: "accepted"; readonly order: Signed<Order>; readonly batch: Batch<unknown> }
+  | { readonly kind: "prepared"; readonly certificate: PreparedCertificate };
+
+/** How a replica stands, for operators. */
+export interface PbftStatus {
+  readonly view: number;
+  readonly isInView: boolean;
+  readonly primary: NodeId;
+  readonly executed: number;
+  /** The last stable checkpoint. */
+  readonly stable: number;
+  /** Requests that wait for their execution. */
+  readonly waiting: number;
+}
+
+/** A replica, as the layer above it sees it: the one that brings it its clients. */
+export interface ReplicaService<Operation, Result> extends Port {
+  readonly requests: {
+    /** A client introduces itself over a connection, whose number is the caller's. */
+    readonly greet: (connection: number, hello: Signed<Hello>) => void;
+    /** A client's request. The replies of all replicas go to that client. */
+    readonly request: (request: Signed<Request<Operation>>) => void;
+    /** Asks for the status. */
+    readonly askStatus: () => void;
+  };
+  readonly indications: {
+    /** It is this client that introduced itself. The replica has executed up to `sequence`. */
+    readonly welcome: (connection: number, client: NodeId, sequence: number) => void;
+    readonly reply: (reply: Signed<Reply<Result>>) => void;
+    /** How this replica stands, and the state of its application, which must not be changed. */
+    readonly status: (status: PbftStatus, application: unknown) => void;
+  };
+}
+
+/** The types of a replica's module. */
+export interface PbftSpec<Operation, Result> extends Spec {
+  provides: ReplicaService<Operation, Result>;
+  uses: { replicas: Links<ReplicaMessage<Operation>> };
+  state: PbftState;
+  disk: {
+    view: StoredView | null;
+    checkpoint: StoredCheckpoint | null;
+    log: { readonly log: StoredEntry };
+    /** The states of checkpoints that this replica has signed and that are not yet stable. */
+    unstable: { readonly log: Snapshot };
+  };
+  /** A request waits for too long; a new view does not begin; it is time to report the progress, or to propose a batch. */
+  timers: { suspect: []; newView: []; progress: []; gather: [] };
+}
+
+/** Operations and results are opaque inside the protocol. */
+export type PbftIO = IO<PbftSpec<unknown, unknown>>;
+
+/** What a replica was configured with. */
+export interface Settings {
+  readonly application: Required<Application<unknown, unknown, unknown>>;
+  readonly replicas: readonly NodeId[];
+  /** Faulty replicas that it tolerates: the largest f with n ≥ 3f + 1. */
+  readonly f: number;
+  /** Two quorums share a correct replica. */
+  readonly quorum: number;
+  readonly requestTimeoutMs: number;
+  readonly progressMs: number;
+  readonly checkpointEvery: number;
+  /** How far sequence numbers may run ahead of the stable checkpoint. */
+  readonly windowSize: number;
+  readonly pipelineMax: number;
+  readonly gatherMs: number;
+  readonly clientsMax: number;
+  readonly batchSizeMax: number;
+  readonly sizeOf: (operation: unknown) => number;
+  readonly isKept: (result: unknown) => boolean;
+  readonly digestOf: (value: unknown) => string;
+  /** Whether all replicas can verify a request that this one can: a signature, not message authentication codes. */
+  readonly isTransferable: (request: Signed<unknown>) => boolean;
+  readonly bug: PbftBug | undefined;
+}
+
+/** The primary of a view. */
+export const primaryOf = ({ replicas }: Settings, view: number): NodeId => replicas[view % replicas.length]!;
+
+/** To all replicas but this one. */
+export const multicast = ({ replicas }: Settings, io: PbftIO, message: ReplicaMessage<unknown>): void => {
+  for (const replica of replicas) if (replica !== io.self) io.replicas.send(replica, message);
+};
+
+/** Sequence numbers up to this one are over: executed here, and covered by a stable checkpoint. */
+export const lowWatermark = ({ stable, executed }: PbftState): number => Math.min(stable.sequence, executed);
+
+/** The slot of a sequence number; null outside the window. */
+export const slotAt = (s: PbftState, { windowSize }: Settings, sequence: number): Slot | null => {
+  if (sequence <= lowWatermark(s) || sequence > s.stable.sequence + windowSize) return null;
+  const known = s.slots.get(sequence);
+  if (known !== undefined) return known;
+  const slot: Slot = {
+    sequence,
+    order: null,
+    isAccepted: false,
+    prepares: [],
+    isPrepared: false,
+    commits: [],
+    claims: [],
+    executedAs: null,
+    certificate: null,
+    batches: new Map(),
+    storedAt: null,
+  };
+  s.slots.set(sequence, slot);
+  return slot;
+};
+
+/** Forgets the order of a slot, and the votes of views before `view`. Its certificate and its batches stay. */
+export const forgetOrder = (slot: Slot, view: number): void => {
+  Object.assign(slot, { order: null, isAccepted: false, isPrepared: false });
+  slot.prepares = slot.prepares.filter(({ body }) => body.view >= view);
+  slot.commits = slot.commits.filter((commit) => commit.view >= view);
+};
+
+/** Whether at least `count` replicas signed, each once. Repetitions would let a faulty replica inflate a valid proof. */
+export const hasSigners = ({ replicas }: Settings, signed: readonly Signed<unknown>[], count: number): boolean =>
+  signed.length >= count &&
+  signed.every(({ signer }) => replicas.includes(signer)) &&
+  new Set(signed.map(({ signer }) => signer)).size === signed.length;
+
+/** The slots in the order of their numbers. */
+export const slotsOf = (s: PbftState): readonly Slot[] => [...s.slots.values()].sort((a, b) => a.sequence - b.sequence);
+
+/** Whether a correct primary accepts a request too. A proof that is not transferable may convince only this replica. */
+export const convincesPrimary = (settings: Settings, { request, isVouchedFor }: Omit<Waiting, "isProposed">): boolean =>
+  isVouchedFor ?? settings.isTransferable(request);
+
+/** Whether the primary still has to show that it works. What it ordered counts too, since its client may be content already. */
+export const isPending = (s: PbftState, settings: Settings): boolean => {
+  if (!s.isInView) return false;
+  for (const waiting of s.waiting.values()) if (convincesPrimary(settings, waiting)) return true;
+  for (const { sequence, isAccepted } of s.slots.values()) if (isAccepted && sequence > s.executed) return true;
+  return false;
+};
+
+/** Twice as long for each view that made no progress, so that in the end one has enough time, whatever the delays are. */
+export const timeoutMsOf = ({ view, workingView }: PbftState, { requestTimeoutMs }: Settings): number =>
+  requestTimeoutMs * (1 << Math.min(view - workingView, 16));
+
+const oldestConvincing = (s: PbftState, settings: Settings): PbftState["timed"] => {
+  for (const [client, waiting] of s.waiting)
+    if (convincesPrimary(settings, waiting)) return { client, timestamp: waiting.request.body.timestamp };
+  return null;
+};
+
+/**
+ * Times the requests that wait, unless that timer runs already: a client that asks again must not give the primary more
+ * time. Nor must other batches, or a primary could ignore one client forever: after an execution (`hasExecuted`) the
+ * timer starts anew only if its request no longer waits.
+ */
+export const timeRequests = (s: PbftState, io: PbftIO, settings: Settings, hasExecuted = false): void => {
+  const isNeeded = isPending(s, settings);
+  const { timed } = s;
+  const isServed =
+    hasExecuted && (timed === null || s.waiting.get(timed.client)?.request.body.timestamp !== timed.timestamp);
+  if (isServed || (s.isInView && !isNeeded)) s.workingView = s.lastView;
+  if (s.isTiming && isNeeded && !isServed) return;
+  if (!s.isTiming && !isNeeded) return;
+  s.isTiming = isNeeded;
+  s.timed = isNeeded ? oldestConvincing(s, settings) : null;
+  if (isNeeded) io.timers.suspect.set(timeoutMsOf(s, settings));
+  else io.timers.suspect.cancel();
+};

@@ -1,0 +1,200 @@
+import { equal, type Signed } from "../../model/index.ts";
+import { becomeStable, isProven } from "./checkpoints.ts";
+import type { NewView, Order, PreparedCertificate, ViewChange } from "./messages.ts";
+import { acceptOrder, isValidOrder, orderOf } from "./normal-case.ts";
+import {
+  forgetOrder,
+  hasSigners,
+  multicast,
+  type PbftIO,
+  type PbftState,
+  primaryOf,
+  type Settings,
+  slotAt,
+  slotsOf,
+  timeoutMsOf,
+  timeRequests,
+} from "./state.ts";
+import { storeView } from "./storage.ts";
+
+/** Leaves the present view, and tells the others what may have been committed in it and before. */
+export const changeView = (s: PbftState, io: PbftIO, settings: Settings, view: number): void => {
+  s.view = view;
+  s.isInView = false;
+  for (const slot of s.slots.values()) forgetOrder(slot, view);
+  storeView(s, io);
+  timeRequests(s, io, settings);
+  s.isTimingView = false;
+  io.timers.newView.cancel();
+  const prepared = slotsOf(s).flatMap(({ certificate, sequence }) =>
+    certificate === null || sequence <= s.stable.sequence ? [] : certificate,
+  );
+  const change = io.sign<ViewChange>({ view, stable: s.stable, proof: s.proof, prepared });
+  multicast(settings, io, { kind: "view-change", change });
+  receiveViewChange(s, io, settings, change);
+};
+
+/** Whether a certificate proves that its batch was prepared. */
+const isPrepared = (io: PbftIO, settings: Settings, { order, prepares }: PreparedCertificate): boolean => {
+  const { view, sequence, digest } = order.body;
+  return (
+    isValidOrder(io, settings, order) &&
+    hasSigners(settings, prepares, settings.quorum - 1) &&
+    prepares.every(
+      (one) =>
+        one.signer !== order.signer &&
+        one.body.phase === "prepare" &&
+        one.body.view === view &&
+        one.body.sequence === sequence &&
+        one.body.digest === digest &&
+        io.verify(one),
+    )
+  );
+};
+
+const isValidChange = (s: PbftState, io: PbftIO, settings: Settings, change: Signed<ViewChange>): boolean => {
+  const { view, stable, proof, prepared } = change.body;
+  const isInWindow = ({ order }: PreparedCertificate): boolean =>
+    order.body.view < view &&
+    order.body.sequence > stable.sequence &&
+    order.body.sequence <= stable.sequence + settings.windowSize;
+  // A correct primary repeats this message in its new view, so its size must be bounded.
+  const isOneForEachNumber = new Set(prepared.map(({ order }) => order.body.sequence)).size === prepared.length;
+  // What came before by itself, and comes again in a new view, is verified once.
+  if (s.viewChanges.some((known) => known.signer === change.signer && equal(known, change))) return true;
+  return (
+    settings.replicas.includes(change.signer) &&
+    io.verify(change) &&
+    isProven(io, settings, stable, proof) &&
+    (settings.bug === "view-change-without-certificates" ||
+      (isOneForEachNumber &&
+        prepared.every((certificate) => isInWindow(certificate) && isPrepared(io, settings, certificate))))
+  );
+};
+
+/** Another replica wants a new view. */
+export const receiveViewChange = (s: PbftState, io: PbftIO, settings: Settings, change: Signed<ViewChange>): void => {
+  const { view } = change.body;
+  const known = s.viewChanges.find(({ signer }) => signer === change.signer);
+  if (view < s.view || (known !== undefined && known.body.view >= view)) return;
+  if (!isValidChange(s, io, settings, change))
+    return io.note("refuses a view change without proof, from", change.signer);
+  s.viewChanges = [...s.viewChanges.filter(({ signer }) => signer !== change.signer), change];
+  // Of f + 1 replicas one is correct: it has a reason to go on, and waits for the others.
+  const ahead = s.viewChanges.filter(({ body }) => body.view > s.view);
+  if (ahead.length > settings.f) return changeView(s, io, settings, Math.min(...ahead.map(({ body }) => body.view)));
+  // A primary that gives its view up will order nothing more in it.
+  if (s.isInView && view === s.view + 1 && change.signer === primaryOf(settings, s.view))
+    return changeView(s, io, settings, view);
+  if (s.isInView) return;
+  timeNewView(s, io, settings);
+  const changes = s.viewChanges.filter(({ body }) => body.view === s.view);
+  if (primaryOf(settings, s.view) !== io.self || changes.length < settings.quorum) return;
+  const orders = orderedAgain(changes, settings).map(({ sequence, digest }) => orderOf(io, s.view, sequence, digest));
+  const newView = io.sign<NewView>({ view: s.view, changes, orders });
+  multicast(settings, io, { kind: "new-view", newView });
+  enterView(s, io, settings, newView);
+};
+
+/**
+ * Once a quorum has left the view, the new one has to begin in time.
+ * A replica that suspects the primary alone waits for the others.
+ */
+const timeNewView = (s: PbftState, io: PbftIO, settings: Settings): void => {
+  if (s.isTimingView || s.viewChanges.filter(({ body }) => body.view >= s.view).length < settings.quorum) return;
+  s.isTimingView = true;
+  io.timers.newView.set(timeoutMsOf(s, settings));
+};
+
+/**
+ * What a new view has to order again: for each number after the highest stable checkpoint the batch that was prepared in
+ * the latest view, and nothing where none was. What was committed is prepared at a correct replica of every quorum.
+ */
+const orderedAgain = (
+  changes: readonly Signed<ViewChange>[],
+  { bug, digestOf }: Settings,
+): { readonly sequence: number; readonly digest: string }[] => {
+  if (bug === "new-view-forgets") return [];
+  const from = Math.max(...changes.map(({ body }) => body.stable.sequence));
+  const certificates = changes
+    .flatMap(({ body }) => body.prepared)
+    .filter(({ order }) => order.body.sequence > from)
+    .sort((a, b) => b.order.body.view - a.order.body.view);
+  const to = Math.max(from, ...certificates.map(({ order }) => order.body.sequence));
+  return Array.from({ length: to - from }, (_, at) => {
+    const sequence = from + 1 + at;
+    const latest = certificates.find(({ order }) => order.body.sequence === sequence);
+    return { sequence, digest: latest?.order.body.digest ?? digestOf([]) };
+  });
+};
+
+/** The new primary begins its view. Every backup computes what it has to order, and believes nothing else. */
+export const receiveNewView = (s: PbftState, io: PbftIO, settings: Settings, newView: Signed<NewView>): void => {
+  const { view, changes, orders } = newView.body;
+  if (view < s.view || (view === s.view && s.isInView) || newView.signer !== primaryOf(settings, view)) return;
+  const isQuorum =
+    hasSigners(settings, changes, settings.quorum) &&
+    io.verify(newView) &&
+    changes.every((change) => change.body.view === view && isValidChange(s, io, settings, change));
+  if (!isQuorum) return io.note("refuses a new view without a quorum of view changes");
+  const expected = orderedAgain(changes, settings);
+  const isRight = (order: Signed<Order>, at: number): boolean =>
+    isValidOrder(io, settings, order) &&
+    order.body.view === view &&
+    order.body.sequence === expected[at]!.sequence &&
+    order.body.digest === expected[at]!.digest;
+  if (orders.length !== expected.length || !orders.every(isRight))
+    return io.note("refuses a new view that orders something else than it has to");
+  enterView(s, io, settings, newView);
+};
+
+const enterView = (s: PbftState, io: PbftIO, settings: Settings, newView: Signed<NewView>): void => {
+  const { view, changes, orders } = newView.body;
+  Object.assign(s, {
+    view,
+    lastView: view,
+    isInView: true,
+    isTiming: false,
+    timed: null,
+    isTimingView: false,
+    newView,
+  });
+  storeView(s, io);
+  io.timers.newView.cancel();
+  io.timers.suspect.cancel();
+  io.note("enters view", view);
+  const latest = changes.reduce((a, b) => (b.body.stable.sequence > a.body.stable.sequence ? b : a)).body;
+  becomeStable(s, io, latest.stable, latest.proof);
+  for (const slot of s.slots.values()) forgetOrder(slot, view);
+  s.proposed = Math.max(s.stable.sequence, ...orders.map(({ body }) => body.sequence));
+  // Requests without signature come again, signed: their clients ask all replicas after a while. The request of a
+  // client that is no longer trusted would end one view after the other.
+  s.vouched?.clear();
+  for (const [client, { request }] of s.waiting)
+    if (settings.isTransferable(request) && io.verify(request)) s.waiting.set(client, { request, isProposed: false });
+    else s.waiting.delete(client);
+  for (const order of orders) orderAgain(s, io, settings, order);
+  const primary = primaryOf(settings, view);
+  if (primary !== io.self)
+    for (const { request } of s.waiting.values()) io.replicas.send(primary, { kind: "request", request });
+  timeRequests(s, io, settings);
+};
+
+/** Takes an order of a new view. Its batch comes from the log, or from those who prepared it. */
+const orderAgain = (s: PbftState, io: PbftIO, settings: Settings, order: Signed<Order>): void => {
+  const { sequence, digest } = order.body;
+  const slot = slotAt(s, settings, sequence);
+  if (slot === null) return;
+  if (digest === settings.digestOf([])) slot.batches.set(digest, { batch: [], isGenuine: true });
+  const known = slot.batches.get(digest);
+  if (known === undefined) multicast(settings, io, { kind: "fetch-batch", sequence, digest });
+  else {
+    // Correct replicas have verified the requests: there is a certificate.
+    known.isGenuine = true;
+    for (const { body } of known.batch) {
+      const waiting = s.waiting.get(body.client);
+      if (waiting?.request.body.timestamp === body.timestamp) waiting.isProposed = true;
+    }
+  }
+  acceptOrder(s, io, settings, order);
+};

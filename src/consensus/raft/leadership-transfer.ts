@@ -1,0 +1,69 @@
+import type { NodeId } from "../../model/index.ts";
+import { isVoter } from "./configuration.ts";
+import { configurationOfServer, lastLogIndex } from "./log.ts";
+import { bestSuccessor } from "./membership.ts";
+import type { Settings } from "./raft-options.ts";
+import type { Leading, RaftIO, RaftState } from "./raft-state.ts";
+import type { RequestId } from "./replicated-log.ts";
+import { becomeFollower } from "./roles.ts";
+
+/**
+ * Tells the successor to start an election. From now on it may win votes although all servers are loyal to this leader,
+ * and the message may arrive late. So no lease is valid any more in this term.
+ */
+const tellToStand = (s: RaftState, io: RaftIO, leading: Leading, successor: NodeId): void => {
+  leading.leaseForfeited = true;
+  io.sessions.send(successor, { kind: "TimeoutNow", term: s.currentTerm });
+};
+
+/** Tells the successor to start an election once it has the whole log. Earlier, it would lose. */
+export const handOver = (s: RaftState, io: RaftIO, { rules }: Settings, leading: Leading): void => {
+  const { transfer } = leading;
+  if (transfer === null || transfer.sent) return;
+  if (!rules.mayHandOver(leading.progress[transfer.to]?.matchIndex ?? 0, lastLogIndex(io))) return;
+  transfer.sent = true;
+  io.mark("hands over");
+  // The successor has the whole log, so there is no need to wait for the local disk.
+  io.early(() => tellToStand(s, io, leading, transfer.to));
+};
+
+/** A request to transfer the leadership. */
+export const transferLeadership = (s: RaftState, io: RaftIO, settings: Settings, id: RequestId, to: NodeId): void => {
+  const { leading } = s;
+  if (leading === null) return io.up.refused(id, "not leader", s.leader);
+  const isAsked = leading.transfer !== null && leading.transfer.id !== null;
+  if (isAsked || leading.change !== null) return io.up.refused(id, "busy", io.self);
+  if (to === io.self || !isVoter(configurationOfServer(s), to)) return io.up.refused(id, "impossible", io.self);
+  leading.transfer = { id, to, sent: false };
+  io.timers.transfer.set(settings.electionTimeoutMs);
+  handOver(s, io, settings, leading);
+};
+
+/** Records a voter's latest report about its disk space. */
+export const rememberSpace = (noSpace: NonNullable<RaftState["noSpace"]>, node: NodeId, hasSpace: boolean): void => {
+  noSpace.replies = [...noSpace.replies.filter((reply) => reply.node !== node), { node, hasSpace }];
+};
+
+/** The transfer timed out: this server stays leader and accepts proposals again. */
+export const giveUpTransfer = (s: RaftState, io: RaftIO): void => {
+  const { leading } = s;
+  if (leading === null || leading.transfer === null) return;
+  const { id, to } = leading.transfer;
+  leading.transfer = null;
+  if (id !== null) io.up.refused(id, "lags", io.self);
+  // The voter is only chosen again after it has reported free space again.
+  else if (s.noSpace !== null) rememberSpace(s.noSpace, to, false);
+};
+
+/**
+ * The disk is stalled. A leader that still sends heartbeats but can't commit its own entries would lead forever. So it
+ * steps down, and these messages must not wait for that disk.
+ */
+export const leaveForDisk = (s: RaftState, io: RaftIO, settings: Settings): void => {
+  const { leading } = s;
+  if (leading === null) return;
+  io.mark("steps down because its disk is stuck");
+  const successor = bestSuccessor(s, io, leading);
+  if (successor !== null) io.early(() => tellToStand(s, io, leading, successor));
+  becomeFollower(s, io, settings, s.currentTerm, null);
+};

@@ -1,0 +1,212 @@
+import type { IO, Log, NodeId } from "../../model/index.ts";
+import type { Sessions } from "../../textbook/links/session-link.ts";
+import type { Configuration, MembershipChange } from "./configuration.ts";
+import type { CheckedChunk, Entry, RaftMessage, RemoteRead, SnapshotHead } from "./messages.ts";
+import type { LogIndex, ReplicatedLog, RequestId, Role, Term } from "./replicated-log.ts";
+
+/** The durable state besides the log. */
+export interface TermAndVote {
+  readonly term: Term;
+  readonly votedFor: NodeId | null;
+}
+
+/** A snapshot on disk. Its chunks start at position `from` of the chunk log. */
+export interface StoredSnapshot {
+  readonly head: SnapshotHead;
+  readonly from: number;
+}
+
+/** AppendEntries messages in flight to one follower. */
+interface Inflight {
+  readonly lastIndex: LogIndex;
+  readonly bytes: number;
+}
+
+/** A snapshot transfer to one follower. */
+export interface Transfer {
+  readonly snapshot: StoredSnapshot;
+  /** The next chunk to send. */
+  next: number;
+  /** The follower has all chunks below this one. */
+  acknowledged: number;
+  /** The value of `acknowledged` at the last heartbeat. If it hasn't changed since, a message was lost. */
+  acknowledgedBefore: number;
+}
+
+/** A leader's state for another server. */
+export interface Progress {
+  readonly node: NodeId;
+  /**
+   * `probe`: one message at a time until the logs are known to match. `replicate`: send without waiting for replies.
+   */
+  phase: "probe" | "replicate" | "snapshot";
+  nextIndex: LogIndex;
+  matchIndex: LogIndex;
+  /** While probing: a message is unanswered. */
+  awaits: boolean;
+  /** The server has replied since the last quorum check. */
+  isActive: boolean;
+  /** The next flush sends a message, even if there is nothing new. */
+  heartbeatDue: boolean;
+  /** The highest commit index that was sent, and the last round. */
+  commitSent: LogIndex;
+  roundSent: number;
+  roundAcknowledged: number;
+  readonly inflight: Inflight[];
+  inflightBytes: number;
+  transfer: Transfer | null;
+}
+
+/** Reads that share a round. All of them arrived before it started. */
+export interface ReadBatch {
+  readonly round: number;
+  readonly readIndex: LogIndex;
+  readonly ids: readonly RequestId[];
+  readonly remote: readonly RemoteRead[];
+}
+
+/** A pending membership change at the leader. */
+export interface OpenChange {
+  readonly id: RequestId;
+  readonly change: MembershipChange;
+  /** The new voters that still have to catch up. Null once the change is in the log. */
+  waitsFor: readonly NodeId[] | null;
+}
+
+/** State that only a leader has. */
+export interface Leading {
+  /** By id. Null for itself and for processes that aren't members. */
+  progress: (Progress | null)[];
+  /** Index of its no-op. Before that is committed, the leader doesn't know the commit index. */
+  readonly firstIndex: LogIndex;
+  /** The leader has requested a notification when the log is durable up to here. */
+  storeAsked: LogIndex;
+  /** Number and bytes of uncommitted entries. */
+  tailBytes: number;
+  /** A new commit index waits to be sent with entries, or is due to be sent alone. */
+  commitNews: "none" | "waits" | "due";
+  round: number;
+  /** Start time of each unconfirmed round. Only used for leases. */
+  readonly roundStarts: { readonly round: number; readonly at: number }[];
+  /** Milliseconds on its monotonic clock. */
+  leaseUntil: number;
+  /** No more leases in this term: the leader itself has allowed another server to start an election. */
+  leaseForfeited: boolean;
+  queuedIds: RequestId[];
+  queuedRemote: RemoteRead[];
+  readonly batches: ReadBatch[];
+  change: OpenChange | null;
+  /** A transfer of the leadership. `id` is null if the leader started it by itself. */
+  transfer: { readonly id: RequestId | null; readonly to: NodeId; sent: boolean } | null;
+}
+
+/** The disk of this process is full, and as leader it looks for a successor. */
+interface NoSpace {
+  /** The request that reported the full disk. */
+  readonly id: RequestId;
+  /** Number of requests to the voters in this term. */
+  requests: number;
+  replies: readonly { readonly node: NodeId; readonly hasSpace: boolean }[];
+  /** The user was notified that no server can take over in this term. */
+  isRefused: boolean;
+}
+
+/** A snapshot that the user is saving. */
+interface Saving {
+  readonly index: LogIndex;
+  readonly from: number;
+  count: number;
+  checksum: number;
+}
+
+/** A configuration, and the index from which it applies. */
+export interface ConfigurationAt {
+  readonly index: LogIndex;
+  readonly configuration: Configuration;
+}
+
+/** The volatile state of a server. Term, vote, log and snapshots are on disk. */
+export interface RaftState {
+  role: Role;
+  /** As on disk. */
+  currentTerm: Term;
+  votedFor: NodeId | null;
+  leader: NodeId | null;
+  commitIndex: LogIndex;
+  /** Entries up to here have been indicated. */
+  lastApplied: LogIndex;
+  /** From the complete snapshot on disk, or 0 without one. */
+  lastIncludedIndex: LogIndex;
+  lastIncludedTerm: Term;
+  /**
+   * The last discarded entry. Its term is kept: a follower that receives an older snapshot needs the entries right
+   * after it, and they can't be sent without the term of the previous one.
+   */
+  forgotten: { readonly index: LogIndex; readonly term: Term };
+  /** The local log is durable up to here. A leader counts itself only up to this index. */
+  storedIndex: LogIndex;
+  /** All configurations in the log and the one before it, oldest first. The last one applies, committed or not. */
+  configurations: ConfigurationAt[];
+  /** A message from a leader arrived within the minimum election timeout, so this server votes for no other. */
+  isLoyal: boolean;
+  /** During an election: the servers that granted their vote. */
+  votesGranted: NodeId[];
+  /** The leader requested this election. */
+  isTransfer: boolean;
+  leading: Leading | null;
+  /** Null while this process has disk space. */
+  noSpace: NoSpace | null;
+  /** A session with a voter has opened since the start. Only kept with `startStepMs`. */
+  hasMetVoter?: true;
+  /** Number of unanswered reads of this process. */
+  readsOpen: number;
+  /** Reads of this process that were sent to the leader, by the serial number of the request. */
+  asked: { readonly serial: number; readonly leader: NodeId; readonly ids: readonly RequestId[] }[];
+  toAsk: RequestId[];
+  serial: number;
+  /** Reads that wait until the state is recent enough. */
+  confirmed: { readonly readIndex: LogIndex; readonly ids: readonly RequestId[] }[];
+  /** Next snapshot chunk to indicate to the user. Null if there is none left. */
+  handover: number | null;
+  saving: Saving | null;
+  /** The checksum of the first chunks of the incoming snapshot. Kept up to date, since old chunks may be on disk only. */
+  received: { count: number; checksum: number } | null;
+  /** The latest leadership indication. */
+  said: { readonly role: Role; readonly term: Term; readonly leader: NodeId | null };
+}
+
+/** The module's types. */
+export interface RaftSpec<Command, Chunk> {
+  provides: ReplicatedLog<Command, Chunk>;
+  uses: { sessions: Sessions<RaftMessage<Command, Chunk>> };
+  state: RaftState;
+  disk: {
+    termAndVote: TermAndVote;
+    entries: Log<Entry<Command>>;
+    snapshot: StoredSnapshot | null;
+    /** The snapshot being received from a leader, with the chunks so far. */
+    incoming: StoredSnapshot | null;
+    chunks: Log<CheckedChunk<Chunk>>;
+  };
+  timers: {
+    /** No message from a leader for the minimum election timeout. */
+    silence: [];
+    election: [];
+    heartbeat: [];
+    /** A new commit index has waited long enough for entries to be sent with. */
+    commit: [];
+    quorum: [];
+    transfer: [];
+    catchUp: [];
+    /** The disk didn't finish in time. */
+    disk: [];
+    /** There is more to indicate than one step allows. */
+    apply: [];
+    /** A request to the leader wasn't answered. */
+    read: [serial: number];
+  };
+  later: { stored: [term: Term, index: LogIndex]; saved: [index: LogIndex] };
+}
+
+/** Commands and chunks are opaque inside the protocol. */
+export type RaftIO = IO<RaftSpec<unknown, unknown>>;

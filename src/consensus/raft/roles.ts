@@ -1,0 +1,93 @@
+import type { NodeId } from "../../model/index.ts";
+import type { Settings } from "./raft-options.ts";
+import type { RaftIO, RaftState } from "./raft-state.ts";
+import type { RequestId, Term } from "./replicated-log.ts";
+
+/** Indicates the leadership if it has changed. */
+export const sayLeadership = (s: RaftState, io: RaftIO): void => {
+  const { role, currentTerm, leader, said } = s;
+  if (said.role === role && said.term === currentTerm && said.leader === leader) return;
+  s.said = { role, term: currentTerm, leader };
+  io.up.leadership(role, currentTerm, leader);
+};
+
+/** Enters a term, with or without a vote. Both are durable before any message of the term is sent. */
+export const enterTerm = (s: RaftState, io: RaftIO, { rules }: Settings, term: Term, votedFor: NodeId | null): void => {
+  s.currentTerm = term;
+  s.votedFor = votedFor;
+  if (rules.storesVote()) io.disk.termAndVote.set({ term, votedFor });
+};
+
+/** A server without disk space couldn't write as leader, so it lets others start an election first. */
+const forOthers = ({ noSpace }: RaftState, { electionTimeoutMs }: Settings): number =>
+  noSpace === null ? 0 : electionTimeoutMs;
+
+/** Waits for a leader for a random time, then starts an election. */
+export const awaitElection = (s: RaftState, io: RaftIO, settings: Settings): void => {
+  const from = settings.electionTimeoutMs + forOthers(s, settings);
+  io.timers.silence.cancel();
+  io.timers.election.set({ from, to: from + settings.electionTimeoutMs });
+};
+
+/**
+ * A message from the leader: for the minimum election timeout, this server neither starts an election nor votes for
+ * another server.
+ */
+export const hearLeader = (s: RaftState, io: RaftIO, { electionTimeoutMs }: Settings): void => {
+  if (!s.isLoyal) io.timers.election.cancel();
+  s.isLoyal = true;
+  io.timers.silence.set(electionTimeoutMs);
+};
+
+/**
+ * No leader for the minimum election timeout: this server may vote again, and starts an election within the same time
+ * again.
+ */
+export const missLeader = (s: RaftState, io: RaftIO, settings: Settings): void => {
+  const from = forOthers(s, settings);
+  s.isLoyal = false;
+  io.timers.election.set({ from, to: from + settings.electionTimeoutMs });
+};
+
+/** Refuses these reads. They had no effect. */
+export const refuseReads = (s: RaftState, io: RaftIO, ids: readonly RequestId[]): void => {
+  s.readsOpen -= ids.length;
+  for (const id of ids) io.up.refused(id, "not leader", s.leader === io.self ? null : s.leader);
+};
+
+/** Ends everything pending when a leader steps down: reads had no effect, and a transfer is over. */
+const abdicate = (s: RaftState, io: RaftIO): void => {
+  const { leading } = s;
+  if (leading === null) return;
+  s.leading = null;
+  io.timers.heartbeat.cancel();
+  io.timers.commit.cancel();
+  io.timers.quorum.cancel();
+  io.timers.transfer.cancel();
+  io.timers.catchUp.cancel();
+  io.timers.disk.cancel();
+  refuseReads(s, io, leading.queuedIds);
+  for (const { ids } of leading.batches) refuseReads(s, io, ids);
+};
+
+/** Follows a leader, if one is known, in a term that isn't lower than the current one. */
+export const becomeFollower = (
+  s: RaftState,
+  io: RaftIO,
+  settings: Settings,
+  term: Term,
+  leader: NodeId | null,
+): void => {
+  const wasFollower = s.role === "follower";
+  if (term > s.currentTerm) enterTerm(s, io, settings, term, null);
+  s.role = "follower";
+  s.leader = leader;
+  s.votesGranted = [];
+  s.isTransfer = false;
+  if (!wasFollower) {
+    abdicate(s, io);
+    s.isLoyal = false;
+    awaitElection(s, io, settings);
+  }
+  sayLeadership(s, io);
+};

@@ -1,0 +1,37 @@
+import { describe, expect, it } from "vitest";
+import { explore } from "../../../../explore/index.ts";
+import { prepare } from "../../../../simulate/index.ts";
+import { figure2Scenario } from "../scenarios/figure-2.ts";
+import { figure2Mutants } from "./known-bugs.ts";
+
+const search = (bounds: Parameters<typeof prepare>[1], rules: object = {}) => {
+  const prepared = prepare(figure2Scenario, { user: "leader", ...bounds }, {}, { rules });
+  const { complete, verdicts } = explore(prepared, { symmetry: true, reduction: true, crashesMax: 0 });
+  const judged = (wanted: string) =>
+    verdicts.filter(({ verdict }) => verdict === wanted).map(({ property }) => property);
+  return { complete, held: judged("holds"), violated: judged("violated") };
+};
+
+// `npm run campaign` goes on with two terms and two entries.
+describe("figure 2 in every order of events, three servers", () => {
+  it("one term with an entry", () => {
+    expect(search({ terms: 1, entries: 1 })).toEqual({
+      complete: true,
+      held: ["ElectionSafety", "LeaderAppendOnly", "LogMatching", "StateMachineSafety", "CommittedOnQuorum", "OneVote"],
+      violated: [],
+    });
+  });
+
+  it("elections of two terms", () => {
+    expect(search({ terms: 2, commands: 0 })).toEqual({
+      complete: true,
+      held: ["ElectionSafety", "OneVote"],
+      violated: [],
+    });
+  });
+
+  it("a server that votes twice elects two leaders", () => {
+    const { rules } = figure2Mutants.find(({ id }) => id === "raft-figure-2/votes-twice")!;
+    expect(search({ terms: 1, commands: 0 }, rules).violated).toContain("ElectionSafety");
+  });
+});

@@ -1,0 +1,32 @@
+import { describe, expect, it } from "vitest";
+import { type TellingRun, tellRun } from "../../../../simulate/index.ts";
+import { figure2Scenario } from "../scenarios/figure-2.ts";
+import { figure8Story, splitVote, staleLeader } from "./figure-8.story.ts";
+
+/** Who was elected for which term, and who committed which entry of which term. */
+const indicated = (story: TellingRun): readonly string[] =>
+  tellRun(figure2Scenario, story).trace.events.flatMap(({ kind, node, path, name, data }) => {
+    if (kind !== "indication" || path !== "log") return [];
+    const [first, term] = data as readonly number[];
+    const server = `s${node! + 1}`;
+    return name === "elected" ? `${server} leads in term ${first}` : `${server} commits ${first} of term ${term}`;
+  });
+
+describe("telling runs of figure 2", () => {
+  it("the split vote: no server leads in term 1", () => {
+    expect(indicated(splitVote)).toEqual(["s2 leads in term 2"]);
+  });
+
+  it("the stale leader: only the later one commits", () => {
+    expect(indicated(staleLeader)).toEqual(["s1 leads in term 1", "s2 leads in term 2", "s2 commits 1 of term 2"]);
+  });
+
+  it("figure 8: three leaders, and no entry of an earlier term is committed", () => {
+    expect(indicated(figure8Story)).toEqual([
+      "s1 leads in term 1",
+      "s3 leads in term 2",
+      "s1 leads in term 3",
+      "s3 leads in term 4",
+    ]);
+  });
+});

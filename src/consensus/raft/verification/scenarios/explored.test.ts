@@ -1,0 +1,63 @@
+import { describe, expect, it } from "vitest";
+import { type ExploreOptions, type ExploreResult, explore } from "../../../../explore/index.ts";
+import { prepare } from "../../../../simulate/index.ts";
+import { raftExploredScenario } from "./explored.ts";
+
+type Bounds = Parameters<typeof prepare>[1];
+
+const search = (bounds: Bounds, options: ExploreOptions): ExploreResult =>
+  explore(prepare(raftExploredScenario, bounds), { symmetry: true, crashesMax: 0, ...options });
+
+const judged = ({ verdicts, complete }: ExploreResult) => ({
+  complete,
+  held: verdicts.filter(({ verdict }) => verdict === "holds").map(({ property }) => property),
+  broken: verdicts.filter(({ verdict }) => verdict === "violated").map(({ property }) => property),
+});
+
+const elections = { terms: 2, entries: 2, commands: 0, replicates: false };
+const oneTerm = { terms: 1, entries: 1, commands: 0 };
+
+describe("Raft in every order", () => {
+  it("elections of three servers in two terms: nobody votes twice, and no term has two leaders", () => {
+    const found = search(elections, { reduction: true });
+    expect(judged(found)).toEqual({ complete: true, held: ["ElectionSafety", "OneVote"], broken: [] });
+    expect(found.standsFor!.distinct).toBeGreaterThan(found.distinct * 5);
+    expect(found.bounds).toContain("each process: terms up to 2");
+  });
+
+  it("one election and the replication of its entry: the same with and without symmetry and reduction", () => {
+    const all = search(oneTerm, { symmetry: false });
+    expect(judged(all)).toEqual({
+      complete: true,
+      held: ["ElectionSafety", "LogMatching", "StateMachineSafety", "CommittedOnQuorum", "OneVote"],
+      broken: [],
+    });
+    const orbits = search(oneTerm, {});
+    const reduced = search(oneTerm, { symmetry: false, reduction: true });
+    const both = search(oneTerm, { reduction: true });
+    for (const one of [orbits, reduced, both]) expect(judged(one)).toEqual(judged(all));
+    expect(orbits.standsFor!.distinct).toBe(all.distinct);
+    expect(both.standsFor!.distinct).toBe(reduced.distinct);
+    expect(both.distinct * 40).toBeLessThan(all.distinct);
+  });
+
+  it("one crash and recovery, with writes that are durable later or never", () => {
+    const found = search({ ...oneTerm, replicates: false }, { crashesMax: 1, sync: "later", reduction: true });
+    expect(judged(found)).toEqual({ complete: true, held: ["ElectionSafety", "OneVote"], broken: [] });
+  });
+
+  it("a change of members through a joint configuration, whichever server is to stay alone", () => {
+    const joint = { terms: 1, entries: 3, commands: 0, changes: 1, removedAtOnce: 2 };
+    const held = ["ElectionSafety", "LogMatching", "StateMachineSafety", "CommittedOnQuorum", "OneVote"];
+    const found = judged(search(joint, { symmetry: false }));
+    expect(found.complete).toBe(true);
+    expect(found.broken).toEqual([]);
+    expect(found.held).toEqual(expect.arrayContaining(held));
+  });
+
+  it("liveness is not asked of a search that ends where terms end", () => {
+    expect(search(oneTerm, { statesMax: 10 }).bounds).toContain(
+      "timers that never fire: log.quorum, log.disk, log.heartbeat",
+    );
+  });
+});

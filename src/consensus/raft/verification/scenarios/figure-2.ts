@@ -1,0 +1,98 @@
+import { linearizableRegister, properties } from "../../../../check/index.ts";
+import { network, stack } from "../../../../model/index.ts";
+import { type AnyScenario, choice, integer, type Setup, scenario, toggle } from "../../../../simulate/index.ts";
+import { operationTermination } from "../../../../textbook/registers/properties.ts";
+import { manyWriters } from "../../../../textbook/registers/register-workload.setup.ts";
+import { figure2 } from "../../figure-2/figure-2.ts";
+import type { Figure2Message, Figure2Rules } from "../../figure-2/figure-2-types.ts";
+import { figure8Story, splitVote, staleLeader } from "../figure-2/figure-8.story.ts";
+import { oneVote, raftProperties } from "../invariants/figure-3.ts";
+import { raftInvariants } from "../invariants/log-safety.ts";
+import { raftViews } from "../invariants/state-views.ts";
+import { limitsOf } from "./explored.ts";
+import { figure8, nameOf } from "./explored-goals.ts";
+import { proposingLeader } from "./proposing-leader.ts";
+import { type Operation, registerOnFigure2 } from "./register-on-figure-2.ts";
+
+const timing = { electionTimeoutMs: 60, heartbeatMs: 25 } as const;
+
+interface Bounds {
+  readonly n: number;
+  readonly terms: number;
+  readonly entries: number;
+  readonly commands: number;
+  readonly heartbeats: boolean;
+}
+
+/** What an exhaustive search can bear: leaders propose by themselves, and terms and logs have limits. */
+const explored = ({ n, terms, entries, commands, heartbeats }: Bounds, rules: Partial<Figure2Rules>): Setup => {
+  const log = stack(figure2<string>({ ...timing, rules }), { links: network<Figure2Message<string>>("raft") });
+  const server = stack(proposingLeader(commands), { log });
+  return {
+    processes: Array.from({ length: n }, (_, node) => ({ name: nameOf(node), stack: server })),
+    workload: () => [],
+    properties: raftViews("log"),
+    goals: n === 3 ? figure8 : [],
+    f: 0,
+    faults: { crashes: 0 },
+    bounds: {
+      limits: limitsOf(terms, entries),
+      settles: "at once",
+      dormant: heartbeats ? [] : ["log.heartbeat"],
+      foreseenMax: 400_000,
+    },
+    windowMs: 700,
+    patienceMs: 1,
+  };
+};
+
+/** The page of the lecture: figure 2, with every property that the Raft of the service has to keep too. */
+export const figure2Scenario: AnyScenario = scenario({
+  id: "consensus/raft-figure-2",
+  rows: [63, 64],
+  title: "Raft on one page: leader election and log replication",
+  about:
+    "Figure 2 of the Raft paper, line by line, and nothing else. A majority elects a leader; the leader appends commands to its log, copies the log to the others, and commits what a majority has.",
+  model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  parameters: {
+    n: integer("servers", 3, 1, 7),
+    f: integer("servers that may stop for good", 1, 0, 3),
+    operations: integer("operations of each process", 3, 1, 50),
+    user: choice("what uses the log: a register with clients, or the leader itself, for `quorate explore`", [
+      "register",
+      "leader",
+    ]),
+    terms: integer("terms that an exhaustive search explores, if the leader uses the log", 2, 1, 9),
+    entries: integer("entries of a log in that search", 2, 1, 20),
+    commands: integer("commands of each leader in that search", 1, 0, 9),
+    heartbeats: toggle("whether leaders send heartbeats in that search", false),
+  },
+  setup: ({ user, ...values }, _model, rules: Partial<Figure2Rules>) => {
+    if (user === "leader") return explored(values, rules);
+    const { n, f, operations } = values;
+    const log = stack(figure2<Operation>({ ...timing, rules }), {
+      links: network<Figure2Message<Operation>>("raft"),
+    });
+    const server = stack(registerOnFigure2(80), { log, peers: network<Operation>("clients") });
+    return {
+      processes: Array.from({ length: n }, (_, node) => ({ name: nameOf(node), stack: server })),
+      workload: manyWriters(n, operations, 80),
+      properties: properties(
+        operationTermination("NNAR1"),
+        ...raftProperties("log"),
+        ...raftInvariants("log").filter(({ id }) => id !== "ReadsAreFresh"),
+        oneVote("log", "links"),
+        linearizableRegister("LIN"),
+      ),
+      f,
+      faults: { crashes: 4, partitions: 3 },
+      windowMs: 700,
+      patienceMs: 4_000,
+      adversaryIn: "consensus/flp",
+      dials: { gstMs: 300, chaosDelayMsMax: 60, syncMsMax: 20 },
+    };
+  },
+  tellingRun: splitVote,
+  moreTellingRuns: [staleLeader, figure8Story],
+  counterexamples: [{ change: "a majority stops", parameters: { f: 2 }, violates: "NNAR1" }],
+});

@@ -1,0 +1,288 @@
+import * as fs from "node:fs";
+import { constants } from "node:fs";
+import { access, mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
+import { dirname, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { descriptorRemedy, lacksDescriptors } from "../descriptors.ts";
+import { DiskFullError, StorageFailedError } from "../errors.ts";
+import type { Files, LogFile } from "./files.ts";
+
+const spaceCodes = new Set(["ENOSPC", "EDQUOT", "EFBIG"]);
+
+/** The remedy for errors that are not caused by a broken disk. */
+const remedyOf = (code: string): string => {
+  if (code === "EACCES" || code === "EPERM") {
+    const user = process.getuid?.();
+    return `. Give it to the user of this process${user === undefined ? "" : ` (uid ${user})`}, or start the replica as its owner`;
+  }
+  if (lacksDescriptors({ code })) return `. The disk has not failed. ${descriptorRemedy}`;
+  if (code === "EROFS") return ". Mount the file system as writable";
+  return code === "EEXIST" || code === "ENOTDIR" ? ". Name a directory, not a file" : "";
+};
+
+/** Converts a system error to a typed one. */
+export const storageError = (doing: string, path: string, cause: unknown): Error => {
+  if (cause instanceof DiskFullError || cause instanceof StorageFailedError) return cause;
+  const { code = "", message = String(cause) } = cause as { readonly code?: string; readonly message?: string };
+  if (spaceCodes.has(code))
+    return new DiskFullError(
+      `cannot ${doing} ${path}: no space left (${code}). No acknowledged write is lost. Free some space.`,
+      { cause },
+    );
+  return new StorageFailedError(`cannot ${doing} ${path}: ${message}${remedyOf(code)}`, { cause });
+};
+
+const failing = async <T>(doing: string, path: string, work: () => Promise<T>): Promise<T> => {
+  try {
+    return await work();
+  } catch (cause) {
+    throw storageError(doing, path, cause);
+  }
+};
+
+/**
+ * With O_DSYNC a write returns when the bytes are durable, which saves a second trip to the thread pool. Only Linux
+ * guarantees this.
+ */
+const durableWrites = process.platform === "linux";
+const flagsOf = (durable: boolean): number =>
+  constants.O_RDWR | constants.O_CREAT | (durable ? (constants.O_DSYNC ?? 0) : 0);
+
+const zeros = new Uint8Array(1 << 20);
+
+const descriptorPauseMs = 100;
+const descriptorAttemptsMax = 300;
+
+/** Waits for a free descriptor, which looks like a slow disk. Unlike a sync, an open that failed can be repeated. */
+const opening = async <T>(open: () => Promise<T>): Promise<T> => {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await open();
+    } catch (error) {
+      if (!lacksDescriptors(error) || attempt === descriptorAttemptsMax) throw error;
+    }
+    await sleep(descriptorPauseMs);
+  }
+};
+
+const openDescriptor = (path: string, flags: number): Promise<number> =>
+  opening(
+    () =>
+      new Promise((resolve, reject) => {
+        fs.open(path, flags, 0o600, (error, file) => (error === null ? resolve(file) : reject(error)));
+      }),
+  );
+
+const writeAll = (file: number, bytes: Uint8Array, offset: number): Promise<void> =>
+  new Promise((resolve, reject) => {
+    let done = 0;
+    const next = (): void => {
+      fs.write(file, bytes, done, bytes.length - done, offset + done, (error, written) => {
+        if (error !== null) return reject(error);
+        done += written;
+        // A write on a nearly full disk is partial first; only the next one fails.
+        if (done < bytes.length) next();
+        else resolve();
+      });
+    };
+    if (bytes.length === 0) resolve();
+    else next();
+  });
+
+const dataSync = (file: number): Promise<void> =>
+  new Promise((resolve, reject) => {
+    fs.fdatasync(file, (error) => (error === null ? resolve() : reject(error)));
+  });
+
+const closeDescriptor = (file: number): Promise<void> =>
+  new Promise((resolve, reject) => {
+    fs.close(file, (error) => (error === null || error === undefined ? resolve() : reject(error)));
+  });
+
+class NodeLogFile implements LogFile {
+  readonly #path: string;
+  /** Descriptor for batches; its writes are durable when they return, if the platform supports that. */
+  readonly #batches: number;
+  readonly #plain: number;
+
+  #closed: Promise<void> | null = null;
+
+  constructor(path: string, batches: number, plain: number) {
+    this.#path = path;
+    this.#batches = batches;
+    this.#plain = plain;
+  }
+
+  writeDurably(bytes: Uint8Array, offset: number): Promise<void> {
+    return failing("write to", this.#path, async () => {
+      await writeAll(this.#batches, bytes, offset);
+      if (!durableWrites) await dataSync(this.#batches);
+    });
+  }
+
+  reserve(offset: number, length: number): Promise<void> {
+    return failing("reserve space in", this.#path, async () => {
+      for (let done = 0; done < length; done += zeros.length)
+        await writeAll(this.#plain, zeros.subarray(0, Math.min(zeros.length, length - done)), offset + done);
+      await dataSync(this.#plain);
+    });
+  }
+
+  read(into: Uint8Array, offset: number): Promise<number> {
+    return failing(
+      "read",
+      this.#path,
+      () =>
+        new Promise((resolve, reject) => {
+          let done = 0;
+          const next = (): void => {
+            fs.read(this.#plain, into, done, into.length - done, offset + done, (error, count) => {
+              if (error !== null) return reject(error);
+              done += count;
+              if (count > 0 && done < into.length) next();
+              else resolve(done);
+            });
+          };
+          next();
+        }),
+    );
+  }
+
+  size(): Promise<number> {
+    return failing(
+      "inspect",
+      this.#path,
+      () =>
+        new Promise((resolve, reject) => {
+          fs.fstat(this.#plain, (error, stats) => (error === null ? resolve(stats.size) : reject(error)));
+        }),
+    );
+  }
+
+  truncate(length: number): Promise<void> {
+    return failing("truncate", this.#path, async () => {
+      await new Promise<void>((resolve, reject) => {
+        fs.ftruncate(this.#plain, length, (error) => (error === null ? resolve() : reject(error)));
+      });
+      await dataSync(this.#plain);
+    });
+  }
+
+  sync(): Promise<void> {
+    return failing("sync", this.#path, () => dataSync(this.#plain));
+  }
+
+  /** Closes only once: the number of a closed descriptor may already belong to another file. */
+  close(): Promise<void> {
+    this.#closed ??= this.#close();
+    return this.#closed;
+  }
+
+  async #close(): Promise<void> {
+    await closeDescriptor(this.#batches);
+    await closeDescriptor(this.#plain);
+  }
+}
+
+/**
+ * A new file name survives a crash only if its directory is synced. Windows has no call for that, see
+ * docs/reference/platforms.md.
+ */
+const syncDirectory = async (path: string): Promise<void> => {
+  if (process.platform === "win32") return;
+  const directory = await openDescriptor(path, constants.O_RDONLY);
+  try {
+    await new Promise<void>((resolve, reject) => {
+      fs.fsync(directory, (error) => (error === null ? resolve() : reject(error)));
+    });
+  } finally {
+    await closeDescriptor(directory);
+  }
+};
+
+/** A replica on a read-only log folder would otherwise start, and fail much later, when it needs another segment. */
+const checkWritable = (path: string): Promise<void> => failing("write to", path, () => access(path, constants.W_OK));
+
+const isMissing = (error: unknown): boolean => (error as { readonly code?: string }).code === "ENOENT";
+
+/** The real file system. */
+export const nodeFiles: Files = {
+  makeDirectory: (path) =>
+    failing("create", path, async () => {
+      const first = await mkdir(path, { recursive: true, mode: 0o700 });
+      if (first === undefined) return checkWritable(path);
+      // Each new directory is an entry in its parent.
+      const outermost = dirname(resolve(first));
+      for (let folder = resolve(path); folder !== outermost && folder !== dirname(folder); ) {
+        folder = dirname(folder);
+        await syncDirectory(folder);
+      }
+    }),
+
+  list: (path) =>
+    failing("list", path, async () => {
+      try {
+        return (await opening(() => readdir(path))).sort();
+      } catch (error) {
+        if (isMissing(error)) return [];
+        throw error;
+      }
+    }),
+
+  open: (path) =>
+    failing("open", path, async () => {
+      const plain = await openDescriptor(path, flagsOf(false));
+      // A segment in preparation has the suffix `.new`. Errors name the final file, which people can find.
+      return new NodeLogFile(path.replace(/\.new$/, ""), await openDescriptor(path, flagsOf(durableWrites)), plain);
+    }),
+
+  readSmall: (path) =>
+    failing("read", path, async () => {
+      try {
+        return new Uint8Array(await opening(() => readFile(path)));
+      } catch (error) {
+        if (isMissing(error)) return null;
+        throw error;
+      }
+    }),
+
+  readNow(path, offset, length) {
+    let file: number | undefined;
+    try {
+      file = fs.openSync(path, "r");
+      const bytes = Buffer.allocUnsafe(length);
+      return bytes.subarray(0, fs.readSync(file, bytes, 0, length, offset));
+    } catch (cause) {
+      throw storageError("read", path, cause);
+    } finally {
+      if (file !== undefined) fs.closeSync(file);
+    }
+  },
+
+  writeSmall: (path, bytes) =>
+    failing("write", path, async () => {
+      const next = `${path}.new`;
+      await rm(next, { force: true });
+      const file = await openDescriptor(next, flagsOf(false));
+      try {
+        await writeAll(file, bytes, 0);
+        await dataSync(file);
+      } finally {
+        await closeDescriptor(file);
+      }
+      await rename(next, path);
+      await syncDirectory(dirname(path));
+    }),
+
+  rename: (from, to) =>
+    failing("rename", from, async () => {
+      await rename(from, to);
+      await syncDirectory(dirname(to));
+    }),
+
+  remove: (path) =>
+    failing("remove", path, async () => {
+      await rm(path, { force: true });
+      await syncDirectory(dirname(path));
+    }),
+};

@@ -1,0 +1,14 @@
+export * from "./bare/bare-host.ts";
+export { FrameLog, StorageError } from "./bare/frame-log.ts";
+export { type Address, PeerLinks } from "./bare/peer-links.ts";
+export * from "./errors.ts";
+export type { Files, LogFile } from "./files/files.ts";
+export { type HoldingOptions, holdingFiles } from "./files/holding-files.ts";
+export { nodeFiles } from "./files/node-files.ts";
+export { NodeHost } from "./node-host.ts";
+export type * from "./node-host-options.ts";
+export { readClientCredentials, readCredentials } from "./tls/credentials.ts";
+export * from "./tls/issue-certificates.ts";
+export { type CertificateName, nameIn } from "./tls/member-name.ts";
+export { hostSessions, type SessionNews, sessionChannelPrefix } from "./transport/host-sessions.ts";
+export * from "./wal/read-log.ts";

@@ -1,0 +1,88 @@
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { connect, createServer, type TLSSocket } from "node:tls";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type Credentials, readCredentials } from "../tls/credentials.ts";
+import { issueCertificates } from "../tls/issue-certificates.ts";
+import { handshakeFailureText, isUnreachable } from "./handshake-failure.ts";
+
+const refused = (address: string): Error =>
+  Object.assign(new Error(`connect ECONNREFUSED ${address}`), { code: "ECONNREFUSED", syscall: "connect" });
+
+describe("the text for a handshake that failed", () => {
+  let directory = "";
+  const credentials = new Map<string, Credentials>();
+  beforeAll(async () => {
+    directory = mkdtempSync(join(tmpdir(), "quorate-handshake-"));
+    for (const name of ["own", "foreign"]) {
+      const { members } = await issueCertificates({
+        directory: join(directory, name),
+        cluster: "bank",
+        members: [0, 1],
+        clients: [],
+      });
+      credentials.set(name, await readCredentials({ kind: "tls", ...members.get(0)! }, "bank", 0));
+    }
+  });
+  afterAll(() => rmSync(directory, { recursive: true }));
+
+  /** What each end says when a caller comes with one pair and trusts an authority; null where it sees no error. */
+  const textsFor = async (caller: string, trusts: string): Promise<readonly [string, string | null]> => {
+    const server = createServer({ ...credentials.get("own")!, requestCert: true, minVersion: "TLSv1.3" });
+    server.listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const refused = once(server, "tlsClientError") as Promise<[Error, TLSSocket]>;
+    const { cert, key } = credentials.get(caller)!;
+    const { ca } = credentials.get(trusts)!;
+    const { port } = server.address() as AddressInfo;
+    const socket = connect({ host: "127.0.0.1", port, cert, key, ca, checkServerIdentity: () => undefined });
+    let atCaller: string | null = null;
+    socket.resume().on("error", (error) => {
+      expect(isUnreachable(error)).toBe(false);
+      atCaller = handshakeFailureText(error);
+    });
+    const [[error, door]] = await Promise.all([refused, new Promise((resolve) => socket.once("close", resolve))]);
+    server.close();
+    return [handshakeFailureText(error, door), atCaller];
+  };
+
+  it("names the other authority, at the end that refuses", async () => {
+    expect(await textsFor("foreign", "own")).toEqual(["its certificate was issued by another CA", null]);
+    expect(await textsFor("own", "foreign")).toEqual([
+      "the peer closed the connection during the handshake: it may reject this certificate",
+      "its certificate was issued by another CA",
+    ]);
+  });
+
+  it("knows a member that is down from one that refuses", () => {
+    expect(isUnreachable(new AggregateError([refused("127.0.0.1:7700"), refused("::1:7700")]))).toBe(true);
+    expect(
+      isUnreachable(Object.assign(new Error("wrong version number"), { code: "ERR_SSL_WRONG_VERSION_NUMBER" })),
+    ).toBe(false);
+  });
+});
+
+describe("why a connection failed", () => {
+  it("is said for each address of a name that has several", () => {
+    const error = new AggregateError([refused("127.0.0.1:7700"), refused("::1:7700")]);
+    expect(handshakeFailureText(error)).toBe("connect ECONNREFUSED 127.0.0.1:7700; connect ECONNREFUSED ::1:7700");
+  });
+
+  it("is the fault of the certificate, where the socket knows it and the error does not", () => {
+    const error = new Error("socket hang up");
+    const texts = ["CERT_HAS_EXPIRED", "UNABLE_TO_VERIFY_LEAF_SIGNATURE", "HOSTNAME_MISMATCH"].map((fault) =>
+      handshakeFailureText(error, { authorizationError: fault }),
+    );
+    expect(texts).toEqual([
+      "its certificate has expired",
+      "its certificate was issued by another CA",
+      "HOSTNAME_MISMATCH",
+    ]);
+    expect(handshakeFailureText(error, { authorizationError: null })).toBe(
+      "the peer closed the connection during the handshake: it may reject this certificate",
+    );
+  });
+});

@@ -1,0 +1,49 @@
+import { connect, type Socket } from "node:net";
+import { onAbort } from "../abort-actions.ts";
+import type { Address } from "../bare/peer-links.ts";
+
+/**
+ * Delay before another attempt starts in parallel. The kernel retransmits a lost SYN after 1, 3, 7 s and so on, so a
+ * single attempt would notice the end of an outage that much later.
+ */
+const attemptDelayMs = 400;
+/** Time limit for all attempts together, unless the caller sets a shorter one. */
+export const connectMsMax: number = 5_000;
+
+/**
+ * Opens a TCP connection. Attempts overlap, so a distant server that takes longer than the delay between them is
+ * reached too. The first success cancels the others.
+ */
+export const openSocket = (
+  address: Address,
+  signal: AbortSignal,
+  timeoutMs: number = connectMsMax,
+  start: (address: Address) => Socket = connect,
+): Promise<Socket> =>
+  new Promise((resolve, reject) => {
+    const attempts = new Set<Socket>();
+    const end = (opened: Socket | null): void => {
+      clearInterval(next);
+      clearTimeout(late);
+      keep();
+      for (const socket of attempts) if (socket !== opened) socket.destroy();
+    };
+    const fail = (error: Error): void => {
+      end(null);
+      reject(error);
+    };
+    const attempt = (): void => {
+      const socket = start(address);
+      attempts.add(socket);
+      socket.once("error", fail);
+      socket.once("connect", () => {
+        socket.removeListener("error", fail);
+        end(socket);
+        resolve(socket);
+      });
+    };
+    const next = setInterval(attempt, attemptDelayMs);
+    const late = setTimeout(() => fail(new Error(`no answer within ${timeoutMs / 1_000} s`)), timeoutMs);
+    const keep = onAbort(signal, () => fail(new Error("cancelled")));
+    attempt();
+  });

@@ -1,0 +1,57 @@
+import type { Socket } from "node:net";
+import { descriptorShortage } from "../descriptors.ts";
+import { HandshakeError } from "../errors.ts";
+import type { TransportLimits } from "../node-host-options.ts";
+import { timerMs } from "../timers/timer-limit.ts";
+
+/** Identifies a connection, also after TLS was added to it. */
+const keyOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
+
+/** Limits the number and duration of connections that are not identified yet. */
+export class Strangers {
+  readonly #limits: TransportLimits;
+  readonly #refused: (error: HandshakeError) => void;
+  readonly #sockets = new Map<string, { readonly socket: Socket; readonly known: () => void }>();
+
+  constructor(limits: TransportLimits, refused: (error: HandshakeError) => void) {
+    this.#limits = limits;
+    this.#refused = refused;
+  }
+
+  /** Admits a connection, or destroys it if there are too many. It must identify itself in time. */
+  admit(socket: Socket): boolean {
+    const { strangersMax, handshakeMsMax } = this.#limits;
+    const why =
+      this.#sockets.size >= strangersMax
+        ? `more than ${strangersMax} connections are waiting to identify themselves`
+        : descriptorShortage(socket, "peer");
+    if (why !== null) {
+      socket.destroy();
+      this.#refused(new HandshakeError("full", why));
+      return false;
+    }
+    const key = keyOf(socket);
+    const timer = setTimeout(() => {
+      this.#refused(new HandshakeError("timeout", `a connection did not identify itself within ${handshakeMsMax} ms`));
+      socket.destroy();
+    }, timerMs(handshakeMsMax));
+    const known = (): void => {
+      clearTimeout(timer);
+      if (this.#sockets.get(key)?.socket === socket) this.#sockets.delete(key);
+    };
+    this.#sockets.set(key, { socket, known });
+    socket.once("close", known);
+    socket.on("error", () => undefined);
+    return true;
+  }
+
+  /** The connection is identified. */
+  known(socket: Socket): void {
+    this.#sockets.get(keyOf(socket))?.known();
+  }
+
+  /** Destroys all unidentified connections. */
+  close(): void {
+    for (const { socket } of [...this.#sockets.values()]) socket.destroy();
+  }
+}

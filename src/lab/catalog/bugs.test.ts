@@ -1,0 +1,35 @@
+import { describe, expect, it } from "vitest";
+import { prepare, runOnce } from "../../simulate/index.ts";
+import { findScenario } from "../index.ts";
+import { bugsOf, knownBugs } from "./bugs.ts";
+
+/** A seed that shows a bug, or undefined. The one that did last time is tried first, since one run of Raft takes long. */
+const seedThatShows = (id: string, bug: string, seedsMax: number, known: number): number | undefined => {
+  const scenario = findScenario(id)!;
+  const { rules, parameters = {}, model = {}, violates } = bugsOf(scenario).find(({ name }) => name === bug)!;
+  const prepared = prepare(scenario, parameters, model, { rules, mutant: bug });
+  for (const seed of [known, ...Array.from({ length: seedsMax }, (_, at) => at + 1)]) {
+    const { violations } = runOnce(prepared, { kind: "seed", seed, edits: [] });
+    if (violations.some(({ property }) => violates.includes(property))) return seed;
+  }
+  return undefined;
+};
+
+describe("known bugs of a scenario", () => {
+  it.each([
+    ["a leader that commits entries of earlier terms by counting replicas", "consensus/raft-safety", "figure-8", 37],
+    ["an acceptor that compares with greater or equal", "consensus/paxos", "greater-or-equal", 1],
+    ["a vote that is not stored", "consensus/raft-safety", "volatile-vote", 5],
+  ])("%s is found within 200 runs", (_what, scenario, bug, known) => {
+    expect(seedThatShows(scenario, bug, 200, known)).toBeGreaterThan(0);
+  });
+
+  it("have names that are unique in it, and the lines that they change", () => {
+    const names = knownBugs().map(({ scenario, name }) => `${scenario} ${name}`);
+    expect(new Set(names).size).toBe(names.length);
+    expect(
+      knownBugs().filter(({ changes }) => changes.length === 0),
+      "run `npm run docs:lab`",
+    ).toEqual([]);
+  });
+});

@@ -1,0 +1,86 @@
+import type { Outcome } from "../../check/index.ts";
+import type { SystemModel } from "../../model/index.ts";
+
+type Settings = { readonly [name: string]: string };
+
+/** A problem, and a scenario of three processes that solves it. */
+export interface Problem {
+  readonly name: string;
+  readonly scenario: string;
+  /** For the asynchronous model: the protocol, or the broadcast that it waits for, with a scheduling adversary. */
+  readonly againstAdversary?: string;
+  /** The model to start from, where it isn't reliable links and crash-stop processes. */
+  readonly model?: Partial<SystemModel>;
+  /** The settings with which f processes may stay down, if the scenario has no parameter `f`. */
+  readonly settings?: (f: number) => Settings;
+}
+
+/** From the most demanding problem to the least. */
+export const problems: readonly Problem[] = [
+  {
+    name: "atomic commit, two-phase",
+    scenario: "commit/two-phase",
+    model: { nodes: "crash-recovery" },
+    settings: (f) => ({ nonBlocking: String(f > 0) }),
+  },
+  { name: "atomic commit, non-blocking", scenario: "commit/total-order", againstAdversary: "models/reduction" },
+  { name: "consensus", scenario: "consensus/paxos", againstAdversary: "consensus/flp" },
+  { name: "total-order broadcast", scenario: "broadcast/total-order-consensus", againstAdversary: "models/reduction" },
+  { name: "linearizable register", scenario: "registers/abd" },
+  { name: "causal broadcast", scenario: "broadcast/causal-waiting" },
+  { name: "FIFO broadcast", scenario: "broadcast/fifo" },
+  { name: "eventual consistency", scenario: "convergence/counter" },
+];
+
+/** One search: a problem in one model. */
+export interface ModelStep {
+  readonly problem: Problem;
+  /** What this step adds to the model before it. */
+  readonly kind: "crashes" | "asynchrony" | "forgery";
+  /** Processes that may stay down, of three. */
+  readonly f: number;
+  readonly scenario: string;
+  readonly model: SystemModel;
+  readonly set: Settings;
+}
+
+/** A step with its result. */
+export interface SearchedStep extends ModelStep {
+  readonly verdict: Outcome;
+}
+
+/** Steps of one problem: two numbers of crashes, asynchrony, forgery. */
+export const stepsMax = 4;
+
+const stepOf = (problem: Problem, kind: ModelStep["kind"], f: number): ModelStep => {
+  const model: SystemModel = {
+    network: kind === "forgery" ? "arbitrary" : "reliable",
+    nodes: "crash-stop",
+    timing: kind === "crashes" ? "eventually-synchronous" : "asynchronous",
+    ...problem.model,
+  };
+  const step = { problem, kind, f, model };
+  // The adversary may crash one process.
+  if (kind === "asynchrony" && f === 1 && problem.againstAdversary !== undefined)
+    return { ...step, scenario: problem.againstAdversary, set: {} };
+  return { ...step, scenario: problem.scenario, set: problem.settings?.(f) ?? { f: String(f) } };
+};
+
+/** The weakest model in which a problem was solved. Undefined while a verdict is unknown: a weaker one might do. */
+export const weakestOf = <S extends SearchedStep>(steps: readonly S[]): S | undefined =>
+  steps.some(({ verdict }) => verdict === "unknown") ? undefined : steps.findLast(({ verdict }) => verdict === "holds");
+
+/**
+ * What to search next, or undefined at the end. First the most crashes that the protocol tolerates under partial
+ * synchrony, then no bound on delays. If neither breaks it, the network forges messages.
+ */
+export const nextStep = (problem: Problem, steps: readonly SearchedStep[]): ModelStep | undefined => {
+  const [first] = steps;
+  if (first === undefined) return stepOf(problem, "crashes", 1);
+  if (steps.length === 1 && first.verdict !== "unknown")
+    return stepOf(problem, "crashes", first.verdict === "holds" ? 2 : 0);
+  const weakest = weakestOf(steps);
+  if (weakest === undefined || steps.length >= stepsMax) return undefined;
+  if (steps.length === 2) return stepOf(problem, "asynchrony", weakest.f);
+  return steps.every(({ verdict }) => verdict === "holds") ? stepOf(problem, "forgery", weakest.f) : undefined;
+};

@@ -1,0 +1,99 @@
+import { assert } from "../assert.ts";
+import type { LogIO, RecordIO } from "../contract/module.ts";
+import { type Append, entryAt, type LogImage, logImage, moduleImage } from "./disk-image.ts";
+import type { Instance } from "./instance.ts";
+import type { NodeMachine } from "./node-machine.ts";
+
+// Classes, because V8 gives each object with its own getter a separate hidden class. Hidden classes keep everything
+// they refer to alive until a full collection, and a search creates a node for each new step.
+
+/** A record of one instance on disk. */
+class DiskRecord implements RecordIO<unknown> {
+  readonly #machine: NodeMachine;
+  readonly #instance: Instance;
+  readonly #name: string;
+  readonly #initial: unknown;
+
+  constructor(machine: NodeMachine, instance: Instance, name: string, initial: unknown) {
+    this.#machine = machine;
+    this.#instance = instance;
+    this.#name = name;
+    this.#initial = initial;
+  }
+
+  get value(): unknown {
+    const records = this.#machine.disk.get(this.#instance.path)?.records;
+    return records?.has(this.#name) ? records.get(this.#name) : this.#initial;
+  }
+
+  set(value: unknown): void {
+    this.#machine.write(this.#instance, { kind: "set", path: this.#instance.path, name: this.#name, value });
+  }
+}
+
+/** A log of one instance on disk. */
+class DiskLog implements LogIO<unknown> {
+  readonly #machine: NodeMachine;
+  readonly #instance: Instance;
+  readonly #name: string;
+  #kept: LogImage | null = null;
+
+  constructor(machine: NodeMachine, instance: Instance, name: string) {
+    this.#machine = machine;
+    this.#instance = instance;
+    this.#name = name;
+  }
+
+  /**
+   * An image stays the same object as long as its instance lives. Only dropped members lose theirs.
+   * A method: in Node 20 each use of a private getter is a call into the runtime.
+   */
+  #image(): LogImage {
+    this.#kept ??= logImage(moduleImage(this.#machine.disk, this.#instance.path), this.#name);
+    return this.#kept;
+  }
+
+  get first(): number {
+    return this.#image().first;
+  }
+
+  get end(): number {
+    const { first, entries } = this.#image();
+    return first + entries.length;
+  }
+
+  at(index: number): unknown {
+    const { first, entries } = this.#image();
+    if (index < first || index >= first + entries.length) this.#refuse(index);
+    return entryAt(this.#image(), index);
+  }
+
+  append(value: unknown): void {
+    const write: Append = { kind: "append", path: this.#instance.path, name: this.#name, value };
+    this.#machine.append(this.#instance, this.#image(), write);
+  }
+
+  cutFrom(index: number): void {
+    this.#machine.write(this.#instance, { kind: "cut-from", path: this.#instance.path, name: this.#name, index });
+  }
+
+  cutBefore(index: number): void {
+    this.#machine.write(this.#instance, { kind: "cut-before", path: this.#instance.path, name: this.#name, index });
+  }
+
+  #refuse(index: number): void {
+    assert(false, `${this.#instance.path}.${this.#name}[${index}] is outside ${this.first} … ${this.end - 1}`);
+  }
+}
+
+/** The declared records and logs of an instance, by name. */
+export const makeDisk = (machine: NodeMachine, instance: Instance): object => {
+  const declared = instance.module.disk;
+  if (declared === undefined) return {};
+  return Object.fromEntries(
+    Object.entries(declared).map(([name, initial]) => [
+      name,
+      initial === "log" ? new DiskLog(machine, instance, name) : new DiskRecord(machine, instance, name, initial),
+    ]),
+  );
+};

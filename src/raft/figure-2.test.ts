@@ -1,5 +1,0 @@
-import { mutantsAreFound } from "../../test/conformance/mutants.ts";
-import { figure2Mutants } from "./figure-2.known-bugs.ts";
-import { figure2Scenario } from "./scenarios/figure-2.ts";
-
-mutantsAreFound(figure2Mutants, [figure2Scenario]);

@@ -1,0 +1,180 @@
+import { assert } from "../../model/index.ts";
+import {
+  type CommandEnd,
+  type CommandRun,
+  commandsOf,
+  type End,
+  type Entry,
+  isKnownEntry,
+  type MemberAddress,
+  type RunEnd,
+} from "../entry.ts";
+import type { CommandFailure } from "../outcome.ts";
+import { plainBytes } from "../plain-bytes.ts";
+import { isHashedAt } from "../replica/hash-reports.ts";
+import {
+  admit,
+  type ClientSession,
+  enterSession,
+  expireSessions,
+  openSession,
+  silentSessions,
+} from "../sessions/client-sessions.ts";
+import { charge, defer } from "../sessions/throttle.ts";
+import { hashOf, type Turn } from "../state-machine.ts";
+import { type Epoch, idOffsetMin, isPending, withEpoch } from "../timeline.ts";
+import { heldPosition, wakeQueries } from "./answers.ts";
+import type { Host, HostIO, Settings } from "./host-options.ts";
+import { machineFailed, turnOf } from "./turn.ts";
+import { commandWorkMax, isAnswerTooLarge, newMeter } from "./work.ts";
+
+type Execute = Entry & { readonly kind: "execute" };
+
+const isKeepAlive = (machine: Settings["machine"], io: HostIO, command: unknown): boolean => {
+  const end = turnOf(machine, io, () => machine.isKeepAlive?.(command) === true);
+  return end.kind === "answer" && end.answer;
+};
+
+/** Applies one command. The session is null where it is not known and the command is applied all the same. */
+const applyCommand = (
+  s: Host,
+  io: HostIO,
+  { machine, limits, rules }: Settings,
+  session: ClientSession<unknown> | null,
+  sequence: number,
+  command: unknown,
+  at: Turn,
+): CommandEnd<unknown> => {
+  const isMetered = session !== null && at.meter !== undefined;
+  if (isMetered && defer(session, sequence, isKeepAlive(machine, io, command), limits))
+    return { kind: "refused", why: "overloaded" };
+  const applied = turnOf(machine, io, () => machine.apply(s.data, command, at));
+  const work = at.meter?.spent || plainBytes(applied);
+  if (isMetered) charge(session, work);
+  // Such an answer would reach neither the client nor, in a snapshot, another replica.
+  const end = isAnswerTooLarge(applied, work) ? machineFailed : applied;
+  if (session !== null && rules.remembers()) session.ends.set(sequence, end);
+  return end;
+};
+
+/** A state machine may keep its turn, so entries from before the first epoch replay without the newer fields. */
+const turnAt = ({ timeMs, timeline }: Host, index: number, place: number, setting: number | undefined): Turn =>
+  timeline === null
+    ? { index, place, timeMs, setting }
+    : { index, place, timeMs, setting, idOffset: timeline.idOffset, meter: newMeter(commandWorkMax) };
+
+const allRefused = ({ count }: CommandRun, why: CommandFailure): RunEnd<unknown> => ({
+  ends: new Array<CommandEnd<unknown>>(count).fill({ kind: "refused", why }),
+  again: [],
+});
+
+/** Applies the commands of a run, of which the first is the one at `place` of its entry. */
+const applyRun = (
+  s: Host,
+  io: HostIO,
+  settings: Settings,
+  index: number,
+  place: number,
+  run: CommandRun,
+  { setting }: Execute,
+  nowMs: number,
+): RunEnd<unknown> => {
+  const { machine, limits, rules } = settings;
+  const session = enterSession(s.sessions, run, nowMs);
+  if (session === null && !rules.appliesUnknown()) return allRefused(run, "session expired");
+  const commands = commandsOf<unknown>(run, machine.keepsNoBytes === true);
+  if (commands === null) return allRefused(run, "malformed");
+  const ends: CommandEnd<unknown>[] = [];
+  const again: number[] = [];
+  for (let at = 0; at < commands.length; at++) {
+    const sequence = run.first + at;
+    const admission = session === null ? null : admit(session, sequence, limits);
+    if (admission?.kind === "again") {
+      again.push(at);
+      ends.push(admission.end);
+    } else if (admission?.kind === "refused") ends.push(admission);
+    else {
+      const command = rules.resolve(commands[at], () => io.clock("monotonic"));
+      const turn = turnAt(s, index, place + at, setting);
+      ends.push(applyCommand(s, io, settings, session, sequence, command, turn));
+    }
+  }
+  return { ends, again };
+};
+
+const applyRuns = (
+  s: Host,
+  io: HostIO,
+  settings: Settings,
+  index: number,
+  entry: Execute,
+  nowMs: number,
+): RunEnd<unknown>[] => {
+  let place = 0;
+  return entry.runs.map((run) => {
+    const end = applyRun(s, io, settings, index, place, run, entry, nowMs);
+    place += run.count;
+    return end;
+  });
+};
+
+const setAddress = (addresses: Map<number, MemberAddress>, member: number, address: MemberAddress | null): void => {
+  if (address === null) addresses.delete(member);
+  else addresses.set(member, address);
+};
+
+const applyOpen = ({ sessions, timeline }: Host, { limits }: Settings, index: number, nowMs: number): End<unknown> => {
+  let session = (timeline?.idOffset ?? 0) + index;
+  while (sessions.has(session)) session++;
+  return openSession(sessions, session, nowMs, limits)
+    ? { kind: "opened", session }
+    : { kind: "refused", why: "too many sessions", silent: silentSessions(sessions, nowMs, limits) };
+};
+
+const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
+  if (isPending(epoch.restore, s.timeline)) {
+    // A session with a random id still belongs to its client. One with a counted id may have two by now.
+    for (const session of s.sessions.keys()) if (session < idOffsetMin) s.sessions.delete(session);
+    machine.afterRestore?.(s.data, epoch.restore!.floor);
+  }
+  s.timeline = withEpoch(s.timeline, epoch);
+};
+
+const endOf = (s: Host, io: HostIO, settings: Settings, index: number, entry: Entry, nowMs: number): End<unknown> => {
+  if (entry.kind === "execute") return { kind: "executed", runs: applyRuns(s, io, settings, index, entry, nowMs) };
+  if (entry.kind === "open") return applyOpen(s, settings, index, nowMs);
+  assert(isKnownEntry(entry), `entry ${index} is of a newer release: start this replica with the newest release`);
+  if (entry.kind === "epoch") applyEpoch(s, settings, entry);
+  if (entry.kind === "close") s.sessions.delete(entry.session);
+  if (entry.kind === "enable") settings.machine.enable?.(s.data, entry.feature);
+  if (entry.kind === "address") setAddress(s.addresses, entry.member, entry.address);
+  return { kind: "done" };
+};
+
+/** Marks rare outcomes of runs. */
+const markRuns = (io: HostIO, runs: readonly RunEnd<unknown>[]): void => {
+  for (const { ends, again } of runs) {
+    if (again.length > 0) io.mark("a command comes again");
+    const [first] = ends;
+    // A run is refused as a whole or not at all.
+    if (first?.kind === "refused" && first.why === "session expired") io.mark("a command of an expired session");
+  }
+};
+
+/** Applies the next entry of the log. */
+export const apply = (s: Host, io: HostIO, settings: Settings, index: number, entry: Entry): void => {
+  const { machine, limits, hashEvery, rules } = settings;
+  s.index = index;
+  s.timeMs = Math.max(s.timeMs, entry.timeMs);
+  const nowMs = rules.sessionTime(s.timeMs, () => io.clock("monotonic"));
+  if (expireSessions(s.sessions, nowMs, limits) > 0) io.mark("a session expires");
+  const position = heldPosition(s, settings);
+  machine.passTime?.(s.data, s.timeMs);
+  const end = endOf(s, io, settings, index, entry, nowMs);
+  if (end.kind === "executed") markRuns(io, end.runs);
+  io.up.applied(index, entry, end);
+  wakeQueries(s, io, settings, position);
+  if (entry.kind === "address") io.up.addresses(new Map(s.addresses));
+  if (machine.dueMs !== undefined) io.up.due(machine.dueMs(s.data));
+  if (isHashedAt(index, hashEvery)) io.up.hashed(index, hashOf(machine, s.data));
+};

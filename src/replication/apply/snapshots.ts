@@ -1,0 +1,66 @@
+import { heldPosition, wakeQueries } from "./answers.ts";
+import type { Host, HostIO, Settings } from "./host-options.ts";
+import {
+  addChunk,
+  beginRestore,
+  type Incoming,
+  nextChunk,
+  type SnapshotChunk,
+  takeSnapshot,
+} from "./service-snapshot.ts";
+
+/** Begins a snapshot of the state as it is now. */
+export const beginSnapshot = (s: Host, { rules, slicing }: Settings): void => {
+  s.taking = takeSnapshot({ ...s, sessions: rules.kept(s.sessions) }, s.index, slicing);
+};
+
+/** Makes the next slice of the snapshot. */
+export const sliceSnapshot = (s: Host, io: HostIO, { machine, slicing }: Settings): void => {
+  const { taking } = s;
+  if (taking === null) return;
+  const { index, number } = taking;
+  const { chunk, isLast } = nextChunk(taking, slicing, machine);
+  if (isLast) s.taking = null;
+  io.up.sliced(index, number, chunk, isLast);
+};
+
+/** A snapshot is complete: it takes the place of the state. */
+const takeOver = (
+  s: Host,
+  io: HostIO,
+  { machine }: Settings,
+  index: number,
+  { data, sessions, addresses, timeMs, timeline }: Incoming<unknown, unknown>,
+): void => {
+  s.data = data;
+  s.sessions = sessions;
+  s.addresses = addresses;
+  s.timeMs = timeMs;
+  s.timeline = timeline;
+  s.index = index;
+  s.lastHash = null;
+  s.incoming = null;
+  io.mark("a restored snapshot");
+  io.up.restored(index, timeMs);
+  if (machine.dueMs !== undefined) io.up.due(machine.dueMs(data));
+  io.up.addresses(new Map(addresses));
+};
+
+/** Takes a chunk of a snapshot to restore. */
+export const restoreChunk = (
+  s: Host,
+  io: HostIO,
+  settings: Settings,
+  index: number,
+  chunk: SnapshotChunk,
+  isLast: boolean,
+): void => {
+  const { machine, slicing, rules } = settings;
+  s.taking = null;
+  if (chunk.kind === "service") s.incoming = beginRestore(chunk, machine, rules.restoredInto(machine.init(), s.data));
+  else addChunk(s.incoming!, chunk, slicing);
+  if (!isLast) return;
+  const position = heldPosition(s, settings);
+  takeOver(s, io, settings, index, s.incoming!);
+  wakeQueries(s, io, settings, position);
+};

@@ -1,0 +1,151 @@
+import type { NodeId } from "../../model/index.ts";
+import type { CommandEnd } from "../entry.ts";
+import type { CommandFailure, QueryFailure } from "../outcome.ts";
+import type { LeaderHint, Refused, ServiceMessage, ToClient } from "../service-messages.ts";
+import { renewed } from "../sessions/renewed-map.ts";
+import type { Client, ClientIO, Settings } from "./client-options.ts";
+import { callOf, forgetSession } from "./client-state.ts";
+import { endCommand, failCommand } from "./commands.ts";
+import { ask, onHeld, takePart, takeResult } from "./queries.ts";
+import { onOpened } from "./session.ts";
+import { follow, retarget } from "./target.ts";
+
+/** The replicas no longer know the session of a command: it moves to a new one if it was certainly not applied. */
+const leaveSession = (s: Client, io: ClientIO, { rules }: Settings, call: number, why: CommandFailure): void => {
+  const command = s.commands.get(call)!;
+  forgetSession(s, command.session!);
+  if (!rules.mayMove(command.copiesAtLarge)) return failCommand(s, io, call, why, "maybe");
+  io.mark("a command moves to a new session");
+  command.session = null;
+  s.unsent.push(call);
+};
+
+/** One copy of a command was refused. Others may still take effect. */
+const onCommandRefused = (
+  s: Client,
+  io: ClientIO,
+  settings: Settings,
+  from: NodeId,
+  call: number,
+  why: Refused<CommandFailure>,
+  hint: LeaderHint,
+): void => {
+  const command = s.commands.get(call)!;
+  command.copiesAtLarge--;
+  if (why === "not leader") return follow(s, io, settings, from, hint);
+  if (why === "overloaded" || why === "too many commands") {
+    command.why = why;
+    return;
+  }
+  if (why === "disk full") {
+    // Space may be missing for long: the command fails now, unless another copy may have got through.
+    command.why = why;
+    if (settings.rules.isCertain(command.copiesAtLarge)) failCommand(s, io, call, why, "no");
+    return;
+  }
+  if (why === "answer forgotten") return failCommand(s, io, call, why, "yes");
+  if (why === "malformed") return failCommand(s, io, call, why, command.copiesAtLarge === 0 ? "no" : "maybe");
+  leaveSession(s, io, settings, call, why);
+};
+
+const onCommandEnd = (
+  s: Client,
+  io: ClientIO,
+  settings: Settings,
+  from: NodeId,
+  call: number | undefined,
+  end: CommandEnd<unknown>,
+): void => {
+  if (call === undefined) return io.note("an answer that nobody waits for");
+  if (end.kind === "answer") endCommand(s, io, call, { kind: "answer", answer: end.answer });
+  else if (end.kind === "refused") onCommandRefused(s, io, settings, from, call, end.why, { leader: null });
+  else failCommand(s, io, call, "machine failed", "maybe");
+};
+
+const onQueryRefused = (
+  s: Client,
+  io: ClientIO,
+  settings: Settings,
+  from: NodeId,
+  call: number,
+  why: Refused<QueryFailure>,
+  hint: LeaderHint,
+): void => {
+  const asked = s.queries.get(call);
+  if (asked === undefined) return;
+  if (why === "not leader" && from !== s.target) return ask(s, asked, s.target);
+  if (why === "not leader") return follow(s, io, settings, from, hint);
+  if (why === "overloaded") asked.why = why;
+  else {
+    s.queries.delete(call);
+    io.up.result(call, { kind: "failed", why });
+  }
+};
+
+type Reply<Kind> = ToClient<unknown, unknown> & { readonly kind: Kind };
+
+const onOpenRefused = (
+  s: Client,
+  io: ClientIO,
+  settings: Settings,
+  from: NodeId,
+  message: Reply<"open refused">,
+): void => {
+  if (message.token !== s.opening) return;
+  if (message.why === "not leader") return follow(s, io, settings, from, message);
+  s.heard = false;
+  for (const command of s.commands.values()) if (command.session === null) command.why = message.why;
+};
+
+const onRedirect = (s: Client, io: ClientIO, settings: Settings, from: NodeId, message: Reply<"redirect">): void => {
+  // It refused for want of a leader, and is the leader now.
+  if (from === message.leader && from === s.target) return retarget(s, io, settings, from);
+  if (from === s.target) s.forwarding = null;
+  follow(s, io, settings, from, message);
+};
+
+/** Notes that a server is alive. */
+const hear = (s: Client, io: ClientIO, settings: Settings, from: NodeId): void => {
+  s.silentSince.delete(from);
+  // The leader can be reached again without a follower that forwards.
+  if (s.forwarding?.leader === from) retarget(s, io, settings, from);
+  if (from !== s.target) return;
+  s.heard = true;
+  s.heardAt = s.ticks;
+};
+
+/** A message of a server. */
+export const receive = (
+  s: Client,
+  io: ClientIO,
+  settings: Settings,
+  from: NodeId,
+  message: ServiceMessage<unknown, unknown, unknown>,
+): void => {
+  hear(s, io, settings, from);
+  if (message.kind === "executed") {
+    const { session, first, ends } = message;
+    for (let at = 0; at < ends.length; at++)
+      onCommandEnd(s, io, settings, from, callOf(s, session, first + at), ends[at]!);
+    s.commands = renewed(s.commands, ends.length);
+    s.calls = renewed(s.calls, ends.length);
+  } else if (message.kind === "results") {
+    const { index, ids, results } = message;
+    for (let at = 0; at < ids.length; at++) takeResult(s, io, ids[at]!, results[at], index);
+    s.queries = renewed(s.queries, 2 * ids.length);
+  } else if (message.kind === "part") takePart(s, io, settings, from, message);
+  else if (message.kind === "held") onHeld(s, settings, from, message.ids, message.holdMs);
+  else if (message.kind === "commands refused") {
+    const { session, first, count, why } = message;
+    for (let sequence = first; sequence < first + count; sequence++) {
+      const call = callOf(s, session, sequence);
+      if (call !== undefined) onCommandRefused(s, io, settings, from, call, why, message);
+    }
+  } else if (message.kind === "queries refused") {
+    const { ids, why } = message;
+    for (const id of ids) onQueryRefused(s, io, settings, from, id, why, message);
+  } else if (message.kind === "opened") onOpened(s, io, message);
+  else if (message.kind === "open refused") onOpenRefused(s, io, settings, from, message);
+  else if (message.kind === "redirect") onRedirect(s, io, settings, from, message);
+  else io.note("not for a client");
+};

@@ -1,0 +1,27 @@
+import { expect, it } from "vitest";
+import { manualHost } from "../../../test/support/manual-host.ts";
+import { bareSessions } from "../../consensus/raft/verification/scenarios/bare-sessions.ts";
+import { network, stack } from "../../model/index.ts";
+import type { ToReplica } from "../service-messages.ts";
+import { serviceClient } from "./service-client.ts";
+
+it("a client takes the first session that is opened for it, however late, and closes the others", () => {
+  const client = serviceClient({ servers: [1], timeoutMs: 10_000, retryMs: 200 });
+  const host = manualHost(stack(client, { servers: stack(bareSessions(), { links: network("clients") }) }));
+  const sentBy = (act: () => void): readonly ToReplica<unknown>[] => {
+    host.messages.length = 0;
+    act();
+    host.machine.settle();
+    return host.messages.map(({ body }) => body as ToReplica<unknown>);
+  };
+  const tick = () => host.machine.fire(host.machine.at("")!.timers.get("tick")!);
+  const opened = (token: number, session: number) => () =>
+    void host.deliver("clients", 1, { kind: "opened", token, session, commandsMax: 8 });
+  host.machine.boot();
+  expect(sentBy(() => host.machine.request("execute", [1, "slow"]))).toEqual([{ kind: "open", token: 1 }]);
+  // A replica with a slow disk answers after the client has asked again.
+  tick();
+  expect(sentBy(tick)).toEqual([{ kind: "open", token: 2 }]);
+  expect(sentBy(opened(1, 70))).toMatchObject([{ kind: "execute", run: { session: 70, count: 1 } }]);
+  expect(sentBy(opened(2, 71))).toEqual([{ kind: "close", session: 71 }]);
+});

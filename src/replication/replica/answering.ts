@@ -1,0 +1,149 @@
+import { assert } from "../../model/index.ts";
+import type { Answered } from "../apply/host-options.ts";
+import { sliceWork } from "../apply/work.ts";
+import {
+  type Asked,
+  addAsked,
+  addDue,
+  addOpen,
+  makeReady,
+  nextTask,
+  removeClient,
+  removeOpen,
+} from "./query-schedule.ts";
+import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
+import { repliesTo } from "./replica-state.ts";
+import { refuseQueries } from "./replies.ts";
+
+/** After this much work on queries, the replica attends to its peers, timers and commands. */
+const stepWorkMax = 1_048_576;
+
+/** Gives the state machine its next task, if it has none and the step has time left. */
+const serve = (s: Replica, io: ReplicaIO): void => {
+  const { schedule } = s;
+  if (schedule.running !== null || schedule.work >= stepWorkMax) return;
+  const task = nextTask(schedule);
+  schedule.running = task;
+  if (task === null) return;
+  if (typeof task === "number") return io.machine.more(task);
+  io.machine.query(s.lastId + 1, task.queries, sliceWork);
+  s.lastId += task.ids.length;
+};
+
+const endTask = (s: Replica, io: ReplicaIO, work: number): void => {
+  s.schedule.running = null;
+  s.schedule.work += work;
+  if (s.schedule.work >= stepWorkMax) io.timers.serve.set(0);
+  else serve(s, io);
+};
+
+/** Other input had its turn, so answering goes on. */
+export const resumeAnswering = (s: Replica, io: ReplicaIO): void => {
+  s.schedule.work = 0;
+  serve(s, io);
+};
+
+/** No input is waiting, so the work so far has delayed nothing. Once the timer is set, only the timer resumes. */
+export const settleWork = ({ schedule }: Replica): void => {
+  if (schedule.work < stepWorkMax) schedule.work = 0;
+};
+
+/** Lets the state machine answer queries, as soon as their client has its turn. */
+export const ask = (s: Replica, io: ReplicaIO, asked: Asked<unknown>): void => {
+  addAsked(s.schedule, asked, "back");
+  serve(s, io);
+};
+
+/** These open queries can go on. */
+export const onDue = (s: Replica, io: ReplicaIO, numbers: readonly number[]): void => {
+  for (const number of numbers) addDue(s.schedule, number);
+  serve(s, io);
+};
+
+const drop = (s: Replica, io: ReplicaIO, number: number): void => {
+  removeOpen(s.schedule, number);
+  io.timers.part.cancel(number);
+  io.machine.drop(number);
+};
+
+const queriesPerHold = 1_000;
+/** Keeps a hold well below the default timeout of clients. */
+const holdsMax = 4;
+
+/** Each hold ends with a reply and a new poll, so a client with thousands of watches or waiters is held for longer. */
+const holdMsOf = ({ schedule }: Replica, { holdMs }: Settings, client: number): number =>
+  holdMs * Math.min(holdsMax, 1 + Math.floor((schedule.readers.get(client)?.size ?? 0) / queriesPerHold));
+
+/** The answers to the first queries of a task, or their first parts. */
+export const onAnswered = (
+  s: Replica,
+  io: ReplicaIO,
+  settings: Settings,
+  first: number,
+  index: number,
+  answers: readonly Answered<unknown>[],
+  work = 0,
+): void => {
+  const { schedule } = s;
+  const asked = schedule.running;
+  assert(asked !== null && typeof asked !== "number", "the state machine answers what it was asked");
+  const { client, ids, queries } = asked;
+  for (const message of repliesTo(asked, index, answers)) io.up.reply(client, message);
+  const holdMs = holdMsOf(s, settings, client);
+  const held: number[] = [];
+  answers.forEach((answer, at) => {
+    const isHeld = answer.kind === "held";
+    if (!isHeld && (answer.kind !== "answer" || answer.isLast)) return;
+    const id = ids[at]!;
+    // A retry replaces the earlier copy, or the client would get the parts of two states in turn.
+    const earlier = schedule.readers.get(client)?.numbers.get(id);
+    if (earlier !== undefined) drop(s, io, earlier);
+    addOpen(schedule, first + at, { client, id, parts: isHeld ? 0 : 1 });
+    io.timers.part.set(isHeld ? holdMs : 0, first + at);
+    if (isHeld) held.push(id);
+  });
+  if (held.length > 0) io.up.reply(client, { kind: "held", ids: held, holdMs });
+  addAsked(schedule, { client, ids: ids.slice(answers.length), queries: queries.slice(answers.length) }, "front");
+  endTask(s, io, work);
+};
+
+const sendPart = (s: Replica, io: ReplicaIO, number: number, index: number, answer: Answered<unknown>): void => {
+  const { client, id, parts } = removeOpen(s.schedule, number);
+  if (parts === 0) io.timers.part.cancel(number);
+  assert(answer.kind !== "held", "a query is held only once");
+  if (answer.kind !== "answer") return refuseQueries(s, io, client, [id], answer.kind, null);
+  const { result, isLast } = answer;
+  if (parts === 0 && isLast) return io.up.reply(client, { kind: "results", index, ids: [id], results: [result] });
+  if (!isLast) {
+    addOpen(s.schedule, number, { client, id, parts: parts + 1 });
+    io.timers.part.set(0, number);
+  }
+  io.up.reply(client, { kind: "part", id, index, number: parts, result, isLast });
+};
+
+/** The next part of an answer, or the answer to a held query. */
+export const onPart = (
+  s: Replica,
+  io: ReplicaIO,
+  number: number,
+  index: number,
+  answer: Answered<unknown>,
+  work = 0,
+): void => {
+  if (s.schedule.open.has(number)) sendPart(s, io, number, index, answer);
+  endTask(s, io, work);
+};
+
+/** Back-pressure: while a client reads more slowly than it is answered, its queries wait. */
+export const onPace = (s: Replica, io: ReplicaIO, client: number, keepsUp: boolean): void => {
+  if (!keepsUp) return void s.schedule.slowClients.add(client);
+  s.schedule.slowClients.delete(client);
+  makeReady(s.schedule, client);
+  serve(s, io);
+};
+
+/** Stops answering a client that left. */
+export const dropAnswers = (s: Replica, io: ReplicaIO, client: number): void => {
+  for (const number of s.schedule.readers.get(client)?.numbers.values() ?? []) drop(s, io, number);
+  removeClient(s.schedule, client);
+};

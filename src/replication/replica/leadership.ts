@@ -1,0 +1,56 @@
+import type { Role, Term } from "../../consensus/raft/index.ts";
+import type { NodeId } from "../../model/index.ts";
+import { beginEpoch, forwardRestore } from "./epochs.ts";
+import { takeForwarded } from "./forwarding.ts";
+import { endTransfers, refuseUnapplied } from "./operations.ts";
+import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
+import { clientsOf } from "./replica-state.ts";
+import { redirect } from "./replies.ts";
+import { startCounting } from "./service-time.ts";
+
+/** This replica no longer leads: clients that wait here turn to the next leader. */
+const releaseClients = (s: Replica, io: ReplicaIO): void => {
+  const clients = new Set([...s.proposed.values(), ...s.waiting.values()].flatMap(clientsOf));
+  s.proposed.clear();
+  s.waiting.clear();
+  s.closing.clear();
+  s.commands = s.sent.reduce((sum, { run }) => sum + run.count, 0);
+  redirect(s, io, clients);
+  refuseUnapplied(s, io);
+  io.timers.count.cancel();
+};
+
+/** There is a new leader: clients that asked before need not wait until they retry. */
+const notifySeekers = (s: Replica, io: ReplicaIO): void => {
+  const { seeking, forwarding } = s;
+  const clients = new Set([...seeking, ...forwarding.clients]);
+  seeking.clear();
+  forwarding.clients.clear();
+  takeForwarded(forwarding);
+  redirect(s, io, clients);
+};
+
+/** The log has another leader, or none. */
+export const onLeadership = (
+  s: Replica,
+  io: ReplicaIO,
+  settings: Settings,
+  role: Role,
+  term: Term,
+  leader: NodeId | null,
+): void => {
+  if (term !== s.term) s.epochRequest = 0;
+  const led = s.role === "leader";
+  const isNew = leader !== null && leader !== s.leader;
+  s.role = role;
+  s.term = term;
+  s.leader = leader;
+  if (leader !== null && leader !== io.self) endTransfers(s, io);
+  if (led && role !== "leader") releaseClients(s, io);
+  if (isNew) notifySeekers(s, io);
+  forwardRestore(s, io);
+  if (led || role !== "leader") return;
+  s.handsOver = s.isFull && io.log.diskSpace !== undefined;
+  startCounting(s, io, settings);
+  beginEpoch(s, io, settings);
+};

@@ -1,0 +1,62 @@
+import { coordinationFeature } from "../entry.ts";
+import { isPending, type Restore } from "../timeline.ts";
+import { canRestore, takeRestore } from "./epochs.ts";
+import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
+import type { OperationRefusal, OperatorAction } from "./replica-port.ts";
+import { everyMemberKnows } from "./replica-state.ts";
+
+const enable = (s: Replica, io: ReplicaIO, request: number, feature: string): void => {
+  // Announcements are forgotten at a restart, but a release that knows epochs knows coordination too.
+  const isImplied = feature === coordinationFeature && s.timeline !== null;
+  if (!isImplied && !everyMemberKnows(s, io.self, feature)) return endOperation(s, io, request, "unsupported");
+  io.log.propose(request, { kind: "enable", timeMs: s.timeMs, feature });
+};
+
+const declareRestore = (s: Replica, io: ReplicaIO, settings: Settings, request: number, restore: Restore): void => {
+  if (!canRestore(s, settings)) return endOperation(s, io, request, "unsupported");
+  takeRestore(s, io, settings, restore);
+  endRestores(s, io);
+};
+
+/** A restore is done once it is committed, under any leader. */
+export const endRestores = (s: Replica, io: ReplicaIO): void => {
+  if (isPending(s.restore, s.timeline)) return;
+  for (const [request, { kind }] of s.operating) if (kind === "restore") endOperation(s, io, request, null);
+};
+
+/** Asks the log for what an operator wants. */
+export const operate = (s: Replica, io: ReplicaIO, settings: Settings, id: number, operation: OperatorAction): void => {
+  const request = ++s.lastId;
+  s.operating.set(request, { id, kind: operation.kind });
+  if (operation.kind === "transfer") io.log.transferLeadership(request, operation.to);
+  else if (operation.kind === "change members") io.log.changeMembers(request, operation.change);
+  else if (operation.kind === "enable") enable(s, io, request, operation.feature);
+  else if (operation.kind === "restore") declareRestore(s, io, settings, request, operation.restore);
+  else {
+    const { member, address } = operation;
+    io.log.propose(request, { kind: "address", timeMs: s.timeMs, member, address });
+  }
+};
+
+/** An operation has its end. */
+export const endOperation = (s: Replica, io: ReplicaIO, request: number, refusal: OperationRefusal | null): void => {
+  const operation = s.operating.get(request);
+  if (operation === undefined) return;
+  s.operating.delete(request);
+  io.up.operated(operation.id, refusal, s.leader);
+};
+
+/** A transfer is done when another replica leads. */
+export const endTransfers = (s: Replica, io: ReplicaIO): void => {
+  for (const [request, { kind }] of s.operating) if (kind === "transfer") endOperation(s, io, request, null);
+};
+
+/** An operation with an entry is done once that is applied. Until it is committed, it can be lost with its leader. */
+export const endApplied = (s: Replica, io: ReplicaIO, applied: number): void => {
+  for (const [request, { index }] of s.operating) if (index === applied) endOperation(s, io, request, null);
+};
+
+/** The leader steps down. Operations with an entry are idempotent, so the client repeats them at the next one. */
+export const refuseUnapplied = (s: Replica, io: ReplicaIO): void => {
+  for (const [request, { index }] of s.operating) if (index !== undefined) endOperation(s, io, request, "not leader");
+};

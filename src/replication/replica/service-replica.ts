@@ -1,0 +1,140 @@
+import type { Refusal } from "../../consensus/raft/index.ts";
+import type { Module } from "../../model/index.ts";
+import { onAnswered, onDue, onPace, onPart, resumeAnswering, settleWork } from "./answering.ts";
+import { onAppended, onApplied, onCommitted, proposeCommands, refuseWaiting } from "./commands.ts";
+import { beginEpoch } from "./epochs.ts";
+import { forwardingLimits, takeForwarded } from "./forwarding.ts";
+import { onLeadership } from "./leadership.ts";
+import { endApplied, endOperation, operate } from "./operations.ts";
+import { onReadReady, readLog } from "./queries.ts";
+import { onForwardMessage, onLeft, receive } from "./receive.ts";
+import {
+  type Replica,
+  type ReplicaIO,
+  type ReplicaOptions,
+  type ReplicaSpec,
+  replicaRules,
+  type Settings,
+} from "./replica-options.ts";
+import { newReplica, takeBatch, tellSpace } from "./replica-state.ts";
+import { redirect, refuseQueries } from "./replies.ts";
+import { countTime } from "./service-time.ts";
+import { countEntry, onRestored, onSliced, onSnapshotChunk, onSnapshotSaved } from "./snapshots.ts";
+import { onHashed, onPeerHash, reportStatus } from "./status.ts";
+
+/** The log refused a request: an operation, a proposal or a read. */
+const onRefused = (s: Replica, io: ReplicaIO, id: number, reason: Refusal, leader: number | null): void => {
+  if (id === s.epochRequest) s.epochRequest = 0;
+  if (id === s.spaceRequest) s.handsOver = false;
+  // It may have been the end of a session that was to make room.
+  else s.closing.clear();
+  if (s.operating.has(id)) return endOperation(s, io, id, reason);
+  const waiting = s.proposed.get(id);
+  const why = reason === "overloaded" ? "overloaded" : "not leader";
+  if (waiting !== undefined) {
+    s.proposed.delete(id);
+    return refuseWaiting(s, io, waiting, why, leader);
+  }
+  for (const { client, ids } of takeBatch(s, id)) refuseQueries(s, io, client, ids, why, leader);
+};
+
+const marks: readonly string[] = ["a batch of commands", "a batch of queries", "a forwarded request", "a snapshot"];
+
+/**
+ * A replica of a service, above a replicated log. The leader puts the commands of clients into the log and answers them
+ * once they are applied; the others send clients to it. A linearizable query waits until the log confirms that the state is
+ * new enough; a serializable one is answered at once. Replicas exchange hashes of their states, so that one that diverges
+ * is noticed. Nothing here is durable: after a crash the log hands everything over again, from its last snapshot on.
+ *
+ * The files in `replica/` have a part each: receive (messages of clients), commands, queries, answering, replies,
+ * leadership, epochs, operations, snapshots, status.
+ *
+ * Source: Ongaro 2014, Consensus: Bridging Theory and Practice, chapter 6.
+ */
+export const serviceReplica = <Command, Answer, Query, Result>(
+  options: ReplicaOptions,
+): Module<ReplicaSpec<Command, Answer, Query, Result>> => {
+  const settings: Settings = {
+    forwarding: forwardingLimits,
+    holdMs: 1_000,
+    ...options,
+    rules: { ...replicaRules, ...options.rules },
+  };
+  const replica: Module<ReplicaSpec<unknown, unknown, unknown, unknown>> = {
+    name: "replica of a service",
+    source: "Ongaro 2014, chapter 6",
+    marks,
+    init: newReplica,
+    settled(s, io) {
+      proposeCommands(s, io, settings);
+      readLog(s, io);
+      settleWork(s);
+    },
+    upon: {
+      request: {
+        receive: (s, io, client, message) => receive(s, io, settings, client, message),
+        left: onLeft,
+        keepsUp: onPace,
+        askStatus: (_s, io) => io.machine.askHash(),
+        takeCommands: (s, io, takes) => tellSpace(s, io.log, takes),
+        learnFeatures: (s, _io, peer, features) => void s.features.set(peer, features),
+        operate: (s, io, id, operation) => operate(s, io, settings, id, operation),
+      },
+      log: {
+        appended(s, _io, id, index, term) {
+          const operation = s.operating.get(id);
+          if (operation === undefined) onAppended(s, id, index, term);
+          else operation.index = index;
+        },
+        refused: onRefused,
+        committed: onCommitted,
+        readReady: onReadReady,
+        leadership: (s, io, role, term, leader) => onLeadership(s, io, settings, role, term, leader),
+        restored: onSnapshotChunk,
+        snapshotSaved: (s, _io, index) => onSnapshotSaved(s, index),
+        membership(s, _io, configuration) {
+          s.configuration = configuration;
+        },
+        membersChanged: (s, io, id) => endOperation(s, io, id, null),
+      },
+      machine: {
+        applied(s, io, index, entry, end) {
+          onApplied(s, io, settings, index, entry, end);
+          endApplied(s, io, index);
+          countEntry(s, io, settings, index, entry);
+        },
+        hashed: onHashed,
+        hashNow: reportStatus,
+        addresses: (_s, io, addresses) => io.up.addresses(addresses),
+        due(s, _io, timeMs) {
+          s.dueMs = timeMs;
+        },
+        answered: (s, io, first, index, answers, work) => onAnswered(s, io, settings, first, index, answers, work),
+        woken: onDue,
+        further: onPart,
+        sliced: onSliced,
+        restored: onRestored,
+      },
+      peers: { deliver: onPeerHash },
+      forwards: {
+        opened: (_s, io, peer) => io.forwards.send(peer, { kind: "ready" }),
+        ended(s, io, peer) {
+          s.forwarding.ready = s.forwarding.ready.filter((other) => other !== peer);
+          redirect(s, io, takeForwarded(s.forwarding, peer));
+        },
+        deliver: (s, io, peer, message) => onForwardMessage(s, io, settings, peer, message),
+      },
+      timer: {
+        count(s, io) {
+          // The last member may have been upgraded since the election.
+          beginEpoch(s, io, settings);
+          countTime(s, io, settings);
+        },
+        slice: (_s, io) => io.machine.slice(),
+        serve: resumeAnswering,
+        part: (s, io, id) => onDue(s, io, [id]),
+      },
+    },
+  };
+  return replica as unknown as Module<ReplicaSpec<Command, Answer, Query, Result>>;
+};

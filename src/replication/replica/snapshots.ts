@@ -1,0 +1,72 @@
+import type { SnapshotChunk } from "../apply/service-snapshot.ts";
+import type { Entry } from "../entry.ts";
+import { endRestores } from "./operations.ts";
+import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
+import { entriesToNext, weightOf } from "./replica-state.ts";
+
+/** An entry was applied: after enough of them the next snapshot begins. */
+export const countEntry = (
+  s: Replica,
+  io: ReplicaIO,
+  { snapshotEvery }: Settings,
+  index: number,
+  entry: Entry,
+): void => {
+  s.weight += weightOf(entry);
+  if (s.takingAt !== null || s.weight - s.snapshotWeight < entriesToNext(s, snapshotEvery)) return;
+  io.mark("a snapshot");
+  // More entries may be applied before the snapshot begins: its first slice says at which index it stands.
+  s.takingAt = index;
+  s.snapshotWeight = s.weight;
+  io.machine.snapshot();
+  io.timers.slice.set(0);
+};
+
+/** A slice of the snapshot goes to the log. */
+export const onSliced = (
+  s: Replica,
+  io: ReplicaIO,
+  index: number,
+  number: number,
+  chunk: SnapshotChunk,
+  isLast: boolean,
+): void => {
+  if (s.takingAt === null) return io.note("the slice of a snapshot that was given up", index);
+  s.takingAt = index;
+  s.chunks = number + 1;
+  io.log.saveSnapshot(index, number, chunk, isLast);
+  if (!isLast) io.timers.slice.set(0);
+};
+
+/** The log hands over a chunk of a snapshot that takes the place of the state. */
+export const onSnapshotChunk = (
+  s: Replica,
+  io: ReplicaIO,
+  index: number,
+  number: number,
+  chunk: SnapshotChunk,
+  isLast: boolean,
+): void => {
+  if (number === 0) s.takingAt = null;
+  if (chunk.kind === "service") s.timeline = chunk.timeline ?? null;
+  s.chunks = number + 1;
+  io.machine.restore(index, number, chunk, isLast);
+};
+
+/** A snapshot is durable. */
+export const onSnapshotSaved = (s: Replica, index: number): void => {
+  s.snapshotAt = Math.max(s.snapshotAt, index);
+  if (s.takingAt === index) s.takingAt = null;
+};
+
+/** The state is that of a snapshot. */
+export const onRestored = (s: Replica, io: ReplicaIO, index: number, timeMs: number): void => {
+  s.applied = index;
+  s.commit = Math.max(s.commit, index);
+  s.snapshotAt = index;
+  s.snapshotWeight = s.weight;
+  s.timeMs = Math.max(s.timeMs, timeMs);
+  s.carriedMs = s.timeMs;
+  s.committedMs = timeMs;
+  endRestores(s, io);
+};

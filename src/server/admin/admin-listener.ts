@@ -1,0 +1,128 @@
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { type AddressInfo, isIP } from "node:net";
+import { descriptorShortage } from "../../host/descriptors.ts";
+import type { Address } from "../../host/index.ts";
+import { listenErrorOf } from "../../host/transport/listen-error.ts";
+
+/** The content of the pages for operators. It must never include keys or values of users. */
+export interface AdminPages {
+  /** Whether the replica can serve clients: it knows a leader with a quorum. */
+  readonly ready: () => boolean;
+  /** Why it is not ready; empty if the only reason is a missing leader. */
+  readonly whyNotReady: () => string;
+  /** Warnings about a replica that is ready, one per line. */
+  readonly warnings: () => readonly string[];
+  /** The metrics in Prometheus text format. */
+  readonly metrics: () => string;
+  /** Resets the maxima in the metrics. */
+  readonly resetMaxima: () => void;
+  /** The latest events, as lines of the trace format, without message bodies. */
+  readonly trace: () => string;
+}
+
+const connectionsMax = 64;
+const requestMsMax = 5_000;
+
+/** The host in a `Host` header, without port and brackets; null if it is malformed. */
+const hostIn = (header = ""): string | null => {
+  const match = /^(?:\[([0-9a-f:.]+)\]|([^\s:[\]]+?)\.?)(?::\d+)?$/i.exec(header);
+  return (match?.[1] ?? match?.[2])?.toLowerCase() ?? null;
+};
+
+/**
+ * Refuses requests that may come from a web page in the operator's browser. Such a page could reach this address
+ * through its own host name (DNS rebinding), so unknown host names are refused. IP addresses are safe, since the page's
+ * origin would then be this address itself. Without `names`, every name is known. Null for an allowed request.
+ */
+export const browserRefusalOf = ({ headers }: IncomingMessage, names: ReadonlySet<string> | null): string | null => {
+  const site = headers["sec-fetch-site"];
+  if (headers.origin !== undefined || (site !== undefined && site !== "none"))
+    return "cross-origin requests are refused\n";
+  if (names === null) return null;
+  const host = hostIn(headers.host);
+  if (host !== null && (isIP(host) !== 0 || names.has(host))) return null;
+  return 'unknown host name: add it to "adminNames" in the configuration file of the replica, or use an IP address\n';
+};
+
+const say = (response: ServerResponse, status: number, type: string, text: string): void => {
+  response.writeHead(status, {
+    "content-type": `${type}; charset=utf-8`,
+    "content-length": Buffer.byteLength(text),
+    "x-content-type-options": "nosniff",
+    "cache-control": "no-store",
+  });
+  response.end(text);
+};
+
+const answer = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  pages: AdminPages,
+  names: ReadonlySet<string>,
+): void => {
+  if (request.method !== "GET" && request.method !== "HEAD")
+    return say(response, 405, "text/plain", "only GET is supported\n");
+  // Health checks use arbitrary host names, and their result is not secret.
+  const refusal = request.url?.startsWith("/health/") === true ? null : browserRefusalOf(request, names);
+  if (refusal !== null) return say(response, 403, "text/plain", refusal);
+  switch (request.url) {
+    // Live means that this process works, whatever the state of the others: restarting it would not help them.
+    case "/health/live":
+      return say(response, 200, "text/plain", "live\n");
+    case "/health/ready":
+      return pages.ready()
+        ? say(response, 200, "text/plain", ["ready", ...pages.warnings(), ""].join("\n"))
+        : say(response, 503, "text/plain", `${["not ready", pages.whyNotReady()].filter(Boolean).join(": ")}\n`);
+    case "/metrics":
+      return say(response, 200, "text/plain; version=0.0.4", pages.metrics());
+    case "/metrics?maxima=reset": {
+      const text = pages.metrics();
+      pages.resetMaxima();
+      return say(response, 200, "text/plain; version=0.0.4", text);
+    }
+    case "/trace":
+      return say(response, 200, "application/jsonl", pages.trace());
+    default:
+      return say(response, 404, "text/plain", "not found: use /health/live, /health/ready, /metrics or /trace\n");
+  }
+};
+
+/** Serves health, metrics and the trace over HTTP, on a separate address. */
+export class AdminListener {
+  readonly address: Address;
+  readonly #server: Server;
+
+  private constructor(server: Server, address: Address) {
+    this.#server = server;
+    this.address = address;
+  }
+
+  /**
+   * `names` are the host names allowed for everything but health checks, besides `localhost` and IP addresses.
+   *
+   * @throws ListenError if it cannot listen on the address.
+   */
+  static open(address: Address, pages: AdminPages, names: readonly string[] = []): Promise<AdminListener> {
+    const known = new Set(["localhost", address.host, ...names].map((name) => name.toLowerCase()));
+    const server = createServer({ requestTimeout: requestMsMax, headersTimeout: requestMsMax }, (request, response) =>
+      answer(request, response, pages, known),
+    );
+    server.maxConnections = connectionsMax;
+    server.on("connection", (socket) => {
+      if (descriptorShortage(socket, "operator") !== null) socket.destroy();
+    });
+    return new Promise((resolve, reject) => {
+      // Later errors come from `accept`, and must not end the replica.
+      server.on("error", (cause) => reject(listenErrorOf(address, cause)));
+      server.listen(address.port, address.host, () => {
+        const { port } = server.address() as AddressInfo;
+        resolve(new AdminListener(server, { host: address.host, port }));
+      });
+    });
+  }
+
+  close(): Promise<void> {
+    this.#server.closeAllConnections();
+    return new Promise((resolve) => this.#server.close(() => resolve()));
+  }
+}

@@ -1,0 +1,87 @@
+import { descriptorLimit } from "../../host/descriptors.ts";
+import type { NodeHostMetrics } from "../../host/index.ts";
+import type { ReplicaStatus } from "../../replication/index.ts";
+import { packageVersion } from "../../wire/package-version.ts";
+import { counterHelp, gaugeHelp } from "./metric-help.ts";
+
+/** Metrics of a replica, in addition to those of its host. */
+export interface ServiceMetrics {
+  readonly clients: number;
+  readonly clientMessages: number;
+  readonly clientsRefused: number;
+  /** Expiry of the certificate in seconds since 1970; absent without TLS. */
+  readonly certificateExpiresSeconds?: number;
+  /** 1 if the disk is nearly full, else 0. */
+  readonly spaceLow: number;
+}
+
+const roles: readonly ReplicaStatus["role"][] = ["follower", "pre-candidate", "candidate", "leader"];
+
+const snakeCase = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+
+/** The metrics of Raft. */
+const raftMetrics = ({ role, term, applied, commit, snapshot, waiting, divergedAt }: ReplicaStatus) => ({
+  role: roles.indexOf(role),
+  isLeader: role === "leader" ? 1 : 0,
+  term,
+  commitIndex: commit,
+  appliedIndex: applied,
+  snapshotIndex: snapshot,
+  commandsWaiting: waiting,
+  diverged: divergedAt === null ? 0 : 1,
+});
+
+/** The size of the store; empty if the state machine does not report it. */
+const storeMetrics = ({
+  stateSize,
+}: ReplicaStatus): Partial<Record<"storeEntries" | "storeBytes" | "storeQuotaBytes", number>> => {
+  if (stateSize == null) return {};
+  const { entries, bytes, bytesMax } = stateSize;
+  return { storeEntries: entries, storeBytes: bytes, ...(bytesMax === undefined ? {} : { storeQuotaBytes: bytesMax }) };
+};
+
+const metric = (name: string, help: string, value: number, labels = ""): string =>
+  `# HELP ${name} ${help}\n# TYPE ${name} ${name.endsWith("_total") ? "counter" : "gauge"}\n${name}${labels} ${value}\n`;
+
+type Field = keyof (NodeHostMetrics &
+  ServiceMetrics &
+  ReturnType<typeof raftMetrics> &
+  ReturnType<typeof storeMetrics>);
+
+const helpTexts: Readonly<Record<Field, string>> = { ...counterHelp, ...gaugeHelp };
+
+const ownMetric = ([field, value]: readonly [string, number]): string => {
+  const name = `quorate_${snakeCase(field)}`;
+  const help = helpTexts[field as Field];
+  if (field in counterHelp) return metric(`${name}_total`, help, value);
+  if (!field.includes("Ms")) return metric(name, help, value);
+  const inSeconds = `${name.replace("_ms", "")}_seconds`;
+  return metric(inSeconds, help, value / 1_000) + metric(name, `Deprecated: use ${inSeconds}.`, value);
+};
+
+/** Metrics with the standard names of Prometheus client libraries. */
+const processMetrics = (): string => {
+  const limit = descriptorLimit();
+  return (
+    metric("process_resident_memory_bytes", "Memory that the process occupies.", process.memoryUsage.rss()) +
+    metric(
+      "process_start_time_seconds",
+      "Unix time at which the process started.",
+      Math.round(performance.timeOrigin / 1_000),
+    ) +
+    (Number.isFinite(limit) ? metric("process_max_fds", "Limit of open files and connections.", limit) : "")
+  );
+};
+
+/** The metrics of a replica in Prometheus text format. */
+export const metricsText = (host: NodeHostMetrics, service: ServiceMetrics, status: ReplicaStatus): string =>
+  Object.entries({ ...host, ...service, ...raftMetrics(status), ...storeMetrics(status) })
+    .map(ownMetric)
+    .join("") +
+  metric(
+    "quorate_build_info",
+    "Versions of quorate and Node.",
+    1,
+    `{version="${packageVersion}",node_version="${process.versions.node}"}`,
+  ) +
+  processMetrics();

@@ -1,0 +1,184 @@
+import { createPublicKey, type KeyObject } from "node:crypto";
+import { dirname, resolve } from "node:path";
+import type { Address, Security } from "../../host/index.ts";
+import { aPath, checkValue } from "../../model/arguments/check-argument.ts";
+import type { NodeId } from "../../model/index.ts";
+import { ConfigurationError } from "../../wire/configuration-error.ts";
+import { addressAt, addressText, isPbft, memberMax, securityAt } from "../../wire/configuration-fields.ts";
+import { JsonFields } from "../../wire/json-fields.ts";
+import { pbftReplicasMin, pbftStoreBytesMax, tooFewForPbft } from "../../wire/pbft/limits.ts";
+
+/** The addresses of a member, for other members and for clients. */
+export interface MemberAddresses {
+  readonly id: NodeId;
+  readonly peer: Address;
+  readonly client: Address;
+}
+
+/** The signing keys of a cluster on PBFT. */
+export interface PbftKeys {
+  /** The replica's own Ed25519 key, in PEM. */
+  readonly signingKeyFile: string;
+  readonly publicKeys: ReadonlyMap<NodeId, KeyObject>;
+}
+
+/** The configuration of a replica: the content of its file, with absolute paths. */
+export interface ReplicaConfiguration {
+  /** Path of the file, for messages. */
+  readonly file: string;
+  readonly cluster: string;
+  readonly member: NodeId;
+  /** Its data directory. */
+  readonly directory: string;
+  /** All members including this one, as of its start. Later changes come from the log. */
+  readonly members: readonly MemberAddresses[];
+  /** The initial voters of the cluster. A member that is added later is not among them. */
+  readonly voters: readonly NodeId[];
+  /** The address for metrics, health and trace; disabled if absent. */
+  readonly admin?: Address;
+  /** Host names that operators and their tools may use for `admin`, besides `localhost` and IP addresses. */
+  readonly adminNames?: readonly string[];
+  /**
+   * The minimum election timeout; the maximum is twice that. Increase it for slow disks and networks. Replicas with
+   * different values are safe together. 1,000 by default.
+   */
+  readonly electionTimeoutMs?: number;
+  readonly security: Security;
+  /** Present if the replicas agree by PBFT, which tolerates some that lie. Without it they use Raft. */
+  readonly pbft?: PbftKeys;
+  /** The file of a custom state machine; the key-value store if absent. */
+  readonly machine?: string;
+  /**
+   * Size limit of the key-value store in bytes. Beyond it, writes that add data are rejected. The leader's value
+   * applies.
+   */
+  readonly quotaBytes: number;
+  /**
+   * Number of commands between two snapshots. Up to half as many log entries are kept after a snapshot, for replicas
+   * that were disconnected for a short time. By default 40,000 commands and 5,000 entries.
+   */
+  readonly snapshotEvery?: number;
+}
+
+const quotaBytesDefault = 2 * 1024 ** 3;
+const snapshotEveryMax = 1_000_000_000;
+
+/**
+ * The shortest timeout must span several heartbeats. With more than the longest, a cluster without a leader would seem
+ * dead.
+ */
+const electionTimeoutMsMin = 300;
+const electionTimeoutMsMax = 60_000;
+
+const isHostName = (text: string): boolean => /^[\w-]+(\.[\w-]+)*$/.test(text);
+
+const publicKeyAt = (fields: JsonFields): KeyObject => {
+  try {
+    const key = createPublicKey({ key: Buffer.from(fields.text("publicKey"), "base64"), type: "spki", format: "der" });
+    if (key.asymmetricKeyType === "ed25519") return key;
+  } catch {
+    // The error below says what is expected.
+  }
+  throw fields.wrong("publicKey", "an Ed25519 public key, SPKI in base64");
+};
+
+/** What Raft offers and PBFT does not. */
+const onlyRaft = ["joins", "electionTimeoutMs", "machine", "quotaBytes", "snapshotEvery"] as const;
+
+/** Reads the keys of a replica on PBFT. */
+const pbftAt = (fields: JsonFields, folder: string): PbftKeys => {
+  const members = fields.objects("members");
+  const other = onlyRaft.find((name) => fields.has(name));
+  if (other !== undefined) throw fields.wrong(other, 'absent with "consensus": "pbft", which does not offer it');
+  if (members.length < pbftReplicasMin)
+    throw fields.wrong("members", `a longer list: ${tooFewForPbft(members.length)}`);
+  return {
+    signingKeyFile: resolve(folder, fields.text("signingKey")),
+    publicKeys: new Map(members.map((member) => [member.number("id", 0, memberMax), publicKeyAt(member)])),
+  };
+};
+
+const memberAt = (fields: JsonFields): MemberAddresses => {
+  const member = {
+    id: fields.number("id", 0, memberMax),
+    peer: addressAt(fields, "peer"),
+    client: addressAt(fields, "client"),
+  };
+  // Read with the other keys of PBFT.
+  fields.has("publicKey");
+  fields.noOthers();
+  return member;
+};
+
+/** Otherwise the replica would report that another process uses its port, and a supervisor would restart it forever. */
+const checkOwnAddresses = ({ file, member, members, admin }: ReplicaConfiguration): void => {
+  const { peer, client } = members.find(({ id }) => id === member)!;
+  const own = [peer, client, ...(admin === undefined ? [] : [admin])].filter(({ port }) => port !== 0).map(addressText);
+  const twice = own.find((address, at) => own.indexOf(address) !== at);
+  if (twice !== undefined)
+    throw new ConfigurationError(
+      `${file}: member ${member} uses the address ${twice} twice. Give peer, client and admin different ports.`,
+    );
+};
+
+/** Otherwise one of the members would be mistaken for the other, and refused on every connection. */
+const checkAddressesOfMembers = ({ file, members }: ReplicaConfiguration): void => {
+  const owners = new Map<string, NodeId>();
+  for (const { id, peer, client } of members)
+    for (const address of [peer, client]) {
+      const text = addressText(address);
+      const owner = owners.get(text) ?? id;
+      if (owner !== id && address.port !== 0)
+        throw new ConfigurationError(
+          `${file}: members ${owner} and ${id} have the same address, ${text}. Remove the one that was replaced, or correct its address.`,
+        );
+      owners.set(text, owner);
+    }
+};
+
+/**
+ * Reads the configuration file of a replica. Paths in it are relative to its folder.
+ *
+ * @throws ConfigurationError that names the field and the expected value.
+ */
+export const readReplicaConfiguration = (path: string): ReplicaConfiguration => {
+  checkValue("readReplicaConfiguration", path, aPath, 'readReplicaConfiguration("replica-0.json")');
+  const file = resolve(path);
+  const folder = dirname(file);
+  const fields = JsonFields.of(file);
+  fields.format();
+  const members = fields.objects("members").map(memberAt);
+  const member = fields.number("member", 0, memberMax);
+  if (!members.some(({ id }) => id === member)) throw fields.wrong("member", "the id of one of the members");
+  if (new Set(members.map(({ id }) => id)).size !== members.length)
+    throw fields.wrong("members", "a list of different ids");
+  const pbft = isPbft(fields) ? pbftAt(fields, folder) : undefined;
+  const configuration: ReplicaConfiguration = {
+    file,
+    cluster: fields.text("cluster"),
+    member,
+    directory: resolve(folder, fields.text("directory")),
+    members,
+    voters: fields.has("joins") && fields.boolean("joins") ? [] : members.map(({ id }) => id),
+    ...(fields.has("admin") ? { admin: addressAt(fields, "admin") } : {}),
+    ...(fields.has("adminNames")
+      ? { adminNames: fields.texts("adminNames", isHostName, "a list of host names without ports") }
+      : {}),
+    ...(fields.has("electionTimeoutMs")
+      ? { electionTimeoutMs: fields.number("electionTimeoutMs", electionTimeoutMsMin, electionTimeoutMsMax) }
+      : {}),
+    security: securityAt(fields.object("security"), folder),
+    ...(pbft === undefined ? {} : { pbft }),
+    ...(fields.has("machine") ? { machine: resolve(folder, fields.text("machine")) } : {}),
+    quotaBytes: fields.has("quotaBytes")
+      ? fields.number("quotaBytes", 1, Number.MAX_SAFE_INTEGER)
+      : pbft === undefined
+        ? quotaBytesDefault
+        : pbftStoreBytesMax,
+    ...(fields.has("snapshotEvery") ? { snapshotEvery: fields.number("snapshotEvery", 10, snapshotEveryMax) } : {}),
+  };
+  fields.noOthers();
+  checkOwnAddresses(configuration);
+  checkAddressesOfMembers(configuration);
+  return configuration;
+};

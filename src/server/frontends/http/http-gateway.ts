@@ -1,0 +1,197 @@
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import { KeyValueClient } from "../../../client/kv/key-value-client.ts";
+import { KeyValueError } from "../../../client/kv/store-errors.ts";
+import { errorText } from "../../../host/error-text.ts";
+import { keyValueLimits, keyValueMachine } from "../../../store/index.ts";
+import type { ClusterFile, ClusterMember } from "../../../wire/cluster-file.ts";
+import { browserRefusalOf } from "../../admin/admin-listener.ts";
+import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
+import { headerRefusalOf } from "./header-refusal.ts";
+import { keyRequestOf, toOriginForm } from "./http-request.ts";
+import { getKey, listKeys, writeKey } from "./key-routes.ts";
+import { conditionalRead } from "./preconditions.ts";
+import { closingText, malformed, type Reply, refusal, send } from "./reply.ts";
+import { RequestOrder } from "./request-order.ts";
+
+const { keyBytesMax, valueBytesMax } = keyValueLimits;
+/** Requests under way at one replica. Each may hold a value in memory. */
+const requestsMax = 256;
+/** A connection that completes no request for this long is closed, whether it is idle or slow. */
+const idleMsMax = 30_000;
+/** The longest key with every byte percent-encoded, and Node's usual room for headers. */
+const maxHeaderSize = 3 * keyBytesMax + 16_384;
+
+const statusByRefusal: { readonly [why: string]: number } = {
+  "key too large": 414,
+  "value too large": 413,
+  "no space": 507,
+};
+
+const failureOf = (error: Error, isWrite: boolean): Reply => {
+  if (error instanceof KeyValueError) return refusal(statusByRefusal[error.why] ?? 400, error.why, error.message);
+  const { why = "unavailable", happened = isWrite ? "maybe" : "no" } = error as { why?: string; happened?: string };
+  const body = { why, message: errorText(error), happened };
+  // Many libraries retry a 503 by themselves, which is only safe if nothing happened. A write that may still take effect ends
+  // the connection, since later requests could overtake it.
+  return happened === "no" ? { status: 503, body } : { status: 504, body, headers: { connection: "close" } };
+};
+
+/** Null as soon as it is too large. The rest is discarded, so that the client gets to read the refusal. */
+const bodyOf = (request: IncomingMessage, response: ServerResponse): Promise<Buffer | null> =>
+  new Promise((resolve, reject) => {
+    if (Number(request.headers["content-length"]) > valueBytesMax) return resolve(null);
+    if (request.headers.expect && request.httpVersion === "1.1") response.writeContinue();
+    const pieces: Buffer[] = [];
+    let bytes = 0;
+    request.on("data", (piece: Buffer) => {
+      bytes += piece.length;
+      if (bytes <= valueBytesMax) return void pieces.push(piece);
+      pieces.length = 0;
+      resolve(null);
+    });
+    request.on("end", () => resolve(Buffer.concat(pieces))).on("error", reject);
+  });
+
+const unparsable = (error: NodeJS.ErrnoException): Reply =>
+  error.code === "HPE_HEADER_OVERFLOW"
+    ? refusal(431, "too large", `URL and headers have at most ${maxHeaderSize} bytes, and a key ${keyBytesMax}`)
+    : malformed(`the request is incomplete or not valid HTTP/1.1 (${error.message})`);
+
+interface Connection {
+  readonly idle: NodeJS.Timeout;
+  readonly order: RequestOrder;
+  requests: number;
+}
+
+/** Lists have a separate client: it reconnects to stop a long result, which would make pending writes retry. */
+type Purpose = "keys" | "lists";
+
+/** Serves the key-value store over HTTP, on connections that a replica has accepted. It is a client of its own cluster. */
+export class HttpGateway {
+  readonly #server = createServer({ maxHeaderSize, requireHostHeader: false });
+  readonly #connections = new Map<Socket, Connection>();
+  readonly #configuration: ReplicaConfiguration;
+  readonly #isStore: boolean;
+  readonly #members: () => readonly ClusterMember[];
+  /** Null with TLS, where the certificate verifies the name. */
+  readonly #hostNames: ReadonlySet<string> | null;
+  readonly #clients = new Map<Purpose, Promise<KeyValueClient>>();
+  #requests = 0;
+  #isClosed = false;
+
+  constructor(configuration: ReplicaConfiguration, machineName: string, members: () => readonly ClusterMember[]) {
+    this.#configuration = configuration;
+    this.#isStore = machineName === keyValueMachine().name;
+    this.#members = members;
+    const names = ["localhost", ...members().map(({ client }) => client.host), ...(configuration.adminNames ?? [])];
+    this.#hostNames = configuration.security.kind === "tls" ? null : new Set(names.map((name) => name.toLowerCase()));
+    // By default Node drops headers beyond a count, and responses to a client that has closed its sending side.
+    Object.assign(this.#server, { maxHeadersCount: 0, httpAllowHalfOpen: true });
+    for (const event of ["request", "checkContinue", "checkExpectation"])
+      this.#server.on(event, (request, response) => void this.#serve(request, response));
+    this.#server.on("clientError", (error, socket) => void this.#endInvalid(socket as Socket, error));
+  }
+
+  /** Takes over a paused connection. */
+  accept(socket: Socket): void {
+    if (this.#isClosed || socket.destroyed) return void socket.destroy();
+    const connection = { idle: setTimeout(() => socket.destroy(), idleMsMax), order: new RequestOrder(), requests: 0 };
+    socket.allowHalfOpen = true;
+    this.#connections.set(socket, connection);
+    socket.once("close", () => {
+      clearTimeout(connection.idle);
+      this.#requests -= connection.requests;
+      this.#connections.delete(socket);
+    });
+    this.#server.emit("connection", socket.setNoDelay(true));
+    // Without a listener, Node's parser reads directly from the system, and could overtake bytes that are buffered.
+    socket.on("data", () => undefined).resume();
+  }
+
+  /** Fails pending requests, and closes the connections. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.allSettled([...this.#clients.values()].map(async (client) => (await client).close()));
+    for (const socket of this.#connections.keys()) socket.destroy();
+  }
+
+  async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { socket, method } = request;
+    this.#count(socket, 1);
+    response.once("finish", () => {
+      this.#count(socket, -1);
+      this.#connections.get(socket)?.idle.refresh();
+    });
+    const isWrite = method === "PUT" || method === "DELETE";
+    const turn = this.#connections.get(socket)?.order.add(request, response, isWrite);
+    toOriginForm(request);
+    // Refusals do not wait for their turn: unsent responses make Node stop reading, which bounds the queue.
+    const refused = headerRefusalOf(request) ?? this.#refusalOf(request);
+    if (refused !== null) return send(response, refused);
+    await turn;
+    if (!socket.writable || this.#isClosed) return;
+    send(response, await this.#answer(request, response).catch((error) => failureOf(error, isWrite)));
+  }
+
+  /** Earlier requests are answered first, or the client would take the refusal for the response to a write that was applied. */
+  async #endInvalid(socket: Socket, error: Error): Promise<void> {
+    await this.#connections.get(socket.pause())?.order.answered();
+    if (socket.writable) socket.write(closingText(unparsable(error)));
+    socket.destroySoon();
+  }
+
+  #count(socket: Socket, change: number): void {
+    const connection = this.#connections.get(socket);
+    if (connection === undefined) return;
+    connection.requests += change;
+    this.#requests += change;
+  }
+
+  #refusalOf(request: IncomingMessage): Reply | null {
+    const fromBrowser = browserRefusalOf(request, this.#hostNames);
+    if (fromBrowser !== null) return refusal(403, "forbidden", fromBrowser.trim());
+    if (this.#configuration.pbft !== undefined)
+      return refusal(
+        501,
+        "unsupported",
+        "with PBFT a single replica may lie: use quorate/client, which compares their answers",
+      );
+    if (!this.#isStore)
+      return refusal(501, "unsupported", "this cluster runs a custom state machine: use quorate/client");
+    if (this.#isClosed) return refusal(503, "unavailable", "this replica is stopping: ask another one");
+    if (this.#requests > requestsMax)
+      return refusal(503, "overloaded", `${requestsMax} requests are pending: try again later`);
+    return null;
+  }
+
+  async #answer(request: IncomingMessage, response: ServerResponse): Promise<Reply> {
+    const asked = keyRequestOf(request);
+    if ("status" in asked) return asked;
+    const isList = asked.flags.has("prefix");
+    const client = await this.#connected(isList ? "lists" : "keys");
+    if (asked.method === "GET")
+      return conditionalRead(request.headers, await (isList ? listKeys : getKey)(client, asked));
+    if (asked.method === "DELETE") return writeKey(client, asked, null);
+    const value = await bodyOf(request, response);
+    if (value === null) return refusal(413, "value too large", `a value has at most ${valueBytesMax} bytes: split it`);
+    return writeKey(client, asked, value);
+  }
+
+  #cluster(): ClusterFile {
+    const { file, cluster, security } = this.#configuration;
+    return { file, cluster, security, members: this.#members() };
+  }
+
+  #connected(purpose: Purpose): Promise<KeyValueClient> {
+    const client =
+      this.#clients.get(purpose) ??
+      KeyValueClient.open({ cluster: this.#cluster() }).catch((error: unknown) => {
+        // The certificate files may just be changing.
+        this.#clients.delete(purpose);
+        throw error;
+      });
+    this.#clients.set(purpose, client);
+    return client;
+  }
+}

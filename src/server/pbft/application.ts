@@ -1,0 +1,60 @@
+import type { Application } from "../../consensus/pbft/index.ts";
+import { encodeCompact } from "../../model/index.ts";
+import type { StateMachine } from "../../replication/index.ts";
+import type { KeyValueState } from "../../store/index.ts";
+import { storeOfWhole, type WholeStore, wholeStoreOf } from "../../store/kv/whole-store.ts";
+import { pbftStoreBytesMax } from "../../wire/pbft/limits.ts";
+import { bytesOfResult, type End, operationIn } from "../../wire/pbft/operation.ts";
+
+/** The key-value store, with commands and queries of any form. */
+export type StoreMachine = StateMachine<KeyValueState, unknown, unknown, unknown, unknown>;
+
+const endOf = (answer: () => unknown): End => {
+  try {
+    return { kind: "answer", answer: answer() };
+  } catch {
+    return { kind: "machine failed" };
+  }
+};
+
+/** A message to a client, without room for its envelope. Clients of 0.2.0 fail on deferred queries, so all of it is used. */
+const answerBytesMax = 64 * 1024 * 1024 - 64 * 1024;
+/** A smaller result defers nothing. Small results are replicated state, and must equal those of 0.2.0. */
+const deferringBytesMin = 8 * 1024 * 1024;
+
+/** Answers the queries that fit beside the answers to the commands, and defers the rest. */
+const answerQueries = (
+  machine: StoreMachine,
+  state: KeyValueState,
+  queries: readonly unknown[],
+  commands: readonly End[],
+): readonly End[] => {
+  if (queries.length === 0) return [];
+  const ends: End[] = [];
+  let bytes = encodeCompact(commands, "result").length;
+  for (const query of queries) {
+    const end = endOf(() => machine.query(state, query));
+    const mayDefer = bytes >= deferringBytesMin;
+    bytes += encodeCompact(end, "result").length;
+    if (mayDefer && bytes > answerBytesMax) break;
+    ends.push(end);
+  }
+  return queries.map((_query, at) => ends[at] ?? { kind: "deferred" });
+};
+
+/** The key-value store as PBFT replicates it. Queries are ordered like commands, so they are linearizable. */
+export const storeApplication = (machine: StoreMachine): Application<KeyValueState, Uint8Array, Uint8Array> => ({
+  // Checkpoints hold no history, so replicas would disagree on it.
+  init: () => ({ ...machine.init(), history: null }),
+  apply(state, bytes, { sequence, place }) {
+    const operation = operationIn(bytes);
+    if (operation === null) return bytesOfResult({ sequence, commands: [], queries: [] });
+    // There is no leader whose quota applies, so it is the same everywhere.
+    const turn = { index: sequence, place, timeMs: 0, setting: pbftStoreBytesMax };
+    const commands = operation.commands.map((command) => endOf(() => machine.apply(state, command, turn)));
+    const queries = answerQueries(machine, state, operation.queries, commands);
+    return bytesOfResult({ sequence, commands, queries });
+  },
+  save: wholeStoreOf,
+  restore: (saved) => storeOfWhole(saved as WholeStore),
+});

@@ -1,0 +1,112 @@
+import type { X509Certificate } from "node:crypto";
+import type { Socket } from "node:net";
+import type { TLSSocket } from "node:tls";
+import type { ClientMessage } from "../../consensus/pbft/index.ts";
+import { nameIn } from "../../host/index.ts";
+import { chainOf } from "../../host/tls/authorities.ts";
+import type { NodeId, Signed } from "../../model/index.ts";
+
+/** The extended key usage of TLS clients. */
+const clientAuth = "1.3.6.1.5.5.7.3.2";
+
+/**
+ * The clients that a PBFT replica trusts: exactly those that TLS trusts. That is a client whose connection TLS has
+ * accepted, while that connection lasts, and a client whose certificate TLS would accept now.
+ *
+ * The first rule keeps a running client working after its certificate was replaced: its number, and so its signatures,
+ * stay bound to the certificate with which it started. The second covers requests that other replicas pass on.
+ */
+export class ClientTrust {
+  readonly #cluster: string;
+  readonly #authorities: () => readonly X509Certificate[];
+  readonly #onRefused: (error: Error) => void;
+  /** By connection with a client certificate, the client that introduced itself on it. */
+  readonly #clients = new Map<number, NodeId | null>();
+  /** By client, the number of these connections. */
+  readonly #connections = new Map<NodeId, number>();
+  /** By greeting, the connection on which it arrived. */
+  readonly #arrivals = new WeakMap<Signed<unknown>, number>();
+  /** By set of authorities, the chains of certificates. Each link costs a verification. */
+  readonly #chains = new WeakMap<object, WeakMap<X509Certificate, readonly X509Certificate[] | null>>();
+
+  constructor(cluster: string, authorities: () => readonly X509Certificate[], onRefused: (error: Error) => void) {
+    this.#cluster = cluster;
+    this.#authorities = authorities;
+    this.#onRefused = onRefused;
+  }
+
+  /** TLS has accepted a connection. */
+  opened(connection: number, socket: Socket): void {
+    if (this.#namesClient((socket as TLSSocket).getPeerCertificate().subjectaltname))
+      this.#clients.set(connection, null);
+  }
+
+  /** A well-formed message arrived on a connection. */
+  received(connection: number, received: unknown): void {
+    const message = received as ClientMessage<unknown, unknown>;
+    if (message.kind === "hello") this.#arrivals.set(message.hello, connection);
+  }
+
+  /** A greeting is for this replica, and its signature is right. */
+  greeted(hello: Signed<unknown>): void {
+    const connection = this.#arrivals.get(hello);
+    if (connection === undefined || !this.#clients.has(connection)) return;
+    // A connection vouches for one identity at a time.
+    this.closed(connection);
+    this.#clients.set(connection, hello.signer);
+    this.#connections.set(hello.signer, (this.#connections.get(hello.signer) ?? 0) + 1);
+  }
+
+  closed(connection: number): void {
+    const client = this.#clients.get(connection);
+    this.#clients.delete(connection);
+    if (client == null) return;
+    const others = this.#connections.get(client)! - 1;
+    if (others === 0) this.#connections.delete(client);
+    else this.#connections.set(client, others);
+  }
+
+  /** Whether a certificate is trusted without a connection, and so by the other replicas too. */
+  isValid(certificate: X509Certificate): boolean {
+    return this.#whyNot(certificate) === null;
+  }
+
+  /** Whether the client that signs with this certificate is trusted now. Reports a refusal. */
+  trusts(client: NodeId, certificate: X509Certificate): boolean {
+    const isConnected = this.#connections.has(client) && this.#namesClient(certificate.subjectAltName);
+    const why = isConnected ? null : this.#whyNot(certificate);
+    if (why !== null)
+      this.#onRefused(
+        new Error(`the certificate of ${certificate.subjectAltName?.split(", ")[0] ?? "an unnamed owner"} ${why}`),
+      );
+    return why === null;
+  }
+
+  /** A member must not act as a client: one that lies could write what it likes. */
+  #namesClient(alternativeNames: string | undefined): boolean {
+    const name = nameIn(alternativeNames);
+    return name?.kind === "client" && name.cluster === this.#cluster;
+  }
+
+  #chainOf(certificate: X509Certificate): readonly X509Certificate[] | null {
+    const authorities = this.#authorities();
+    if (!this.#chains.has(authorities)) this.#chains.set(authorities, new WeakMap());
+    const chains = this.#chains.get(authorities)!;
+    if (!chains.has(certificate)) chains.set(certificate, chainOf(certificate, authorities));
+    return chains.get(certificate) ?? null;
+  }
+
+  #whyNot(certificate: X509Certificate): string | null {
+    if (!this.#namesClient(certificate.subjectAltName) || certificate.keyUsage?.includes(clientAuth) === false)
+      return `is not for a client of ${this.#cluster}: with PBFT, requests need a client certificate`;
+    const chain = this.#chainOf(certificate);
+    if (chain === null) return "was not issued by an authority that this replica trusts: give the client a new one";
+    const nowMs = Date.now();
+    const invalid = chain.find(
+      ({ validFrom, validTo }) => !(Date.parse(validFrom) <= nowMs && nowMs <= Date.parse(validTo)),
+    );
+    return invalid === undefined
+      ? null
+      : `is valid only from ${invalid.validFrom} to ${invalid.validTo}: renew it, or set the clock`;
+  }
+}

@@ -1,0 +1,101 @@
+import {
+  type ClientMessage,
+  isClientMessage,
+  type PbftStatus,
+  type ReplicaService,
+} from "../../consensus/pbft/index.ts";
+import type { Module, NodeId } from "../../model/index.ts";
+import { hashOrFault, type ReplicaStatus, sizeOrNull } from "../../replication/index.ts";
+import type { KeyValueState } from "../../store/index.ts";
+import { hasSignature } from "../../wire/pbft/request-proof.ts";
+import type { ReplicaPort } from "../replica/waiting-replica.ts";
+import type { StoreMachine } from "./application.ts";
+
+interface DeskState {
+  /** By client, the connection over which it introduced itself last. */
+  connections: Map<NodeId, number>;
+  /** The other way round. */
+  clients: Map<number, NodeId>;
+}
+
+/** The status in the terms that all clusters share: the primary leads, and its view is the term. */
+const statusOf = (
+  { view, isInView, primary, executed, stable, waiting }: PbftStatus,
+  self: NodeId,
+  replicas: readonly NodeId[],
+  machine: StoreMachine,
+  state: KeyValueState,
+): ReplicaStatus => {
+  const { hash, fault } = hashOrFault(machine, state);
+  return {
+    role: isInView && primary === self ? "leader" : "follower",
+    term: view,
+    leader: isInView ? primary : null,
+    applied: executed,
+    commit: executed,
+    stateHash: hash,
+    hashedAt: executed,
+    stateFault: fault,
+    configuration: { voters: replicas, votersOutgoing: [], learners: [] },
+    snapshot: stable,
+    waiting,
+    divergedAt: null,
+    stateSize: sizeOrNull(machine, state),
+  };
+};
+
+/** Connects a replica of PBFT with the server that also runs replicas of Raft. */
+export const replicaDesk = (
+  machine: StoreMachine,
+  replicas: readonly NodeId[],
+): Module<{
+  provides: ReplicaPort;
+  uses: { replica: ReplicaService<Uint8Array, Uint8Array> };
+  state: DeskState;
+}> => ({
+  name: "desk of a PBFT replica",
+  source: "Castro and Liskov 1999, section 4.1",
+  init: () => ({ connections: new Map(), clients: new Map() }),
+  upon: {
+    request: {
+      receive(s, io, connection, received) {
+        const message = received as unknown as ClientMessage<Uint8Array, Uint8Array>;
+        if (!isClientMessage(message)) io.note("ignores an invalid message");
+        else if (message.kind === "hello") io.replica.greet(connection, message.hello);
+        else if (message.kind === "request") {
+          // A faulty replica can connect like a client, and could spoil the other replicas' codes in a request.
+          const { request } = message;
+          if (hasSignature(request) || s.clients.get(connection) === request.signer) io.replica.request(request);
+          else io.note("ignores codes that do not come from their client", request.signer);
+        }
+      },
+      left(s, _io, connection) {
+        const client = s.clients.get(connection);
+        s.clients.delete(connection);
+        if (client !== undefined && s.connections.get(client) === connection) s.connections.delete(client);
+      },
+      askStatus: (_s, io) => io.replica.askStatus(),
+      // The server refuses operators itself.
+      operate: () => undefined,
+      keepsUp: () => undefined,
+      takeCommands: () => undefined,
+      learnFeatures: () => undefined,
+    },
+    replica: {
+      welcome(s, io, connection, client, sequence) {
+        const before = s.clients.get(connection);
+        if (before !== undefined && s.connections.get(before) === connection) s.connections.delete(before);
+        s.clients.set(connection, client);
+        s.connections.set(client, connection);
+        io.up.reply(connection, { kind: "welcome", sequence } as never);
+      },
+      reply(s, io, reply) {
+        const connection = s.connections.get(reply.body.client);
+        if (connection !== undefined) io.up.reply(connection, { kind: "reply", reply } as never);
+      },
+      status(_s, io, status, application) {
+        io.up.status(statusOf(status, io.self, replicas, machine, application as KeyValueState));
+      },
+    },
+  },
+});

@@ -1,0 +1,67 @@
+import { pbftReplica, type ReplicaMessage } from "../../consensus/pbft/index.ts";
+import { network, stack } from "../../model/index.ts";
+import { keyValueMachine } from "../../store/index.ts";
+import { ConfigurationError } from "../../wire/configuration-error.ts";
+import { digestOf } from "../../wire/pbft/request-proof.ts";
+import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
+import type { ConsensusOptions } from "../replica/raft-stack.ts";
+import { type StoreMachine, storeApplication } from "./application.ts";
+import type { ClientTrust } from "./client-trust.ts";
+import type { PbftBuild } from "./lying-build.ts";
+import { ReplicaAuthenticator } from "./replica-authenticator.ts";
+import { replicaDesk } from "./replica-desk.ts";
+
+/** Requests without progress for this long make a backup suspect the primary. */
+const requestTimeoutMs = 1_000;
+/** Batches between two checkpoints, each of which copies the whole store. */
+const checkpointEvery = 256;
+/** Batches that are under way at a time. Meanwhile further requests gather for the next one. */
+const pipelineMax = 1;
+const gatherMs = 2;
+/** Clients whose last result is kept. */
+const clientsMax = 1_000;
+const batchBytesMax = 262_144;
+/** Larger results are not kept: a client that lost one has to ask again. */
+const resultBytesMax = 32_768;
+
+/** A whole store with the last results of all clients must fit. */
+const frameBytesMax = 128 * 1024 * 1024;
+
+/**
+ * A replica that agrees with the others by PBFT. With TLS it needs `trust`.
+ *
+ * @throws ConfigurationError if the signing key is invalid, or the machine is not the key-value store.
+ */
+export const pbftHostOptions = (
+  configuration: ReplicaConfiguration,
+  machine: StoreMachine,
+  build?: PbftBuild,
+  trust?: ClientTrust,
+): ConsensusOptions => {
+  if (machine.name !== keyValueMachine().name)
+    throw new ConfigurationError(`a cluster on PBFT runs the key-value store, not "${machine.name}".`);
+  const replicas = configuration.members.map(({ id }) => id).sort((one, other) => one - other);
+  const signing = new ReplicaAuthenticator(configuration, trust);
+  const replica = pbftReplica({
+    application: storeApplication(machine),
+    replicas,
+    requestTimeoutMs,
+    checkpointEvery: build?.checkpointEvery ?? checkpointEvery,
+    pipelineMax,
+    gatherMs,
+    clientsMax,
+    batchSizeMax: batchBytesMax,
+    sizeOf: (operation) => operation.length,
+    isKept: (result) => result.length <= resultBytesMax,
+    digestOf,
+    isTransferable: (request) => signing.isTransferable(request),
+  });
+  const links = network<ReplicaMessage<Uint8Array>>("pbft");
+  const honest = stack(replica, { replicas: build?.peers?.(links) ?? links });
+  return {
+    stack: stack(replicaDesk(machine, replicas), { replica: build?.replica?.(honest) ?? honest }),
+    signing,
+    limits: { frameBytesMax },
+    admitsForgetful: true,
+  };
+};

@@ -1,0 +1,45 @@
+import type { HostEvent } from "../../host/index.ts";
+import { isError } from "../../model/plain/realm.ts";
+import type { ReplicaEvent } from "./replica-server.ts";
+import { waitingText } from "./waiting-replica.ts";
+
+/** The message of an error in the user's code, with its position. */
+const thrownText = (error: unknown): string =>
+  isError(error) ? `${error.message} (${/\n\s*(at .*)/.exec(error.stack ?? "")?.[1] ?? error.name})` : String(error);
+
+/** The log line for an event; null for events of normal operation. */
+export const eventText = (event: HostEvent | ReplicaEvent): string | null => {
+  switch (event.kind) {
+    case "session opened":
+    case "session ended":
+    case "certificates reloaded":
+    case "disk recovered":
+      return null;
+    case "founding waits":
+      return waitingText(event.missing);
+    case "removed":
+      return `replica ${event.peer} reports that this replica was removed from the cluster: stop it, and do not start it again`;
+    case "connection refused":
+    case "client refused":
+    case "certificates refused":
+      return `${event.kind}: ${event.error.message}`;
+    case "lock narrow":
+      return `cannot create a socket in the data directory (${event.cause.message}): containers that share the directory but not the network cannot see that it is in use`;
+    case "machine failed":
+      return `the state machine failed${event.untold === 0 ? "" : ` (${event.untold} earlier errors were not logged)`}: ${thrownText(event.error)}`;
+    case "certificate expires":
+      return `the certificate expires at ${new Date(event.atMs).toISOString()}: ${event.remedy}. The replica reloads the files by itself`;
+    case "torn tail cut":
+      return `truncated a torn write of ${event.bytes} bytes at the end of ${event.file}; it was never acknowledged`;
+    case "queue overflow":
+      return `replica ${event.peer} is too slow: closed its session with ${event.bytes} bytes waiting to be sent`;
+    case "disk stuck":
+      return `disk stalled: a write has been pending for ${Math.round(event.forMs)} ms`;
+    case "space low":
+      return `the disk is nearly full. This replica keeps running; if it leads, it transfers leadership to a replica with space, or rejects writes. ${event.cause.message}`;
+    case "space back":
+      return "the disk has space again";
+    case "diverged":
+      return `ALARM: the state of replica ${event.peer} differs from this one after entry ${event.index}. Either the state machine is not deterministic, or a disk returned wrong data.`;
+  }
+};

@@ -1,0 +1,155 @@
+import { join } from "node:path";
+import type { Configuration } from "../../consensus/raft/index.ts";
+import { type Address, type AddressOptions, nodeFiles } from "../../host/index.ts";
+import { fieldsOf, listOf, type NodeId, type Shape, wholeNumber } from "../../model/index.ts";
+import type { MemberAddress } from "../../replication/index.ts";
+import { addressOf, addressText } from "../../wire/configuration-fields.ts";
+import type { MemberAddresses } from "../config/replica-configuration.ts";
+
+const fileName = "members.json";
+
+interface KnownMember extends MemberAddress {
+  readonly id: NodeId;
+}
+
+/** The content of `members.json`. */
+interface Known {
+  readonly format: 1;
+  /** Members that joined or moved since the cluster was founded. */
+  readonly members: readonly KnownMember[];
+  readonly removed: readonly NodeId[];
+  /** The member that reported this replica's removal; null if it is a member. */
+  readonly removedBy?: NodeId | null;
+}
+
+const isText: Shape = (value) => typeof value === "string";
+const shape: Shape = fieldsOf<Known>({
+  format: (value) => value === 1,
+  members: listOf(fieldsOf<KnownMember>({ id: wholeNumber, peer: isText, client: isText })),
+  removed: listOf(wholeNumber),
+  removedBy: (value) => value === undefined || value === null || wholeNumber(value),
+});
+
+/** The file only saves a restart some time, so an unreadable one counts as empty. */
+const knownIn = (bytes: Uint8Array | null): Known => {
+  try {
+    const content: unknown = JSON.parse(new TextDecoder().decode(bytes ?? new Uint8Array()));
+    if (shape(content)) return content as Known;
+  } catch {
+    // Treated like a missing file.
+  }
+  return { format: 1, members: [], removed: [] };
+};
+
+/**
+ * The addresses of the members, from two sources: this replica's configuration file, and the log, which records joins,
+ * moves and removals. What the log says is also stored separately, because after a restart a replica must find the
+ * others before it knows what is committed.
+ */
+export class MemberBook {
+  readonly #self: NodeId;
+  readonly #path: string;
+  readonly #file: ReadonlyMap<NodeId, MemberAddresses>;
+  #known: ReadonlyMap<NodeId, MemberAddress>;
+  #removed: ReadonlySet<NodeId>;
+  #removedBy: NodeId | null;
+  #saved: Promise<void> = Promise.resolve();
+
+  private constructor(self: NodeId, directory: string, members: readonly MemberAddresses[], known: Known) {
+    this.#self = self;
+    this.#path = join(directory, fileName);
+    this.#file = new Map(members.map((member) => [member.id, member]));
+    this.#known = new Map(known.members.map(({ id, peer, client }) => [id, { peer, client }]));
+    this.#removed = new Set(known.removed);
+    this.#removedBy = known.removedBy ?? null;
+  }
+
+  /** Loads what the replica knew before its restart. */
+  static async open(self: NodeId, directory: string, members: readonly MemberAddresses[]): Promise<MemberBook> {
+    return new MemberBook(self, directory, members, knownIn(await nodeFiles.readSmall(join(directory, fileName))));
+  }
+
+  /** The addresses of the other replicas. The file may be newer or older than the log, so both are used. */
+  get peers(): { readonly addresses: ReadonlyMap<NodeId, Address> } & Required<AddressOptions> {
+    const addresses = new Map<NodeId, Address>();
+    const alternates = new Map<NodeId, Address>();
+    for (const id of new Set([...this.#file.keys(), ...this.#known.keys()])) {
+      if (this.#removed.has(id)) continue;
+      const inFile = this.#file.get(id)?.peer;
+      const inLog = id === this.#self ? undefined : addressOf(this.#known.get(id)?.peer ?? "");
+      const first = inLog ?? inFile;
+      if (first !== undefined) addresses.set(id, first);
+      if (inLog !== undefined && inFile !== undefined && addressText(inLog) !== addressText(inFile))
+        alternates.set(id, inFile);
+    }
+    return { addresses, alternates, removed: this.#removed };
+  }
+
+  /**
+   * The member that reported this replica's removal; null if it is a member. Stored, since after a restart the others
+   * no longer connect to it.
+   */
+  get removedBy(): NodeId | null {
+    return this.#removedBy;
+  }
+
+  set removedBy(peer: NodeId | null) {
+    if (peer === this.#removedBy) return;
+    this.#removedBy = peer;
+    this.#save();
+  }
+
+  /** The client address of a member; undefined if it is unknown. */
+  clientOf(id: NodeId): string | undefined {
+    const inFile = this.#file.get(id);
+    // Port 0 lets a replica take any port, and tells clients nothing.
+    const isUsable = inFile !== undefined && inFile.client.port !== 0;
+    return this.#known.get(id)?.client ?? (isUsable ? addressText(inFile.client) : undefined);
+  }
+
+  /**
+   * Takes over the addresses of a committed log entry. A member of the file counts as removed if it is not in the
+   * configuration and the log has no address for it: `member remove` deletes the address as its last step.
+   *
+   * After a restart the log has the addresses of its last snapshot, and repeats later joins and moves only once there is
+   * a leader. Those members may be needed to elect one, so until then the stored addresses count.
+   */
+  learn(addresses: ReadonlyMap<NodeId, MemberAddress>, configuration: Configuration, hasLeader: boolean): void {
+    const members = membersIn(configuration);
+    // A replica that is joining has no configuration yet.
+    const gone = [...this.#file.keys(), ...this.#known.keys(), ...this.#removed].filter(
+      (id) => members.size > 0 && id !== this.#self && !members.has(id) && !addresses.has(id),
+    );
+    const stored = [...this.#known].filter(([id]) => members.has(id));
+    this.#known = new Map(hasLeader ? [...stored, ...addresses] : [...addresses, ...stored]);
+    this.#removed = new Set(gone);
+    if (hasLeader) this.#save();
+  }
+
+  /** Removed members are back in the configuration. Returns whether there are any. */
+  readmit(configuration: Configuration): boolean {
+    const members = membersIn(configuration);
+    const removed = new Set([...this.#removed].filter((id) => !members.has(id)));
+    if (removed.size === this.#removed.size) return false;
+    this.#removed = removed;
+    this.#save();
+    return true;
+  }
+
+  /** Resolves when the latest changes are in the file. */
+  saved(): Promise<void> {
+    return this.#saved;
+  }
+
+  #save(): void {
+    const members = [...this.#known].map(([id, { peer, client }]) => ({ id, peer, client }));
+    const known: Known = { format: 1, members, removed: [...this.#removed], removedBy: this.#removedBy };
+    const bytes = new TextEncoder().encode(`${JSON.stringify(known, null, 2)}\n`);
+    // Ignored: the log reports a full or broken disk, and without this file a restart learns the addresses from the
+    // log.
+    this.#saved = this.#saved.then(() => nodeFiles.writeSmall(this.#path, bytes)).catch(() => undefined);
+  }
+}
+
+const membersIn = ({ voters, votersOutgoing, learners }: Configuration): ReadonlySet<NodeId> =>
+  new Set([...voters, ...votersOutgoing, ...learners]);

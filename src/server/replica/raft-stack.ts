@@ -1,0 +1,72 @@
+import { raft } from "../../consensus/raft/raft.ts";
+import { hostSessions, type NodeHostOptions } from "../../host/index.ts";
+import { type Bound, stack } from "../../model/index.ts";
+import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
+import { plainBytes } from "../../replication/plain-bytes.ts";
+import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-server.ts";
+import type { DirectoryMarks } from "./restore-marker.ts";
+import type { ReplicaPort } from "./waiting-replica.ts";
+import { watchedMachine } from "./watched-machine.ts";
+
+const electionTimeoutMsDefault = 1_000;
+/** More than Raft has in flight to a follower or keeps behind a snapshot, so a healthy cluster never reads its log. */
+const residentBytesMax = 12 * 1024 * 1024;
+
+/**
+ * Timeouts of Raft in production. A killed leader is noticed by its closed connections, long before the election
+ * timeout.
+ */
+const raftTimes = (electionTimeoutMs: number) =>
+  ({
+    electionTimeoutMs,
+    // A leader with a stalled disk is replaced while its clients still wait. Their default timeout is 10 s.
+    diskPatienceMs: 3 * electionTimeoutMs,
+    heartbeatMs: 100,
+    commitPatienceMs: 5,
+    // Delay between elections of different replicas after a leader's connections closed, so that the first candidate
+    // can win. If the next one starts an election nevertheless, it yields.
+    hastyStepMs: 10,
+    // Longer, since a process that has just started is slow.
+    startStepMs: 100,
+  }) as const;
+
+/** What the protocol between the replicas adds to the options of the host. */
+export type ConsensusOptions = Pick<
+  NodeHostOptions<ReplicaPort>,
+  "storage" | "founding" | "featureOf" | "signing" | "limits" | "admitsForgetful"
+> & { readonly stack: Bound<ReplicaPort> };
+
+/**
+ * The service as this replica runs it: with the options that its files decide, and with errors reported.
+ */
+const ownService = (
+  { machine, options }: ServedService,
+  replica: ServiceOptions["replica"],
+  tell: (error: unknown, untold: number) => void,
+): AnyService =>
+  replicatedService(watchedMachine(machine, tell), { ...options, replica: { ...options.replica, ...replica } });
+
+/** A replica that agrees with the others by Raft. */
+export const raftHostOptions = (
+  { configuration, service, raft: options, founds, storage, onEvent }: ReplicaServerOptions,
+  { needsEpochs }: DirectoryMarks,
+): ConsensusOptions => {
+  const { voters, snapshotEvery } = configuration;
+  const times = raftTimes(options?.electionTimeoutMs ?? configuration.electionTimeoutMs ?? electionTimeoutMsDefault);
+  const kept = snapshotEvery === undefined ? {} : { entriesKept: Math.ceil(snapshotEvery / 2) };
+  const log = stack(raft<unknown, unknown>({ ...times, bytesOf: plainBytes, ...kept, ...options, voters }), {
+    sessions: hostSessions<never>("raft") as never,
+  });
+  const replica = {
+    epochs: needsEpochs ? "always" : "announced",
+    ...(snapshotEvery !== undefined && { snapshotEvery }),
+  } as const;
+  return {
+    stack: ownService(service, replica, (error, untold) =>
+      onEvent?.({ kind: "machine failed", error, untold }),
+    ).replica(log as never, undefined, hostSessions("forward")),
+    ...(voters.length === 0 ? {} : { founding: { voters, founds: founds === true } }),
+    storage: { residentBytesMax, ...storage },
+    featureOf: featureOfStored,
+  };
+};

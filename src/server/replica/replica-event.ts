@@ -1,0 +1,11 @@
+import type { NodeId } from "../../model/index.ts";
+
+/** An event for operators from the replica itself. */
+export type ReplicaEvent =
+  | { readonly kind: "client refused"; readonly error: Error }
+  /** The state machine threw, or its answer is not plain data. `untold` counts the errors since the last report. */
+  | { readonly kind: "machine failed"; readonly error: unknown; readonly untold: number }
+  /** The certificate or the CA expires within thirty days. Reported at the start and once a day. */
+  | { readonly kind: "certificate expires"; readonly atMs: number; readonly remedy: string }
+  /** ALARM: another replica has a different state after the same entries. */
+  | { readonly kind: "diverged"; readonly index: number; readonly peer: NodeId };

@@ -1,0 +1,49 @@
+import { PlainDataError, refusalOf } from "../../model/index.ts";
+import { type StateMachine, wrappedMachine } from "../../replication/index.ts";
+
+// biome-ignore lint/suspicious/noExplicitAny: a state machine of any types.
+type AnyMachine = StateMachine<any, any, any, any, any>;
+
+/** Minimum interval between two reported errors, since a client may trigger the same one repeatedly. */
+const reportEveryMs = 1_000;
+
+/**
+ * Wraps a state machine to report its errors. Replicas only replicate "machine failed", since the text of an error
+ * depends on the engine, but the author of the state machine needs it.
+ */
+export const watchedMachine = (machine: AnyMachine, report: (error: unknown, untold: number) => void): AnyMachine => {
+  let reportedAtMs = Number.NEGATIVE_INFINITY;
+  let untold = 0;
+  const failed = (error: unknown): unknown => {
+    if (performance.now() - reportedAtMs < reportEveryMs) untold++;
+    else {
+      report(error, untold);
+      reportedAtMs = performance.now();
+      untold = 0;
+    }
+    return error;
+  };
+  const watched = <T>(answer: () => T): T => {
+    try {
+      const value = answer();
+      const why = machine.answersArePlain ? undefined : refusalOf(value, "answer");
+      if (why === undefined) return value;
+      throw new PlainDataError(why);
+    } catch (error) {
+      throw failed(error);
+    }
+  };
+  const { parts } = machine;
+  return wrappedMachine(machine, {
+    apply: (state, command, turn) => watched(() => machine.apply(state, command, turn)),
+    query: (state, query) => watched(() => machine.query(state, query)),
+    ...(parts === undefined
+      ? {}
+      : {
+          parts: {
+            part: (view, query, cursor) => watched(() => parts.part(view, query, cursor)),
+            join: (all) => parts.join(all),
+          },
+        }),
+  });
+};

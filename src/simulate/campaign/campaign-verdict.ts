@@ -1,0 +1,128 @@
+import type { AnyProperty, Strength, Verdict } from "../../check/index.ts";
+import { tooHard } from "../engine/recorder.ts";
+import { replayString } from "../replay/replay-string.ts";
+import type { Prepared } from "../scenario/prepare.ts";
+import type { Enumeration } from "./exhaustive-runs.ts";
+import { runsToCover } from "./fault-coverage.ts";
+import type { Counterexample } from "./shrink.ts";
+import type { Tally } from "./tally.ts";
+import { untriedFaults } from "./untried-faults.ts";
+
+/** A protocol that throws is at fault itself: the verdict says so under a name of its own. */
+export const throwing = (
+  tally: Tally,
+): readonly { readonly id: string; readonly kind: "safety"; readonly text: string }[] =>
+  tally.found.has("protocol") ? [{ id: "protocol", kind: "safety", text: "No handler throws." }] : [];
+
+const unknownClause = (
+  exercised: number,
+  overdue: { readonly runs: number; readonly clause: string } | undefined,
+  unjudged: boolean,
+  enumeration: Enumeration | null,
+): { readonly clause?: string } => {
+  if (exercised === 0 && unjudged)
+    return {
+      clause:
+        "never checked: each run in which its premise occurred ended early, or more processes failed than the scenario survives",
+    };
+  if (exercised === 0) return { clause: "never checked: its premise did not occur" };
+  if (overdue === undefined)
+    return enumeration === null
+      ? { clause: "some runs used up their events before their end" }
+      : { clause: "the search ended before it had tried every run without faults" };
+  if (overdue.clause.startsWith(tooHard)) return { clause: overdue.clause };
+  const runs = overdue.runs === 1 ? "one run" : `${overdue.runs} runs`;
+  return { clause: `the liveness timeout ended ${runs} too early to tell, and longer runs may: ${overdue.clause}` };
+};
+
+/** The verdict that the runs of a campaign allow on one property. */
+export const verdictOn = (
+  { id, name, kind, text }: Pick<AnyProperty, "id" | "name" | "kind" | "text">,
+  prepared: Prepared,
+  tally: Tally,
+  counterexample: Counterexample | undefined,
+  { enumeration, code }: { readonly enumeration: Enumeration | null; readonly code: string },
+): Verdict => {
+  const exercised = tally.exercised.get(id) ?? 0;
+  const called = name === undefined ? {} : { name };
+  const first = tally.found.get(id)?.[0];
+  if (first !== undefined) {
+    const { events, violation, source } = counterexample ?? { ...first, violation: null };
+    const replay = replayString({
+      scenario: prepared.scenario.id,
+      code,
+      model: prepared.model,
+      parameters: prepared.parameters,
+      source,
+      property: id,
+      mutant: prepared.mutant,
+    });
+    return {
+      property: id,
+      ...called,
+      kind,
+      text,
+      verdict: "violated",
+      strength: { by: "counterexample", events },
+      exercised,
+      clause:
+        violation?.clause ??
+        "broken in a run that does not come again from its choices: the protocol or the property depends on something else",
+      replay,
+    };
+  }
+  const { runs } = tally;
+  const overdue = tally.overdue.get(id);
+  const isLate = overdue !== undefined || (kind === "liveness" && tally.budgetSpent > 0);
+  const strength = strengthOf(tally, enumeration, isLate);
+  const stated = { property: id, ...called, kind, text, strength, exercised } as const;
+  if (strength.by === "budget" || exercised === 0)
+    return { ...stated, verdict: "unknown", ...unknownClause(exercised, overdue, tally.unjudged.has(id), enumeration) };
+  const untried = untriedFaults(prepared, tally, enumeration !== null);
+  if (untried.length === 0)
+    return { ...stated, verdict: "holds", ...(kind === "liveness" ? beyondLiveness(prepared, enumeration) : {}) };
+  const clause = `faults that were never injected: ${untried.join(", ")}`;
+  // A few runs are a first look: they say what they saw, and what they did not.
+  if (enumeration === null && runs < runsToCover) return { ...stated, verdict: "holds", notTried: clause };
+  return { ...stated, verdict: "unknown", clause };
+};
+
+const strengthOf = ({ runs }: Tally, enumeration: Enumeration | null, isLate: boolean): Strength => {
+  if (isLate || enumeration?.level === null) return { by: "budget", runs };
+  if (enumeration === null) return { by: "seeds", runs };
+  const within = levelText(enumeration);
+  return { by: "exhaustive", runs, ...(within === null ? {} : { within }) };
+};
+
+const upTo = (count: number, one: string, more: string): string => `at most ${count} ${count === 1 ? one : more}`;
+
+/** The most faults of a run of a level, in words; null where more of them cannot occur. */
+const levelText = ({ level, isWhole }: Enumeration): string | null => {
+  if (level === null || isWhole) return null;
+  const { crashes, messages } = level;
+  const parts = [
+    ...(crashes > 0 ? [upTo(crashes, "crash", "crashes")] : []),
+    ...(messages > 0 ? [upTo(messages, "lost, repeated or forged message", "lost, repeated or forged messages")] : []),
+  ];
+  return parts.length === 0 ? "no fault" : parts.join(" and ");
+};
+
+/** Liveness is judged where no more processes stop than the scenario survives: where it does not say, only without any. */
+const isSurvivalUnsaid = ({ setup, model }: Prepared): boolean =>
+  model.nodes === "crash-stop" && setup.f === undefined && setup.faults?.crashes === undefined;
+
+const survivalUnsaid =
+  "a crash: only runs in which no process crashed count here, since the scenario does not say how many it survives (f)";
+
+/** What a liveness property was not put to, though it holds in all runs. */
+const beyondLiveness = (
+  prepared: Prepared,
+  enumeration: Enumeration | null,
+): Pick<Verdict, "notTried" | "adversaryIn"> => {
+  if (isSurvivalUnsaid(prepared)) return { notTried: survivalUnsaid };
+  if (enumeration !== null || prepared.model.timing !== "asynchronous") return {};
+  // Without a bound on time an adversary may delay what random schedules let happen.
+  const { adversaryIn } = prepared.setup;
+  const notTried = "schedules of an adversary, which may delay each message for any time";
+  return adversaryIn === undefined ? { notTried } : { notTried, adversaryIn };
+};

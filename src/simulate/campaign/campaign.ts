@@ -1,0 +1,196 @@
+import type { AnyProperty, Parameters, Verdict } from "../../check/index.ts";
+import { type KnownOptions, warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
+import type { SystemModel } from "../../model/index.ts";
+import { eventsMaxDefault, type RunOptions, type RunSource, runOnce } from "../engine/run.ts";
+import type { RunResult } from "../engine/run-input.ts";
+import type { Prepared } from "../scenario/prepare.ts";
+import { throwing, verdictOn } from "./campaign-verdict.ts";
+import { runEveryChoice } from "./exhaustive-runs.ts";
+import { coveringEdits, runsToCover } from "./fault-coverage.ts";
+import { type Counterexample, shrink } from "./shrink.ts";
+import { startsMax, Tally, type ViolatingRun } from "./tally.ts";
+
+/** How many runs, and how they are looked at. */
+export interface CampaignOptions extends RunOptions {
+  readonly seed?: number;
+  readonly runs?: number;
+  /** Enumerate every choice instead of drawing seeds. */
+  readonly exhaustive?: boolean;
+  readonly crashesMax?: number;
+  readonly lossesMax?: number;
+  /** True once no more time should be spent. Pure rooms have no clock: the host brings one. */
+  readonly expired?: () => boolean;
+  /** The same for shrinking what was found, which comes after the runs; `expired` when absent. */
+  readonly shrinkExpired?: () => boolean;
+  /** Called after each run, with how many properties are violated so far, and by id the runs that violated them. */
+  readonly progress?: (runs: number, violated: number, broken: ReadonlyMap<string, readonly ViolatingRun[]>) => void;
+  /** Runs that shrinking one counterexample may take; 0 leaves it as found. */
+  readonly shrinkRunsMax?: number;
+  /** Go on after a violation, to see which other properties break; without it the campaign ends when all that can break has. */
+  readonly first?: string;
+  /** The result of run number `at`, from 0, if another thread has computed it already. */
+  readonly computed?: (at: number) => RunResult | undefined;
+}
+
+/** What a campaign found. */
+export interface CampaignResult {
+  readonly scenario: string;
+  readonly model: SystemModel;
+  readonly parameters: Parameters;
+  readonly seed: number;
+  readonly runs: number;
+  /** Of the single run, or over all run hashes in seed order. */
+  readonly hash: number;
+  readonly complete: boolean;
+  readonly verdicts: readonly Verdict[];
+  readonly counterexamples: ReadonlyMap<string, Counterexample>;
+  /** How often each fault occurred. */
+  readonly struck: ReadonlyMap<string, number>;
+  /** How often each marked path was taken. */
+  readonly marks: ReadonlyMap<string, number>;
+  /** The first run's source, for a trace. */
+  readonly firstSource: RunSource;
+  readonly events: number;
+  readonly deliveries: number;
+}
+
+const runsDefault = 1_000;
+
+/** Runs that a search for one property goes on after the first violation, for better starts. */
+const runsAfterFirst = 200;
+
+/** A run goes on after a violation, or a property that breaks early would hide one that breaks late. */
+const stopOf = ({ stopAtViolation, first }: CampaignOptions): boolean | string => stopAtViolation ?? first ?? false;
+
+/** Run number `at` of a campaign by itself; undefined if its result depends on what earlier runs found. */
+export const runAhead = (prepared: Prepared, options: CampaignOptions, at: number): RunResult | undefined => {
+  if (at < runsToCover) return undefined;
+  let isIndependent = true;
+  const whenOwed = (): "broken" => {
+    isIndependent = false;
+    return "broken";
+  };
+  const source: RunSource = { kind: "seed", seed: (options.seed ?? 1) + at, edits: [] };
+  const result = runOnce(prepared, source, { ...options, stopAtViolation: stopOf(options), whenOwed });
+  return isIndependent ? result : undefined;
+};
+
+const runSeeds = (prepared: Prepared, options: CampaignOptions, tally: Tally): boolean => {
+  const first = options.seed ?? 1;
+  const runs = options.runs ?? runsDefault;
+  for (let at = 0; at < runs; at++) {
+    if (at > 0 && options.expired?.() === true) return false;
+    const source: RunSource = { kind: "seed", seed: first + at, edits: coveringEdits(at, tally, prepared) };
+    tally.add(source, options.computed?.(at) ?? runOnce(prepared, source, options));
+    options.progress?.(tally.runs, tally.found.size, tally.found);
+    if (done(prepared, options, tally)) return true;
+  }
+  return true;
+};
+
+/** Nothing more can be learnt: the property looked for broke, or all did. */
+const done = ({ setup }: Prepared, { first }: CampaignOptions, tally: Tally): boolean =>
+  first === undefined
+    ? tally.found.size > 0 && setup.properties.every(({ id }) => tally.found.has(id))
+    : (tally.found.get(first)?.length ?? 0) >= startsMax ||
+      (tally.found.has(first) && tally.runs >= tally.firstViolation + runsAfterFirst);
+
+const knownOptions: KnownOptions<CampaignOptions> = {
+  seed: true,
+  runs: true,
+  exhaustive: true,
+  crashesMax: true,
+  lossesMax: true,
+  expired: true,
+  shrinkExpired: true,
+  progress: true,
+  shrinkRunsMax: true,
+  first: true,
+  computed: true,
+  trace: true,
+  details: true,
+  cover: true,
+  laws: true,
+  stopAtViolation: true,
+  eventsMax: true,
+  agenda: true,
+  code: true,
+  whenOwed: true,
+  atPatience: true,
+  afterStep: true,
+};
+
+/**
+ * Runs a scenario under many seeds, or under every choice there is, and gives a verdict on each property: with its
+ * strength, how often its premise occurred, and on a violation a shrunk run.
+ */
+export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): CampaignResult => {
+  warnOfUnknownOptions("runCampaign", options, knownOptions);
+  const tally = new Tally(prepared.setup.properties.flatMap(({ id, kind }) => (kind === "liveness" ? [id] : [])));
+  const exhaustive = options.exhaustive ?? false;
+  const watching: CampaignOptions = {
+    ...options,
+    stopAtViolation: stopOf(options),
+    // Known to break: whether it breaks in a further run too is looked at again before that run is shown.
+    whenOwed: (property) => (tally.found.has(property) ? "broken" : "wait"),
+  };
+  const enumeration = exhaustive
+    ? runEveryChoice(prepared, watching, tally, () => done(prepared, watching, tally))
+    : null;
+  const complete = enumeration === null ? runSeeds(prepared, watching, tally) : enumeration.level !== null;
+  const counterexamples = new Map<string, Counterexample>();
+  for (const [property, starts] of tally.found) {
+    const best = shortest(prepared, property, starts, options);
+    if (best !== undefined) counterexamples.set(property, best);
+  }
+  const all: readonly { readonly id: string; readonly kind: AnyProperty["kind"]; readonly text: string }[] = [
+    ...prepared.setup.properties,
+    ...throwing(tally),
+  ];
+  return {
+    scenario: prepared.scenario.id,
+    model: prepared.model,
+    parameters: prepared.parameters,
+    seed: options.seed ?? 1,
+    runs: tally.runs,
+    hash: tally.hash >>> 0,
+    complete,
+    verdicts: all.map((property) =>
+      verdictOn(property, prepared, tally, counterexamples.get(property.id), {
+        enumeration,
+        code: options.code ?? "unknown",
+      }),
+    ),
+    counterexamples,
+    struck: tally.struck,
+    marks: tally.marks,
+    firstSource: tally.firstSource ?? { kind: "seed", seed: options.seed ?? 1, edits: [] },
+    events: tally.events,
+    deliveries: tally.deliveries,
+  };
+};
+
+/** The shortest run that shrinking reaches from several starts. */
+const shortest = (
+  prepared: Prepared,
+  property: string,
+  starts: readonly { readonly source: RunSource }[],
+  options: CampaignOptions,
+): Counterexample | undefined => {
+  const runsMax = options.shrinkRunsMax ?? 2_000;
+  const expired = options.shrinkExpired ?? options.expired;
+  const attempt = (source: RunSource, share: number): Counterexample | undefined =>
+    shrink(
+      prepared,
+      source,
+      property,
+      { runsMax: Math.ceil(runsMax * share), ...(expired === undefined ? {} : { expired }) },
+      options,
+    );
+  // Half of the runs find the best of the starts, the other half goes on from there.
+  const reached = starts.flatMap(({ source }) => attempt(source, 0.5 / starts.length) ?? []);
+  const [best] = reached.sort((a, b) => a.events - b.events);
+  return best === undefined ? undefined : (attempt(best.source, 0.5) ?? best);
+};
+
+export { eventsMaxDefault };

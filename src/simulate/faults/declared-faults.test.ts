@@ -1,0 +1,54 @@
+import { describe, expect, it } from "vitest";
+import { calls, talking } from "../../../test/support/talk.ts";
+import type { SystemModel } from "../../model/index.ts";
+import { runCampaign } from "../campaign/campaign.ts";
+import { prepare } from "../scenario/prepare.ts";
+import { declaredFaults } from "./declared-faults.ts";
+import type { FaultBudget } from "./fault.ts";
+
+const quiet: FaultBudget = { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 };
+const weak: SystemModel = { network: "arbitrary", nodes: "crash-recovery", timing: "asynchronous" };
+const script = calls(0, ["write", 1], ["tell", 1, "a"], ["tell", 1, "b"]);
+
+describe("the faults that a scenario declares", () => {
+  it("are what its model, its dials and its budget allow", () => {
+    const strong: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
+    expect(declaredFaults(prepare(talking(strong, [script], { f: 0 })))).toEqual([]);
+    // Where a scenario does not say what it survives, its model says that processes stop.
+    expect(declaredFaults(prepare(talking(strong, [script])))).toEqual(["crash"]);
+    expect(declaredFaults(prepare(talking(strong, [script], { f: 1 })))).toEqual(["crash"]);
+    expect(
+      declaredFaults(prepare(talking({ ...strong, network: "fair-loss" }, [script], { f: 0 }), { loss: 0 })),
+    ).toEqual(["duplicate"]);
+    expect(declaredFaults(prepare(talking(weak, [script], { n: 3 })))).toEqual([
+      "loss",
+      "duplicate",
+      "forgery",
+      "crash",
+      "recovery",
+      "unsynced write lost",
+      "slow-disk",
+      "full partition",
+      "one-way partition",
+      "bridge partition",
+      "partition cut",
+      "pause",
+      "slow",
+    ]);
+  });
+
+  it("are also those that it plans: one that comes after the end of every run leaves nothing that holds", () => {
+    const setup = { f: 0, faults: quiet, plan: [{ kind: "leap-second", at: 500_000 }] } as const;
+    const reliable: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
+    expect(declaredFaults(prepare(talking(reliable, [script], setup)))).toEqual(["leap-second"]);
+  });
+
+  it("all strike in some run, or are missed: a clock that never steps because nobody may be struck", () => {
+    const budget: FaultBudget = { ...quiet, clockSteps: 1, candidates: [] };
+    const prepared = prepare(
+      talking({ ...weak, network: "reliable", nodes: "crash-stop" }, [script], { faults: budget }),
+    );
+    const { struck } = runCampaign(prepared, { runs: 50 });
+    expect(declaredFaults(prepared).filter((fault) => !struck.has(fault))).toEqual(["clock-step"]);
+  });
+});

@@ -1,0 +1,112 @@
+import type { Parameters } from "../../check/index.ts";
+import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
+import { type Decision, type Edit, edited, recording, type SystemModel, seeded } from "../../model/index.ts";
+import { fromJson, toJson } from "../../trace/index.ts";
+import { TimedAgenda } from "../engine/agenda.ts";
+import type { Violation } from "../engine/recorder.ts";
+import { type RunSource, runWith } from "../engine/run.ts";
+import type { RunResult } from "../engine/run-input.ts";
+import { type Prepared, prepare, UsageError } from "../scenario/prepare.ts";
+import type { AnyScenario } from "../scenario/scenario.ts";
+import { recordingSteps, type SavedStep } from "./scripted-agenda.ts";
+import { namesOf, type Played, play } from "./scripted-run.ts";
+
+/** A counterexample as steps by name, which outlives changes of the code that a replay string does not. */
+export interface SavedRun {
+  readonly format: "quorate steps 1" | "quorate steps 2";
+  readonly scenario: string;
+  readonly model: SystemModel;
+  readonly parameters: Parameters;
+  readonly property: string;
+  /** How it was violated when the run was saved. */
+  readonly clause: string;
+  readonly steps: readonly SavedStep[];
+  /** What was drawn, where it matters: coins, and what a disk kept in a crash. */
+  readonly decisions: readonly Edit[];
+}
+
+/** Leaves out parts of a list, in chunks that halve, as long as the run stays what it is. */
+const shortened = <T>(all: readonly T[], isStill: (fewer: readonly T[]) => readonly T[] | null): readonly T[] => {
+  let left = all;
+  for (let size = Math.ceil(all.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
+    for (let end = left.length; end > 0; end -= size)
+      left = isStill([...left.slice(0, Math.max(0, end - size)), ...left.slice(end)]) ?? left;
+  return left;
+};
+
+/** The steps and decisions of a run of a seed. */
+export const stepsOf = (prepared: Prepared, source: Extract<RunSource, { kind: "seed" }>): Played => {
+  const steps: SavedStep[] = [];
+  const decisions: Decision[] = [];
+  const choices = recording(edited(seeded(source.seed), source.edits), decisions);
+  runWith(prepared, source, choices, { agenda: recordingSteps(new TimedAgenda(), namesOf(prepared), steps) });
+  const drawn = decisions.filter(({ value, alternatives }) => value !== 0 && alternatives > 1);
+  return { steps, decisions: drawn.map(({ name, which, count, value }) => ({ name, which, count, value })) };
+};
+
+/**
+ * Saves a run that violates a safety property as the few steps that do it. Throws UsageError where steps cannot tell it:
+ * for liveness, which no last step breaks, and for runs of an exhaustive search.
+ */
+export const saveRun = (prepared: Prepared, source: RunSource, property: string): SavedRun => {
+  if (source.kind !== "seed") throw new UsageError("a run by enumeration cannot be saved as steps: search with seeds");
+  const violationOf = ({ violations }: RunResult): Violation | undefined =>
+    violations.find((violation) => violation.property === property);
+  const all = stepsOf(prepared, source);
+  const first = play(prepared, all, true);
+  if (violationOf(first.result) === undefined)
+    throw new UsageError(`the violation of ${property} cannot be saved as steps: keep its replay string`);
+  const steps = (decisions: readonly Edit[], from: readonly SavedStep[]): readonly SavedStep[] =>
+    shortened(from, (fewer) => {
+      const { result, taken } = play(prepared, { steps: fewer, decisions }, true);
+      return violationOf(result) === undefined ? null : taken;
+    });
+  const few = steps(all.decisions, first.taken);
+  const decisions = shortened(all.decisions, (fewer) =>
+    violationOf(play(prepared, { steps: few, decisions: fewer }, true).result) === undefined ? null : fewer,
+  );
+  const saved = { steps: steps(decisions, few), decisions };
+  const { clause } = violationOf(play(prepared, saved, false).result)!;
+  const { scenario, model, parameters } = prepared;
+  return { format: "quorate steps 2", scenario: scenario.id, model, parameters, property, clause, ...saved };
+};
+
+/** The scenario with the names that its processes have in runs of this format. */
+const named = (prepared: Prepared, format: SavedRun["format"]): Prepared => {
+  if (format === "quorate steps 2") return prepared;
+  const processes = prepared.setup.processes.map((one) => ({ ...one, name: one.nameInSteps1 ?? one.name }));
+  return { ...prepared, setup: { ...prepared.setup, processes } };
+};
+
+/** A saved run as text, a step a line. */
+export const writeSavedRun = ({ steps, decisions, ...head }: SavedRun): string => {
+  const lines = (all: readonly unknown[]): string =>
+    all.map((one) => `\n    ${JSON.stringify(toJson(one, ""))}`).join();
+  const { format, ...more } = head;
+  const fields = Object.entries({ format, ...more }).map(([name, value]) => `  "${name}": ${JSON.stringify(value)},\n`);
+  return `{\n${fields.join("")}  "steps": [${lines(steps)}\n  ],\n  "decisions": [${lines(decisions)}\n  ]\n}\n`;
+};
+
+/**
+ * Runs the steps of a saved run and gives what they violate: nothing once the fault is gone. Throws StepError where the
+ * code has no place for a step any more, unless `skips` says to go on without it.
+ */
+export const runSaved = (
+  scenario: AnyScenario,
+  text: string,
+  options: { readonly skips?: boolean } = {},
+): readonly Violation[] => {
+  warnOfUnknownOptions("runSaved", options, { skips: true });
+  const { skips = false } = options;
+  const saved = JSON.parse(text) as SavedRun;
+  if (saved.format !== "quorate steps 1" && saved.format !== "quorate steps 2")
+    throw new UsageError("this is not a run that `quorate run --save-test` saved");
+  const steps = fromJson(saved.steps, "steps") as readonly SavedStep[];
+  const decisions = fromJson(saved.decisions, "decisions") as readonly Edit[];
+  const prepared = named(prepare(scenario, saved.parameters, saved.model), saved.format);
+  const { violations } = play(prepared, { steps, decisions }, skips).result;
+  // The steps end in the middle of a run: nothing that is pending then is late.
+  const isLiveness = (id: string): boolean =>
+    prepared.setup.properties.some((property) => property.id === id && property.kind === "liveness");
+  return violations.filter(({ property }) => !isLiveness(property));
+};

@@ -1,0 +1,225 @@
+import { equal, type NodeId, type TimerBox } from "../../model/index.ts";
+import type { Agenda, Item, TimerItem } from "../engine/agenda.ts";
+import type { Fault } from "../faults/fault.ts";
+import { microseconds } from "../network/carrier.ts";
+
+/** One step of a saved run: what happens at which process, in the words of the scenario. */
+export type SavedStep = { readonly ms: number } & (
+  | { readonly step: "call"; readonly process: string; readonly request: string; readonly args: readonly unknown[] }
+  /** Without a message the oldest one from there. `keys` name the member of a family that receives it. */
+  | {
+      readonly step: "receive";
+      readonly process: string;
+      readonly from: string;
+      readonly message?: unknown;
+      /** The channel, if the scenario has several. */
+      readonly channel?: string;
+      readonly keys?: readonly number[];
+    }
+  | { readonly step: "timer"; readonly process: string; readonly timer: string; readonly args: readonly unknown[] }
+  | { readonly step: "sync" | "settle" | "recover" | "leave"; readonly process: string }
+  | { readonly step: "durable"; readonly process: string; readonly notice: string }
+  | { readonly step: "fault" | "fault ends"; readonly fault: Fault }
+  /** Faults are over: processes that may recover do so. */
+  | { readonly step: "heal" }
+);
+
+/** A step that the code has no place for any more. */
+export class StepError extends Error {
+  readonly code: "STEP_IMPOSSIBLE" = "STEP_IMPOSSIBLE";
+  override readonly name: string = "StepError";
+}
+
+/** The names of processes and channels, by their numbers. */
+export interface StepNames {
+  readonly processes: readonly string[];
+  readonly channels: readonly string[];
+}
+
+/** The step that an item is. */
+const stepOf = (item: Item, ms: number, names: StepNames): SavedStep => {
+  const nameOf = (node: NodeId): string => names.processes[node]!;
+  switch (item.kind) {
+    case "message":
+      return {
+        ms,
+        step: "receive",
+        process: nameOf(item.to),
+        from: nameOf(item.from),
+        ...(names.channels.length > 1 ? { channel: names.channels[item.channel]! } : {}),
+        message: item.body,
+        ...(item.keys === null ? {} : { keys: item.keys }),
+      };
+    case "timer": {
+      const { instance, name, args } = item.box;
+      const timer = instance.path === "" ? name : `${instance.path}.${name}`;
+      return { ms, step: "timer", process: nameOf(item.node), timer, args };
+    }
+    case "call": {
+      const { request, args } = item.running.script.calls[item.next]!;
+      return { ms, step: "call", process: nameOf(item.running.node), request, args };
+    }
+    case "notice":
+      return { ms, step: "durable", process: nameOf(item.node), notice: item.name };
+    case "sync":
+    case "settle":
+    case "recover":
+    case "leave":
+      return { ms, step: item.kind, process: nameOf(item.node) };
+    case "begin":
+    case "end":
+      return { ms, step: item.kind === "begin" ? "fault" : "fault ends", fault: item.fault };
+    case "heal":
+      return { ms, step: "heal" };
+  }
+};
+
+/** Passes everything on to the agenda of a run and keeps the steps that come of it. */
+export const recordingSteps = (agenda: Agenda, names: StepNames, steps: SavedStep[]): Agenda => {
+  const incarnations = new Map<NodeId, number>();
+  let last: Item | undefined;
+  const keep = (item: Item): void => {
+    steps.push(stepOf(item, agenda.now / microseconds, names));
+  };
+  return {
+    get now() {
+      return agenda.now;
+    },
+    get size() {
+      return agenda.size;
+    },
+    get nextTime() {
+      return agenda.nextTime;
+    },
+    get isIdle() {
+      return agenda.isIdle;
+    },
+    push: (time, item) => agenda.push(time, item),
+    arm(time, until, node, incarnation, box) {
+      incarnations.set(node, incarnation);
+      agenda.arm(time, until, node, incarnation, box);
+    },
+    isDue(timer) {
+      const isDue = agenda.isDue(timer);
+      // A timer from before a crash does nothing. As a step it would fire its successor.
+      if (isDue && timer.incarnation === incarnations.get(timer.node)) keep(timer);
+      return isDue;
+    },
+    pop() {
+      // A call that came up while its process was down or paused was not made, and comes up again.
+      if (last?.kind === "call" && last.running.next === last.next) steps.pop();
+      const item = agenda.pop();
+      const isRepeated = item?.kind === "call" && item.running.next !== item.next;
+      last = isRepeated ? undefined : item;
+      // A timer may come up and be put off again.
+      if (item !== undefined && item.kind !== "timer" && !isRepeated) keep(item);
+      return item;
+    },
+  };
+};
+
+const withoutTime = ({ ms: _ms, ...step }: SavedStep): object => step;
+
+const kindOf = (message: unknown): unknown =>
+  typeof message === "object" && message !== null && "kind" in message ? message.kind : typeof message;
+
+/** Whether a message is the one meant, though its fields have changed since, or were never said. */
+const isAlike = (one: SavedStep, other: SavedStep): boolean =>
+  one.step === "receive" &&
+  other.step === "receive" &&
+  one.process === other.process &&
+  one.from === other.from &&
+  (other.message === undefined || kindOf(one.message) === kindOf(other.message));
+
+interface Planned {
+  readonly item: Item;
+  readonly timeUs: number;
+}
+
+const isPunctual = ({ timeUs }: Planned, { ms }: SavedStep): boolean => timeUs / microseconds === ms;
+
+/** Lets come what saved steps say, and nothing else: a message that no step receives is lost. */
+export class ScriptedAgenda implements Agenda {
+  /** The steps that came. */
+  readonly taken: SavedStep[] = [];
+  now = 0;
+  readonly #steps: readonly SavedStep[];
+  readonly #names: StepNames;
+  readonly #skips: boolean;
+  #items: Planned[] = [];
+  #next = 0;
+
+  /** @param skips Leave out steps that are not possible, instead of throwing. */
+  constructor(steps: readonly SavedStep[], names: StepNames, skips: boolean) {
+    this.#steps = steps;
+    this.#names = names;
+    this.#skips = skips;
+  }
+
+  get size(): number {
+    return this.#steps.length - this.#next;
+  }
+
+  get nextTime(): number {
+    return this.now;
+  }
+
+  get isIdle(): boolean {
+    return this.size === 0;
+  }
+
+  push(time: number, item: Item): void {
+    this.#items.push({ item, timeUs: time });
+  }
+
+  arm(time: number, _until: number, node: NodeId, incarnation: number, box: TimerBox): void {
+    box.generation++;
+    this.push(time, { kind: "timer", node, incarnation, box, generation: box.generation });
+  }
+
+  isDue({ box, generation }: TimerItem): boolean {
+    return box.armed && box.generation === generation;
+  }
+
+  pop(): Item | undefined {
+    while (this.#next < this.#steps.length) {
+      const step = this.#steps[this.#next++]!;
+      const at = this.#find(step);
+      if (at >= 0) {
+        const planned = this.#items.splice(at, 1)[0]!;
+        // A pause may end at a fraction of a microsecond: a step that is rounded down would find its process paused.
+        this.now = Math.max(this.now, isPunctual(planned, step) ? planned.timeUs : Math.round(step.ms * microseconds));
+        this.taken.push(step);
+        return planned.item;
+      }
+      if (!this.#skips) throw new StepError(this.#complaint(step));
+    }
+    return undefined;
+  }
+
+  #find(step: SavedStep): number {
+    this.#items = this.#items.filter(({ item }) => item.kind !== "timer" || this.isDue(item));
+    const possible = this.#items.map(({ item }) => stepOf(item, 0, this.#names));
+    // What a step does not say may be anything.
+    const unsaid = { ...("keys" in step ? {} : { keys: null }), ...("channel" in step ? {} : { channel: null }) };
+    // The order of fields counts for `equal`.
+    const compared = (one: SavedStep): object => ({ keys: null, channel: null, ...withoutTime(one), ...unsaid });
+    const wanted = compared(step);
+    const isSame = (other: SavedStep): boolean => equal(compared(other), wanted);
+    const punctual = possible.findIndex((other, at) => isPunctual(this.#items[at]!, step) && isSame(other));
+    if (punctual >= 0) return punctual;
+    // Of two timers with one name, the earlier one was set before a crash.
+    const same = step.step === "timer" ? possible.findLastIndex(isSame) : possible.findIndex(isSame);
+    return same >= 0 ? same : possible.findIndex((other) => isAlike(other, step));
+  }
+
+  #complaint(step: SavedStep): string {
+    const { step: kind, ...details } = withoutTime(step) as { readonly step: string };
+    const here = this.#items
+      .map(({ item }) => stepOf(item, 0, this.#names))
+      .filter((other) => "process" in step && "process" in other && other.process === step.process)
+      .map((other) => other.step);
+    const instead = here.length === 0 ? "nothing" : [...new Set(here)].join(", ");
+    return `step ${this.#next} of the saved run is no longer possible: ${kind} ${JSON.stringify(details)}. What could happen there: ${instead}. Save the run anew, or pass { skips: true } if the protocol was changed so that it cannot come`;
+  }
+}

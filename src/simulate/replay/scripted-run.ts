@@ -1,0 +1,48 @@
+import { ChannelTable, type Edit, edited, harmless, programOf } from "../../model/index.ts";
+import { type RunOptions, type RunSource, runWith } from "../engine/run.ts";
+import type { RunResult } from "../engine/run-input.ts";
+import type { Prepared } from "../scenario/prepare.ts";
+import type { Draw, Setup } from "../scenario/scenario.ts";
+import { type SavedStep, ScriptedAgenda, type StepNames } from "./scripted-agenda.ts";
+
+/** The steps of a run, and what was drawn in it where that is not harmless. */
+export interface Played {
+  readonly steps: readonly SavedStep[];
+  readonly decisions: readonly Edit[];
+}
+
+/** The names that steps use. */
+export const namesOf = ({ setup }: Prepared): StepNames => {
+  // One table numbers the channels of all processes, as in a run.
+  const table = new ChannelTable();
+  for (const stack of new Set(setup.processes.map((one) => one.stack))) programOf(stack, table);
+  return { processes: setup.processes.map(({ name }) => name), channels: table.names };
+};
+
+/** The scenario with the calls and the faults of the steps, and no others. */
+const scripted = (prepared: Prepared, steps: readonly SavedStep[]): Prepared => {
+  const names = prepared.setup.processes.map(({ name }) => name);
+  const workload: Setup["workload"] = () =>
+    steps.flatMap((step) =>
+      step.step === "call"
+        ? [{ node: names.indexOf(step.process), calls: [{ request: step.request, args: step.args }], resumes: true }]
+        : [],
+    );
+  const plan = steps.flatMap((step) => (step.step === "fault" ? [step.fault] : []));
+  const { swarm, ...setup } = prepared.setup;
+  const drawn = swarm === undefined ? {} : { swarm: (draw: Draw) => ({ ...swarm(draw), workload }) };
+  return { ...prepared, setup: { ...setup, ...drawn, workload, plan } };
+};
+
+/** Runs a scenario by steps alone. With `skips` it leaves out steps that are not possible, else it throws StepError. */
+export const play = (
+  prepared: Prepared,
+  { steps, decisions }: Played,
+  skips: boolean,
+  options: RunOptions = {},
+): { readonly result: RunResult; readonly taken: readonly SavedStep[] } => {
+  const agenda = new ScriptedAgenda(steps, namesOf(prepared), skips);
+  const source: RunSource = { kind: "seed", seed: 0, edits: [] };
+  const result = runWith(scripted(prepared, steps), source, edited(harmless, decisions), { ...options, agenda });
+  return { result, taken: agenda.taken };
+};

@@ -1,0 +1,47 @@
+import type { KnownOptions } from "../../model/arguments/unknown-options.ts";
+import type { SystemModel } from "../../model/index.ts";
+import { dialNames } from "./dials.ts";
+import type { ScenarioDefinition, Setup } from "./scenario.ts";
+
+// Users' files are loaded without a type check, and a misspelt field would weaken a search unnoticed.
+
+/** The fields of a system model. */
+export const modelFields: KnownOptions<SystemModel> = { network: true, nodes: true, timing: true };
+
+/** The fields of a scenario. */
+export const scenarioFields: KnownOptions<ScenarioDefinition> = {
+  id: true,
+  rows: true,
+  title: true,
+  about: true,
+  model: modelFields,
+  alsoModels: true,
+  notClaimed: true,
+  parameters: true,
+  setup: true,
+  stateSearches: true,
+  tellingRun: true,
+  moreTellingRuns: true,
+  counterexamples: true,
+};
+
+/** The fields of what a scenario's `setup` returns. */
+export const setupFields: KnownOptions<Setup> = {
+  processes: true,
+  workload: true,
+  properties: true,
+  goals: true,
+  swarm: true,
+  plan: true,
+  f: true,
+  vocabulary: true,
+  distancesMs: true,
+  windowMs: true,
+  patienceMs: true,
+  adversary: true,
+  adversaryIn: true,
+  dials: Object.fromEntries(dialNames.map((name) => [name, true])),
+  bounds: { limits: true, dormant: true, settles: true, foreseenMax: true },
+  // An unknown fault is an error: see `faultsOfSetup`.
+  faults: true,
+};

@@ -1,8 +1,0 @@
-import { conformance } from "../../../test/conformance/suite.ts";
-import { coordinationScenarios, serviceScenarios } from "./index.ts";
-
-// The rare paths of Raft are taken in its own family.
-conformance(
-  serviceScenarios.filter((one) => !coordinationScenarios.includes(one)),
-  { elsewhere: ["Raft"] },
-);

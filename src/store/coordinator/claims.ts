@@ -1,0 +1,76 @@
+import type { Bytes } from "../index.ts";
+import type { Ending } from "./coordinator-port.ts";
+import {
+  type Claim,
+  type CoordinatorIO,
+  type CoordinatorRules,
+  type CoordinatorState,
+  forget,
+  newCall,
+} from "./coordinator-state.ts";
+
+/** The share of a lease that a client relies on: the clock of the leader may run 1 % faster. */
+const trustedShare = 0.99;
+/** Renewals within one time to live. */
+const renewalsPerTtl = 4;
+
+/** The key with which a claim waits for its lock, and holds it. */
+export const keyOf = ({ lock, lease }: Claim): Bytes => (lock === null ? "" : `${lock.prefix}${lease}`);
+
+/** Asks for the lease, or renews it. */
+export const renew = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
+  const claim = s.claims.get(id)!;
+  const { lease, ttlMs } = claim;
+  claim.sentMs = io.clock("monotonic");
+  io.store.execute(newCall(s, id, "renew"), lease === 0 ? { kind: "grant", ttlMs } : { kind: "renew", lease });
+};
+
+/** Ends a claim and revokes its lease. A put of its key that is still under way is then refused, or undone. */
+export const endClaim = (s: CoordinatorState, io: CoordinatorIO, id: number, ending: Ending): void => {
+  const { lease, ttlMs } = s.claims.get(id)!;
+  forget(s, io, id);
+  // A user that releases learns when the lease is gone. One that has lost it must know at once.
+  const waits = lease !== 0 && ending.kind === "released";
+  if (lease !== 0) io.store.execute(waits ? newCall(s, id, "revoke") : ++s.lastCall, { kind: "revoke", lease });
+  if (waits) io.timers.expire.set(ttlMs, id);
+  else io.up.ended(id, ending);
+};
+
+/** A released lease was revoked, or is left to expire. */
+export const onReleased = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
+  forget(s, io, id);
+  io.up.ended(id, { kind: "released" });
+};
+
+/** The lease was granted or renewed. False if the answer came too late: a claim that was lost never comes back. */
+export const extend = (
+  s: CoordinatorState,
+  io: CoordinatorIO,
+  rules: CoordinatorRules,
+  id: number,
+  lease: number,
+): boolean => {
+  const claim = s.claims.get(id)!;
+  const nowMs = io.clock("monotonic");
+  const fromMs = rules.renewedAt(claim.sentMs, nowMs);
+  const untilMs = fromMs + Math.floor(claim.ttlMs * trustedShare);
+  claim.lease = lease;
+  if (nowMs >= (claim.isAcquired ? claim.untilMs : untilMs)) {
+    endClaim(s, io, id, { kind: "lost" });
+    return false;
+  }
+  claim.untilMs = untilMs;
+  io.timers.expire.set(untilMs - nowMs, id);
+  io.timers.renew.set(Math.max(0, fromMs + claim.ttlMs / renewalsPerTtl - nowMs), id);
+  io.up.renewed(id, lease, untilMs);
+  return true;
+};
+
+/** Tells the user that the claim is held. After a pause of the process, an answer may be handled before the timer. */
+export const announce = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
+  const claim = s.claims.get(id)!;
+  if (claim.isAcquired) return;
+  if (io.clock("monotonic") >= claim.untilMs) return endClaim(s, io, id, { kind: "lost" });
+  claim.isAcquired = true;
+  io.up.acquired(id, { lease: claim.lease, key: keyOf(claim), token: claim.token });
+};

@@ -1,0 +1,119 @@
+import type { Module } from "../../model/index.ts";
+import type { CommandOutcome, QueryOutcome } from "../../replication/outcome.ts";
+import type { StoreAnswer, StoreResult } from "../index.ts";
+import { announce, endClaim, extend, onReleased, renew } from "./claims.ts";
+import {
+  type CoordinatorIO,
+  type CoordinatorRules,
+  type CoordinatorSpec,
+  type CoordinatorState,
+  coordinatorRules,
+  endCall,
+  newCall,
+  retryMs,
+} from "./coordinator-state.ts";
+import { admit, contend, onEnqueued, onQueue, onWaited } from "./locks.ts";
+import { endWatch, onChanges, poll } from "./watches.ts";
+
+const onAnswer = (
+  s: CoordinatorState,
+  io: CoordinatorIO,
+  rules: CoordinatorRules,
+  id: number,
+  answer: StoreAnswer,
+): void => {
+  if (answer.kind === "refused") return endClaim(s, io, id, answer.why === "lease ended" ? { kind: "lost" } : answer);
+  if (answer.kind === "done") return onEnqueued(s, io, id, answer.response);
+  const { lease, lock } = s.claims.get(id)!;
+  if (answer.kind !== "lease" || !extend(s, io, rules, id, answer.lease) || lease !== 0) return;
+  if (lock === null) announce(s, io, id);
+  else contend(s, io, id);
+};
+
+const onOutcome = (
+  s: CoordinatorState,
+  io: CoordinatorIO,
+  rules: CoordinatorRules,
+  call: number,
+  outcome: CommandOutcome<StoreAnswer>,
+): void => {
+  const pending = endCall(s, call);
+  if (pending === undefined) return;
+  const { id, purpose } = pending;
+  if (purpose === "user") io.up.outcome(id, outcome);
+  else if (purpose === "revoke") onReleased(s, io, id);
+  else if (outcome.kind === "answer") onAnswer(s, io, rules, id, outcome.answer);
+  else if (s.claims.get(id)!.lease === 0 || outcome.why === "too large") endClaim(s, io, id, outcome);
+  // These retries end with the lease.
+  else if (purpose === "renew") io.timers.renew.set(retryMs, id);
+  else io.timers.retry.set(retryMs, id);
+};
+
+const onResult = (
+  s: CoordinatorState,
+  io: CoordinatorIO,
+  rules: CoordinatorRules,
+  call: number,
+  outcome: QueryOutcome<StoreResult>,
+): void => {
+  const pending = endCall(s, call);
+  if (pending === undefined) return;
+  const { id, purpose } = pending;
+  if (outcome.kind === "failed") io.timers.retry.set(retryMs, id);
+  else if (purpose === "watch") onChanges(s, io, rules, id, outcome.result);
+  else if (purpose === "wait") onWaited(s, io, rules, id, outcome.result);
+  else onQueue(s, io, id, outcome.result);
+};
+
+/**
+ * The client's side of watches, leases and locks. A watch is a series of long polls. A lease is renewed through the log,
+ * and the client gives it up before the replicas can. A lock is a queue of leased keys, of which the oldest holds it.
+ *
+ * Source: Gray and Cheriton 1989, Leases; Hunt et al. 2010, ZooKeeper, section 2.4.
+ */
+export const coordinator = (changed: Partial<CoordinatorRules> = {}): Module<CoordinatorSpec> => {
+  const rules = { ...coordinatorRules, ...changed };
+  return {
+    name: "watches, leases and locks",
+    source: "Gray and Cheriton 1989; Hunt et al. 2010, 2.4",
+    init: () => ({
+      watches: new Map(),
+      claims: new Map(),
+      joining: new Set(),
+      backlog: new Set(),
+      calls: new Map(),
+      callsOf: new Map(),
+      lastCall: 0,
+    }),
+    upon: {
+      request: {
+        watch(s, io, id, request) {
+          s.watches.set(id, request);
+          poll(s, io, id);
+        },
+        pull: poll,
+        acquire(s, io, id, ttlMs, lock) {
+          s.claims.set(id, { ttlMs, lock, lease: 0, token: 0, awaited: "", isAcquired: false, sentMs: 0, untilMs: 0 });
+          if (lock?.waits !== true) return renew(s, io, id);
+          s.backlog.add(id);
+          admit(s, io);
+        },
+        release(s, io, id) {
+          if (s.watches.has(id)) endWatch(s, io, id, { kind: "released" });
+          else if (s.claims.has(id)) endClaim(s, io, id, { kind: "released" });
+        },
+        execute: (s, io, id, command) => io.store.execute(newCall(s, id, "user"), command),
+      },
+      store: {
+        outcome: (s, io, call, outcome) => onOutcome(s, io, rules, call, outcome),
+        result: (s, io, call, outcome) => onResult(s, io, rules, call, outcome),
+      },
+      timer: {
+        admit,
+        renew,
+        expire: (s, io, id) => (s.claims.has(id) ? endClaim(s, io, id, { kind: "lost" }) : onReleased(s, io, id)),
+        retry: (s, io, id) => (s.watches.has(id) ? poll(s, io, id) : contend(s, io, id)),
+      },
+    },
+  };
+};

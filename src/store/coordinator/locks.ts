@@ -1,0 +1,108 @@
+import { assert } from "../../model/index.ts";
+import type {
+  Bytes,
+  KeyValueCompare,
+  KeyValueOperation,
+  KeyValueResponse,
+  RangeRequest,
+  StoreResult,
+} from "../index.ts";
+import { prefixKeys } from "../kv/prefix-keys.ts";
+import { announce, endClaim, keyOf, renew } from "./claims.ts";
+import type { Grant } from "./coordinator-port.ts";
+import {
+  type CoordinatorIO,
+  type CoordinatorRules,
+  type CoordinatorState,
+  endJoining,
+  newCall,
+} from "./coordinator-state.ts";
+
+/** The condition that a lock is still held. */
+export const fenceOf = ({ key, token }: Grant): KeyValueCompare => ({
+  key,
+  target: "create",
+  relation: "=",
+  value: token,
+});
+
+/** Reads the key of the holder of a lock: the oldest in its queue. */
+export const holderRequest = (prefix: Bytes): RangeRequest => ({
+  ...prefixKeys(prefix),
+  sort: { by: "create", descending: false },
+  limit: 1,
+});
+
+/** If thousands joined at once, their leases would expire behind each other's requests, and all would start again. */
+const joiningMax = 128;
+
+/** Starts the next waiters, as far as there is room. */
+export const admit = (s: CoordinatorState, io: CoordinatorIO): void => {
+  for (const id of s.backlog) {
+    if (s.joining.size >= joiningMax) return;
+    s.backlog.delete(id);
+    s.joining.add(id);
+    renew(s, io, id);
+  }
+};
+
+/** Joins the queue of a lock, or reads the client's place in it. Both can be repeated. */
+export const contend = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
+  const claim = s.claims.get(id)!;
+  const { prefix, value } = claim.lock!;
+  if (claim.token === 0) {
+    const put: KeyValueOperation = { kind: "put", key: keyOf(claim), value, lease: claim.lease };
+    const read: KeyValueOperation = { kind: "range", key: put.key, keysOnly: true };
+    // A late copy must not overwrite a value that the holder has proclaimed since.
+    const isNew: KeyValueCompare = { key: put.key, target: "create", relation: "=", value: 0 };
+    return io.store.execute(newCall(s, id, "enqueue"), {
+      kind: "transaction",
+      compare: [isNew],
+      success: [put, read],
+      failure: [read],
+    });
+  }
+  const sort = { by: "create", descending: true } as const;
+  const request = { ...prefixKeys(prefix), createRevisionMax: claim.token, sort, limit: 2, keysOnly: true };
+  io.store.query(newCall(s, id, "read queue"), request, "linearizable");
+};
+
+/** The client is in the queue. */
+export const onEnqueued = (s: CoordinatorState, io: CoordinatorIO, id: number, response: KeyValueResponse): void => {
+  const read = response.kind === "transaction" ? response.responses.at(-1) : undefined;
+  assert(read?.kind === "range", "the transaction ends with a read");
+  s.claims.get(id)!.token = read.entries[0]!.createRevision;
+  contend(s, io, id);
+};
+
+/** A waiter watches only its predecessor, so a release wakes one client. The holder watches its own key. */
+const waitForDeletion = (s: CoordinatorState, io: CoordinatorIO, id: number, after: number): void => {
+  const keys = { key: s.claims.get(id)!.awaited };
+  io.store.query(newCall(s, id, "wait"), { kind: "changes", keys, after, only: "delete" }, "linearizable");
+};
+
+/** The client's own key and the one before it. */
+export const onQueue = (s: CoordinatorState, io: CoordinatorIO, id: number, result: StoreResult): void => {
+  assert(result.kind === "done", "the queue that a client has joined can be read");
+  const claim = s.claims.get(id)!;
+  endJoining(s, io, id);
+  const [own, predecessor] = result.response.entries;
+  if (own?.key !== keyOf(claim)) return endClaim(s, io, id, { kind: "lost" });
+  if (predecessor !== undefined && !claim.lock!.waits) return endClaim(s, io, id, { kind: "taken" });
+  claim.awaited = (predecessor ?? own).key;
+  waitForDeletion(s, io, id, result.revision);
+  if (predecessor === undefined) announce(s, io, id);
+};
+
+/** The awaited key was deleted, or is still there, or the history no longer tells. */
+export const onWaited = (
+  s: CoordinatorState,
+  io: CoordinatorIO,
+  rules: CoordinatorRules,
+  id: number,
+  result: StoreResult,
+): void => {
+  if (result.kind === "changes" && result.events.length === 0) waitForDeletion(s, io, id, result.until);
+  else if (rules.rereadsQueue()) contend(s, io, id);
+  else announce(s, io, id);
+};

@@ -1,0 +1,49 @@
+import type { Meter } from "../../replication/apply/work.ts";
+import { arrayAt, type LeafValues, lengthAt, offsetAt } from "../backend/leaf-values.ts";
+
+/* Values are compared in their leaves, so a sort takes no memory for them. */
+
+interface Place {
+  readonly values: LeafValues;
+  readonly at: number;
+}
+
+/** As many bytes as a number holds exactly. */
+const rankBytes = 6;
+
+/** The first bytes of a value as a number. If two ranks differ, they are in the order of their values. */
+export const valueRankAt = (values: LeafValues, at: number): number => {
+  const [bytes, from, length] = [arrayAt(values, at), offsetAt(values, at), lengthAt(values, at)];
+  let rank = 0;
+  for (let index = 0; index < rankBytes; index++) rank = rank * 256 + (index < length ? bytes[from + index]! : 0);
+  return rank;
+};
+
+const viewAt = ({ values, at }: Place): DataView => {
+  const { buffer, byteOffset } = arrayAt(values, at);
+  return new DataView(buffer, byteOffset + offsetAt(values, at));
+};
+
+/** The length of the common prefix, rounded down to words of four bytes. */
+const equalWords = (one: DataView, other: DataView, length: number): number => {
+  let equal = 0;
+  while (equal + 4 <= length && one.getInt32(equal, true) === other.getInt32(equal, true)) equal += 4;
+  return equal;
+};
+
+/** For shorter values, views cost more time than they save. */
+const viewBytesMin = 256;
+/** Comparing a byte is cheaper than returning it. */
+const bytesPerWork = 8;
+
+/** Negative if the first value precedes the second in the order of the bytes, 0 if they are equal. */
+export const compareValues = (one: Place, other: Place, meter: Meter): number => {
+  const [left, right] = [arrayAt(one.values, one.at), arrayAt(other.values, other.at)];
+  const [leftFrom, rightFrom] = [offsetAt(one.values, one.at), offsetAt(other.values, other.at)];
+  const [leftLength, rightLength] = [lengthAt(one.values, one.at), lengthAt(other.values, other.at)];
+  const length = Math.min(leftLength, rightLength);
+  let equal = length < viewBytesMin ? 0 : equalWords(viewAt(one), viewAt(other), length);
+  while (equal < length && left[leftFrom + equal] === right[rightFrom + equal]) equal++;
+  meter.spent += Math.ceil(equal / bytesPerWork);
+  return equal === length ? leftLength - rightLength : left[leftFrom + equal]! - right[rightFrom + equal]!;
+};

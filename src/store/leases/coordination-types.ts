@@ -1,0 +1,89 @@
+import type { Bytes } from "../kv/bytes.ts";
+import type {
+  Keys,
+  KeyValue,
+  KeyValueAnswer,
+  KeyValueOperation,
+  KeyValueResult,
+  RangeRequest,
+} from "../kv/key-value-types.ts";
+
+/** Commands on leases and on the history. When a lease ends, the keys that were put with it are deleted. */
+export type CoordinationCommand =
+  | { readonly kind: "grant"; readonly ttlMs: number }
+  | { readonly kind: "renew"; readonly lease: number }
+  | { readonly kind: "revoke"; readonly lease: number }
+  /** Forgets the revisions before this one. */
+  | { readonly kind: "compact"; readonly revision: number };
+
+/** Any command of the store. */
+export type StoreCommand = KeyValueOperation | CoordinationCommand;
+
+/** The answer to any command. */
+export type StoreAnswer =
+  | KeyValueAnswer
+  | { readonly kind: "lease"; readonly lease: number; readonly ttlMs: number; readonly revision: number }
+  | { readonly kind: "revoked"; readonly revision: number }
+  | { readonly kind: "compacted"; readonly revision: number };
+
+/** A change of one key. */
+export interface StoreEvent {
+  readonly revision: number;
+  readonly key: Bytes;
+  /** The key after a put; null for a deletion. */
+  readonly entry: KeyValue | null;
+  /** The key before the change, if the request asked for it. */
+  readonly previous?: KeyValue | null;
+}
+
+/** Asks for the changes of some keys after a revision. If there are none yet, the replica holds the query for a while. */
+export interface ChangesRequest {
+  readonly kind: "changes";
+  readonly keys: Keys;
+  readonly after: number;
+  readonly previous?: boolean;
+  readonly only?: "put" | "delete";
+}
+
+/** Queries on leases and on the history. */
+export type CoordinationQuery =
+  | ChangesRequest
+  | { readonly kind: "lease"; readonly lease: number }
+  | { readonly kind: "leases" };
+
+/** Any query of the store. */
+export type StoreQuery = RangeRequest | CoordinationQuery;
+
+/** The result of any query. */
+export type StoreResult =
+  | KeyValueResult
+  /** All changes up to the revision `until`, in their order. */
+  | { readonly kind: "changes"; readonly events: readonly StoreEvent[]; readonly until: number }
+  | { readonly kind: "lease"; readonly ttlMs: number; readonly remainingMs: number; readonly keys: readonly Bytes[] }
+  | { readonly kind: "leases"; readonly leases: readonly number[] };
+
+/** Limits of leases and of the history. The same at every replica. */
+export interface CoordinationLimits {
+  readonly leasesMax: number;
+  readonly ttlMsMin: number;
+  readonly ttlMsMax: number;
+  /** Added to every lease. The service's time advances in steps, and the first may come right after a renewal. */
+  readonly graceMs: number;
+  /** Changes that the store remembers. */
+  readonly changesMax: number;
+  /** Bytes of their keys and of the values that they replaced. */
+  readonly historyBytesMax: number;
+  /** Events in one result, except that those of one revision stay together. */
+  readonly eventsMax: number;
+}
+
+/** The limits of the key-value store. */
+export const coordinationLimits: CoordinationLimits = {
+  leasesMax: 100_000,
+  ttlMsMin: 500,
+  ttlMsMax: 86_400_000,
+  graceMs: 100,
+  changesMax: 100_000,
+  historyBytesMax: 33_554_432,
+  eventsMax: 4_096,
+};

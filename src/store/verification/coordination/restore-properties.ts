@@ -1,0 +1,119 @@
+import { type AnyProperty, property } from "../../../check/index.ts";
+import type { NodeId } from "../../../model/index.ts";
+import type { HostState } from "../../../replication/apply/host-options.ts";
+import { type KeyValueState, storeHash } from "../../kv/key-value-state.ts";
+
+/** What a client sees of a cluster that may be restored. */
+export type Sighting =
+  | { readonly kind: "lock"; readonly lease: number; readonly token: number }
+  /** `stored` is what the same transaction read back; null if the answer is that of another kind of command. */
+  | { readonly kind: "write"; readonly value: string; readonly stored: string | null }
+  | { readonly kind: "fenced write"; readonly isApplied: boolean }
+  | { readonly kind: "changes"; readonly watch: number; readonly until: number }
+  | { readonly kind: "watch ended"; readonly why: string };
+
+type Timed<Kind = Sighting["kind"]> = Extract<Sighting, { kind: Kind }> & {
+  readonly node: NodeId;
+  readonly startMs: number;
+  readonly endMs: number;
+};
+
+interface Recording {
+  readonly beganMs: Map<NodeId, number>;
+  readonly seen: Timed[];
+  restoredAtUs: number;
+}
+
+/** A violation, null for a case that is right, or undefined for a sighting that is no case. */
+type Judge = (sighting: Timed, before: Recording) => string | null | undefined;
+
+const guarantee = (id: string, name: string, text: string, judge: Judge): AnyProperty =>
+  property<Recording>({
+    id,
+    name,
+    kind: "safety",
+    text,
+    init: () => ({ beganMs: new Map(), seen: [], restoredAtUs: Number.MAX_SAFE_INTEGER }),
+    on(s, { name: what, node, at, args, event }, report) {
+      if (what === "markRestored") s.restoredAtUs = args[1] as number;
+      if (what === "begins") s.beganMs.set(node, at);
+      if (what !== "saw") return;
+      const sighting = { ...(args[0] as Sighting), node, startMs: s.beganMs.get(node) ?? at, endMs: at };
+      const clause = judge(sighting, s);
+      s.seen.push(sighting);
+      if (clause !== undefined) report.premise();
+      if (typeof clause === "string") report.violated(clause, event);
+    },
+  });
+
+const locksIn = ({ seen }: Recording): readonly Timed<"lock">[] => seen.filter((one) => one.kind === "lock");
+
+const ownAnswer: Judge = (write) => {
+  if (write.kind !== "write") return undefined;
+  return write.stored === write.value ? null : `the write of "${write.value}" gets the answer to another command`;
+};
+
+const newLease: Judge = (lock, before) => {
+  if (lock.kind !== "lock") return undefined;
+  return locksIn(before).some(({ lease }) => lease === lock.lease) ? `lease ${lock.lease} is granted twice` : null;
+};
+
+const greaterToken: Judge = (lock, before) => {
+  if (lock.kind !== "lock") return undefined;
+  const earlier = locksIn(before).find(({ endMs, token }) => endMs < lock.startMs && token >= lock.token);
+  return earlier === undefined ? null : `token ${lock.token} is given out after token ${earlier.token}`;
+};
+
+const oldHolderRefused: Judge = (write, before) => {
+  if (write.kind !== "fenced write") return undefined;
+  const { endMs, token } = locksIn(before).findLast(({ node }) => node === write.node)!;
+  const restoredMs = before.restoredAtUs / 1_000;
+  if (endMs >= restoredMs || write.startMs <= restoredMs) return undefined;
+  return write.isApplied ? `a write under token ${token}, from before the restore, is applied` : null;
+};
+
+const oldWatchEnds: Judge = (news, { seen, restoredAtUs }) => {
+  if (news.kind === "watch ended") return news.why === "compacted" ? null : `a watch ends with "${news.why}"`;
+  if (news.kind !== "changes") return undefined;
+  // The floor of the restore is its time.
+  const isOld = seen.some(
+    (one) => one.kind === "changes" && one.node === news.node && one.watch === news.watch && one.until < restoredAtUs,
+  );
+  return isOld && news.until >= restoredAtUs
+    ? `a watch from before the restore goes on to revision ${news.until}`
+    : null;
+};
+
+/** What running clients may rely on across a restore. */
+export const restoreProperties = (): readonly AnyProperty[] => [
+  guarantee("RESTORE1", "No shared session", "An acknowledged write was applied.", ownAnswer),
+  guarantee("RESTORE2", "Unique leases", "No id of a lease is given out twice.", newLease),
+  guarantee("RESTORE3", "Increasing tokens", "A new token exceeds all earlier ones, lost ones too.", greaterToken),
+  guarantee("RESTORE4", "Fencing", "A holder from before the restore cannot write after it.", oldHolderRefused),
+  guarantee("RESTORE5", "Watches end", "A watch from before the restore ends as compacted.", oldWatchEnds),
+];
+
+/** A restored log uses its indexes again, so states are compared within an epoch. */
+export const sameStateInEpoch = (): AnyProperty =>
+  property<Map<string, number>>({
+    id: "RESTORE7",
+    name: "Same state",
+    kind: "safety",
+    text: "Replicas have the same state at the same index of an epoch.",
+    init: () => new Map(),
+    on: () => undefined,
+    inspect(hashes, look, report) {
+      if (look.node === undefined) return;
+      const host = look.state(look.node, "replica.machine") as HostState<KeyValueState, unknown, unknown> | undefined;
+      if (host?.timeline == null) return;
+      const place = `${host.timeline.floor} ${host.timeline.idOffset} ${host.index}`;
+      if (hashes.has(`${look.node} ${place}`)) return;
+      const hash = storeHash(host.data);
+      hashes.set(`${look.node} ${place}`, hash);
+      const first = hashes.get(place);
+      if (first === undefined) return void hashes.set(place, hash);
+      report.premise();
+      if (first !== hash)
+        report.violated(`process ${look.node} has another state after index ${host.index}`, look.event);
+    },
+  });

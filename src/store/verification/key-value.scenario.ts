@@ -1,0 +1,61 @@
+import { replicate } from "../../replication/replicate.ts";
+import type { CallMaker } from "../../replication/verification/service-workload.ts";
+import type { AnyScenario, Draw } from "../../simulate/index.ts";
+import { keyValueMachine } from "../kv/key-value-machine.ts";
+import { type KeyValueOperation, keyValueLimits, type RangeRequest } from "../kv/key-value-types.ts";
+import { keyValueModel } from "./key-value-model.ts";
+
+const keys = ["a", "b", "c"];
+
+const versionBelow = (key: string, value: number): KeyValueOperation & { readonly kind: "transaction" } => ({
+  kind: "transaction",
+  compare: [{ key, target: "version", relation: "<", value }],
+  success: [],
+  failure: [{ kind: "delete", key }],
+});
+
+/** Reads, writes and transactions. What is written names its client and call, so no two puts are the same. */
+const calls: CallMaker<KeyValueOperation, RangeRequest> = (draw: Draw, client, call) => {
+  const key = draw.pick("key", keys);
+  const put = { kind: "put", key, value: `${client}.${call}`, previous: draw.chance("previous", 0.5) } as const;
+  const upTo = { key: "a", end: key, previous: true } as const;
+  switch (draw.below("operation", 6)) {
+    case 0:
+      return { kind: "query", query: draw.chance("all", 0.5) ? { key: "a", end: "c" } : { key } };
+    case 1:
+      return { kind: "execute", command: put };
+    case 2:
+      return { kind: "query", query: { key: "a", end: "\0", limit: draw.between("limit", 0, 2) } };
+    case 3:
+      // The end of the deleted range is not part of it, so the put in the same transaction is no second write.
+      return {
+        kind: "execute",
+        command: { kind: "transaction", compare: [], success: [{ kind: "delete", ...upTo }, put], failure: [] },
+      };
+    default:
+      return {
+        kind: "execute",
+        command: { ...versionBelow(key, draw.between("version", 1, 2)), success: [put] },
+      };
+  }
+};
+
+/** The scenario `service/key-value`. */
+export const keyValueScenario: AnyScenario = replicate(keyValueMachine({ partEntriesMax: 1 }), {
+  limits: { expiryMs: 40 },
+  replica: { passMs: 20, snapshotEvery: 6 },
+  hashEvery: 6,
+  client: { retryMs: { from: 40, to: 60 } },
+}).scenario({
+  id: "service/key-value",
+  rows: [51, 52],
+  title: "A replicated key-value store: sessions expire, clients give up",
+  about:
+    "Sessions expire while commands are in flight, and clients give up early. A command of an expired session is refused, never applied. Every failure says whether its command took effect.",
+  calls,
+  specification: keyValueModel(keyValueLimits),
+  timeoutMs: 600,
+  callsEach: 2,
+  pauseMs: 100,
+  dials: { loss: 0.1 },
+});

@@ -1,0 +1,117 @@
+import type { ReplicationRules } from "../../replication/replicate.ts";
+import type { StateMachine } from "../../replication/state-machine.ts";
+import { wrappedMachine } from "../../replication/wrapped-machine.ts";
+import type { Mutant } from "../../simulate/index.ts";
+import type { KeyValueOperation } from "../kv/key-value-types.ts";
+import type { CoordinationRules } from "./coordination/cluster.ts";
+
+const mutant = (
+  id: string,
+  scenario: string,
+  change: string,
+  rules: Partial<ReplicationRules & CoordinationRules>,
+  ...violates: readonly string[]
+): Mutant => ({ id, scenario, change, rules, violates });
+
+/** A bug that needs no replication: with one replica its counterexample is much shorter. */
+const onOneReplica: typeof mutant = (...about) => ({ ...mutant(...about), parameters: { replicas: 1 } });
+
+/** A key-value store that executes another command than the one it received. */
+const mistaking =
+  (taken: (command: KeyValueOperation) => KeyValueOperation): NonNullable<ReplicationRules["machine"]> =>
+  <State, Command, Answer, Query, Result>(machine: StateMachine<State, Command, Answer, Query, Result>) =>
+    wrappedMachine(machine, {
+      apply: (state, command, turn) => machine.apply(state, taken(command as KeyValueOperation) as Command, turn),
+    });
+
+/** Deletes the key at the end of each range as well. */
+const withEnd = (command: KeyValueOperation): KeyValueOperation => {
+  if (command.kind === "transaction")
+    return { ...command, success: command.success.map(withEnd), failure: command.failure.map(withEnd) };
+  const hasEnd = command.kind === "delete" && command.end !== undefined && command.end > "\0";
+  return hasEnd ? { ...command, end: `${command.end}\0` } : command;
+};
+
+/** Compares with one more than the requested version. */
+const offByOne = (command: KeyValueOperation): KeyValueOperation => {
+  if (command.kind !== "transaction") return command;
+  const compare = command.compare.map((each) => (each.target === "value" ? each : { ...each, value: each.value + 1 }));
+  return { ...command, compare };
+};
+
+/** Known bugs of the key-value store, its watches, leases and locks, and of restores. */
+export const storeMutants: readonly Mutant[] = [
+  mutant(
+    "key-value/deletes-end",
+    "service/key-value",
+    "A range includes its end key: a put there is refused as a second write of the key.",
+    { machine: mistaking(withEnd) },
+    "LIN",
+  ),
+  mutant(
+    "key-value/version-off-by-one",
+    "service/key-value",
+    "A transaction compares a key with its version plus one.",
+    { machine: mistaking(offByOne) },
+    "LIN",
+  ),
+  onOneReplica(
+    "watch/repeats-revision",
+    "service/watch",
+    "A watch resumes at the last revision that it has seen, not after it.",
+    { resumesAfter: (until) => until - 1 },
+    "WATCH2",
+  ),
+  onOneReplica(
+    "watch/skips-compacted",
+    "service/watch",
+    "A watch that has fallen behind a compaction silently resumes at the oldest revision.",
+    { skipsCompacted: () => true },
+    "WATCH3",
+  ),
+  onOneReplica(
+    "lease/no-grace",
+    "service/lease",
+    "A lease is charged for the whole step of time in which it was renewed.",
+    { graceMs: () => 0 },
+    "LEASE1",
+  ),
+  onOneReplica(
+    "lock/counts-from-answer",
+    "service/lock",
+    "A holder counts its lease from the answer to a renewal, not from the request.",
+    { renewedAt: (_sentMs, answeredMs) => answeredMs },
+    "LOCK1",
+  ),
+  onOneReplica(
+    "lock/trusts-predecessor",
+    "service/lock",
+    "A waiter takes the lock when its predecessor is gone, although that one was only waiting too.",
+    { rereadsQueue: () => false },
+    "LOCK1",
+  ),
+  onOneReplica(
+    "lock/unfenced-write",
+    "service/lock",
+    "A holder writes without its fencing token.",
+    { conditionsOfWrite: () => [] },
+    "LOCK3",
+  ),
+  onOneReplica(
+    "restore/counted-ids",
+    "service/restore",
+    "Sessions and leases are numbered by the log, so a restored cluster gives their ids out again.",
+    { idOffset: () => 0 },
+    "RESTORE1",
+    "RESTORE2",
+  ),
+  onOneReplica(
+    "restore/unmarked",
+    "service/restore",
+    "A restored cluster continues with the revisions and leases of the copy.",
+    { raisesRevisions: () => false },
+    "RESTORE3",
+    "RESTORE4",
+    "RESTORE5",
+  ),
+];

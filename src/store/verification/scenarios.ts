@@ -1,0 +1,27 @@
+import { counterScenario } from "../../replication/verification/counter.ts";
+import { forwardedScenario } from "../../replication/verification/forwarded.ts";
+import { serviceLimitsScenario, sessionLimitsScenario } from "../../replication/verification/limits.ts";
+import type { AnyScenario } from "../../simulate/index.ts";
+import { leaseScenario } from "./coordination/lease.ts";
+import { lockScenario } from "./coordination/lock.ts";
+import { restoreScenario } from "./coordination/restore.ts";
+import { watchScenario } from "./coordination/watch.ts";
+import { keyValueScenario } from "./key-value.scenario.ts";
+
+/** The scenarios on watches, leases and locks. */
+export const coordinationScenarios: readonly AnyScenario[] = [
+  watchScenario,
+  leaseScenario,
+  lockScenario,
+  restoreScenario,
+];
+
+/** The lab's scenarios on replicated services. */
+export const serviceScenarios: readonly AnyScenario[] = [
+  keyValueScenario,
+  counterScenario,
+  forwardedScenario,
+  serviceLimitsScenario,
+  sessionLimitsScenario,
+  ...coordinationScenarios,
+];

@@ -1,0 +1,181 @@
+/*
+ * A trace as a space-time diagram for slides and notes: lanes from left to right, arrows that lean with the delay of
+ * their messages, real text. It is one file without scripts, fonts or references.
+ */
+import type { Trace, TraceEvent } from "../../model/index.ts";
+import { eventShape, eventWords } from "../svg/svg-events.ts";
+import { CHARACTER_WIDTH, MARGIN_TOP } from "../svg/svg-layout.ts";
+import { messageArrow, unlandedArrow } from "../svg/svg-messages.ts";
+import { type Scene, type SvgOptions, sceneOf } from "../svg/svg-scene.ts";
+import { hatch, line, px, style, text, xml } from "../svg/svg-shapes.ts";
+import { BEFORE_MOMENT, inStrips } from "../svg/svg-strips.ts";
+import { cutTo, displayWidth, wrap } from "../text/text-line.ts";
+import { oneLine } from "../view/event-text.ts";
+import { pictureOf } from "../view/picture.ts";
+import { sentenceOf } from "../view/violation-focus.ts";
+
+/** Room for the legend, however short the run. */
+const WIDTH_MIN = 700;
+const TITLE_LINES_MAX = 4;
+const TITLE_LINE = 23;
+const TITLE_CHARACTER = 9.8;
+/** What the layout leaves free above the words of the first lane. */
+const HEAD_HEIGHT = 24;
+
+const laneNames = ({ view, layout }: Scene): string =>
+  view.header.nodes
+    .map(({ id, name }) => {
+      const at = { x: layout.marginLeft - 18, y: layout.y(id) + 5 };
+      return text(at, cutTo(oneLine(name), 30), "text", ' text-anchor="end" font-weight="600" font-size="15"');
+    })
+    .join("\n");
+
+const laneLines = ({ view, layout }: Scene): string =>
+  view.header.nodes
+    .map(({ id }) => {
+      const y = layout.y(id);
+      return line({ x: layout.marginLeft - 8, y }, { x: layout.end, y }, "lane", ' stroke-width="1.5"');
+    })
+    .join("\n");
+
+/** From an event that begins something to the one that ends it, or to the end of the picture. */
+const until = (start: TraceEvent, ends: (event: TraceEvent) => boolean, { drawn, layout }: Scene): number => {
+  const end = drawn.find((event) => event.id > start.id && event.node === start.node && ends(event));
+  return end === undefined ? layout.end : layout.x(end);
+};
+
+/** Hatched while a node is down, tinted while it pauses, a band over all lanes while a partition lasts. */
+const band = (event: TraceEvent, scene: Scene): string => {
+  const { layout } = scene;
+  const { kind, name = "", node } = event;
+  const x = layout.x(event);
+  if (kind === "crash" && node !== undefined) {
+    return hatch(x, layout.y(node) - 9, until(event, (other) => other.kind === "recover", scene) - x, 18, "loss");
+  }
+  if (name.endsWith(" end") || (kind !== "pause" && !(kind === "fault" && name.startsWith("partition")))) return "";
+  const end = until(event, (other) => other.kind === kind && other.name === name.replace("begin", "end"), scene);
+  const [top, height] =
+    node === undefined ? [MARGIN_TOP - 26, layout.height - MARGIN_TOP - 40] : [layout.y(node) - 9, 18];
+  const ink = kind === "pause" ? "timer" : "fault";
+  return `<rect x="${px(x)}" y="${px(top)}" width="${px(end - x)}" height="${px(height)}" class="f-${ink}" fill-opacity="0.12"/>`;
+};
+
+const axis = ({ layout }: Scene): string => {
+  const y = layout.height - 34;
+  const isWhole = layout.ticks.every(({ at }) => Number.isInteger(at));
+  let free = 0;
+  const marks = layout.ticks.map(({ at, x }) => {
+    const words = isWhole ? `${at}` : at.toFixed(1);
+    if (x < free) return "";
+    free = x + 7 * words.length + 10;
+    return (
+      line({ x, y: y - 14 }, { x, y: y - 9 }, "faint") +
+      text({ x, y: y + 3 }, words, "faint", ' font-size="10" text-anchor="middle"')
+    );
+  });
+  return `${text({ x: layout.marginLeft - 18, y: y + 3 }, "ms", "faint", ' font-size="10" text-anchor="end"')}${marks.join("")}`;
+};
+
+const legend =
+  "● delivered · ◆ timeout · ■ request · □ indication · ✕ lost, or crashed until ▲ · ‖ paused · gaps in time not to scale";
+
+/** From back to front: bands, lanes, arrows, shapes; all patches before all words, so that no patch hides a word. */
+const layersOf = (scene: Scene): readonly string[] => {
+  const { drawn, landed } = scene;
+  const arrows = drawn
+    .filter(({ kind }) => kind === "deliver" || kind === "drop")
+    .map((event) => messageArrow(event, scene));
+  const unlanded = drawn.filter(({ kind, id }) => kind === "send" && !landed.has(id));
+  const words = [...arrows.map((arrow) => arrow.words), ...drawn.map((event) => eventWords(event, scene))];
+  return [
+    ...drawn.map((event) => band(event, scene)),
+    laneLines(scene),
+    laneNames(scene),
+    ...arrows.map(({ lines }) => lines),
+    ...unlanded.map((event) => unlandedArrow(event, scene)),
+    ...words.map(({ patch }) => patch),
+    ...drawn.map((event) => eventShape(event, scene)),
+    ...words.map((each) => each.text),
+    axis(scene),
+  ];
+};
+
+/** The moments before which no words stand that a cut would part. */
+const momentsBetweenWords = ({ drawn, layout }: Scene): readonly number[] => {
+  const words = drawn.flatMap((event) => {
+    const label = layout.labels.get(event.id);
+    const from = layout.x(event);
+    return label === undefined ? [] : [{ from, to: from + displayWidth(label.text) * CHARACTER_WIDTH }];
+  });
+  return layout.ticks
+    .map(({ x }) => x)
+    .filter((x) => words.every(({ from, to }) => x - BEFORE_MOMENT < from || x - BEFORE_MOMENT > to));
+};
+
+/** The title, on as many lines as it needs, and what there is to say of the picture; and how tall they are. */
+const headings = (
+  title: string,
+  subtitle: string,
+  width: number,
+): { readonly parts: string; readonly height: number } => {
+  const lines = wrap(oneLine(title), Math.floor((width - 32) / TITLE_CHARACTER), TITLE_LINES_MAX);
+  const titles = lines.map((words, at) =>
+    text({ x: 16, y: 28 + at * TITLE_LINE }, words, "text", ' font-size="17" font-weight="600"'),
+  );
+  const bottom = 28 + lines.length * TITLE_LINE;
+  const below = subtitle === "" ? "" : text({ x: 16, y: bottom - 2 }, oneLine(subtitle), "faint", ' font-size="12"');
+  return { parts: [...titles, below].join("\n"), height: bottom + (subtitle === "" ? -TITLE_LINE : 0) };
+};
+
+/** The whole run or the part that was asked for, else what a picture of it needs. */
+const chosen = (
+  trace: Trace,
+  options: SvgOptions,
+): { readonly scene: Scene; readonly title: string; readonly subtitle: string; readonly isPicture?: boolean } => {
+  const { scenario, seed, violation } = trace.header;
+  const isChosen = Object.values(options).some((option) => option !== undefined && option !== false);
+  if (!isChosen) {
+    const { title, subtitle, marked, trace: part } = pictureOf(trace);
+    const scene = sceneOf(part, { marked, only: new Set(part.events.map(({ id }) => id)) });
+    return { scene, title, subtitle, isPicture: true };
+  }
+  const marked = options.marked ?? new Set(violation?.events);
+  const run = `${scenario}, seed ${seed}`;
+  const scene = sceneOf(trace, { ...options, marked });
+  return violation === undefined
+    ? { scene, title: run, subtitle: "" }
+    : { scene, title: sentenceOf(violation.clause), subtitle: `${violation.property} is violated · ${run}` };
+};
+
+/**
+ * A trace as one SVG document, with the sentence of its verdict as the title. It follows the reader's preference for light
+ * or dark where the viewer tells it, and is light elsewhere.
+ */
+export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => {
+  const { scene, title, subtitle, isPicture = false } = chosen(trace, options);
+  const { layout, drawn, count } = scene;
+  const left = count > drawn.length ? `the first ${drawn.length} of ${count} events` : "";
+  const whole = { width: layout.end + 24, height: layout.height, margin: layout.marginLeft - 8 };
+  const content = layersOf(scene).filter((part) => part !== "");
+  const strips = isPicture
+    ? inStrips(content.join("\n"), laneNames(scene), { ...whole, moments: momentsBetweenWords(scene) })
+    : { ...whole, parts: content };
+  const width = Math.ceil(Math.max(strips.width, WIDTH_MIN));
+  const head = headings(title, [subtitle, left].filter((part) => part !== "").join(" · "), width);
+  // The lanes begin at a fixed height, so the headings stand above it.
+  const top = head.height - HEAD_HEIGHT;
+  const height = strips.height + top;
+  const size = `viewBox="0 ${-top} ${width} ${height}" width="${width}" height="${height}"`;
+  const font = `font-family="ui-sans-serif, system-ui, -apple-system, 'Segoe UI', sans-serif"`;
+  const parts = [
+    `<svg xmlns="http://www.w3.org/2000/svg" class="quorate" ${size} role="img" ${font}>`,
+    `<title>${xml(oneLine(title))}</title>`,
+    style,
+    `<rect y="${-top}" width="100%" height="100%" class="f-paper"/>`,
+    `<g transform="translate(0 ${-top})">${head.parts}</g>`,
+    ...strips.parts,
+    text({ x: 16, y: strips.height - 10 }, legend, "faint", ' font-size="10"'),
+    "</svg>",
+  ];
+  return `${parts.filter((part) => part !== "").join("\n")}\n`;
+};

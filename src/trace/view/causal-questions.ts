@@ -1,0 +1,66 @@
+// Questions about the causal order of a trace. A trace of a real process may lack the sendings of messages, so the answer can
+// be unknown.
+import type { EventId, TraceEvent } from "../../model/index.ts";
+import { type Causality, isStep } from "./stamps.ts";
+import type { TraceView } from "./trace-view.ts";
+
+/** How one event relates to another. */
+export type Relation = "before" | "after" | "concurrent" | "same" | "unknown";
+
+/** Deliveries that do not name their sending, although it may be in the trace. */
+const unlinkedDeliveries = ({ events }: TraceView): readonly TraceEvent[] =>
+  events.filter(({ kind, cause, node, peer }) => kind === "deliver" && cause === undefined && peer !== node);
+
+/** Relates pairs of events. They are concurrent only if no unlinked delivery could hide a chain between them. */
+export const relationsIn = (view: TraceView, { happensBefore }: Causality): ((a: EventId, b: EventId) => Relation) => {
+  // If an event knows of any unlinked delivery of a process, it knows of the first.
+  const firsts = [
+    ...new Map(
+      unlinkedDeliveries(view)
+        .toReversed()
+        .map(({ node, id }) => [node, id]),
+    ).values(),
+  ];
+  const hasGapInPast = (id: EventId): boolean => firsts.some((gap) => gap === id || happensBefore(gap, id));
+  return (a, b) => {
+    if (a === b) return "same";
+    if (happensBefore(a, b)) return "before";
+    if (happensBefore(b, a)) return "after";
+    return hasGapInPast(a) || hasGapInPast(b) ? "unknown" : "concurrent";
+  };
+};
+
+/** A message by its two events. `receipt` is null if it never arrives in the trace. */
+export interface CrossingMessage {
+  readonly send: EventId;
+  readonly receipt: EventId | null;
+}
+
+/** The verdict on a cut, with the messages that cross it. */
+export interface CutVerdict {
+  readonly cut: "consistent" | "inconsistent" | "unknown";
+  /** Received in the cut, but sent after it. */
+  readonly orphans: readonly CrossingMessage[];
+  /** Sent in the cut, but not received in it. */
+  readonly inTransit: readonly CrossingMessage[];
+}
+
+/** Judges the cut that ends with these events, at most one of each process. */
+export const judgeCut = (view: TraceView, frontier: readonly TraceEvent[]): CutVerdict => {
+  const last = new Map(frontier.map(({ node, id }) => [node, id]));
+  const isInside = ({ node, id }: TraceEvent): boolean => id <= (last.get(node) ?? -1);
+  const firstReceipts = new Map<EventId | undefined, TraceEvent>();
+  for (const event of view.events)
+    if (event.kind === "deliver" && !firstReceipts.has(event.cause)) firstReceipts.set(event.cause, event);
+  const orphans: CrossingMessage[] = [];
+  const inTransit: CrossingMessage[] = [];
+  for (const event of view.events.filter((one) => isStep(one) && isInside(one))) {
+    const send = view.sendOf(event);
+    if (send?.kind === "send" && !isInside(send)) orphans.push({ send: send.id, receipt: event.id });
+    const receipt = firstReceipts.get(event.id);
+    if (event.kind === "send" && (receipt === undefined || !isInside(receipt)))
+      inTransit.push({ send: event.id, receipt: receipt?.id ?? null });
+  }
+  if (orphans.length > 0) return { cut: "inconsistent", orphans, inTransit };
+  return { cut: unlinkedDeliveries(view).some(isInside) ? "unknown" : "consistent", orphans, inTransit };
+};

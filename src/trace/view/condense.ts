@@ -1,0 +1,134 @@
+/*
+ * A run with only what a picture of it needs: of each stretch that repeats what happened before, one line that says so,
+ * and no messages of a process to itself. The result is a trace too, so that every drawing can show it.
+ */
+import type { EventId, Trace, TraceEvent } from "../../model/index.ts";
+import { countedAs } from "./counted-events.ts";
+import { kindsDrawn } from "./diagram-kinds.ts";
+import { selectedEvents } from "./diagram-rows.ts";
+import { eventText } from "./event-text.ts";
+import { type TraceView, viewOf } from "./trace-view.ts";
+
+/** What to draw of a run. */
+export interface Focus {
+  /** Only these events (a causal slice, say); all unless given. */
+  readonly only?: ReadonlySet<EventId> | undefined;
+  /** The events at fault: never left out. */
+  readonly marked?: ReadonlySet<EventId> | undefined;
+}
+
+/** A shorter run, and in words what of the longer one is neither in it nor in one of its folded stretches. */
+export interface Condensed {
+  readonly trace: Trace;
+  readonly omitted: string;
+}
+
+/** A run with at most so many events that count is short enough as it is. */
+const SHORT_MAX = 12;
+/** What happens this often is a repetition from its second time on, … */
+const TIMES_MIN = 4;
+/** … and so many repetitions one after the other become one line. */
+const STRETCH_MIN = 6;
+/** The last events before one at fault are shown, whatever they repeat. */
+const BEFORE_FAULT = 6;
+/** Characters of a message that decide whether it repeats another, and kinds of event that its line names. */
+const TEXT_COMPARED = 60;
+const NAMED_MAX = 3;
+
+const isToItself = (event: TraceEvent, view: TraceView): boolean => {
+  const { kind, node, peer } = event;
+  if (kind === "send") return node === peer;
+  return (kind === "deliver" || kind === "drop") && node === (view.sendOf(event)?.node ?? peer);
+};
+
+/** What happens, without the numbers in it: a heartbeat is the same whatever it counts. */
+const patternOf = (event: TraceEvent, view: TraceView): string => {
+  const { kind, node, peer } = event;
+  return `${kind} ${node} ${peer} ${eventText(event, view, TEXT_COMPARED).replace(/\d+(?:\.\d+)?/g, "0")}`;
+};
+
+/** `heartbeat`, `timeout tick`, `lost heartbeat`: what happens, without its values. */
+const briefly = (event: TraceEvent, view: TraceView): string => {
+  const { kind } = event;
+  const text = eventText(kind === "drop" ? (view.sendOf(event) ?? event) : event, view, TEXT_COMPARED);
+  const name = /^(?:(?:timeout|request|indication) )?[^ (,]+/.exec(text)?.[0] ?? text;
+  return kind === "drop" ? `lost ${name}` : name;
+};
+
+const repetitionText = (stretch: readonly TraceEvent[], view: TraceView): string => {
+  const counts = new Map<string, number>();
+  for (const event of stretch) {
+    const name = briefly(event, view);
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+  }
+  const named = [...counts].sort(([, a], [, b]) => b - a).slice(0, NAMED_MAX);
+  const others = stretch.length - named.reduce((sum, [, count]) => sum + count, 0);
+  const parts = named.map(([name, count]) => `${count} × ${name}`);
+  return `repeated: ${[...parts, ...(others > 0 ? [`${others} others`] : [])].join(", ")}`;
+};
+
+/** The places of events that only repeat earlier ones. */
+const repetitionsIn = (
+  steps: readonly TraceEvent[],
+  marked: ReadonlySet<EventId>,
+  view: TraceView,
+): readonly boolean[] => {
+  const patterns = steps.map((event) => patternOf(event, view));
+  const times = new Map<string, number>();
+  for (const pattern of patterns) times.set(pattern, (times.get(pattern) ?? 0) + 1);
+  const seen = new Set<string>();
+  const repeats = patterns.map((pattern) => {
+    const isRepeated = seen.has(pattern) && times.get(pattern)! >= TIMES_MIN;
+    seen.add(pattern);
+    return isRepeated;
+  });
+  for (const [at, { id }] of steps.entries())
+    if (marked.has(id)) repeats.fill(false, Math.max(0, at - BEFORE_FAULT), at + 1);
+  return repeats;
+};
+
+/** Puts one note in the place of each stretch of repetitions. */
+const folded = (steps: readonly TraceEvent[], marked: ReadonlySet<EventId>, view: TraceView): readonly TraceEvent[] => {
+  const repeats = repetitionsIn(steps, marked, view);
+  const kept: TraceEvent[] = [];
+  for (let from = 0; from < steps.length; ) {
+    let to = from;
+    while (repeats[to] === true) to++;
+    const stretch = steps.slice(from, to);
+    const [first] = stretch;
+    if (first !== undefined && stretch.length >= STRETCH_MIN)
+      kept.push({ id: first.id, kind: "note", at: first.at, name: repetitionText(stretch, view) });
+    else kept.push(...steps.slice(from, Math.max(to, from + 1)));
+    from = Math.max(to, from + 1);
+  }
+  return kept;
+};
+
+const counted = (events: readonly TraceEvent[]): number =>
+  events.filter((event) => countedAs(event) !== undefined).length;
+
+const omissionText = (toItself: number, idle: number): string => {
+  const parts = [
+    ...(toItself > 0 ? [`${toItself} ${toItself === 1 ? "message" : "messages"} of a process to itself`] : []),
+    ...(idle > 0 ? [`${idle} ${idle === 1 ? "timeout" : "timeouts"} without effect`] : []),
+  ];
+  return parts.length === 0 ? "" : `not shown: ${parts.join(", ")}`;
+};
+
+/** Shortens a run for a picture. */
+export const condense = (trace: Trace, { only, marked = new Set() }: Focus = {}): Condensed => {
+  const view = viewOf(trace);
+  const selected = selectedEvents(view, { kinds: kindsDrawn, only, marked });
+  const steps = selected.filter(({ kind, id }) => kind !== "send" || marked.has(id));
+  if (counted(steps) <= SHORT_MAX) return { trace: { ...trace, events: selected }, omitted: "" };
+  const causes = new Set(trace.events.map(({ cause }) => cause));
+  const isIdle = ({ kind, id }: TraceEvent): boolean => kind === "timer" && !causes.has(id);
+  const toItself = steps.filter((event) => !marked.has(event.id) && isToItself(event, view));
+  const idle = steps.filter((event) => !marked.has(event.id) && isIdle(event));
+  const omitted = new Set([...toItself, ...idle]);
+  const among = steps.filter((event) => !omitted.has(event));
+  const kept = folded(among, marked, view);
+  const sends = new Set(kept.flatMap((event) => view.sendOf(event) ?? []));
+  const events = [...new Set([...kept, ...sends])].sort((a, b) => a.id - b.id);
+  return { trace: { ...trace, events }, omitted: omissionText(toItself.length, idle.length) };
+};

@@ -1,0 +1,49 @@
+/*
+ * What a picture of a whole run shows unless told otherwise: what led to its violation, or to its first answers, so that it
+ * fits a slide.
+ */
+import type { EventId, Trace } from "../../model/index.ts";
+import { condense } from "./condense.ts";
+import { causalSlice } from "./stamps.ts";
+import { focusOn, sentenceOf } from "./violation-focus.ts";
+
+/** A part of a run, with the words that go above it. */
+export interface Picture {
+  readonly trace: Trace;
+  readonly marked: ReadonlySet<EventId>;
+  readonly title: string;
+  readonly subtitle: string;
+}
+
+/** Events beside sends that a slide has room for. */
+const EVENTS_OF_SLIDE = 40;
+
+const runOf = ({ header }: Trace): string => `${header.scenario}, seed ${header.seed}`;
+
+const joined = (...parts: readonly string[]): string => parts.filter((part) => part !== "").join(" · ");
+
+const lengthOf = ({ events }: Trace): number => events.filter(({ kind }) => kind !== "send").length;
+
+/** What led to the first answers: to as many as fit, and to one at least. */
+const pictureOfAnswers = (trace: Trace): Picture => {
+  const answers = trace.events.flatMap(({ id, kind }) => (kind === "answer" ? [id] : []));
+  for (let count = answers.length; ; count = Math.ceil(count / 2)) {
+    const only = count === 0 ? undefined : causalSlice(trace, answers.slice(0, count));
+    const { trace: short, omitted } = condense(trace, { only });
+    if (count > 1 && lengthOf(short) > EVENTS_OF_SLIDE) continue;
+    const upTo = count < answers.length ? `what led to the first ${count} of ${answers.length} answers` : "";
+    return { trace: short, marked: new Set(), title: runOf(trace), subtitle: joined(upTo, omitted) };
+  }
+};
+
+/** Chooses what to show of a run. */
+export const pictureOf = (whole: Trace): Picture => {
+  const { violation } = whole.header;
+  if (violation === undefined) return pictureOfAnswers(whole);
+  const { trace, marked, notes } = focusOn(whole, violation);
+  const isWhole = violation.kind === "liveness" || violation.loop !== undefined;
+  const only = isWhole ? undefined : new Set([...causalSlice(whole, violation.events), ...notes]);
+  const short = condense(trace, { only, marked });
+  const subtitle = joined(`${violation.property} is violated`, runOf(whole), short.omitted);
+  return { trace: short.trace, marked, title: sentenceOf(violation.clause), subtitle };
+};

@@ -1,0 +1,142 @@
+import { fieldsOf, kindsOf, optional, type Shape, wholeNumber } from "../model/index.ts";
+import { isUint8Array } from "../model/plain/realm.ts";
+import type { CommandRun, MemberAddress, ReplicaStatus, Restore, ToReplica } from "../replication/index.ts";
+
+/**
+ * The protocol version between clients and replicas. Since version 3, all but the first frame in each direction use the
+ * compact encoding.
+ */
+export const clientProtocol = 3;
+
+/** The first frame of a client. */
+export interface ClientHello {
+  readonly protocol: number;
+  /**
+   * The oldest version that the client also supports; equal to `protocol` if absent. Releases before 0.2.0 reject this
+   * field.
+   */
+  readonly protocolMin?: number;
+  readonly cluster: string;
+}
+
+/** The first frame of a replica: its id, or the reason for a refusal. */
+export type ReplicaHello =
+  | {
+      readonly kind: "welcome";
+      readonly protocol: number;
+      readonly member: number;
+      /**
+       * The features of the replica. The first release does not send them, so newer messages must not be sent to it.
+       */
+      readonly features?: readonly string[];
+    }
+  | { readonly kind: "refused"; readonly why: string };
+
+/** An operator's request to one replica. It is not part of the replicated service. */
+export type OperatorRequest =
+  | { readonly kind: "status"; readonly id: number }
+  | { readonly kind: "transfer"; readonly id: number; readonly to: number }
+  | {
+      readonly kind: "change members";
+      readonly id: number;
+      readonly voters: readonly number[];
+      readonly learners: readonly number[];
+      readonly removed: readonly number[];
+    }
+  | { readonly kind: "address"; readonly id: number; readonly member: number; readonly address: MemberAddress | null }
+  /** Only for replicas that announce epochs. */
+  | { readonly kind: "restore"; readonly id: number; readonly restore: Restore }
+  /** Uses a feature of the machine from now on. Only for replicas that announce it. */
+  | { readonly kind: "enable"; readonly id: number; readonly feature: string };
+
+/** The status of a replica and its process. */
+export interface ReplicaReport extends ReplicaStatus {
+  readonly member: number;
+  readonly pid: number;
+  /** The version of quorate that it runs. Not reported before 0.2.0. */
+  readonly version?: string;
+  /**
+   * Age of the pending write in milliseconds. It grows while a disk is full or stalled, and the rest of the report is
+   * as old.
+   */
+  readonly syncPendingMs?: number;
+  /** The command that restarts it. */
+  readonly start: string;
+  /** The client addresses of the members that this replica knows, from its configuration file and the log. */
+  readonly endpoints: readonly { readonly id: number; readonly client: string }[];
+  /** Members that this replica refuses, or that refuse it, with the reason. Not reported by older releases. */
+  readonly unlinked?: readonly { readonly id: number; readonly why: string }[];
+  /** The voters that a replica with a new data directory waits for. Absent once the cluster is founded. */
+  readonly waitsFor?: readonly number[];
+}
+
+/** The response to an operator's request. */
+export type OperatorAnswer =
+  | { readonly kind: "report"; readonly id: number; readonly report: ReplicaReport }
+  | { readonly kind: "done"; readonly id: number }
+  | { readonly kind: "failed"; readonly id: number; readonly why: string; readonly leader: number | null };
+
+const text: Shape = (value) => typeof value === "string";
+
+/** Validates the first frame of a client. */
+export const clientHelloShape: Shape = fieldsOf<ClientHello>(
+  { protocol: wholeNumber, protocolMin: optional(wholeNumber), cluster: text },
+  "ignored",
+);
+
+// Addresses and runs are written to the log unchanged. There, a field that only newer replicas know would make their
+// states diverge.
+const addressShape: Shape = fieldsOf<MemberAddress>({ peer: text, client: text });
+const wholeNumbers: Shape = (value) => Array.isArray(value) && value.every(wholeNumber);
+
+const restoreFields: Shape = fieldsOf<Restore>({ after: wholeNumber, floor: wholeNumber });
+
+/** The highest floor of a restore: it leaves 10^15 revisions below the largest safe integer. */
+export const floorMax = 8_000_000_000_000_000;
+
+/** Validates the declaration of a restore. */
+export const restoreShape: Shape = (value) => {
+  if (!restoreFields(value)) return false;
+  const { after, floor } = value as Restore;
+  return after < floor && floor <= floorMax;
+};
+
+const runFields: Shape = fieldsOf<CommandRun>({
+  session: wholeNumber,
+  doneBelow: wholeNumber,
+  first: wholeNumber,
+  count: wholeNumber,
+  commands: (value) => isUint8Array(value),
+});
+
+/** Each command takes at least one byte. This limits the outcomes that a replica has to create for a run. */
+const runShape: Shape = (value) => {
+  if (!runFields(value)) return false;
+  const { count, commands } = value as CommandRun;
+  return count > 0 && count <= commands.length;
+};
+
+/**
+ * Validates the later messages of a client. Commands and queries are validated by the state machine. Unknown fields,
+ * from newer clients, are ignored.
+ */
+export const requestShape: Shape = kindsOf<ToReplica<unknown> | OperatorRequest>(
+  {
+    open: { token: wholeNumber },
+    execute: { run: runShape },
+    query: {
+      ids: wholeNumbers,
+      queries: Array.isArray,
+      consistency: (value) => value === "linearizable" || value === "serializable",
+    },
+    close: { session: wholeNumber },
+    forward: {},
+    status: { id: wholeNumber },
+    transfer: { id: wholeNumber, to: wholeNumber },
+    address: { id: wholeNumber, member: wholeNumber, address: (value) => value === null || addressShape(value) },
+    restore: { id: wholeNumber, restore: restoreShape },
+    enable: { id: wholeNumber, feature: text },
+    "change members": { id: wholeNumber, voters: wholeNumbers, learners: wholeNumbers, removed: wholeNumbers },
+  },
+  "ignored",
+);

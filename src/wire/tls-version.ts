@@ -1,0 +1,1 @@
+export const tlsVersion = { minVersion: "TLSv1.3" } as const;

@@ -1,0 +1,24 @@
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import type { KeyValueClient } from "#internals";
+
+/** Opens a client of a release. Its errors are not instances of today's classes. */
+export const openReleased =
+  (release: "0.1.0" | "0.2.0"): typeof KeyValueClient.open =>
+  async (options) => {
+    const build = fileURLToPath(new URL(`../../test/released/${release}/build.tar.gz`, import.meta.url));
+    const folder = mkdtempSync(join(tmpdir(), "quorate-released-"));
+    try {
+      execFileSync("tar", ["-xzf", build, "-C", folder]);
+      symlinkSync(fileURLToPath(new URL("../../node_modules", import.meta.url)), join(folder, "node_modules"));
+      const released = (await import(pathToFileURL(join(folder, "dist", "client.js")).href)) as {
+        readonly KeyValueClient: typeof KeyValueClient;
+      };
+      return await released.KeyValueClient.open(options);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  };

@@ -1,0 +1,15 @@
+import { expect, it } from "vitest";
+import { findScenario } from "../../../src/lab/index.ts";
+import { prepare, replayString, runOnce } from "../../../src/simulate/index.ts";
+import { quorateHere } from "./command.ts";
+
+it("does not blame correct code for a message that the shrinker has put off forever", async () => {
+  const scenario = "broadcast/best-effort";
+  const prepared = prepare(findScenario(scenario)!, { f: 0 }, { network: "reliable" });
+  const source = { kind: "seed", seed: 1, edits: [{ name: "never", which: 1, count: 0, value: 1 }] } as const;
+  expect(runOnce(prepared, source).violations).toMatchObject([{ property: "BEB1" }]);
+  const { model, parameters } = prepared;
+  const replay = replayString({ scenario, code: "older", model, parameters, source, property: "BEB2" });
+  const { stdout } = await quorateHere(["replay", replay, "--anyway", "--json"]);
+  expect(JSON.parse(stdout).verdicts[0]).toMatchObject({ property: "BEB1", verdict: "unknown" });
+});

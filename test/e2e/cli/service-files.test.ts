@@ -1,0 +1,90 @@
+import { spawn } from "node:child_process";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterAll, describe, expect, it } from "vitest";
+import { permanentExitCodes } from "../../../src/cli/exit-code.ts";
+import { replicaNodeOptions } from "../../../src/server/config/replica-node-options.ts";
+import { scratchFolder } from "./command.ts";
+
+// The systemd unit and the container of docs/guides/operations.md, as an operator copies them.
+
+const root = fileURLToPath(new URL("../../..", import.meta.url));
+const page = readFileSync(join(root, "docs", "guides", "operations.md"), "utf8");
+const folder = scratchFolder();
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** The block of the page that starts with a line. */
+const blockAt = (firstLine: string): string => {
+  const start = page.indexOf(`\`\`\`text\n${firstLine}\n`);
+  expect(start).toBeGreaterThan(0);
+  return page.slice(start + "```text\n".length, page.indexOf("\n```", start));
+};
+
+const unit = blockAt("[Unit]");
+const container = blockAt("FROM node:20-slim");
+
+/** The value of a setting of the unit, or of an instruction of the container. */
+const settingOf = (text: string, name: string, separator: string): string => {
+  const line = text.split("\n").find((one) => one.startsWith(`${name}${separator}`));
+  return line?.slice(name.length + separator.length) ?? "";
+};
+
+/** Runs a documented command with this clone in place of the installed package, until it serves clients and is stopped. */
+const runAndStop = async ([program = "", ...rest]: readonly string[]): Promise<number | null> => {
+  expect(program).toMatch(/^(\/usr\/bin\/)?node$/);
+  expect(rest.slice(0, replicaNodeOptions.length)).toEqual(replicaNodeOptions);
+  const [script = "", ...args] = rest.slice(replicaNodeOptions.length);
+  const inPackage = script.replace("/opt/quorate/node_modules/quorate/", "");
+  expect(inPackage).not.toBe(script);
+  const file = join(folder, "replica.json");
+  const members = [{ id: 0, peer: "127.0.0.1:0", client: "127.0.0.1:0" }];
+  const security = { kind: "open" };
+  writeFileSync(
+    file,
+    JSON.stringify({ format: 1, cluster: "orders", member: 0, directory: "data", members, security }),
+  );
+  const words = args.map((word) => word.replace("/etc/orders/replica-0.json", file));
+  expect(words).toContain(file);
+  const child = spawn(process.execPath, [...replicaNodeOptions, join(root, inPackage), ...words], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  const ended = new Promise<number | null>((resolve) => void child.once("exit", resolve));
+  child.stdout.setEncoding("utf8").on("data", (text: string) => {
+    if (text.includes("serves clients")) child.kill("SIGTERM");
+  });
+  return ended;
+};
+
+describe("the documented systemd unit", () => {
+  it("starts a replica that stops cleanly at SIGTERM", async () => {
+    expect(await runAndStop(settingOf(unit, "ExecStart", "=").split(" "))).toBe(0);
+  });
+
+  it("restarts a replica unless its exit code says that a person is needed", () => {
+    expect(settingOf(unit, "RestartPreventExitStatus", "=").split(" ").map(Number)).toEqual(permanentExitCodes);
+    expect(settingOf(unit, "Restart", "=")).toBe("on-failure");
+    expect(settingOf(unit, "StartLimitIntervalSec", "=")).toBe("0");
+  });
+
+  it("starts at boot, after the network, in a working directory of its own", () => {
+    expect(settingOf(unit, "After", "=")).toBe("network-online.target");
+    expect(settingOf(unit, "Wants", "=")).toBe("network-online.target");
+    expect(settingOf(unit, "WantedBy", "=")).toBe("multi-user.target");
+    expect(settingOf(unit, "WorkingDirectory", "=")).toBe("/var/lib/orders");
+  });
+
+  it("stands beside a table that has the same exit codes", () => {
+    const rows = [...page.matchAll(/^\| (\d+) \| .* \| (leaves it stopped|starts it again) \|$/gm)];
+    const stopped = rows.filter(([, , what]) => what === "leaves it stopped").map(([, code]) => Number(code));
+    expect(stopped).toEqual([0, ...permanentExitCodes]);
+    expect(rows.length).toBe(stopped.length + 1);
+  });
+});
+
+describe("the documented container", () => {
+  it("starts a replica without a shell, so that SIGTERM reaches it", async () => {
+    const words = ["ENTRYPOINT", "CMD"].flatMap((name) => JSON.parse(settingOf(container, name, " ")) as string[]);
+    expect(await runAndStop(words)).toBe(0);
+  });
+});

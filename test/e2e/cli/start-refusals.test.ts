@@ -1,0 +1,90 @@
+import { once } from "node:events";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
+import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
+import { failureOf } from "../../../src/cli/cli-error.ts";
+import { DirectoryLock } from "../../../src/host/directory/directory-lock.ts";
+import { storageError } from "../../../src/host/files/node-files.ts";
+import { issueCertificates } from "../../../src/host/index.ts";
+import { listenErrorOf } from "../../../src/host/transport/listen-error.ts";
+import { quorateHere, scratchFolder } from "./command.ts";
+
+// A supervisor starts a replica again after 75, which may pass by itself, and not after 64 and 74, which cannot.
+
+const folder = scratchFolder();
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => void vi.useRealTimers());
+
+/** What `quorate serve` says and returns for a replica with these fields. */
+const refusalOf = async (fields: object, peer = "127.0.0.1:0"): Promise<readonly [number | null, string]> => {
+  const file = join(folder, "replica.json");
+  const members = [{ id: 0, peer, client: "127.0.0.1:0" }];
+  const security = { kind: "open" };
+  writeFileSync(
+    file,
+    JSON.stringify({ format: 1, cluster: "orders", member: 0, directory: "data", members, security, ...fields }),
+  );
+  const { status, stderr } = await quorateHere(["serve", "--config", file]);
+  return [status, stderr];
+};
+
+describe("a replica that cannot start yet ends with 75 and names the cause and the remedy", () => {
+  it("when another process has its port", async () => {
+    const other = createServer().listen(0, "127.0.0.1");
+    await once(other, "listening");
+    const address = `127.0.0.1:${(other.address() as AddressInfo).port}`;
+    const refusal = await refusalOf({}, address);
+    other.close();
+    expect(refusal).toEqual([
+      75,
+      `quorate: cannot listen on ${address}: another process is listening there. Stop it, or choose another port (EADDRINUSE).\n`,
+    ]);
+  });
+
+  it("when its machine does not have its address yet", async () => {
+    expect(await refusalOf({}, "192.0.2.1:7600")).toEqual([
+      75,
+      expect.stringContaining("does not have the address 192.0.2.1, or not yet. Wait until its network is up"),
+    ]);
+  });
+
+  it("when another process holds its directory", async () => {
+    const directory = join(folder, "held");
+    mkdirSync(directory);
+    const lock = await DirectoryLock.take(directory);
+    const refusal = await refusalOf({ directory });
+    await lock.release();
+    expect(refusal).toEqual([75, expect.stringContaining(`is in use by process ${process.pid}. Stop it first`)]);
+  });
+
+  it("when the clock of its machine is not set yet, but not when its certificate has expired", async () => {
+    const { members } = await issueCertificates({ cluster: "orders", directory: folder, members: [0], days: 1 });
+    const { authorityFile: authority, certificateFile: certificate, keyFile: key } = members.get(0)!;
+    const fields = { security: { kind: "tls", authority, certificate, key } };
+    vi.useFakeTimers({ toFake: ["Date"], now: 0 });
+    expect(await refusalOf(fields)).toEqual([75, expect.stringContaining("clock says 1970-01-01T00:00:00.000Z")]);
+    vi.setSystemTime(Date.UTC(2300, 0));
+    expect(await refusalOf(fields)).toEqual([64, expect.stringContaining("so it has expired")]);
+  });
+});
+
+describe("the exit code for what the system says", () => {
+  const address = { host: "orders-0.internal", port: 600 };
+  it.each([
+    ["a name that does not resolve yet", listenErrorOf(address, { code: "EAI_AGAIN" }), 75, /Wait until the name/],
+    ["a name that does not exist yet", listenErrorOf(address, { code: "ENOTFOUND" }), 75, /Wait until the name/],
+    ["a port that needs privileges", listenErrorOf(address, { code: "EACCES" }), 64, /Choose one above 1023/],
+    ["a full disk", storageError("write", "log", { code: "ENOSPC" }), 75, /Free some space/],
+    ["a failed disk", storageError("write", "log", { code: "EIO", message: "i/o error" }), 74, /i\/o error$/],
+    [
+      "a directory of another user",
+      storageError("read", "data", { code: "EACCES" }),
+      74,
+      /start the replica as its owner/,
+    ],
+    ["a file in place of the directory", storageError("make", "data", { code: "EEXIST" }), 74, /Name a directory/],
+  ])("%s", (_, error, exitCode, sentence) => {
+    expect(failureOf(error)).toEqual({ exitCode, message: expect.stringMatching(sentence) });
+  });
+});

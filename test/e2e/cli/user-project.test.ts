@@ -1,0 +1,131 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { type Files, ordinaryProject, ordinaryWords, quotingScenario, writeFiles } from "../../support/project.ts";
+import { isOneSentence, quorate, quorateHere, scratchFolder } from "./command.ts";
+
+const scratch = scratchFolder();
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+let projects = 0;
+/** Writes a project into a new folder, and returns the path of its scenario. */
+const project = (files: Files): string => {
+  const folder = join(scratch, `Übung 100% ${++projects}`);
+  writeFiles(folder, { "mine.ts": quotingScenario, ...files });
+  return join(folder, "mine.ts");
+};
+
+const violationOf = async (path: string): Promise<{ readonly clause: string; readonly replay: string }> => {
+  const { stdout, stderr } = await quorateHere(["run", path, "--runs", "1", "--json"]);
+  expect(stderr).not.toContain("quorate:");
+  return JSON.parse(stdout).verdicts.find(({ verdict }: { verdict: string }) => verdict === "violated");
+};
+
+const expectChanged = async (replay: string, files: Files): Promise<void> =>
+  expect((await quorateHere(["replay", replay, project(files)])).stderr).toContain("mine.ts has changed");
+
+describe("a user's project", () => {
+  it("loads as under tsx; its hash covers packages, and ignores its folder and line ends", async () => {
+    const { clause, replay } = await violationOf(project(ordinaryProject));
+    expect(clause).toBe(ordinaryWords);
+    const onWindows = Object.entries(ordinaryProject).map(([path, text]) => [path, text.replaceAll("\n", "\r\n")]);
+    const again = await quorateHere(["replay", replay, project(Object.fromEntries(onWindows))]);
+    expect(again).toMatchObject({ status: 1, stderr: "" });
+    await expectChanged(replay, { ...ordinaryProject, "node_modules/common/inner.js": 'exports.common = "new";' });
+  });
+
+  it("finds files beside each module at run time, and code that is loaded so is hashed too", async () => {
+    const files = {
+      "words.ts": 'export { words } from "./deep/words.ts";',
+      "deep/words.ts": `#!/usr/bin/env tsx
+import { readFileSync } from "fs";
+import { createRequire } from "node:module";
+import found from "finder";
+const require = createRequire(import.meta.url);
+const name = "computed";
+export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileSync(__dirname + "/a.txt"),
+  (await import("./" + name + ".js")).word, (await import(import.meta.resolve("./computed.ts"))).word,
+  require("./required.cjs"), found].join(" ");`,
+      "deep/a.txt": "text",
+      "deep/computed.ts": 'export const word: string = "computed";',
+      "deep/required.cjs": 'module.exports = "required";',
+      "node_modules/finder/index.js": 'module.exports = require([".", "found"].join("/"));',
+      "node_modules/finder/found.js": 'module.exports = "found";',
+    };
+    const { clause, replay } = await violationOf(project(files));
+    expect(clause).toBe("text text computed computed required found");
+    await expectChanged(replay, { ...files, "deep/computed.ts": "export const word = 1;" });
+    await expectChanged(replay, { ...files, "deep/required.cjs": "module.exports = 1;" });
+  });
+
+  it("warns once of a package that draws a number while it loads", () => {
+    const path = project({
+      "words.ts": 'export { words } from "@some/dice";',
+      "node_modules/@some/dice/index.js": "exports.words = String(Math.random() + Math.random());",
+    });
+    expect(quorate(["run", path, "--runs", "20"]).stderr.match(/@some\/dice uses Math\.random/g)).toHaveLength(1);
+  });
+
+  it("an exception names the line of the imported file", async () => {
+    const path = project({
+      "mine.ts": `import { fail } from "./words";${quotingScenario.replace("io.up.done()", "fail()")}`,
+      "words.ts": 'type A = 1;\n\nexport const words = __filename;\nexport const fail = () => { throw Error("no"); };',
+    });
+    expect((await violationOf(path)).clause).toContain("no (words.ts:4)");
+  });
+
+  it.each(["run", "explore", "lab"])("%s shows its escape sequences as text", async (command) => {
+    const words = JSON.stringify("a\u001b[2J\u001b[31m\u009b\u0007\rb");
+    const { stdout } = await quorateHere([command, project({ "words.ts": `export const words = ${words};` })]);
+    expect(stdout).toContain("a\\u001b[2J");
+    expect(stdout).not.toMatch(/[^\P{Cc}\n]/u);
+  });
+
+  it("on a terminal only its own escape sequences are escaped, not the colours of the report", () => {
+    const env = {
+      NODE_OPTIONS: "--import=data:text/javascript,process.stdout.isTTY=true",
+      NO_COLOR: "",
+      TERM: "xterm",
+    };
+    const { stdout } = quorate(["run", project({ "words.ts": 'export const words = "a\\x1b[8m";' }), "--runs", "1"], {
+      env,
+    });
+    expect(stdout).toContain("\u001b[31m");
+    expect(stdout).not.toContain("\u001b[8m");
+    expect(new Set(stdout.match(/\\u001b.*?m/g))).toEqual(new Set(["\\u001b[8m"]));
+  });
+
+  it("a misspelt field gives one warning, and the search runs", () => {
+    const path = project({
+      "mine.ts": quotingScenario.replace("faults:", "windowMS: 5, faults:"),
+      "words.ts": 'export const words = "a";',
+    });
+    const { status, stderr } = quorate(["run", path, "--runs", "20", "--shard", "1/1"]);
+    expect(stderr.match(/"windowMS" is ignored.*"windowMs"/g)).toHaveLength(1);
+    expect(status).toBe(1);
+  });
+
+  it("a specification in CommonJS loads the same way", () => {
+    const path = project({
+      "spec.cts":
+        'const { Start } = require("./start");\nexports.spec = { name: "any", init: () => Start.Zero, step: (state: number) => state };',
+      "start.ts": "export enum Start { Zero }",
+      "history.edn": "{:process 0 :type :invoke :f :read :value nil}\n{:process 0 :type :ok :f :read :value 0}\n",
+    });
+    const checked = quorate(["check", "history.edn", "--model", "spec.cts"], { cwd: join(path, "..") });
+    expect(checked).toMatchObject({ status: 0, stderr: "" });
+  });
+
+  it.each([
+    ['import "./gone";', '"./gone" (words.ts:2): there is no such file'],
+    ['import "gone";', "install the package"],
+    ["Date.now();", "Date is not available"],
+    ['await import("gone");', "gone"],
+    ['import "quorate/gone";', '"quorate/gone" is not an entry of quorate'],
+    ["const = import.meta;", "(words.ts:2)"],
+  ])("%s gets one short sentence", async (line, sentence) => {
+    const finished = await quorateHere(["run", project({ "words.ts": `export const words = "";\n${line}` })]);
+    expect(finished.stderr).toContain(sentence);
+    expect([finished.status, isOneSentence(finished), finished.stderr.length < 300]).toEqual([64, true, true]);
+  });
+});

@@ -1,0 +1,81 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterAll, describe, expect, it } from "vitest";
+import { makeLocalCluster, readLocalCluster, replicasThatRun } from "../../../src/server/index.ts";
+import { eventually } from "./replica-processes.ts";
+
+// Which processes end with which, and which signals a replica survives.
+
+const command = fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), "quorate-lifetimes-"));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const data = join(folder, "data");
+writeFileSync(
+  join(folder, "package.json"),
+  JSON.stringify({ scripts: { start: `node ${command} up --replicas 1 --data data --json` } }),
+);
+
+/** Starts a program, and waits until it has printed this. */
+const startUntil = async (file: string, args: readonly string[], printed: string): Promise<ChildProcess> => {
+  const child = spawn(file, args, { cwd: folder, stdio: ["ignore", "pipe", "pipe"] });
+  let text = "";
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding("utf8").on("data", (part: string) => {
+      text += part;
+    });
+  await eventually(`${file} prints ${printed}`, () => {
+    if (child.exitCode !== null) throw new Error(`${file} ended with ${child.exitCode}: ${text}`);
+    return text.includes(printed);
+  });
+  return child;
+};
+
+describe("the replicas of `quorate up`", () => {
+  const args = ["up", "--replicas", "1", "--data", "data", "--json"];
+  it.each([
+    ["quorate up", "SIGKILL", process.execPath, [command, ...args]],
+    ["npm start", "SIGTERM", "npm", ["start"]],
+  ] as const)("end when `%s` ends by %s", async (_, signal, file, words) => {
+    const child = await startUntil(file, words, '"replicas"');
+    expect(await replicasThatRun(readLocalCluster(data))).toEqual([0]);
+    child.kill(signal);
+    await eventually("no replica runs", async () => (await replicasThatRun(readLocalCluster(data))).length === 0);
+  });
+});
+
+describe("SIGHUP while a replica starts", () => {
+  it("does not end it, and has the certificates read again once it is up", async () => {
+    const directory = join(folder, "hang-up");
+    const machine = join(folder, "machine.mjs");
+    const certificate = join(directory, "certificates", "member-0.crt");
+    // The state is made after the certificates were read and before the replica serves clients.
+    writeFileSync(
+      machine,
+      `import { rmSync } from "node:fs";
+      export const machine = {
+        name: "machine", version: 1,
+        init: () => {
+          rmSync(${JSON.stringify(certificate)}, { force: true });
+          process.kill(process.pid, "SIGHUP");
+          return {};
+        },
+        apply: () => null, query: () => null,
+      };`,
+    );
+    const { replicaFiles } = await makeLocalCluster({ directory, cluster: "test", replicas: 1, machine });
+    const file = replicaFiles.get(0)!;
+    expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({ member: 0 });
+    const child = await startUntil(
+      process.execPath,
+      [command, "serve", "--config", file],
+      "quorate: cannot read the certificate",
+    );
+    child.kill("SIGTERM");
+    await eventually("it stops", () => child.exitCode !== null);
+    expect(child.exitCode).toBe(0);
+  });
+});

@@ -1,0 +1,62 @@
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { KeyValueClient } from "../../../src/client/index.ts";
+import { replicatedService } from "../../../src/replication/index.ts";
+import { type AnyService, lyingBuild, ReplicaServer, readReplicaConfiguration } from "../../../src/server/index.ts";
+import { keyValueMachine } from "../../../src/store/index.ts";
+import { expectNoCoordination } from "../service/without-coordination.ts";
+import { ReplicaProcesses, reportsAtOneIndex } from "./replica-processes.ts";
+
+const textOf = async (client: KeyValueClient, key: string): Promise<string | null> => {
+  const entry = await client.get(key);
+  return entry === null ? null : Buffer.from(entry.value).toString();
+};
+
+let processes: ReplicaProcesses;
+beforeAll(async () => {
+  processes = await ReplicaProcesses.start({}, 4, { consensus: "pbft", later: [0] });
+});
+afterAll(() => processes[Symbol.asyncDispose]());
+
+const termsOf = async (client: KeyValueClient): Promise<readonly number[]> =>
+  [...(await client.connection.status()).values()].flatMap((report) => report?.term ?? []);
+
+describe("four replicas on PBFT, as processes", () => {
+  it("change no answer if one of them lies, and replace it as the primary", async () => {
+    await using _liar = await ReplicaServer.start({
+      configuration: readReplicaConfiguration(processes.fileOf(0)),
+      service: replicatedService(keyValueMachine()) as AnyService,
+      pbft: lyingBuild,
+      onFailure: (error) => expect.unreachable(error.message),
+    });
+    await using client = await processes.client();
+    // The client is ready before it has reached the last replica.
+    await expect.poll(() => termsOf(client), { timeout: 30_000 }).toEqual([0, 0, 0, 0]);
+    for (let at = 0; at < 20; at++) {
+      expect(await client.put("lied/about", String(at))).toBe(2 + at);
+      expect(await textOf(client, "lied/about")).toBe(String(at));
+    }
+    expect(Math.max(...(await termsOf(client)))).toBeGreaterThan(0);
+  });
+
+  it("keep every acknowledged put when the primary is killed, and take it back", async () => {
+    await processes.startOne(0);
+    await using client = await processes.client();
+    // Replica 0 has restarted, which may begin a view change.
+    await client.put("first", "one");
+    await reportsAtOneIndex(client);
+    const primary = [...(await client.connection.status()).values()].find((one) => one?.role === "leader")!.member;
+    for (let at = 0; at < 20; at++) await client.put(`before/${at}`, String(at));
+    await processes.end(primary);
+    for (let at = 0; at < 20; at++) await client.put(`after/${at}`, String(at));
+    expect(await client.list("before/")).toHaveLength(20);
+    await processes.startOne(primary);
+    await client.put("last", "one");
+    const reports = await reportsAtOneIndex(client);
+    expect(new Set(reports.map(({ stateHash }) => stateHash)).size).toBe(1);
+  });
+
+  it("offer ranges and transactions, and refuse watches, leases and locks", async () => {
+    await using client = await processes.client();
+    await expectNoCoordination(client, /uses PBFT, and they need Raft/);
+  });
+});

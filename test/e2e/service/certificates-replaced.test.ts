@@ -1,0 +1,36 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, it } from "vitest";
+import { KeyValueClient } from "../../../src/client/index.ts";
+import { issueCertificates } from "../../../src/host/index.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+
+it("certificate files that are replaced between two readings leave the old pair in use for clients", async () => {
+  const events: string[] = [];
+  let onReloaded = (): void => undefined;
+  await using local = await LocalReplicas.start({
+    replicas: 1,
+    open: false,
+    onEvent: (event) => {
+      events.push(event.kind);
+      if (event.kind === "certificates reloaded") onReloaded();
+    },
+  });
+  const directory = join(local.cluster.directory, "certificates");
+  const { members } = await issueCertificates({ cluster: "test", directory, members: [0] });
+  const { keyFile } = members.get(0)!;
+  const key = readFileSync(keyFile);
+  // The port for members has read the new pair; now the next key is being written.
+  onReloaded = () => writeFileSync(keyFile, "half a key");
+  const server = local.servers.get(0)!;
+  await server.reloadCertificates().catch(() => undefined);
+  for (let tries = 0; tries < 6_000 && !events.includes("certificates refused"); tries++) await sleep(10);
+  expect(events).toContain("certificates refused");
+  expect(local.failures).toEqual([]);
+  await using client = await KeyValueClient.open({ cluster: local.cluster.clusterFile });
+  expect(await client.put("still", "served")).toBe(2);
+  onReloaded = () => undefined;
+  writeFileSync(keyFile, key);
+  await server.reloadCertificates();
+});

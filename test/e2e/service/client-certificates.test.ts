@@ -1,0 +1,64 @@
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { describe, expect, it } from "vitest";
+import { KeyValueClient } from "../../../src/client/index.ts";
+import { issueCertificates, type Security } from "../../../src/host/index.ts";
+import type { ReplicaEvent } from "../../../src/server/index.ts";
+import { readClusterFile } from "../../../src/wire/index.ts";
+import { eventually } from "../processes/replica-processes.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+
+type Files = Extract<Security, { readonly kind: "tls" }>;
+
+const filesOf = (cluster: string): Files => readClusterFile(cluster).security as Files;
+
+/** Restarts the replica: connections end, and certificates count again. */
+const restart = async (replicas: LocalReplicas): Promise<void> => {
+  await replicas.stopOne(0);
+  await replicas.startOne(0);
+};
+
+describe("the certificate of a client", () => {
+  it("is read again when it connects; a half-written one leaves the old pair in use", async () => {
+    await using replicas = await LocalReplicas.start({ replicas: 1, open: false });
+    const { clusterFile: cluster } = replicas.cluster;
+    await using client = await KeyValueClient.open({ cluster, timeoutMs: 30_000 });
+    await client.put("a", "1");
+    const { certificateFile, authorityFile } = filesOf(cluster);
+    writeFileSync(certificateFile, readFileSync(certificateFile, "utf8").slice(0, 200));
+    await restart(replicas);
+    await client.put("a", "2");
+
+    // All pairs anew, from another authority: nothing that the client has in memory is of use.
+    const directory = dirname(authorityFile);
+    const other = `${directory}-other`;
+    const names = { cluster: readClusterFile(cluster).cluster, members: [0], clients: ["client"] };
+    await issueCertificates({ directory: other, ...names });
+    cpSync(other, directory, { recursive: true });
+    await restart(replicas);
+    expect(await client.put("a", "3")).toBe(4);
+  });
+
+  it("from another authority is refused, and the replica says why", async () => {
+    const events: ReplicaEvent[] = [];
+    const onEvent = (event: object): void => void events.push(event as ReplicaEvent);
+    await using replicas = await LocalReplicas.start({ replicas: 1, open: false, onEvent });
+    const file = readClusterFile(replicas.cluster.clusterFile);
+    const { authorityFile } = file.security as Files;
+    const directory = `${dirname(authorityFile)}-other`;
+    await issueCertificates({ directory, cluster: file.cluster, members: [], clients: ["client"] });
+    // It takes the replica's certificate, and shows one that the replica does not take.
+    const both = `${directory}/both.crt`;
+    writeFileSync(both, readFileSync(`${directory}/authority.crt`, "utf8") + readFileSync(authorityFile, "utf8"));
+    const pair = { certificateFile: `${directory}/client-client.crt`, keyFile: `${directory}/client-client.key` };
+    const security: Security = { kind: "tls", authorityFile: both, ...pair };
+    await using client = await KeyValueClient.open({ cluster: { ...file, security }, timeoutMs: 1_000 });
+    await expect(client.put("a", "1")).rejects.toMatchObject({ why: "timeout", happened: "no" });
+    const refused = (): string | undefined => {
+      const event = events.find(({ kind }) => kind === "client refused");
+      return event?.kind === "client refused" ? event.error.message : undefined;
+    };
+    await eventually("the replica says why", () => refused() !== undefined);
+    expect(refused()).toBe("its certificate was issued by another CA");
+  });
+});

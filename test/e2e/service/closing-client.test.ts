@@ -1,0 +1,89 @@
+import { getEventListeners } from "node:events";
+import { setImmediate as turn } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import { KeyValueClient, leaderIn } from "../../../src/client/index.ts";
+import { replicatedService } from "../../../src/replication/index.ts";
+import type { AnyService } from "../../../src/server/index.ts";
+import { keyValueMachine } from "../../../src/store/index.ts";
+import { readClusterFile } from "../../../src/wire/index.ts";
+import { eventually } from "../processes/replica-processes.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+
+describe("a client that closes", () => {
+  it("gives its session back, so that short-lived clients lock nobody out", async () => {
+    const service = replicatedService(keyValueMachine(), { limits: { sessionsMax: 2 } }) as AnyService;
+    await using replicas = await LocalReplicas.start({ replicas: 1, service });
+    const { clusterFile: cluster } = replicas.cluster;
+    await using steady = await KeyValueClient.open({ cluster });
+    await steady.put("steady", "1");
+    for (let count = 0; count < 20; count++) {
+      await using client = await KeyValueClient.open({ cluster });
+      await client.put("short", String(count));
+    }
+    expect(await steady.put("steady", "2")).toBe(23);
+  });
+
+  it("says of each pending command whether it was sent, and takes no new one", async () => {
+    await using replicas = await LocalReplicas.start({ replicas: 1 });
+    const { clusterFile: cluster } = replicas.cluster;
+    const client = await KeyValueClient.open({ cluster });
+    await client.put("a", "1");
+    const sent = client.put("sent", "1").catch((error) => error);
+    await turn();
+    const kept = client.put("kept", "1").catch((error) => error);
+    const closed = client.close();
+    const late = client.put("late", "1").catch((error) => error);
+    const told = await Promise.all([sent, kept, late]);
+    expect(told).toMatchObject(["maybe", "no", "no"].map((happened) => ({ code: "CLIENT_CLOSED", happened })));
+    await closed;
+    await using other = await KeyValueClient.open({ cluster });
+    expect([await other.get("kept"), await other.get("late")]).toEqual([null, null]);
+  });
+
+  it("lets pending calls end if it is given time, and ends where no replica answers", async () => {
+    await using replicas = await LocalReplicas.start({ replicas: 1 });
+    const { clusterFile: cluster } = replicas.cluster;
+    const client = await KeyValueClient.open({ cluster });
+    const calls = [client.put("a", "1"), client.put("b", "1"), client.list("")];
+    const closed = client.close({ drainMs: 30_000 });
+    await expect(client.put("c", "1")).rejects.toMatchObject({ code: "CLIENT_CLOSED", happened: "no" });
+    expect(await Promise.all(calls)).toEqual([2, 3, expect.any(Array)]);
+    await closed;
+
+    await replicas.stopOne(0);
+    const lonely = await KeyValueClient.open({ cluster, timeoutMs: 60_000 });
+    const put = expect(lonely.put("d", "1")).rejects.toMatchObject({ code: "CLIENT_CLOSED", happened: "no" });
+    await lonely.close({ drainMs: 10 });
+    await put;
+  });
+});
+
+it("calls that share a signal share one listener: Node warns of more than ten", async () => {
+  await using replicas = await LocalReplicas.start({ replicas: 1 });
+  const { signal } = new AbortController();
+  await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile, signal });
+  const calls = Array.from({ length: 20 }, (_, at) => client.get(`${at}`, "linearizable", { signal }));
+  expect(getEventListeners(signal, "abort")).toHaveLength(1);
+  expect(await Promise.all(calls)).toEqual(Array(20).fill(null));
+});
+
+it("a client finds a leader that is not where its own file says", async () => {
+  await using replicas = await LocalReplicas.start();
+  const { clusterFile } = replicas.cluster;
+  const file = readClusterFile(clusterFile);
+  await using operator = await KeyValueClient.open({ cluster: clusterFile });
+  // Nothing listens on port 1.
+  const moved = { host: "127.0.0.1", port: 1 };
+  const members = file.members.map((member) => (member.id === 2 ? { ...member, client: moved } : member));
+  await using client = await KeyValueClient.open({ cluster: { ...file, members }, timeoutMs: 30_000 });
+  await client.put("a", "1");
+  await eventually("replica 2 leads", async () => {
+    if (leaderIn([...(await operator.connection.status()).values()])?.member === 2) return true;
+    await operator.connection.transferLeadership(2).catch(({ code }) => expect(code).toBe("OPERATOR"));
+    return false;
+  });
+  expect(await client.put("a", "2")).toBe(3);
+  // For its first second the client retries the old address, and a follower forwards.
+  await eventually("it tries another address", () => client.connection.endpoints.get(2)?.port !== moved.port);
+  expect(client.connection.endpoints.get(2)).toEqual(file.members[2]!.client);
+});

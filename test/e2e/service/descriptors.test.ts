@@ -1,0 +1,50 @@
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { connect as dial } from "node:net";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { connect } from "../../../src/client/index.ts";
+import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import { eventually } from "../processes/replica-processes.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+
+const limitedNode = ["-c", 'ulimit -n 128 && exec "$0" "$@"', process.execPath];
+
+it("a replica with 128 descriptors refuses connections on every listener, and its log goes on", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, open: false, only: [] });
+  const file = local.cluster.replicaFiles.get(0)!;
+  const replica = spawn("sh", [...limitedNode, "bin/quorate.mjs", "serve", "--config", file]);
+  const ended = once(replica, "exit");
+  onTestFinished(() => void replica.kill("SIGKILL"));
+  let said = "";
+  for (const stream of [replica.stdout, replica.stderr]) stream.on("data", (text) => (said += text));
+  await using kv = await connect({ cluster: local.cluster.clusterFile, timeoutMs: 120_000 });
+  await kv.put("a", "1");
+  const { members, admin } = readReplicaConfiguration(file);
+  const sockets = [members[0]!.client, admin!, members[0]!.peer].flatMap((address) =>
+    Array.from({ length: 60 }, () =>
+      dial(address)
+        .on("error", () => undefined)
+        .resume(),
+    ),
+  );
+  await eventually("the replica names the limit", () => said.includes("limit of 128 open files"));
+  // More than one segment of the log.
+  for (let at = 0; at < 48; at++) await kv.put("a", new Uint8Array(1_500_000));
+  for (const socket of sockets) socket.destroy();
+  replica.kill();
+  expect(await ended).toEqual([0, null]);
+});
+
+it("a write waits while another part of the process holds all descriptors", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, only: [] });
+  const program = `
+    import { closeSync, openSync } from "node:fs";
+    import { nodeFiles } from "quorate/node";
+    const held = [];
+    try { for (;;) held.push(openSync("/dev/null")); } catch {}
+    setTimeout(() => held.forEach((file) => closeSync(file)), 300);
+    await nodeFiles.writeSmall(process.argv[1], new Uint8Array(1));`;
+  const args = [...limitedNode, "--input-type=module", "-e", program, join(local.cluster.directory, "file")];
+  expect(spawnSync("sh", args, { encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
+});

@@ -1,0 +1,35 @@
+import { expect } from "vitest";
+import type { KeyValueClient, Lock } from "../../../src/client/index.ts";
+import { eventually } from "../processes/replica-processes.ts";
+
+interface Holder {
+  readonly kv: KeyValueClient;
+  readonly lock: Lock;
+  /** The error that ends the watch. */
+  readonly watchEnd: Promise<unknown>;
+}
+
+/** Takes a lock that does not expire within a test, and starts a watch. */
+export const holdAndWatch = async (kv: KeyValueClient, name: string): Promise<Holder> => {
+  const lock = await kv.lock(name, { ttlMs: 3_600_000 });
+  const watch = kv.watch("quiet");
+  await watch.started;
+  return {
+    kv,
+    lock,
+    watchEnd: watch[Symbol.asyncIterator]()
+      .next()
+      .catch((error: unknown) => error),
+  };
+};
+
+/** Expects what a restore does to a holder from before it. */
+export const expectEnded = async ({ kv, lock, watchEnd }: Holder): Promise<void> => {
+  expect(await watchEnd).toMatchObject({ code: "COMPACTED" });
+  await eventually("the holder knows that its lock is lost", () => !lock.isHeld);
+  // The first command may be the one that finds its session lost.
+  await kv.delete("quiet").catch(() => undefined);
+  await using next = await kv.lock(lock.name);
+  expect(next.token).toBeGreaterThan(lock.token);
+  await expect(lock.put("fenced", "")).rejects.toMatchObject({ code: "LOCK_LOST" });
+};

@@ -1,0 +1,129 @@
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { type IncomingMessage, request as plainRequest } from "node:http";
+import { Agent, type RequestOptions, request } from "node:https";
+import { connect } from "node:net";
+import { buffer, text } from "node:stream/consumers";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { keyValueLimits } from "../../../src/store/index.ts";
+import { testCluster } from "../../../src/testing/start-cluster.ts";
+import { readClusterFile } from "../../../src/wire/index.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+
+const { valueBytesMax, keyBytesMax } = keyValueLimits;
+let local: LocalReplicas;
+let agent: Agent;
+let turn = 0;
+
+beforeAll(async () => {
+  local = await LocalReplicas.start({ open: false });
+  const { security } = readClusterFile(local.cluster.clusterFile);
+  if (security.kind !== "tls") throw new Error("no certificates");
+  const [ca, cert, key] = [security.authorityFile, security.certificateFile, security.keyFile].map((file) =>
+    readFileSync(file),
+  );
+  agent = new Agent({ ca, cert, key, keepAlive: true });
+});
+
+afterAll(() => local[Symbol.asyncDispose]());
+
+/** Asks the replicas in turn. */
+const ask = async (line: string, body?: string | Buffer, options: RequestOptions = {}, send = request) => {
+  const [method, path] = line.split(" ");
+  const sent = send({ ...local.servers.get(turn++ % 3)!.clientAddress, agent, method, path, ...options }).end(body);
+  const [response] = (await once(sent, "response")) as [IncomingMessage];
+  const bytes = await buffer(response);
+  const json = response.headers["content-type"] === "application/json" ? JSON.parse(bytes.toString()) : { bytes };
+  return { status: response.statusCode, etag: response.headers.etag, ...json };
+};
+
+const askPlainly = (file: string, id: number, line: string, headers = {}) =>
+  ask(line, undefined, { ...readClusterFile(file).members[id]!.client, agent: false, headers }, plainRequest);
+
+describe("JSON over HTTPS", () => {
+  it("puts, gets and deletes through every replica, with the key as it is written", async () => {
+    const { revision } = await ask("PUT /kv/a//../%C3%A4+", "hello");
+    expect(await ask("GET /kv/a//../%c3%a4+")).toMatchObject({
+      key: "a//../ä+",
+      value: "hello",
+      etag: `"${revision}"`,
+    });
+    expect(await ask("DELETE /kv/a//../%C3%A4+")).toMatchObject({ status: 200, revision: revision + 1 });
+    expect(await ask("GET /kv/a//../%C3%A4+")).toMatchObject({ status: 404 });
+    expect(await ask("DELETE /kv/a//../%C3%A4+")).toMatchObject({ status: 404 });
+  });
+
+  it("keeps the largest binary key and value, and refuses one byte more", async () => {
+    const path = `/kv/${"%ff".repeat(keyBytesMax)}`;
+    const value = Buffer.alloc(valueBytesMax, "fe0001020304ff", "hex");
+    expect((await ask(`PUT ${path}`, value)).status).toBe(200);
+    expect(await ask(`PUT ${path}x`, "")).toMatchObject({
+      status: 414,
+      message: expect.stringContaining(`${keyBytesMax}`),
+    });
+    for (const headers of [{}, { "transfer-encoding": "chunked" }])
+      expect((await ask(`PUT ${path}`, Buffer.alloc(valueBytesMax + 1), { headers })).status).toBe(413);
+    expect(value.equals((await ask(`GET ${path}?raw`)).bytes)).toBe(true);
+    expect((await ask(`GET ${path}`)).valueEncoding).toBe("base64");
+  });
+
+  it("lets one of many conditional writes win", async () => {
+    const race = async (headers: Record<string, string>) => {
+      const all = await Promise.all([1, 2, 3].map((value) => ask("PUT /kv/owner", `${value}`, { headers })));
+      expect(all.map(({ status }) => status).sort()).toEqual([200, 412, 412]);
+    };
+    await race({ "if-none-match": "*" });
+    await race({ "if-match": (await ask("GET /kv/owner")).etag });
+  });
+
+  it("lists in pages that are bounded by count and by size", async () => {
+    for (const key of ["1", "2%26", "3", "4"]) await ask(`PUT /kv/list/${key}`, key === "3" ? "x".repeat(2 ** 20) : "");
+    const pages = [];
+    for (let after = ""; after !== null && pages.length < 5; ) {
+      const { entries, next } = await ask(`GET /kv/list/?prefix&limit=2&after=${after}`);
+      pages.push(entries.map(({ key }: { key: string }) => key));
+      after = next;
+    }
+    expect(pages).toEqual([["list/1", "list/2&"], ["list/3"], ["list/4"]]);
+  });
+
+  it.each([
+    ["PUT /kv/", {}, 400],
+    ["PUT /kv/100%", {}, 400],
+    ["DELETE /kv/a?prefix", {}, 400],
+    ["GET /kv/a?prefix&limit=0", {}, 400],
+    ["GET /kv/a?serializable=false", {}, 400],
+    ["PUT /kv/a", { "if-match": 'W/"1"' }, 400],
+    ["PUT /kv/a", { origin: "null" }, 403],
+    ["GET /", {}, 404],
+    ["POST /kv/a", {}, 405],
+  ])("refuses %s %o", async (line, headers, status) => {
+    expect(await ask(line, undefined, { headers })).toMatchObject({ status, happened: "no" });
+  });
+
+  it("needs a client certificate", async () => {
+    await expect(ask("PUT /kv/stranger", "", { agent: new Agent({ ca: agent.options.ca }) })).rejects.toThrow();
+    expect((await ask("GET /kv/stranger")).status).toBe(404);
+  });
+
+  it("is plain HTTP without certificates, for known host names, and stores no partial body", async () => {
+    await using cluster = await testCluster();
+    const socket = connect(readClusterFile(cluster.file).members[0]!.client);
+    await text(socket.end("PUT /kv/half HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nhalf"));
+    expect((await askPlainly(cluster.file, 1, "PUT /kv/a")).status).toBe(200);
+    expect((await askPlainly(cluster.file, 0, "PUT /kv/b", { host: "other.invalid" })).status).toBe(403);
+    expect((await askPlainly(cluster.file, 2, "GET /kv/?prefix")).entries).toMatchObject([{ key: "a" }]);
+  });
+
+  it("sends no command to a custom state machine", async () => {
+    await using cluster = await testCluster({
+      name: "list",
+      version: 1,
+      init: (): unknown[] => [],
+      apply: (all, one: unknown) => all.push(one),
+      query: (all, _query: null) => all.length,
+    });
+    expect((await askPlainly(cluster.file, 0, "PUT /kv/a")).status).toBe(501);
+    expect(await cluster.client.query(null)).toBe(0);
+  });
+});

@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { pbftReplica } from "../../../src/consensus/pbft/index.ts";
+import { network, stack } from "../../../src/model/index.ts";
+import { type StoreMachine, storeApplication } from "../../../src/server/pbft/application.ts";
+import { replicaDesk } from "../../../src/server/pbft/replica-desk.ts";
+import { keyValueMachine } from "../../../src/store/index.ts";
+import { manualHost } from "../../support/manual-host.ts";
+import { codes, signed } from "../../support/pbft-script.ts";
+
+it("a PBFT primary takes codes only from the connection of their client", () => {
+  const replicas = [0, 1, 2, 3];
+  const store = keyValueMachine() as StoreMachine;
+  const replica = stack(pbftReplica({ application: storeApplication(store), replicas }), { replicas: network("pbft") });
+  const { machine, messages } = manualHost(stack(replicaDesk(store, replicas), { replica }), { nodes: replicas });
+  machine.boot();
+  machine.request("receive", [1, { kind: "hello", hello: signed(8, { client: 8, to: 0 }) }]);
+  const request = { ...signed(8, { client: 8, timestamp: 1, operation: new Uint8Array() }), proof: codes };
+  const isOrdered = [2, 1].map((connection) => {
+    machine.request("receive", [connection, { kind: "request", request }]);
+    machine.settle();
+    return messages.some(({ body }) => (body as { readonly kind: string }).kind === "pre-prepare");
+  });
+  expect(isOrdered).toEqual([false, true]);
+});

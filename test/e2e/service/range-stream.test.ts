@@ -1,0 +1,61 @@
+import { expect, it } from "vitest";
+import { checkedCalls } from "../../../src/client/connection/checked-calls.ts";
+import type { KeyValueClient } from "../../../src/client/index.ts";
+import { streamRange } from "../../../src/client/kv/range-stream.ts";
+import { QueryError } from "../../../src/client/service-errors.ts";
+import { testCluster } from "../../../src/testing/start-cluster.ts";
+
+const all = { key: "\0", end: "\0" };
+/** Each value fills a part. */
+const fill = (kv: KeyValueClient) => Promise.all([..."abcd"].map((key) => kv.put(key, new Uint8Array(300_000))));
+
+const keysOf = async (...range: Parameters<typeof streamRange>): Promise<string> => {
+  let keys = "";
+  for await (const { entries } of streamRange(...range)) keys += Buffer.concat(entries.map(({ key }) => key));
+  return keys;
+};
+
+/** Every stream of the client breaks after two parts, and `meanwhile` runs. */
+const breakStreams = ({ connection }: KeyValueClient, meanwhile: () => Promise<unknown>): void => {
+  const calls = checkedCalls.get(connection)!;
+  checkedCalls.set(connection, {
+    ...calls,
+    async *stream(query, consistency) {
+      let parts = 0;
+      for await (const part of calls.stream(query, consistency)) {
+        if (++parts > 2) throw await meanwhile().then(() => new QueryError("timeout"));
+        yield part;
+      }
+    },
+  });
+};
+
+it("a range is read while any one replica is frozen, by old and new clients", async () => {
+  await using cluster = await testCluster();
+  await fill(cluster.client);
+  for (const id of cluster.ids) {
+    cluster.pause(id);
+    for (const kv of [cluster.client, await cluster.connect()])
+      expect(await keysOf(kv, all, "linearizable")).toBe("abcd");
+    await cluster.heal();
+  }
+});
+
+it.each([
+  [0, "abcd"],
+  [3, "abc"],
+])("a broken range with the limit %i continues at its revision", async (limit, keys) => {
+  await using cluster = await testCluster({ replicas: 1 });
+  const kv = cluster.client;
+  await fill(kv);
+  breakStreams(kv, () => Promise.all([kv.delete("c"), kv.put("bb", "later")]));
+  expect(await keysOf(kv, { ...all, limit }, "linearizable")).toBe(keys);
+});
+
+it("a broken range fails if its revision is compacted", async () => {
+  await using cluster = await testCluster({ replicas: 1 });
+  const kv = cluster.client;
+  await fill(kv);
+  breakStreams(kv, async () => kv.compact(await kv.put("c", "later")));
+  await expect(keysOf(kv, all, "linearizable")).rejects.toMatchObject({ code: "RANGE_BROKEN" });
+});

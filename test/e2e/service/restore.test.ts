@@ -1,0 +1,199 @@
+import { cpSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { restoreAfter } from "../../../src/cli/backup/restore-floor.ts";
+import { KeyValueClient } from "../../../src/client/index.ts";
+import { quorateHere } from "../cli/command.ts";
+import { eventually, reportsAtOneIndex } from "../processes/replica-processes.ts";
+import { expectEnded, holdAndWatch } from "./holder.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+
+/** A cluster, and what an operator does to it. */
+const start = async (replicas: number) => {
+  const local = await LocalReplicas.start({ replicas });
+  onTestFinished(() => local[Symbol.asyncDispose]());
+  const { directory, replicaFiles, clusterFile } = local.cluster;
+  const ids = [...replicaFiles.keys()];
+  const stop = () => Promise.all([...local.servers.keys()].map((id) => local.stopOne(id)));
+  const restart = (some = ids) => Promise.all(some.map((id) => local.startOne(id)));
+  const copy = (from: string, to: string) => {
+    for (const id of ids) cpSync(join(directory, `${from}-${id}`), join(directory, `${to}-${id}`), { recursive: true });
+  };
+  const erase = async () => {
+    await stop();
+    for (const id of ids) rmSync(join(directory, `replica-${id}`), { recursive: true });
+  };
+  const run = async (...args: string[]) => expect(await quorateHere(args)).toMatchObject({ status: 0 });
+  const backup = join(directory, "backup");
+  return {
+    local,
+    stop,
+    restart,
+    erase,
+    save: () =>
+      stop()
+        .then(() => copy("replica", "copy"))
+        .then(() => restart()),
+    setBack: () => erase().then(() => copy("copy", "replica")),
+    markAll: () => run("mark-restored", "--data", directory),
+    on: (id: number, command: string) => run(command, "--config", replicaFiles.get(id)!),
+    exportKeys: () => run("kv", "export", "--out", backup, "--data", directory),
+    importKeys: (...flags: string[]) => run("kv", "import", backup, "--data", directory, ...flags),
+    async connect() {
+      const kv = await KeyValueClient.open({ cluster: clusterFile, timeoutMs: 120_000 });
+      onTestFinished(() => kv.close());
+      return kv;
+    },
+  };
+};
+
+describe("directories that are copied back", () => {
+  it("give no session or lease id out again, without mark-restored and with a replica missing", async () => {
+    const cluster = await start(3);
+    const first = await cluster.connect();
+    await first.leases.list();
+    await reportsAtOneIndex(first);
+    await cluster.save();
+    const clients: KeyValueClient[] = [];
+    const leases = new Set<number>();
+    for (const isLost of [true, true, false]) {
+      for (let count = 0; count < 4; count++) {
+        clients.push(await cluster.connect());
+        leases.add(await clients.at(-1)!.leases.grant(60_000));
+      }
+      if (isLost) await cluster.setBack().then(() => cluster.restart([0, 1]));
+    }
+    expect(leases.size).toBe(12);
+    // On a slow machine a put is sent twice in its lost session, and fails with an unknown outcome.
+    for (const [at, kv] of clients.entries()) await kv.put(`k/${at}`, "").catch(() => kv.put(`k/${at}`, ""));
+    expect(await first.list("k/")).toHaveLength(12);
+  });
+
+  it("end a watch that is ahead of them, without mark-restored", async () => {
+    const cluster = await start(1);
+    const kv = await cluster.connect();
+    await kv.leases.list();
+    await cluster.save();
+    const { watchEnd } = await holdAndWatch(kv, "job");
+    await cluster.setBack().then(() => cluster.restart());
+    expect(await watchEnd).toMatchObject({ code: "COMPACTED" });
+  });
+
+  it("end saved and lost locks and watches, each time that one copy is restored and marked", async () => {
+    const cluster = await start(3);
+    const saved = await holdAndWatch(await cluster.connect(), "saved");
+    await cluster.save();
+    for (let round = 0; round < 2; round++) {
+      const lost = await holdAndWatch(await cluster.connect(), "lost");
+      await cluster.setBack().then(cluster.markAll);
+      await cluster.restart();
+      await expectEnded(saved);
+      await expectEnded(lost);
+    }
+  });
+
+  it("are restored once: by a single marked follower, and not again by a later mark or start", async () => {
+    const cluster = await start(3);
+    const kv = await cluster.connect();
+    const old = await holdAndWatch(kv, "job");
+    await reportsAtOneIndex(kv);
+    await cluster.local.stopOne(1);
+    // Replica 1 lacks this entry, so it cannot win the election.
+    await kv.put("a", "");
+    await cluster.stop();
+    await cluster.on(1, "mark-restored");
+    await cluster.restart([0, 1]);
+    await expectEnded(old);
+    const lock = await kv.lock("job", { ttlMs: 600_000 });
+    await cluster.on(2, "mark-restored");
+    await cluster.stop().then(() => cluster.restart());
+    await reportsAtOneIndex(kv);
+    expect(await lock.put("a", "")).toBe(lock.token + 1);
+  });
+
+  it("bring a removed member back, which a running client then finds", async () => {
+    const cluster = await start(3);
+    const kv = await cluster.connect();
+    await kv.put("a", "");
+    await reportsAtOneIndex(kv);
+    await cluster.save().then(cluster.stop);
+    await cluster.on(0, "recover").then(() => cluster.restart([0]));
+    for (let count = 0; count < 50; count++) await kv.put("a", "");
+    expect((await kv.connection.status()).size).toBe(1);
+    await cluster.setBack().then(() => cluster.restart());
+    await kv.get("a");
+    await eventually("the client knows three members", async () => (await kv.connection.status()).size === 3);
+  });
+
+  it("are not marked while their replica runs, or if they are missing", async () => {
+    const cluster = await start(1);
+    const mark = () => quorateHere(["mark-restored", "--data", cluster.local.cluster.directory]);
+    expect(await mark()).toMatchObject({ status: 75 });
+    await cluster.erase();
+    expect(await mark()).toMatchObject({ status: 64, stderr: expect.stringContaining("has no data") });
+  });
+});
+
+it("recover ends a lock that the survivor missed, and the next holder has a greater token", async () => {
+  const cluster = await start(3);
+  const kv = await cluster.connect();
+  await kv.leases.list();
+  await reportsAtOneIndex(kv);
+  await cluster.local.stopOne(0);
+  const old = await holdAndWatch(kv, "job");
+  await cluster.stop();
+  await cluster.on(0, "recover").then(() => cluster.restart([0]));
+  await expectEnded(old);
+});
+
+it("clusters that are founded with a voter missing give out different ids", async () => {
+  const firstLease = async () => {
+    await using local = await LocalReplicas.start({ only: [0, 1], founds: true });
+    await using kv = await KeyValueClient.open({ cluster: local.cluster.clusterFile, timeoutMs: 120_000 });
+    return await kv.leases.grant(60_000);
+  };
+  expect(new Set(await Promise.all([firstLease(), firstLease()])).size).toBe(2);
+});
+
+describe("kv import", () => {
+  it("ends locks and watches in a new cluster that clients have taken past the revision of the backup", async () => {
+    const cluster = await start(1);
+    const kv = await cluster.connect();
+    await kv.put("a", "saved");
+    await cluster.exportKeys();
+    const old = await holdAndWatch(kv, "job");
+    await cluster.erase().then(() => cluster.restart());
+    expect(await old.watchEnd).toMatchObject({ code: "COMPACTED" });
+    const early = await holdAndWatch(kv, "early");
+    for (let count = 0; count < 10; count++) await kv.put("b", "");
+    await cluster.importKeys("--overwrite");
+    await expectEnded(old);
+    await expectEnded(early);
+    // Locks and watches from the middle of the import have ended too.
+    const { modRevision: revision } = (await kv.get("a"))!;
+    await expect(kv.range("a", { revision })).rejects.toMatchObject({ code: "COMPACTED" });
+    expect(await kv.compareAndSet("a", "saved", "")).toBe(true);
+  });
+
+  it("leaves the locks of the exported cluster alone, unless --restore is given", async () => {
+    const cluster = await start(1);
+    const kv = await cluster.connect();
+    await kv.put("a", "saved");
+    const holder = await holdAndWatch(kv, "job");
+    await cluster.exportKeys();
+    await kv.delete("a");
+    await cluster.importKeys("--overwrite");
+    expect(await holder.lock.put("b", "")).toBe(holder.lock.token + 3);
+    await cluster.importKeys("--overwrite", "--restore");
+    await expectEnded(holder);
+  });
+});
+
+it("a clock that is not set, or behind the last restore, is refused unless a revision is given", () => {
+  const nowMs = Date.UTC(2027, 0);
+  expect(restoreAfter(5, {}, nowMs)).toEqual({ after: 5, floor: nowMs * 1_000 });
+  expect(() => restoreAfter(5, {}, 60_000)).toThrow(/Correct the clock/);
+  expect(() => restoreAfter(nowMs * 1_000, {}, nowMs)).toThrow(/Correct the clock/);
+  expect(restoreAfter(5, { revision: 2e15 }, 0)).toEqual({ after: 5, floor: 2e15 });
+  expect(() => restoreAfter(5, { revision: 900 }, nowMs)).toThrow(/from 1000000000000000/);
+});

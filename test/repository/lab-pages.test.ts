@@ -1,0 +1,35 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { describe, expect, it } from "vitest";
+import { idsHeading, isOfTheBook, lab, scenariosPage } from "../../scripts/docs/lab-pages.ts";
+
+// docs/reference/scenarios.md must be what the lab says today: `npm run docs:lab` writes it again.
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+const page = readFileSync(join(root, "docs", "reference", "scenarios.md"), "utf8");
+const scenarios = lab();
+
+describe("docs/reference/scenarios.md", () => {
+  it("is not stale", () => {
+    expect(page).toBe(scenariosPage(scenarios));
+  });
+
+  it("lists every property id that is not the book's, once", () => {
+    const listed = page
+      .slice(page.indexOf(idsHeading))
+      .split("\n")
+      .flatMap((line) => /^\| (\S+) \|/.exec(line)?.[1] ?? [])
+      .filter((id) => id !== "id" && id !== "---");
+    const used = new Set(scenarios.flatMap(({ properties }) => properties.map(({ id }) => id)));
+    expect(listed.length).toBe(new Set(listed).size);
+    expect([...used].filter((id) => isOfTheBook(id) === listed.includes(id))).toEqual([]);
+    expect(listed.filter((id) => !used.has(id))).toEqual([]);
+  });
+
+  it("a scenario that is missing, or an id that the book does not have, is seen: the check can fail", () => {
+    expect(scenariosPage(scenarios.slice(1))).not.toBe(scenariosPage(scenarios));
+    expect(["PL2", "FPL4", "NBAC5"].map(isOfTheBook)).toEqual([true, true, true]);
+    expect(["PL4", "RB0", "LIN", "AC1", "gap-free"].map(isOfTheBook)).toEqual([false, false, false, false, false]);
+  });
+});
