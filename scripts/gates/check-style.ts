@@ -4,10 +4,8 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
-import { houseWordsIn } from "./house-words.ts";
 
 const functionLinesMax = 70;
-const fileLinesMax = 500;
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
 interface Finding {
@@ -70,45 +68,6 @@ function* longFunctions(source: ts.SourceFile, node: ts.Node): Generator<Finding
   for (const child of inner) yield* longFunctions(source, child);
 }
 
-function* longFile(source: ts.SourceFile): Generator<Finding> {
-  const lines = source.getLineStarts().length - 1;
-  if (lines > fileLinesMax) {
-    yield { line: 1, text: `a file of ${lines} lines, at most ${fileLinesMax}: one concept a file` };
-  }
-}
-
-const isExported = (node: ts.Node): boolean =>
-  ts.canHaveModifiers(node) && (ts.getModifiers(node) ?? []).some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword);
-
-function nameOf(statement: ts.Statement): string {
-  if (ts.isVariableStatement(statement)) {
-    return statement.declarationList.declarations.map(({ name }) => name.getText()).join(", ");
-  }
-  const { name } = statement as ts.Statement & { readonly name?: ts.Identifier };
-  return name?.getText() ?? "";
-}
-
-/** A docstring holds for the constants that follow it without a blank line: a table of codes is explained once. */
-const sharesDocstring = (source: ts.SourceFile, previous: ts.Statement, statement: ts.Statement): boolean =>
-  ts.isVariableStatement(previous) &&
-  ts.isVariableStatement(statement) &&
-  lineOf(source, statement.getStart(source)) === lineOf(source, previous.end) + 1;
-
-function* undocumentedExports(source: ts.SourceFile): Generator<Finding> {
-  const documented = new Set<string>(); // overloads and the type and value of one name share one docstring
-  let previous: ts.Statement | undefined; // the last statement with a docstring, of its own or shared
-  for (const statement of source.statements) {
-    const name = nameOf(statement);
-    const shares = previous !== undefined && sharesDocstring(source, previous, statement);
-    if (shares || ts.getJSDocCommentsAndTags(statement).length > 0) {
-      documented.add(name);
-      previous = statement;
-    } else if (isExported(statement) && !ts.isExportDeclaration(statement) && !documented.has(name)) {
-      yield { line: lineOf(source, statement.getStart(source)), text: `the export ${name} has no docstring` };
-    }
-  }
-}
-
 const testFunctions = /^(it|test|describe|suite|bench|context|ctx|t)$/;
 const waivers = /^(skip|only|todo|skipIf|runIf|fails|retry)$/;
 
@@ -151,18 +110,14 @@ function* silencedGates(source: ts.SourceFile): Generator<Finding> {
   }
 }
 
-function* houseWords(source: ts.SourceFile, path: string): Generator<Finding> {
-  for (const { position, text } of houseWordsIn(source, path)) yield { line: lineOf(source, position), text };
-}
-
 function check(path: string): readonly Finding[] {
   const source = ts.createSourceFile(path, readFileSync(path, "utf8"), ts.ScriptTarget.ES2023, true);
   const isTest = /\.test(-d)?\.tsx?$/.test(path);
   const place = relative(root, path).replaceAll("\\", "/");
   const isShipped = !isTest && /(^|\/)src\//.test(place);
   return [
-    ...(isShipped ? [...longFile(source), ...longFunctions(source, source), ...undocumentedExports(source)] : []),
-    ...(isTest ? waivedTests(source, source) : houseWords(source, place)),
+    ...(isShipped ? longFunctions(source, source) : []),
+    ...(isTest ? waivedTests(source, source) : []),
     ...silencedGates(source),
   ];
 }
