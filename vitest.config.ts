@@ -8,7 +8,7 @@ const long = isCampaign ? [] : ["**/*.long.test.ts"];
 const commands = [
   "test/repository/*.test.ts",
   "test/{e2e/cli,conformance,determinism}/**/*.test.ts",
-  "src/{cli,wire,client,server}/**/*.test.ts",
+  "src/{cli,runners,wire,client,server}/**/*.test.ts",
 ];
 
 /** Files share their modules, and Node itself loads the build: loading both for each file would take minutes. */
@@ -30,7 +30,7 @@ export default defineConfig({
         test: {
           name: "pure",
           include: ["src/**/*.test.ts"],
-          exclude: ["src/{host,wire,client,server,cli}/**", ...long],
+          exclude: ["src/{host,wire,client,server,runners,cli}/**", ...long],
           setupFiles: ["test/support/fast-check-seed.ts"],
           pool: "forks",
           experimental: { viteModuleRunner: false, nodeLoader: false },

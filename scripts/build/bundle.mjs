@@ -146,7 +146,7 @@ if (withTypes) {
 }
 for (const entry of exportedEntries)
   writeFileSync(join(dist, "commonjs", `${entry}.d.cts`), `export * from "../../${entry}.js";\n`);
-const { codeHash } = await import(pathToFileURL(join(dist, "cli", "code-version.js")).href);
+const { codeHash } = await import(pathToFileURL(join(dist, "runners", "code-version.js")).href);
 const version = codeHash(join(root, "src"));
 writeFileSync(join(dist, "code-version"), version);
 writePage(version);

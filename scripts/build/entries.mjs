@@ -13,10 +13,15 @@ export const publicEntries = Object.values({ ...exports, ...imports }).flatMap(
 );
 
 /** The command, and what it loads by path: workers and child processes. */
-const commandEntries = ["cli/main", "cli/store/watchdog", "cli/search/search-worker", "cli/user-files/module-hooks"];
+const commandEntries = [
+  "cli/main",
+  "cli/commands/store/lock/watchdog",
+  "runners/workers/search-worker",
+  "runners/user-files/module-hooks",
+];
 
 /** What tests and scripts of this repository call in their own process, so that it shares its modules with the entries above. */
-const testedEntries = ["cli/command-line", "cli/code-version"];
+const testedEntries = ["cli/command-line", "runners/code-version"];
 
 /** The web page and its worker. */
 export const pageEntries = ["studio/page/main", "studio/engine/worker"];

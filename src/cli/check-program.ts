@@ -1,11 +1,11 @@
 import { type Command, Help, InvalidArgumentError, Option } from "commander";
 import { consistencyModels, historyFormats, objectConsistencies } from "../check/index.ts";
+import { nearest } from "../model/text/nearest.ts";
+import { wrapText } from "../search/text/terminal-text.ts";
 import { tracePropertyNames } from "../textbook/trace-properties.ts";
-import { checkableConsistencies, checkableModels } from "./check/checkable.ts";
-import { exitCodes, type Finish, junitOption } from "./common-options.ts";
-import { nearest } from "./nearest.ts";
-import { jsonOption, secondsOption, wholeNumber } from "./option-values.ts";
-import { wrapText } from "./terminal.ts";
+import { checkableConsistencies, checkableModels } from "./commands/verify/check/checkable.ts";
+import { exitCodes, type Finish, junitOption } from "./options/common-options.ts";
+import { jsonOption, secondsOption, wholeNumber } from "./options/option-values.ts";
 
 /** A comma-separated list, indented, at most 78 columns wide. */
 const listed = (names: readonly string[]): string => wrapText(names.join(", "), 78, "  ");
@@ -97,5 +97,7 @@ export const addCheck = (program: Command, finish: Finish): void => {
     .addOption(junitOption())
     .option("--json", "print JSON")
     .addHelpText("after", `${consistencyText}\n${exitCodes}`)
-    .action(async (files, flags) => finish(await (await import("./commands/check.ts")).check(files, flags)));
+    .action(async (files, flags) =>
+      finish(await (await import("./commands/verify/check/check.ts")).check(files, flags)),
+    );
 };

@@ -1,10 +1,10 @@
 import { type Command, Option } from "commander";
-import { usage } from "./cli-error.ts";
-import { addClusterOptions, exitCodes, positiveOption, timeoutOption } from "./cluster/cluster-options.ts";
-import { dataDefault } from "./cluster/data-default.ts";
-import type { Finish } from "./common-options.ts";
+import { usage } from "../runners/cli-error.ts";
 import { addCoordination, addTransactionAndWatch } from "./coordination-program.ts";
-import { addressOption, hostOption, list, wholeNumber } from "./option-values.ts";
+import { addClusterOptions, exitCodes, positiveOption, timeoutOption } from "./options/cluster-options.ts";
+import type { Finish } from "./options/common-options.ts";
+import { dataDefault } from "./options/data-default.ts";
+import { addressOption, hostOption, list, wholeNumber } from "./options/option-values.ts";
 
 const memberMax = 1_000;
 const idOption = wholeNumber(0, memberMax);
@@ -39,7 +39,7 @@ const addUp = (program: Command, finish: Finish): void => {
     .addHelpText("after", exitCodes())
     .action(async (flags) =>
       finish(
-        await (await import("./commands/up.ts")).up({
+        await (await import("./commands/operate/up.ts")).up({
           ...flags,
           ...(flags.replicas === undefined ? {} : { replicas: Number(flags.replicas) }),
         }),
@@ -58,7 +58,7 @@ const addServe = (program: Command, finish: Finish): void => {
     .option("--stop-on-stdin-end", "stop when standard input closes; for programs that start replicas")
     .option("--found", "bootstrap a new cluster without waiting for all voters; only once, on one replica")
     .addHelpText("after", exitCodes())
-    .action(async (flags) => finish(await (await import("./commands/serve.ts")).serve(flags)));
+    .action(async (flags) => finish(await (await import("./commands/operate/serve.ts")).serve(flags)));
 };
 
 const revisionOption = (): Option =>
@@ -79,7 +79,9 @@ const addMarkRestored = (program: Command, finish: Finish): void => {
     .addOption(revisionOption())
     .option("--json", "print JSON")
     .addHelpText("after", exitCodes())
-    .action(async (flags) => finish(await (await import("./commands/mark-restored.ts")).markRestoredReplicas(flags)));
+    .action(async (flags) =>
+      finish(await (await import("./commands/operate/mark-restored.ts")).markRestoredReplicas(flags)),
+    );
 };
 
 const addRecover = (program: Command, finish: Finish): void => {
@@ -93,7 +95,7 @@ const addRecover = (program: Command, finish: Finish): void => {
     .addOption(revisionOption())
     .option("--json", "print JSON")
     .addHelpText("after", exitCodes())
-    .action(async (flags) => finish(await (await import("./commands/recover.ts")).recover(flags)));
+    .action(async (flags) => finish(await (await import("./commands/operate/recover.ts")).recover(flags)));
 };
 
 const addKeyValue = (program: Command, finish: Finish): void => {
@@ -105,7 +107,7 @@ const addKeyValue = (program: Command, finish: Finish): void => {
       "after",
       `${exitCodes("the key does not exist or has another value")}\n\nExample: quorate kv put greeting hello`,
     );
-  const load = () => import("./commands/kv.ts");
+  const load = () => import("./commands/store/kv/kv.ts");
   addClusterOptions(kv.command("put").summary("set a key").argument("<KEY>").argument("[VALUE]"))
     .option("--file <FILE>", "read the value from a file; - is standard input")
     .option("--lease <ID>", "delete the key when this lease ends", positiveOption)
@@ -150,7 +152,7 @@ const addKeyValue = (program: Command, finish: Finish): void => {
 };
 
 const addBackups = (kv: Command, finish: Finish): void => {
-  const load = () => import("./commands/kv-backup.ts");
+  const load = () => import("./commands/store/kv/backup.ts");
   addClusterOptions(
     kv
       .command("export")
@@ -192,7 +194,7 @@ const addStatus = (program: Command, finish: Finish): void => {
   )
     .option("--strict", "also exit with 75 if a replica is unreachable or its disk is nearly full")
     .addHelpText("after", exitCodes("the states of replicas differ"))
-    .action(async (flags) => finish(await (await import("./commands/status.ts")).status(flags)));
+    .action(async (flags) => finish(await (await import("./commands/operate/status.ts")).status(flags)));
 };
 
 const addMember = (program: Command, finish: Finish): void => {
@@ -203,7 +205,7 @@ const addMember = (program: Command, finish: Finish): void => {
       "Changes the membership, one change at a time. To add a replica, add it as a learner, start it with its own configuration file (with joins: true), and promote it once it has caught up.",
     )
     .addHelpText("after", exitCodes());
-  const load = () => import("./commands/member.ts");
+  const load = () => import("./commands/operate/member.ts");
   addClusterOptions(member.command("list").summary("list the members")).action(async (flags) =>
     finish(await (await load()).list(flags)),
   );
@@ -261,7 +263,7 @@ const addCerts = (program: Command, finish: Finish): void => {
     )
     .option("--json", "print JSON")
     .addHelpText("after", exitCodes())
-    .action(async (folder, flags) => finish(await (await import("./commands/certs.ts")).certs(folder, flags)));
+    .action(async (folder, flags) => finish(await (await import("./commands/operate/certs.ts")).certs(folder, flags)));
 };
 
 const addLog = (program: Command, finish: Finish): void => {
@@ -276,7 +278,7 @@ const addLog = (program: Command, finish: Finish): void => {
     .option("--values", "print records and entries, not only their length")
     .option("--json", "print JSON lines")
     .addHelpText("after", exitCodes())
-    .action(async (path, flags) => finish(await (await import("./commands/log-dump.ts")).logDump(path, flags)));
+    .action(async (path, flags) => finish(await (await import("./commands/operate/log-dump.ts")).logDump(path, flags)));
 };
 
 /** Adds the commands that run a cluster or connect to one. */

@@ -1,12 +1,12 @@
 import { type Command, CommanderError } from "commander";
-import { usage } from "./cli-error.ts";
-import type { Finish } from "./common-options.ts";
-import { exitUsage } from "./exit-code.ts";
-import { nearest, quoteBack } from "./nearest.ts";
+import { nearest, quoteBack } from "../model/text/nearest.ts";
+import { usage } from "../runners/cli-error.ts";
+import { exitUsage } from "../runners/exit-code.ts";
+import { separateCommand } from "./commands/store/lock/separate-command.ts";
+import type { Finish } from "./options/common-options.ts";
 import { makeProgram } from "./program.ts";
-import { sayFailure } from "./say-failure.ts";
-import { separateCommand } from "./store/separate-command.ts";
-import { complain } from "./terminal.ts";
+import { sayFailure } from "./terminal/say-failure.ts";
+import { complain } from "./terminal/terminal.ts";
 
 const helpWord = "help";
 

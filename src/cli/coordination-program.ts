@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { addClusterOptions, exitCodes, positiveOption, timeoutOption } from "./cluster/cluster-options.ts";
-import type { Finish } from "./common-options.ts";
+import { addClusterOptions, exitCodes, positiveOption, timeoutOption } from "./options/cluster-options.ts";
+import type { Finish } from "./options/common-options.ts";
 
 const daySeconds = 86_400;
 
@@ -35,7 +35,7 @@ export const addTransactionAndWatch = (kv: Command, finish: Finish): void => {
     .description("Runs a transaction atomically, and prints its results as JSON.")
     .argument("[FILE]", "the transaction as JSON; - is standard input", "-")
     .addHelpText("after", `${transactionExample}\n${exitCodes('a condition was false, and "else" ran')}`)
-    .action(async (file, flags) => finish(await (await import("./commands/kv.ts")).txn(file, flags)));
+    .action(async (file, flags) => finish(await (await import("./commands/store/kv/kv.ts")).txn(file, flags)));
   clientCommand(kv, "watch", "print the changes of a key")
     .description("Prints each change once and in order, one per line, until Ctrl-C. Resumes by itself after failures.")
     .argument("<KEY>")
@@ -43,7 +43,7 @@ export const addTransactionAndWatch = (kv: Command, finish: Finish): void => {
     .option("--from <REVISION>", "begin at this revision, instead of now", positiveOption)
     .option("--previous", "also print the value before the change")
     .option("--limit <N>", "exit after N changes", positiveOption)
-    .action(async (key, flags) => finish(await (await import("./commands/kv-history.ts")).watch(key, flags)));
+    .action(async (key, flags) => finish(await (await import("./commands/store/kv/watch.ts")).watch(key, flags)));
 };
 
 const addLease = (program: Command, finish: Finish): void => {
@@ -52,7 +52,7 @@ const addLease = (program: Command, finish: Finish): void => {
     .summary("grant, renew and revoke leases, whose keys expire")
     .description("A lease ends unless it is renewed in time. Keys that were put with --lease are then deleted.")
     .addHelpText("after", exitCodes("the lease has ended"));
-  const load = () => import("./commands/lease.ts");
+  const load = () => import("./commands/store/lease.ts");
   const withId = (name: "renew" | "revoke" | "show", summary: string): Command =>
     clientCommand(lease, name, summary)
       .argument("<ID>", "the id of the lease", positiveOption)
@@ -85,7 +85,7 @@ const addHolders = (program: Command, finish: Finish): void => {
       .option("--ttl <SECONDS>", "how long others wait if this process dies", ttlSeconds, 10)
       .addHelpText("after", holderText)
       .action(async (name, command, flags) =>
-        finish(await (await import("./commands/lock.ts"))[kind](name, command, flags)),
+        finish(await (await import("./commands/store/lock/lock.ts"))[kind](name, command, flags)),
       );
   holder("lock", "run a command while holding a lock")
     .description("Waits for a lock, and holds it while the command runs. Without a command, holds it until Ctrl-C.")
@@ -112,6 +112,6 @@ export const addCoordination = (program: Command, finish: Finish): void => {
     .argument("<REVISION>", "the oldest revision to keep", positiveOption)
     .addHelpText("after", exitCodes())
     .action(async (revision, flags) =>
-      finish(await (await import("./commands/kv-history.ts")).compact(revision, flags)),
+      finish(await (await import("./commands/store/kv/watch.ts")).compact(revision, flags)),
     );
 };

@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
 import { networkModels, nodeModels, timingModels } from "../model/index.ts";
-import { exitCodes, type Finish, modelOption, setOption, stepOption, workersOption } from "./common-options.ts";
-import { secondsOption, wholeNumber } from "./option-values.ts";
+import { exitCodes, type Finish, modelOption, setOption, stepOption, workersOption } from "./options/common-options.ts";
+import { secondsOption, wholeNumber } from "./options/option-values.ts";
 
 const budgetOption = (name: string, text: string): Option =>
   new Option(`--${name} <N>`, text).argParser(wholeNumber(0, 1_000_000));
@@ -63,5 +63,7 @@ export const addExplore = (program: Command, finish: Finish): void => {
       "after",
       `${exitCodes}\n\nA goal holds if a run reaches it, and is violated if no run does.\n\nExamples: quorate explore reference/two-phase-commit --set managers=5\n          quorate explore consensus/paxos-safety --goal chosen --timeouts 2\n          quorate explore registers/abd --bug no-query-phase`,
     )
-    .action(async (texts, flags) => finish(await (await import("./commands/explore.ts")).explore(texts, flags)));
+    .action(async (texts, flags) =>
+      finish(await (await import("./commands/verify/explore/explore.ts")).explore(texts, flags)),
+    );
 };

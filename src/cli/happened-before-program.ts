@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { Finish } from "./common-options.ts";
+import type { Finish } from "./options/common-options.ts";
 
 const more = `
 Name an event by its id, such as e12, or by a part of its line in the list that
@@ -26,6 +26,6 @@ export const addHappenedBefore = (program: Command, finish: Finish): void => {
     .option("--json", "print JSON")
     .addHelpText("after", more)
     .action(async (trace, events, flags) =>
-      finish((await import("./commands/happened-before.ts")).happenedBefore(trace, events, flags)),
+      finish((await import("./commands/learn/happened-before.ts")).happenedBefore(trace, events, flags)),
     );
 };

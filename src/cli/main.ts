@@ -1,11 +1,11 @@
 import { closeSync } from "node:fs";
 import { isatty } from "node:tty";
-import { missing } from "./cli-error.ts";
-import { packageRunner } from "./cluster/package-runner.ts";
-import { exitFault } from "./exit-code.ts";
-import { withSignalNumber } from "./interrupt.ts";
-import { sayFailure } from "./say-failure.ts";
-import { isUnnamedConnectError } from "./unnamed-connect-error.ts";
+import { missing } from "../runners/cli-error.ts";
+import { exitFault } from "../runners/exit-code.ts";
+import { withSignalNumber } from "./process/interrupt.ts";
+import { packageRunner } from "./process/package-runner.ts";
+import { isUnnamedConnectError } from "./process/unnamed-connect-error.ts";
+import { sayFailure } from "./terminal/say-failure.ts";
 
 /** An uncaught error anywhere ends the command with a sentence instead of a stack trace. */
 const end = (thrown: unknown): never => process.exit(sayFailure(thrown));

@@ -1,9 +1,15 @@
 import { Argument, Command, Option } from "commander";
 import { networkModels, nodeModels, timingModels } from "../model/index.ts";
+import { grouped } from "../model/text/numbers.ts";
+import { wrapText } from "../search/text/terminal-text.ts";
 import { dialDefinitions, dialNames } from "../simulate/scenario/dials.ts";
 import { exportFormats } from "../trace/index.ts";
 import { packageVersion } from "../wire/package-version.ts";
 import { addClusterCommands } from "./cluster-program.ts";
+import { studioPort } from "./commands/learn/studio/studio-port.ts";
+import { addSwim } from "./commands/learn/swim/swim.ts";
+import { addExplore } from "./explore-program.ts";
+import { addHappenedBefore } from "./happened-before-program.ts";
 import {
   exitCodes,
   type Finish,
@@ -13,13 +19,9 @@ import {
   shardOption,
   stepOption,
   workersOption,
-} from "./common-options.ts";
-import { addExplore } from "./explore-program.ts";
-import { addHappenedBefore } from "./happened-before-program.ts";
-import { secondsOption, setting, wholeNumber } from "./option-values.ts";
-import { studioPort } from "./studio-port.ts";
-import { addSwim } from "./swim-program.ts";
-import { grouped, terminalOf, wrapText } from "./terminal.ts";
+} from "./options/common-options.ts";
+import { secondsOption, setting, wholeNumber } from "./options/option-values.ts";
+import { terminalOf } from "./terminal/terminal.ts";
 
 const codeText = `
 The string contains the scenario, its model and parameters, the seed with the
@@ -98,7 +100,7 @@ const addRun = (program: Command, finish: Finish): void => {
       () => `\nParameters of the simulator, for --set (of a scenario: quorate lab ID):\n${dialsText()}`,
     )
     .addHelpText("after", `${exitCodes}\n\nExample: quorate run links/perfect --nodes crash-recovery --set loss=0.3`)
-    .action(async (scenario, flags) => finish(await (await import("./commands/run.ts")).run(scenario, flags)));
+    .action(async (scenario, flags) => finish(await (await import("./commands/verify/run.ts")).run(scenario, flags)));
 };
 
 const addReplay = (program: Command, finish: Finish): void => {
@@ -115,7 +117,7 @@ const addReplay = (program: Command, finish: Finish): void => {
     .option("--json", "print JSON")
     .addHelpText("after", `${codeText}${exitCodes}`)
     .action(async (text, file, flags) =>
-      finish(await (await import("./commands/replay.ts")).replay(text, file, flags)),
+      finish(await (await import("./commands/verify/replay.ts")).replay(text, file, flags)),
     );
 };
 
@@ -130,7 +132,12 @@ const addLab = (program: Command, finish: Finish): void => {
     .addOption(stepOption())
     .option("--json", "print JSON")
     .action(async (words: string[], flags) =>
-      finish(await (await import("./commands/lab.ts")).lab(words.length === 0 ? undefined : words.join(" "), flags)),
+      finish(
+        await (await import("./commands/learn/lab/lab.ts")).lab(
+          words.length === 0 ? undefined : words.join(" "),
+          flags,
+        ),
+      ),
     );
 };
 
@@ -143,7 +150,7 @@ const addPlay = (program: Command, finish: Finish): void => {
     .option("--diagram", "draw a space-time diagram instead")
     .option("--trace <FILE>", "write the run to a trace file")
     .option("--json", "print JSON")
-    .action(async (name, flags) => finish((await import("./commands/play.ts")).play(name, flags)));
+    .action(async (name, flags) => finish((await import("./commands/learn/play.ts")).play(name, flags)));
 };
 
 const cacheOption = (): Option => new Option("--no-cache", "ignore cached results of earlier searches");
@@ -170,7 +177,9 @@ const addMatrix = (program: Command, finish: Finish): void => {
       "after",
       "\nThe exit code covers only the claimed models: 0 all hold, 1 a property is\nviolated, 2 a verdict is unknown. Violations outside the claims are expected.",
     )
-    .action(async (texts, flags) => finish(await (await import("./commands/matrix.ts")).matrix(texts, flags)));
+    .action(async (texts, flags) =>
+      finish(await (await import("./commands/verify/matrix/matrix.ts")).matrix(texts, flags)),
+    );
 };
 
 const addModels = (program: Command, finish: Finish): void => {
@@ -184,7 +193,7 @@ const addModels = (program: Command, finish: Finish): void => {
     .addOption(new Option("--markdown", "print a Markdown table").conflicts("json"))
     .option("--json", "print JSON, with every step of the search")
     .addHelpText("after", "\nExit codes: 0 every problem has its weakest model, 2 one is undecided.")
-    .action(async (flags) => finish(await (await import("./commands/models.ts")).models(flags)));
+    .action(async (flags) => finish(await (await import("./commands/learn/models/models.ts")).models(flags)));
 };
 
 const addBounds = (program: Command, finish: Finish): void => {
@@ -210,7 +219,7 @@ const addBounds = (program: Command, finish: Finish): void => {
       "after",
       "\nThe exit code compares the table with the theorems: 0 they agree, 1 a cell\ncontradicts one, 2 a verdict is unknown.",
     )
-    .action(async (flags) => finish(await (await import("./commands/bounds.ts")).bounds(flags)));
+    .action(async (flags) => finish(await (await import("./commands/learn/bounds/bounds.ts")).bounds(flags)));
 };
 
 const addMeasure = (program: Command, finish: Finish): void => {
@@ -224,7 +233,7 @@ const addMeasure = (program: Command, finish: Finish): void => {
     .addOption(new Option("--set <NAME=VALUE>", "a parameter of the measurement; repeatable").argParser(setting))
     .option("--json", "print JSON")
     .addHelpText("after", "\nExample: quorate measure gossip --set fanOut=2")
-    .action(async (name, flags) => finish((await import("./commands/measure.ts")).measure(name, flags)));
+    .action(async (name, flags) => finish((await import("./commands/learn/measure/measure.ts")).measure(name, flags)));
 };
 
 const addMutants = (program: Command, finish: Finish): void => {
@@ -253,7 +262,9 @@ const addMutants = (program: Command, finish: Finish): void => {
       "after",
       "\nEach search has a fixed number of runs and states, so the result is the same on\nevery machine. With --seconds the time is shared out: what one search does not\nneed is left for the next ones.\n\nExit codes: 0 every bug is found, 1 a bug is not found or an equivalent change\nis reported, 2 time ran out before all were decided (unknown).",
     )
-    .action(async (ids, flags) => finish(await (await import("./commands/mutants.ts")).mutants(ids, flags)));
+    .action(async (ids, flags) =>
+      finish(await (await import("./commands/verify/mutants/mutants.ts")).mutants(ids, flags)),
+    );
 };
 
 const addMerge = (program: Command, finish: Finish): void => {
@@ -268,7 +279,7 @@ const addMerge = (program: Command, finish: Finish): void => {
     .addOption(new Option("--markdown", "for matrix and mutants: print a Markdown table").conflicts("json"))
     .option("--json", "print JSON")
     .addHelpText("after", exitCodes)
-    .action(async (files, flags) => finish((await import("./commands/merge.ts")).merge(files, flags)));
+    .action(async (files, flags) => finish((await import("./commands/verify/merge.ts")).merge(files, flags)));
 };
 
 const addExport = (program: Command, finish: Finish): void => {
@@ -282,7 +293,7 @@ const addExport = (program: Command, finish: Finish): void => {
     .addOption(new Option("--to <FORMAT>", "the format").choices(exportFormats).makeOptionMandatory())
     .option("--all", "SVG and text: draw every event of the run")
     .option("--out <FILE>", "write to a file instead of stdout")
-    .action(async (trace, flags) => finish((await import("./commands/export.ts")).exportCommand(trace, flags)));
+    .action(async (trace, flags) => finish((await import("./commands/verify/export.ts")).exportCommand(trace, flags)));
 };
 
 const portMax = 65_535;
@@ -306,7 +317,7 @@ const addStudio = (program: Command, finish: Finish): void => {
     )
     .option("--json", "print JSON")
     .action(async (text, file, flags) =>
-      finish(await (await import("./commands/studio.ts")).studio(text, file, flags)),
+      finish(await (await import("./commands/learn/studio/studio.ts")).studio(text, file, flags)),
     );
 };
 
@@ -326,7 +337,7 @@ const addDemo = (program: Command, finish: Finish): void => {
     .description(
       "Runs a scenario of the lab, once as it is and once with a known bug, and prints verdicts and a diagram.",
     )
-    .action(async () => finish(await (await import("./commands/demo.ts")).demo()));
+    .action(async () => finish(await (await import("./commands/learn/demo.ts")).demo()));
 };
 
 /** An argument in the usage line: `<ID>`, `[ID...]`. */

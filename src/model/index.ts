@@ -1,4 +1,3 @@
-export * from "./arguments/edit-distance.ts";
 export * from "./assert.ts";
 export * from "./contract/by-key.ts";
 export * from "./contract/choices.ts";
@@ -19,3 +18,4 @@ export type { NodeOptions } from "./runtime/node-options.ts";
 export * from "./runtime/output.ts";
 export * from "./runtime/program.ts";
 export * from "./runtime/storage.ts";
+export * from "./text/edit-distance.ts";

@@ -1,9 +1,5 @@
 import type { Parameters, Verdict } from "../check/index.ts";
-import { codeVersion } from "../cli/code-version.ts";
-import { reportText } from "../cli/report.ts";
-import { againstAdversary, campaignReport } from "../cli/search/campaign-report.ts";
-import { outcomeOf } from "../cli/search/outcome.ts";
-import { painter } from "../cli/terminal.ts";
+import { shellWord } from "../host/shell-word.ts";
 import {
   aFunction,
   anObject,
@@ -15,6 +11,11 @@ import {
 } from "../model/arguments/check-argument.ts";
 import { type KnownOptions, warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../model/index.ts";
+import { codeVersion } from "../runners/code-version.ts";
+import { againstAdversary, campaignReport } from "../search/campaign-report.ts";
+import { outcomeOf } from "../search/outcome.ts";
+import { reportText } from "../search/text/report-text.ts";
+import { painter } from "../search/text/terminal-text.ts";
 import { type AnyScenario, prepare, runCampaign, UsageError } from "../simulate/index.ts";
 
 /** Options of `assertHolds`. None depends on time, so the result is the same on every machine. */
@@ -95,7 +96,7 @@ export const assertHolds = (scenario: AnyScenario, options: AssertHoldsOptions =
   if (outcome === "holds") return found.verdicts;
   const failed = found.verdicts.filter(({ verdict }) => verdict === outcome).map(({ property }) => property);
   const report = { ...found, scenario: id, title, seconds: (performance.now() - startMs) / 1_000 };
-  const text = reportText(report, { ...drawing, paint: painter(false) }, file);
+  const text = reportText(report, { ...drawing, paint: painter(false) }, [shellWord(file)]);
   const what = outcome === "violated" ? "violates" : "leaves undecided";
   throw new VerdictError(`${id} ${what}: ${failed.join(", ")}\n\n${text}`, found.verdicts);
 };

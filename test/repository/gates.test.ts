@@ -134,6 +134,7 @@ describe("rooms", () => {
     "replication",
     "store",
     "lab",
+    "search",
     "trace",
   ];
   /** What a folder may import beside itself, written down a second time. */
@@ -147,12 +148,14 @@ describe("rooms", () => {
     consensus: ["model", "check", "simulate", "textbook"],
     replication: ["model", "check", "simulate", "textbook", "consensus"],
     store: ["model", "check", "simulate", "replication"],
-    lab: ["model", "simulate", "textbook", "consensus", "replication", "store"],
+    lab: ["model", "check", "simulate", "textbook", "consensus", "replication", "store"],
+    search: ["model", "check", "trace", "simulate", "explore", "lab"],
     host: ["model"],
     wire: ["model", "replication", "host"],
     client: ["model", "consensus", "replication", "store", "host", "wire"],
     server: ["model", "consensus", "replication", "store", "host", "wire", "client"],
-    studio: ["model", "check", "trace", "simulate", "explore", "consensus", "lab"],
+    runners: ["model", "check", "trace", "simulate", "explore", "textbook", "replication", "lab", "search", "host"],
+    studio: ["model", "check", "trace", "simulate", "explore", "consensus", "lab", "search"],
     cli: [
       "model",
       "check",
@@ -164,12 +167,26 @@ describe("rooms", () => {
       "replication",
       "store",
       "lab",
+      "search",
       "host",
       "wire",
       "client",
       "server",
+      "runners",
     ],
-    testing: ["model", "check", "simulate", "replication", "store", "host", "wire", "client", "server", "cli"],
+    testing: [
+      "model",
+      "check",
+      "simulate",
+      "search",
+      "replication",
+      "store",
+      "host",
+      "wire",
+      "client",
+      "server",
+      "runners",
+    ],
   };
   const rooms = Object.keys(allowed);
   /** The compiler also lets a folder import what its references refer to; the linter refuses that where it matters. */

@@ -28,7 +28,7 @@ describe("the import graph of the built package", () => {
 
   it.each(pure)("%s reaches no room with a host", (_name, path) => {
     const rooms = [...importsOf(sourceOf(path)).files].map((file) => relative(join(root, "src"), file).split(sep)[0]);
-    expect(rooms.filter((room) => ["host", "wire", "client", "server", "cli"].includes(room!))).toEqual([]);
+    expect(rooms.filter((room) => ["host", "wire", "client", "server", "runners", "cli"].includes(room!))).toEqual([]);
   });
 
   it("quorate/node reaches no package but the library that issues certificates, and that from one file, when asked", () => {

@@ -1,9 +1,9 @@
 import type { Command } from "commander";
 import { scenarios } from "../../lab/index.ts";
+import { usage } from "../../runners/cli-error.ts";
+import { referenceIds } from "../../search/reference-models.ts";
 import type { Scenario } from "../../simulate/index.ts";
-import { usage } from "../cli-error.ts";
-import { referenceIds } from "../search/reference-models.ts";
-import { print } from "../terminal.ts";
+import { print } from "../terminal/terminal.ts";
 
 /** What a completion needs to know about one command. */
 interface Words {

@@ -1,12 +1,12 @@
-import { WorkerLostError } from "../../host/worker-pool.ts";
-import type { Settings } from "../option-values.ts";
-import { stepSecondsFor } from "../scenario-argument.ts";
-import { scenarioOf } from "./load-scenario.ts";
-import { lossError } from "./lost-report.ts";
-import { describeScenario, type ScenarioDescription } from "./scenario-description.ts";
+import { scenarioOf } from "../../runners/tasks/load-scenario.ts";
+import { describeScenario, type ScenarioDescription } from "../../runners/tasks/scenario-description.ts";
+import { lossError } from "../../runners/workers/lost-report.ts";
+import { searchPool } from "../../runners/workers/search-pool.ts";
+import type { DescribeTask, ScenarioReference } from "../../runners/workers/search-task.ts";
+import { WorkerLostError } from "../../runners/workers/worker-pool.ts";
+import type { Settings } from "../../search/reference-models.ts";
+import { stepSecondsFor } from "../options/scenario-argument.ts";
 import { reportOf } from "./search.ts";
-import { searchPool } from "./search-pool.ts";
-import type { DescribeTask, ScenarioReference } from "./search-task.ts";
 
 /**
  * Describes a scenario. A user's file is described by a worker, so that foreign code never runs in the command's

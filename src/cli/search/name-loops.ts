@@ -1,6 +1,7 @@
+import type { ScenarioReference } from "../../runners/workers/search-task.ts";
+import type { CellReport, Drawing } from "../../search/reports.ts";
 import { parseReplay } from "../../simulate/index.ts";
 import { search } from "./search.ts";
-import type { CellReport, Drawing, ScenarioReference } from "./search-task.ts";
 
 /**
  * Names the line of a handler that loops: replays the run in a worker that is alone, since the debugger cannot tell several

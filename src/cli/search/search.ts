@@ -1,24 +1,24 @@
-import { makePulse, pulseStop, WorkerLostError } from "../../host/worker-pool.ts";
-import { CliError } from "../cli-error.ts";
-import { exitInterrupted } from "../exit-code.ts";
-import { Interrupt } from "../interrupt.ts";
-import { campaignProgress, ProgressLine } from "../progress.ts";
-import { withFoundViolations } from "./found-before-loss.ts";
-import { lossError, lostReport, undecidedReport } from "./lost-report.ts";
-import { addWorkers } from "./more-workers.ts";
-import { searchPool } from "./search-pool.ts";
+import { CliError } from "../../runners/cli-error.ts";
+import { exitInterrupted } from "../../runners/exit-code.ts";
+import { withFoundViolations } from "../../runners/workers/found-before-loss.ts";
+import { lossError, lostReport, undecidedReport } from "../../runners/workers/lost-report.ts";
+import { addWorkers } from "../../runners/workers/more-workers.ts";
+import { searchPool } from "../../runners/workers/search-pool.ts";
 import {
   phaseLoading,
   phaseRunning,
   pulsePhase,
   pulseRuns,
   type ReplayTask,
-  type RunReport,
   type RunTask,
   type SearchAnswer,
   type SearchNote,
-} from "./search-task.ts";
-import { whereItLoops } from "./where-it-loops.ts";
+} from "../../runners/workers/search-task.ts";
+import { whereItLoops } from "../../runners/workers/where-it-loops.ts";
+import { makePulse, pulseStop, WorkerLostError } from "../../runners/workers/worker-pool.ts";
+import type { RunReport } from "../../search/reports.ts";
+import { Interrupt } from "../process/interrupt.ts";
+import { campaignProgress, ProgressLine } from "../terminal/progress.ts";
 
 /** The report in a reply. Throws if the reply is a failure. */
 export const reportOf = <Report>(answer: unknown): Report => {

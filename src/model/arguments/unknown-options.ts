@@ -1,4 +1,4 @@
-import { editDistance } from "./edit-distance.ts";
+import { editDistance } from "../text/edit-distance.ts";
 
 /**
  * The names of all options of a type, so the compiler refuses a list that is incomplete. An option that has options itself

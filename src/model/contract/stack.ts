@@ -1,5 +1,5 @@
-import { editDistance } from "../arguments/edit-distance.ts";
 import { AssertionError, assert } from "../assert.ts";
+import { editDistance } from "../text/edit-distance.ts";
 import type { NodeId, Site } from "./ids.ts";
 import type { Channel, Links, Many, Module, Port, Ports, Spec } from "./module.ts";
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
-import { codeVersion } from "../../../dist/cli/code-version.js";
+import { codeVersion } from "../../../dist/runners/code-version.js";
 import { mutants, scenarios } from "../../../src/lab/index.ts";
 import { dialNames, type Scenario } from "../../../src/simulate/index.ts";
 import { isOneSentence, command as path, quorate, quorateHere, scratchFolder } from "./command.ts";

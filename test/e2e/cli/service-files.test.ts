@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
-import { permanentExitCodes } from "../../../src/cli/exit-code.ts";
+import { permanentExitCodes } from "../../../src/runners/exit-code.ts";
 import { replicaNodeOptions } from "../../../src/server/config/replica-node-options.ts";
 import { scratchFolder } from "./command.ts";
 

@@ -3,11 +3,11 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
-import { failureOf } from "../../../src/cli/cli-error.ts";
 import { DirectoryLock } from "../../../src/host/directory/directory-lock.ts";
 import { storageError } from "../../../src/host/files/node-files.ts";
 import { issueCertificates } from "../../../src/host/index.ts";
 import { listenErrorOf } from "../../../src/host/transport/listen-error.ts";
+import { failureOf } from "../../../src/runners/cli-error.ts";
 import { quorateHere, scratchFolder } from "./command.ts";
 
 // A supervisor starts a replica again after 75, which may pass by itself, and not after 64 and 74, which cannot.

@@ -2,10 +2,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { exportBackup } from "../../../src/cli/backup/export-backup.ts";
-import { importBackup, openBackup } from "../../../src/cli/backup/import-backup.ts";
-import { writeNewFile } from "../../../src/cli/backup/new-file.ts";
-import { get, put } from "../../../src/cli/commands/kv.ts";
+import { importBackup } from "../../../src/cli/commands/store/kv/import-backup.ts";
+import { get, put } from "../../../src/cli/commands/store/kv/kv.ts";
+import { writeNewFile } from "../../../src/cli/options/new-file.ts";
+import { exportBackup } from "../../../src/client/backup/export-backup.ts";
+import { openBackup } from "../../../src/client/backup/open-backup.ts";
 import { type Entry, KeyValueClient } from "../../../src/client/index.ts";
 import { readClusterFile } from "../../../src/wire/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";

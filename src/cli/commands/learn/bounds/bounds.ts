@@ -1,0 +1,88 @@
+import type { Outcome } from "../../../../check/index.ts";
+import { worst } from "../../../../check/index.ts";
+import { type BoundsCell, boundsCells } from "../../../../lab/catalog/bounds.ts";
+import { codeVersion } from "../../../../runners/code-version.ts";
+import { exitCodeOfSearch, exitHolds } from "../../../../runners/exit-code.ts";
+import type { CellTask } from "../../../../runners/workers/search-task.ts";
+import type { CellReport } from "../../../../search/reports.ts";
+import { searchAll } from "../../../search/search-all.ts";
+import { complain, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
+import { boundsMarkdown, boundsText, type FoundCell } from "./bounds-table.ts";
+import { broadcastTable } from "./broadcast-table.ts";
+import { hexagonText } from "./hexagon-text.ts";
+
+/** Options of `quorate bounds`. */
+export interface BoundsFlags {
+  readonly json?: boolean;
+  readonly markdown?: boolean;
+  readonly hexagon?: boolean;
+  readonly broadcasts?: boolean;
+  readonly seconds: number;
+}
+
+const ns = [2, 3, 4, 5, 6, 7];
+const fs = [1, 2];
+
+/**
+ * The verdict on a cell. Below the bound no protocol is correct, so a search that finds no counterexample there has missed
+ * it: the cell is unknown.
+ */
+const verdictOf = ({ system, n, f }: BoundsCell, report: CellReport | undefined): Outcome => {
+  const found = report?.verdict ?? "unknown";
+  return found === "holds" && n < system.fewest(f) ? "unknown" : found;
+};
+
+/** Whether the search agrees with the theorem: what should hold holds, and what can't hold has a counterexample. */
+const agreement = ({ cell: { system, n, f }, verdict }: FoundCell): Outcome => {
+  if (verdict === "unknown") return "unknown";
+  return (verdict === "holds") === n >= system.fewest(f) ? "holds" : "violated";
+};
+
+const cellJson = ({ cell: { system, n, f, command }, verdict, report }: FoundCell): object => ({
+  faults: system.faults,
+  signatures: system.signatures,
+  timing: system.model.timing,
+  n,
+  f,
+  fewest: system.fewest(f),
+  verdict,
+  ...(report === undefined ? {} : { strength: report.strength }),
+  ...(verdict === "violated" ? { property: report?.property, clause: report?.clause, replay: report?.replay } : {}),
+  command: `npx quorate ${command}`,
+});
+
+/** `quorate bounds`. */
+export const bounds = async (flags: BoundsFlags): Promise<number> => {
+  const { json, markdown, hexagon, broadcasts, seconds } = flags;
+  if (broadcasts === true) return await broadcastTable(flags);
+  if (hexagon === true) {
+    print(hexagonText(terminalOf()));
+    return exitHolds;
+  }
+  const code = codeVersion();
+  const jobs = boundsCells(ns, fs);
+  const reports = new Map<BoundsCell, CellReport>();
+  const interrupted = await searchAll<BoundsCell, CellReport>({
+    jobs,
+    seconds,
+    noun: "cells",
+    taskOf: ({ system, set, exhaustive }, granted = seconds): CellTask => ({
+      kind: "cell",
+      scenario: { kind: "id", id: system.scenario },
+      code,
+      model: system.model,
+      set,
+      seconds: granted,
+      exhaustive,
+    }),
+    onReport: (cell, report) => void reports.set(cell, report),
+  });
+  const found = jobs.map((cell): FoundCell => {
+    const report = reports.get(cell);
+    return { cell, verdict: verdictOf(cell, report), report };
+  });
+  if (json === true) printJson({ cells: found.map(cellJson) });
+  else print(markdown === true ? boundsMarkdown(found, ns) : boundsText(found, ns, terminalOf()));
+  if (interrupted) complain("quorate: interrupted: cells that were not searched are unknown.");
+  return exitCodeOfSearch(worst(found.map(agreement)), interrupted);
+};

@@ -1,0 +1,88 @@
+import { mutants } from "../../../lab/index.ts";
+import { codeVersion } from "../../../runners/code-version.ts";
+import { exitCodeOf, exitInterrupted, exitUnknown } from "../../../runners/exit-code.ts";
+import { scenarioOf } from "../../../runners/tasks/load-scenario.ts";
+import type { RunTask } from "../../../runners/workers/search-task.ts";
+import { outcomeOf } from "../../../search/outcome.ts";
+import { bugText } from "../../../search/text/bug-text.ts";
+import { headOf } from "../../../search/text/report-head.ts";
+import { effortOf, violationText } from "../../../search/text/report-text.ts";
+import { type Terminal, wrapText } from "../../../search/text/terminal-text.ts";
+import { verdictLines } from "../../../search/text/verdict-text.ts";
+import type { Mutant } from "../../../simulate/index.ts";
+import { type Searched, search } from "../../search/search.ts";
+import { drawingOf, print, terminalOf } from "../../terminal/terminal.ts";
+
+/** Known bugs with a short, clear counterexample, the best first. */
+const telling: readonly string[] = ["paxos/own-value", "register/A1"];
+const introduction =
+  "Each protocol is one state machine. The simulator injects faults, and each property gets a verdict.";
+const seconds = 8;
+const stepSeconds = 60;
+
+const chooseMutant = (): Mutant | undefined =>
+  telling.map((id) => mutants.find((mutant) => mutant.id === id)).find((mutant) => mutant !== undefined) ??
+  mutants.find(({ equivalent }) => equivalent === undefined);
+
+const taskFor = (scenario: string, mutant?: string): RunTask => ({
+  kind: "run",
+  scenario: { kind: "id", id: scenario },
+  code: codeVersion(),
+  change: {},
+  set: {},
+  seed: 1,
+  runs: mutant === undefined ? 1_000 : 5_000,
+  seconds,
+  exhaustive: false,
+  drawing: drawingOf(),
+  trace: false,
+  mutant,
+});
+
+const claimText = ({ report }: Searched, terminal: Terminal): string => {
+  const { about } = scenarioOf(report.scenario);
+  const words = about === undefined ? [] : [wrapText(about, terminal.width)];
+  const verdicts = verdictLines(report.verdicts, terminal);
+  return [headOf(report, terminal), ...words, verdicts, effortOf(report, terminal)].join("\n\n");
+};
+
+const brokenText = ({ report }: Searched, terminal: Terminal): string => {
+  const head = bugText(report.bug!, terminal);
+  const broken = report.verdicts.filter(({ verdict }) => verdict === "violated");
+  const verdicts = verdictLines(broken.length > 0 ? broken : report.verdicts, terminal);
+  return [head, verdicts, ...report.violations.slice(0, 1).map((one) => violationText(one, terminal))].join("\n\n");
+};
+
+const nextText = ({ paint, width }: Terminal, scenario: string): string => {
+  const lines: readonly (readonly [string, string])[] = [
+    ["npx quorate lab", "list all scenarios"],
+    [`npx quorate run ${scenario}`, "run this one with your own seeds and parameters"],
+    ["npx quorate run ./mine.ts", "run your own protocol"],
+    ["npx quorate --help", "list all commands"],
+  ];
+  const commands = Math.max(...lines.map(([command]) => command.length));
+  const rows = lines.map(([command, words]) => {
+    const row = `  ${paint(command.padEnd(commands), "cyan")}  ${words}`;
+    return commands + words.length + 4 > width ? `  ${paint(command, "cyan")}\n      ${words}` : row;
+  });
+  return `${paint("Next steps", "bold")}\n${rows.join("\n")}`;
+};
+
+/** `quorate demo`: a scenario that holds, and the same one with a known bug. */
+export const demo = async (): Promise<number> => {
+  const terminal = terminalOf();
+  const mutant = chooseMutant();
+  const scenario = mutant?.scenario ?? "links/perfect";
+  print(`\n${wrapText(introduction, terminal.width)}\n\n`);
+  const claim = await search(taskFor(scenario), stepSeconds);
+  print(`${claimText(claim, terminal)}\n\n`);
+  if (claim.interrupted) return exitInterrupted;
+  const outcome = outcomeOf(claim.report);
+  if (mutant === undefined) return exitCodeOf(outcome);
+  const bug = await search(taskFor(scenario, mutant.id), stepSeconds);
+  print(`${brokenText(bug, terminal)}\n\n`);
+  if (bug.interrupted) return exitInterrupted;
+  print(`${nextText(terminal, scenario)}\n\n`);
+  // If the known bug was not found, the demo proves nothing.
+  return outcome === "holds" && bug.report.violations.length === 0 ? exitUnknown : exitCodeOf(outcome);
+};

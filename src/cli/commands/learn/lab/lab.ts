@@ -1,0 +1,85 @@
+import { findInCourse } from "../../../../lab/course/find-in-course.ts";
+import { findScenario, scenarios } from "../../../../lab/index.ts";
+import { quoteBack } from "../../../../model/text/nearest.ts";
+import { usage } from "../../../../runners/cli-error.ts";
+import { describeScenario, type ScenarioDescription } from "../../../../runners/tasks/scenario-description.ts";
+import type { ScenarioReference } from "../../../../runners/workers/search-task.ts";
+import type { Settings } from "../../../../search/reference-models.ts";
+import type { AnyScenario, Scenario } from "../../../../simulate/index.ts";
+import { scenarioArgument } from "../../../options/scenario-argument.ts";
+import { describeReference } from "../../../search/describe-reference.ts";
+import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
+import { rangeOf } from "./parameter-range.ts";
+import { courseText, foundText } from "./scenario-list.ts";
+import { scenarioText } from "./scenario-text.ts";
+
+/** Options of `quorate lab`. */
+export interface LabFlags {
+  readonly json?: boolean;
+  readonly stepSeconds?: number;
+}
+
+const describeAll = (all: readonly AnyScenario[]): readonly ScenarioDescription[] =>
+  (all as unknown as readonly Scenario[]).map((scenario) => describeScenario({ scenario, replayId: scenario.id }));
+
+const scenarioJson = (scenario: ScenarioDescription): object => {
+  const { id, rows, title, model, alsoModels, properties, notClaimed, parameters, dials } = scenario;
+  return {
+    id,
+    rows,
+    title,
+    model,
+    ...(alsoModels.length === 0 ? {} : { alsoModels }),
+    properties,
+    ...(notClaimed.length === 0 ? {} : { notClaimed }),
+    parameters: Object.fromEntries(
+      Object.entries({ ...parameters, ...dials }).map(([name, definition]) => [
+        name,
+        { type: definition.type, text: definition.text, range: rangeOf(definition), default: definition.default },
+      ]),
+    ),
+  };
+};
+
+const noSettings: Settings = {};
+
+const showAll = (json: boolean): void => {
+  const { paint, width } = terminalOf();
+  if (json) printJson({ scenarios: describeAll(scenarios).map(scenarioJson) });
+  else print(courseText(scenarios, paint, width));
+};
+
+const showOne = async (reference: ScenarioReference, { json, stepSeconds }: LabFlags): Promise<void> => {
+  const { paint, width } = terminalOf();
+  const description = await describeReference(reference, noSettings, stepSeconds);
+  if (json === true) printJson({ scenarios: [scenarioJson(description)] });
+  else print(scenarioText(description, paint, width));
+};
+
+/** Shows the scenario that the words name, or lists the candidates. */
+const showMeant = async (words: string, flags: LabFlags): Promise<void> => {
+  const { paint, width } = terminalOf();
+  const { scenarios: found, concepts } = findInCourse(words);
+  const [first] = found as unknown as readonly Scenario[];
+  if (first === undefined && concepts.every(({ command }) => command === undefined)) {
+    const [missing] = concepts;
+    const cause =
+      missing === undefined ? `there is no scenario about ${quoteBack(words)}` : `${missing.name}: not in the lab yet`;
+    throw usage(`${cause}. \`quorate lab\` lists all ${scenarios.length} scenarios.`);
+  }
+  if (first !== undefined && found.length === 1 && concepts.length === 0)
+    return showOne({ kind: "id", id: first.id }, flags);
+  if (flags.json === true) printJson({ scenarios: describeAll(found).map(scenarioJson) });
+  else print(foundText(found, concepts, paint, width));
+};
+
+/** `quorate lab`. */
+export const lab = async (text: string | undefined, flags: LabFlags): Promise<number> => {
+  if (text === undefined) showAll(flags.json === true);
+  else {
+    const reference = scenarioArgument(text);
+    const isKnown = reference.kind === "file" || findScenario(reference.id) !== undefined;
+    await (isKnown ? showOne(reference, flags) : showMeant(text, flags));
+  }
+  return 0;
+};

@@ -1,0 +1,77 @@
+import type { MeasuredTable, Measurement } from "../../../../lab/measure/measurement.ts";
+import { measurements } from "../../../../lab/measure/measurements.ts";
+import { nearest, quoteBack } from "../../../../model/text/nearest.ts";
+import { usage } from "../../../../runners/cli-error.ts";
+import { exitHolds } from "../../../../runners/exit-code.ts";
+import type { Settings } from "../../../../search/reference-models.ts";
+import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
+import { parseParameter } from "../../../../simulate/scenario/prepare.ts";
+import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
+import { tableText } from "./table-text.ts";
+
+/** Options of `quorate measure`. */
+export interface MeasureFlags {
+  readonly set?: Settings;
+  readonly json?: boolean;
+}
+
+const entryText = ({ name, title, parameters }: Measurement, { paint, width }: Terminal): string =>
+  [
+    paint(name, "cyan"),
+    wrapText(title, width, "  "),
+    ...Object.entries(parameters).map(([key, one]) =>
+      paint(wrapText(`--set ${key}=${JSON.stringify(one.default)}: ${one.text}`, width, "    "), "dim"),
+    ),
+  ].join("\n");
+
+const find = (text: string): Measurement => {
+  const found = measurements.find(({ name }) => name === text);
+  if (found !== undefined) return found;
+  const near = nearest(
+    text,
+    measurements.map(({ name }) => name),
+  );
+  const hint = near === undefined ? "" : ` Did you mean ${near}?`;
+  throw usage(`there is no measurement ${quoteBack(text)}.${hint} \`quorate measure\` lists them.`);
+};
+
+const valuesOf = ({ name, parameters }: Measurement, set: Settings): { readonly [name: string]: unknown } => {
+  const unknown = Object.keys(set).find((key) => !Object.hasOwn(parameters, key));
+  if (unknown !== undefined)
+    throw usage(`${name} has no parameter ${quoteBack(unknown)}; it has ${Object.keys(parameters).join(", ")}.`);
+  return Object.fromEntries(
+    Object.entries(parameters).map(([key, one]) => [key, parseParameter(key, one, set[key] ?? one.default)]),
+  );
+};
+
+/** `quorate measure`. */
+export const measure = (name: string | undefined, { set = {}, json }: MeasureFlags): number => {
+  const terminal = terminalOf();
+  if (name === undefined) {
+    if (json === true) printJson({ measurements });
+    else
+      print(
+        [...measurements.map((one) => entryText(one, terminal)), "Run one: npx quorate measure gossip"].join("\n\n"),
+      );
+    return exitHolds;
+  }
+  const found = find(name);
+  const parameters = valuesOf(found, set);
+  const tables = (): readonly MeasuredTable[] => found.measure(parameters as never);
+  if (json === true) {
+    const plain = tables().map(({ title, columns, rows, note }) => ({
+      title,
+      columns: columns.map((one) => one.name),
+      rows,
+      note,
+    }));
+    printJson({ name, title: found.title, parameters, tables: plain });
+    return exitHolds;
+  }
+  const settings = Object.entries(parameters).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
+  const head = [found.title, settings.join(" ")].map((line) => wrapText(line, terminal.width)).join("\n");
+  // The head comes first: a thousand runs take seconds.
+  print(head);
+  for (const table of tables()) print(`\n${tableText(table, terminal)}`);
+  return exitHolds;
+};

@@ -1,0 +1,76 @@
+import type { Outcome } from "../../../../check/index.ts";
+import { counterexampleCommand } from "../../../../lab/catalog/commands.ts";
+import { type ModelStep, nextStep, problems, stepsMax, weakestOf } from "../../../../lab/catalog/minimum-models.ts";
+import { findScenario } from "../../../../lab/index.ts";
+import type { SystemModel } from "../../../../model/index.ts";
+import { codeVersion } from "../../../../runners/code-version.ts";
+import { exitCodeOfSearch } from "../../../../runners/exit-code.ts";
+import type { CellTask } from "../../../../runners/workers/search-task.ts";
+import type { CellReport } from "../../../../search/reports.ts";
+import { searchAll, workersFor } from "../../../search/search-all.ts";
+import { complain, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
+import { type FoundStep, modelsJson, modelsMarkdown, modelsText } from "./models-table.ts";
+
+/** Options of `quorate models`. */
+export interface ModelsFlags {
+  readonly json?: boolean;
+  readonly markdown?: boolean;
+  readonly seconds: number;
+}
+
+const commandOf = ({ scenario, model, set }: ModelStep): string => {
+  const claimed = findScenario(scenario)!.model;
+  const changed = Object.entries(model).filter(([dial, position]) => claimed[dial as keyof SystemModel] !== position);
+  return counterexampleCommand(scenario, { model: Object.fromEntries(changed), parameters: set });
+};
+
+/** Fewer runs may never crash two processes in time, and would name a model that is too weak. */
+const runsMin = 100;
+
+const verdictOf = (report: CellReport | undefined): Outcome => {
+  if (report?.verdict !== "holds") return report?.verdict ?? "unknown";
+  // Random schedules terminate where an adversary's does not, so they don't show that asynchrony is enough.
+  return report.adversaryIn === undefined && (report.strength.runs ?? 0) >= runsMin ? "holds" : "unknown";
+};
+
+const foundOf = (step: ModelStep, report: CellReport | undefined): FoundStep => ({
+  ...step,
+  verdict: verdictOf(report),
+  report,
+  command: commandOf(step),
+});
+
+/** `quorate models`. */
+export const models = async ({ json, markdown, seconds }: ModelsFlags): Promise<number> => {
+  const code = codeVersion();
+  const rows = new Map(problems.map((problem) => [problem, [] as FoundStep[]]));
+  // A fixed share each: adversaries and shrinking take longer than theirs, and must not starve later searches.
+  const shareSeconds = (seconds * workersFor(problems.length)) / (stepsMax * problems.length);
+  let interrupted = false;
+  for (let round = 0; round < stepsMax; round++) {
+    const jobs = [...rows].flatMap(([problem, steps]) => nextStep(problem, steps) ?? []);
+    const reports = new Map<string, CellReport>();
+    interrupted ||= await searchAll<ModelStep, CellReport>({
+      jobs: [...new Map(jobs.map((step) => [commandOf(step), step])).values()],
+      noun: `problems in step ${round + 1} of ${stepsMax}`,
+      taskOf: ({ scenario, model, set }): CellTask => ({
+        kind: "cell",
+        scenario: { kind: "id", id: scenario },
+        code,
+        model,
+        set,
+        seconds: shareSeconds,
+        adversary: true,
+      }),
+      onReport: (step, report) => void reports.set(commandOf(step), report),
+    });
+    for (const step of jobs) rows.get(step.problem)!.push(foundOf(step, reports.get(commandOf(step))));
+  }
+  const found = [...rows.values()];
+  if (json === true) printJson(modelsJson(found));
+  else print(markdown === true ? modelsMarkdown(found) : modelsText(found, terminalOf()));
+  const isComplete = found.every((steps) => weakestOf(steps) !== undefined);
+  if (interrupted) complain("quorate: interrupted: problems that were not searched are unknown.");
+  else if (!isComplete) complain("quorate: some problems are undecided. Allow more time with --seconds.");
+  return exitCodeOfSearch(isComplete ? "holds" : "unknown", interrupted);
+};

@@ -1,0 +1,109 @@
+import { createReadStream, readFileSync } from "node:fs";
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { basename } from "node:path";
+import { pipeline } from "node:stream";
+import { builtFile } from "../../../../runners/built-files.ts";
+import type { CompiledFile } from "./studio-modules.ts";
+
+const types = {
+  html: "text/html",
+  js: "text/javascript",
+  css: "text/css",
+  json: "application/json",
+  txt: "text/plain",
+} as const;
+
+/** The page loads its own modules only. */
+const pagePolicy =
+  "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self' 'unsafe-inline'; connect-src 'self'; img-src data: blob:; frame-ancestors 'none'";
+
+/** A worker has the policy of its script. It may run code from a file, so it gets no connection and no further worker. */
+const workerPolicy = "default-src 'none'; script-src 'self'; worker-src 'none'";
+
+const headersOf = (type: keyof typeof types): { readonly [name: string]: string } => ({
+  "Content-Type": `${types[type]}; charset=utf-8`,
+  "Content-Security-Policy": type === "html" ? pagePolicy : workerPolicy,
+  "Cross-Origin-Resource-Policy": "same-origin",
+  "X-Content-Type-Options": "nosniff",
+  "Cache-Control": "no-store",
+});
+
+/** Modules of the build, by their paths in it. */
+const served = /^\/(?:studio|chunks|entries)\/(?:[\w-]+\/)*[\w.-]+\.(js|css)$/;
+
+/** A page of another site could use its own name for this address, so only local names are answered. */
+const isLocal = ({ headers: { host = "" } }: IncomingMessage): boolean =>
+  /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/.test(host);
+
+/** What the user named on the command line. */
+export interface UserFiles {
+  /** Path of a trace file. */
+  readonly trace?: string;
+  /** Compiles a scenario file as it is now, so that a reload of the page shows an edit. */
+  readonly scenario?: () => Promise<CompiledFile>;
+}
+
+interface Content {
+  readonly status?: number;
+  readonly type: keyof typeof types;
+  readonly body: string | Buffer;
+}
+
+const refusal = (status: number, text: string): Content => ({ status, type: "txt", body: `${text}\n` });
+const notFound = refusal(404, "There is no such file.");
+
+const builtContent = (path: string): Content => {
+  const type = path === "/" ? "html" : (served.exec(path)?.[1] as "js" | "css" | undefined);
+  if (type === undefined) return notFound;
+  try {
+    return { type, body: readFileSync(builtFile(path === "/" ? "studio/index.html" : path.slice(1))) };
+  } catch {
+    return notFound;
+  }
+};
+
+const answering = ({ trace, scenario }: UserFiles): ((request: IncomingMessage, response: ServerResponse) => void) => {
+  let compiled: CompiledFile | undefined;
+  const contentOf = async (path: string): Promise<Content> => {
+    if (path === compiled?.description.url) return { type: "js", body: compiled.code };
+    if (path !== "/file" || scenario === undefined) return builtContent(path);
+    try {
+      compiled = await scenario();
+      return { type: "json", body: JSON.stringify(compiled.description) };
+    } catch (thrown) {
+      return refusal(422, (thrown as Error).message);
+    }
+  };
+  return (request, response) => {
+    const send = ({ status = 200, type, body }: Content): void =>
+      void response.writeHead(status, headersOf(type)).end(body);
+    const path = (request.url ?? "/").split("?")[0]!;
+    if (!isLocal(request))
+      return send(refusal(421, "The studio only answers on this machine: open it as http://localhost."));
+    if (request.method !== "GET" && request.method !== "HEAD") return send(refusal(405, "Only GET is possible."));
+    if (path !== "/trace" || trace === undefined) return void contentOf(path).then(send);
+    response.writeHead(200, { ...headersOf("txt"), "File-Name": encodeURIComponent(basename(trace)) });
+    // A failed read ends the connection, which the page reports.
+    pipeline(createReadStream(trace), response, () => undefined);
+  };
+};
+
+const listen = (server: Server, port: number): Promise<void> =>
+  new Promise((resolve, reject) => {
+    server.once("error", reject);
+    server.listen(port, "127.0.0.1", () => {
+      server.off("error", reject);
+      resolve();
+    });
+  });
+
+/** Serves the studio on this machine. */
+export const startStudio = async (
+  port: number,
+  files: UserFiles = {},
+): Promise<{ readonly url: string; readonly server: Server }> => {
+  const server = createServer(answering(files));
+  await listen(server, port);
+  return { url: `http://localhost:${(server.address() as AddressInfo).port}/`, server };
+};

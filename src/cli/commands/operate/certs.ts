@@ -1,0 +1,56 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { issueCertificates } from "../../../host/index.ts";
+import { clusterNameRule, isClusterName } from "../../../host/tls/member-name.ts";
+import { usage } from "../../../runners/cli-error.ts";
+import { wrapText } from "../../../search/text/terminal-text.ts";
+import { complain, print, printJson, terminalOf } from "../../terminal/terminal.ts";
+
+/** Options of `quorate certs`. */
+export interface CertsFlags {
+  readonly cluster: string;
+  readonly members: readonly number[];
+  readonly clients: readonly string[];
+  readonly hosts?: readonly string[];
+  readonly days: number;
+  readonly json?: boolean;
+}
+
+/** A new cluster needs a name that is valid in certificates. An existing one keeps its name, with a warning. */
+const checkName = (cluster: string, directory: string): void => {
+  if (isClusterName(cluster)) return;
+  const name = JSON.stringify(cluster);
+  if (!existsSync(join(directory, "authority.crt")))
+    throw usage(`${name} is not a valid cluster name: use ${clusterNameRule}`);
+  complain(
+    `quorate: strict TLS clients reject the certificates of cluster ${name}: a valid name has ${clusterNameRule}.`,
+  );
+};
+
+/** `quorate certs DIR`: creates a local CA, and a certificate for each replica and client. */
+export const certs = async (
+  directory: string,
+  { cluster, members, clients, hosts, days, json }: CertsFlags,
+): Promise<number> => {
+  checkName(cluster, directory);
+  const issued = await issueCertificates({
+    directory,
+    cluster,
+    members,
+    clients,
+    days,
+    ...(hosts === undefined ? {} : { hosts }),
+  });
+  const files = [...issued.members.values(), ...issued.clients.values()];
+  if (json === true)
+    printJson({
+      authority: issued.authorityFile,
+      certificates: files.map(({ certificateFile, keyFile }) => ({ certificateFile, keyFile })),
+    });
+  else {
+    for (const { certificateFile, keyFile } of files) print(`${certificateFile}\n${keyFile}\n`);
+    const advice = `Give each replica and client its own key pair and ${issued.authorityFile}. Anyone who can read ${issued.authorityKeyFile} can create members, so keep it elsewhere.`;
+    print(`\n${wrapText(advice, terminalOf().width)}\n`);
+  }
+  return 0;
+};

@@ -1,0 +1,34 @@
+import { usage } from "../../../runners/cli-error.ts";
+import { readReplicaConfiguration } from "../../../server/index.ts";
+import { readLocalCluster } from "../../../server/local-cluster/local-cluster.ts";
+import { markRestored } from "../../../server/replica/restore-marker.ts";
+import { type FloorFlags, restoreAfter } from "../../options/restore-floor.ts";
+import { print, printJson } from "../../terminal/terminal.ts";
+
+/** Options of `quorate mark-restored`. */
+export interface MarkRestoredFlags extends FloorFlags {
+  readonly config?: string;
+  readonly data?: string;
+  readonly json?: boolean;
+}
+
+const filesOf = ({ config, data }: MarkRestoredFlags): readonly string[] => {
+  if (config !== undefined) return [config];
+  if (data !== undefined) return [...readLocalCluster(data).replicaFiles.values()];
+  throw usage("name a replica with --config FILE, or a cluster of `quorate up` with --data DIR");
+};
+
+/** `quorate mark-restored`: tells stopped replicas that their directories were copied back. */
+export const markRestoredReplicas = async (flags: MarkRestoredFlags): Promise<number> => {
+  const replicas: { readonly member: number; readonly revision: number }[] = [];
+  for (const configuration of filesOf(flags).map((file) => readReplicaConfiguration(file))) {
+    if (configuration.pbft !== undefined)
+      throw usage("a cluster on PBFT has no leases, tokens or watches: start its replicas without this step");
+    const { floor } = await markRestored(configuration, (after) => restoreAfter(after, flags));
+    replicas.push({ member: configuration.member, revision: floor });
+    if (flags.json !== true) print(`replica ${configuration.member} is marked as restored\n`);
+  }
+  if (flags.json === true) printJson({ replicas });
+  else print("When the cluster starts, it raises its revisions and ends leases and watches.\n");
+  return 0;
+};

@@ -1,0 +1,147 @@
+import { leaderIn, OperatorError, ServiceConnection } from "../../../client/index.ts";
+import { usage } from "../../../runners/cli-error.ts";
+import { type ReplicaReport, readClusterFile, setClusterMember } from "../../../wire/index.ts";
+import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
+import { complain, print, printJson } from "../../terminal/terminal.ts";
+
+type Connection = ServiceConnection<unknown, unknown, unknown, unknown>;
+
+const withConnection = async (flags: ClusterFlags, use: (connection: Connection) => Promise<void>): Promise<number> => {
+  await using connection: Connection = await ServiceConnection.open({ cluster: clusterFileOf(flags) });
+  await use(connection);
+  return 0;
+};
+
+/** The status of the leader, or of another replica if there is no leader. */
+const reportOf = async (connection: Connection): Promise<ReplicaReport> => {
+  const reports = [...(await connection.status()).values()].filter((report) => report !== null);
+  const leader = leaderIn(reports) ?? reports[0];
+  if (leader === undefined) throw usage("no replica responds");
+  return leader;
+};
+
+const say = (flags: ClusterFlags, text: string): void => {
+  if (flags.json === true) printJson({ done: true });
+  else print(`${text}\n`);
+};
+
+interface Member {
+  readonly id: number;
+  readonly kind: "voter" | "learner" | "leaving";
+}
+
+const membersOf = async (connection: Connection): Promise<readonly Member[]> => {
+  const { voters, votersOutgoing, learners } = (await reportOf(connection)).configuration;
+  return [...new Set([...voters, ...votersOutgoing, ...learners])]
+    .sort((one, other) => one - other)
+    .map((id) => ({ id, kind: voters.includes(id) ? "voter" : learners.includes(id) ? "learner" : "leaving" }));
+};
+
+/**
+ * A member of the cluster.
+ *
+ * @throws CliError if there is no such member.
+ */
+const memberAt = async (connection: Connection, id: number): Promise<Member> => {
+  const members = await membersOf(connection);
+  const found = members.find((member) => member.id === id);
+  if (found === undefined)
+    throw usage(`there is no replica ${id}; the members are ${members.map((member) => member.id).join(", ")}`);
+  return found;
+};
+
+/** `quorate member list`. */
+export const list = (flags: ClusterFlags): Promise<number> =>
+  withConnection(flags, async (connection) => {
+    const members = await membersOf(connection);
+    if (flags.json === true) printJson({ members });
+    else for (const { id, kind } of members) print(`${id}\t${kind}\n`);
+  });
+
+/** Updates the cluster file, so that new clients can follow the member when it leads. */
+const tellClients = (flags: ClusterFlags, id: number, client: string | null): void => {
+  const file = clusterFileOf(flags);
+  try {
+    setClusterMember(file, id, client);
+  } catch (error) {
+    // The cluster itself has changed by now.
+    complain(`quorate: done, but ${file} cannot be written (${(error as Error).message}): update its members by hand.`);
+  }
+};
+
+/**
+ * `quorate member add ID --peer HOST:PORT --client HOST:PORT`: adds a learner, which receives the log but has no vote.
+ */
+export const add = (
+  id: number,
+  flags: ClusterFlags & { readonly peer: string; readonly client: string },
+): Promise<number> =>
+  withConnection(flags, async (connection) => {
+    // For an existing member this would change its address, and demote a voter.
+    if ((await membersOf(connection)).some((member) => member.id === id))
+      throw usage(`replica ${id} is already a member: give a new replica an id that was never used`);
+    await connection.setAddress(id, { peer: flags.peer, client: flags.client });
+    await connection.changeMembers({ learners: [id] });
+    tellClients(flags, id, flags.client);
+    say(flags, `replica ${id} is a learner; promote it when it has caught up`);
+  });
+
+/** `quorate member move ID --peer HOST:PORT --client HOST:PORT`: changes the addresses of a member. */
+export const move = (
+  id: number,
+  flags: ClusterFlags & { readonly peer: string; readonly client: string },
+): Promise<number> =>
+  withConnection(flags, async (connection) => {
+    await memberAt(connection, id);
+    await connection.setAddress(id, { peer: flags.peer, client: flags.client });
+    tellClients(flags, id, flags.client);
+    say(
+      flags,
+      `replica ${id} is now at ${flags.peer}, for clients at ${flags.client}; change its configuration file too`,
+    );
+  });
+
+/** A learner that the leader refuses never catches up, so a retry does not help. */
+const explainLag = async (connection: Connection, id: number, error: unknown): Promise<unknown> => {
+  if (!(error instanceof OperatorError) || error.why !== "lags") return error;
+  const { member, unlinked = [] } = await reportOf(connection);
+  const refused = unlinked.find((one) => one.id === id);
+  if (refused === undefined) return error;
+  return usage(
+    `replica ${id} cannot catch up: it has no connection to the leader, replica ${member}: ${refused.why}. If its disk is new, remove it and add it with an id that was never used`,
+  );
+};
+
+/** `quorate member promote ID`: a learner becomes a voter. */
+export const promote = (id: number, flags: ClusterFlags): Promise<number> =>
+  withConnection(flags, async (connection) => {
+    await memberAt(connection, id);
+    try {
+      await connection.changeMembers({ voters: [id] });
+    } catch (error) {
+      throw await explainLag(connection, id, error);
+    }
+    say(flags, `replica ${id} is a voter`);
+  });
+
+/** `quorate member remove ID`. */
+export const remove = (id: number, flags: ClusterFlags): Promise<number> =>
+  withConnection(flags, async (connection) => {
+    // If an earlier removal was interrupted, the replica may only be left in the cluster file. Then this completes the
+    // removal.
+    if (!readClusterFile(clusterFileOf(flags)).members.some((member) => member.id === id))
+      await memberAt(connection, id);
+    await connection.changeMembers({ removed: [id] });
+    await connection.setAddress(id, null);
+    tellClients(flags, id, null);
+    say(flags, `replica ${id} was removed: stop it, and never start it again`);
+  });
+
+/** `quorate member lead ID`: transfers leadership. */
+export const lead = (id: number, flags: ClusterFlags): Promise<number> =>
+  withConnection(flags, async (connection) => {
+    const { kind } = await memberAt(connection, id);
+    if (kind !== "voter") throw usage(`replica ${id} cannot lead: it is not a voter`);
+    if (leaderIn([...(await connection.status()).values()])?.member !== id) await connection.transferLeadership(id);
+    say(flags, `replica ${id} leads`);
+  });

@@ -1,0 +1,60 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { CliError, usage } from "../../../runners/cli-error.ts";
+import { exitUnavailable } from "../../../runners/exit-code.ts";
+import { ReplicaServer, readReplicaConfiguration } from "../../../server/index.ts";
+import { markRestored } from "../../../server/replica/restore-marker.ts";
+import { type FloorFlags, restoreAfter } from "../../options/restore-floor.ts";
+import { print, printJson } from "../../terminal/terminal.ts";
+import { loadService } from "./load-machine.ts";
+
+/** Options of `quorate recover`. */
+export interface RecoverFlags extends FloorFlags {
+  readonly config: string;
+  readonly json?: boolean;
+}
+
+const leadMsMax = 60_000;
+const lookMs = 20;
+
+/** Waits until the replica is the only voter, leads, and has applied its whole log. */
+const awaitAlone = async (server: ReplicaServer, member: number, failed: () => Error | null): Promise<number> => {
+  const until = performance.now() + leadMsMax;
+  while (performance.now() < until) {
+    const failure = failed();
+    if (failure !== null) throw failure;
+    const { leader, commit, applied, configuration } = server.status();
+    const isAlone = configuration.voters.length === 1 && configuration.voters[0] === member;
+    if (leader === member && isAlone && applied > 0 && applied === commit) return applied;
+    await sleep(lookMs);
+  }
+  throw new CliError(exitUnavailable, `replica ${member} did not become leader within ${leadMsMax / 1_000} s`);
+};
+
+/** `quorate recover`: makes the survivor of a lost majority the only member. */
+export const recover = async (flags: RecoverFlags): Promise<number> => {
+  const { config, json = false } = flags;
+  const configuration = readReplicaConfiguration(config);
+  const { member } = configuration;
+  if (configuration.pbft !== undefined)
+    throw usage(
+      "a cluster on PBFT cannot continue with one replica, which may lie: recover is only offered for clusters on Raft",
+    );
+  const service = await loadService(configuration);
+  await markRestored(configuration, (after) => restoreAfter(after, flags));
+  let failure: Error | null = null;
+  await using server = await ReplicaServer.start({
+    configuration,
+    service,
+    raft: { isSurvivor: true },
+    onFailure: (error) => {
+      failure = error;
+    },
+  });
+  const applied = await awaitAlone(server, member, () => failure);
+  if (json) printJson({ member, applied });
+  else
+    print(
+      `replica ${member} is now the only member, with ${applied} entries.\nRevisions are raised, and all leases and watches have ended.\nStart it, then add replicas with new ids and new data directories.\n`,
+    );
+  return 0;
+};

@@ -1,0 +1,101 @@
+import { closeSync, openSync } from "node:fs";
+import { usage } from "../../../runners/cli-error.ts";
+import {
+  eventText,
+  ReplicaServer,
+  type ReplicaServerOptions,
+  readReplicaConfiguration,
+} from "../../../server/index.ts";
+import { addressText } from "../../../wire/index.ts";
+import { StopRequest } from "../../process/stop-request.ts";
+import { sayFailure } from "../../terminal/say-failure.ts";
+import { complain, print } from "../../terminal/terminal.ts";
+import { loadService } from "./load-machine.ts";
+import { startCommandOf } from "./start-command.ts";
+
+/** Options of `quorate serve`. */
+export interface ServeFlags {
+  readonly config: string;
+  readonly stopOnStdinEnd?: boolean;
+  readonly found?: boolean;
+}
+
+/**
+ * Whether this process had a terminal that is closed by now. Then SIGHUP means "stop", not "reload the certificates".
+ */
+const isTerminalClosed = (hadTerminal: boolean): boolean => {
+  if (!hadTerminal) return false;
+  try {
+    closeSync(openSync("/dev/tty", "r"));
+    return false;
+  } catch {
+    return true;
+  }
+};
+
+/** Runs a replica until `stop` is received or it fails. Returns the exit code. */
+const runReplica = async (
+  options: Pick<ReplicaServerOptions, "configuration" | "service" | "founds">,
+  stop: StopRequest,
+  onStart: (server: ReplicaServer) => void,
+): Promise<number> => {
+  const { configuration } = options;
+  const starting = new AbortController();
+  void stop.received.then(() => starting.abort());
+  let onFailure: (error: Error) => void = () => undefined;
+  const failed = new Promise<Error>((resolve) => {
+    onFailure = resolve;
+  });
+  try {
+    const server = await ReplicaServer.start({
+      ...options,
+      start: startCommandOf(configuration.file),
+      signal: starting.signal,
+      onEvent: (event) => {
+        const text = eventText(event);
+        if (text !== null) complain(`replica ${configuration.member}: ${text}`);
+      },
+      onFailure,
+    });
+    print(
+      `replica ${configuration.member} of ${configuration.cluster} serves clients at ${addressText(server.clientAddress)}\n`,
+    );
+    onStart(server);
+    // The exit code tells a supervisor whether a restart can help.
+    const exitCode = await Promise.race([stop.received.then(() => 0), failed.then(sayFailure)]);
+    await server.close();
+    return exitCode;
+  } catch (error) {
+    return error === starting.signal.reason ? 0 : sayFailure(error);
+  }
+};
+
+/** `quorate serve`: runs one replica until it receives a request to stop. */
+export const serve = async ({ config, found = false, stopOnStdinEnd = false }: ServeFlags): Promise<number> => {
+  using stop = new StopRequest(["SIGINT", "SIGTERM"]);
+  if (stopOnStdinEnd) stop.watchInput();
+  const hadTerminal = process.stdin.isTTY || process.stdout.isTTY;
+  let server: ReplicaServer | null = null;
+  let isReloadPending = false;
+  const onHangUp = (): void => {
+    if (isTerminalClosed(hadTerminal)) stop.request();
+    else if (server === null) isReloadPending = true;
+    else server.reloadCertificates().catch(sayFailure);
+  };
+  process.on("SIGHUP", onHangUp);
+  try {
+    const configuration = readReplicaConfiguration(config);
+    if (found && configuration.pbft !== undefined)
+      throw usage("the replicas of a cluster on PBFT do not wait for each other: leave out --found");
+    const service = await loadService(configuration);
+    // If the reader of the output exits first, the replica must still stop cleanly.
+    for (const stream of [process.stdout, process.stderr])
+      stream.removeAllListeners("error").on("error", () => undefined);
+    return await runReplica({ configuration, service, founds: found }, stop, (started) => {
+      server = started;
+      if (isReloadPending) onHangUp();
+    });
+  } finally {
+    process.off("SIGHUP", onHangUp);
+  }
+};

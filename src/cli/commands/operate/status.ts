@@ -1,0 +1,153 @@
+import { leaderIn, ServiceConnection } from "../../../client/index.ts";
+import type { NodeId } from "../../../model/index.ts";
+import { exitUnavailable, exitViolated } from "../../../runners/exit-code.ts";
+import { readLocalCluster, waitingText } from "../../../server/index.ts";
+import { addressText, type ReplicaReport, readClusterFile } from "../../../wire/index.ts";
+import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
+import { dataDefault } from "../../options/data-default.ts";
+import { complain, print, printJson, terminalOf } from "../../terminal/terminal.ts";
+import { startCommandOf } from "./start-command.ts";
+
+const hashText = (hash: number): string => hash.toString(16).padStart(14, "0");
+
+const pauseMs = 50;
+/** Under load the replicas may never be at one index, and a silent replica makes each attempt slow. */
+const lookMsMax = 1_000;
+
+const areAtOneIndex = (reports: readonly (ReplicaReport | null)[]): boolean =>
+  new Set(reports.filter((report) => report !== null).map(({ hashedAt }) => hashedAt)).size <= 1;
+
+/**
+ * The status of all replicas. Retries until all respond, at the same index: only there hashes are comparable.
+ */
+const look = async (
+  connection: ServiceConnection<unknown, unknown, unknown, unknown>,
+): Promise<ReadonlyMap<NodeId, ReplicaReport | null>> => {
+  for (let untilMs: number | undefined; ; ) {
+    const status = await connection.status();
+    untilMs ??= performance.now() + lookMsMax;
+    const reports = [...status.values()];
+    // On a busy machine, a healthy replica may not have finished its handshake yet.
+    if (performance.now() >= untilMs || (!reports.includes(null) && areAtOneIndex(reports))) return status;
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+  }
+};
+
+/** Options of `quorate status`. */
+export interface StatusFlags extends ClusterFlags {
+  readonly strict?: boolean;
+}
+
+/** `quorate status`. */
+export const status = async (flags: StatusFlags): Promise<number> => {
+  const file = readClusterFile(clusterFileOf(flags));
+  await using connection = await ServiceConnection.open<unknown, unknown, unknown, unknown>({ cluster: file });
+  const reports = await look(connection);
+  const leader = leaderIn([...reports.values()])?.member ?? null;
+  const { endpoints } = connection;
+  const starts = startsOf(flags);
+  const replicas = [...reports].map(([id, report]) =>
+    rowOf(id, addressText(endpoints.get(id)!), report, starts.get(id) ?? null),
+  );
+  if (flags.json === true) printJson({ cluster: file.cluster, leader, replicas });
+  else printTable(file.cluster, leader, replicas);
+  const unlike = unlikeAt(replicas);
+  if (unlike !== null)
+    complain(
+      `quorate: ALARM: replicas have different states after entry ${unlike}: the state machine is not deterministic, or a disk returned wrong data.`,
+    );
+  const faulty = replicas.filter(({ stateFault }) => stateFault !== undefined);
+  for (const { id, stateFault } of faulty) complain(`quorate: ALARM: replica ${id}: ${stateFault}`);
+  const weakness = weaknessOf(leader, replicas);
+  if (weakness !== null) complain(`quorate: ${weakness}`);
+  for (const { id, waitsFor } of replicas)
+    if (waitsFor !== undefined) complain(`quorate: replica ${id} is ${waitingText(waitsFor)}.`);
+  if (leader === null) return exitUnavailable;
+  if (unlike !== null || faulty.length > 0) return exitViolated;
+  return flags.strict === true && weakness !== null ? exitUnavailable : 0;
+};
+
+/** Problems of a cluster that still works, but may not survive one more failure. */
+const weaknessOf = (leader: NodeId | null, replicas: readonly ReturnType<typeof rowOf>[]): string | null => {
+  const missing = replicas.filter(({ pid }) => pid === null).map(({ id }) => id);
+  const full = replicas.filter(({ spaceLow }) => spaceLow === true).map(({ id }) => id);
+  const sentences = [
+    ...(missing.length === 0
+      ? []
+      : [`${missing.length} of ${replicas.length} replicas unreachable: ${missing.join(", ")}.`]),
+    ...(full.length === 0 ? [] : [`The disk of replica ${full.join(", ")} is nearly full.`]),
+    ...(leader !== null && full.includes(leader) ? ["The leader rejects writes: no other voter has disk space."] : []),
+  ];
+  return sentences.length === 0 ? null : sentences.join(" ");
+};
+
+/** The index at which the states of two replicas differ; null if there is none. */
+const unlikeAt = (replicas: readonly ReturnType<typeof rowOf>[]): number | null => {
+  const hashes = new Map<number, string>();
+  for (const { hashedAt, stateHash } of replicas) {
+    if (hashedAt === null || stateHash === null) continue;
+    const other = hashes.get(hashedAt) ?? stateHash;
+    if (other !== stateHash) return hashedAt;
+    hashes.set(hashedAt, stateHash);
+  }
+  return null;
+};
+
+/** The commands that start the replicas of a local cluster; empty for a cluster that is named by its file. */
+const startsOf = ({ cluster, data = dataDefault }: ClusterFlags): ReadonlyMap<NodeId, string> =>
+  cluster === undefined
+    ? new Map([...readLocalCluster(data).replicaFiles].map(([id, path]) => [id, startCommandOf(path)]))
+    : new Map();
+
+/** One row of the status. Fields of an unreachable replica are null. */
+const rowOf = (id: NodeId, endpoint: string, report: ReplicaReport | null, start: string | null) => ({
+  id,
+  endpoint,
+  pid: report?.pid ?? null,
+  role: report?.role ?? null,
+  term: report?.term ?? null,
+  commit: report?.commit ?? null,
+  applied: report?.applied ?? null,
+  stateHash: report === null || report.stateHash === null ? null : hashText(report.stateHash),
+  hashedAt: report?.hashedAt ?? null,
+  // A replica that a program started itself reports an empty command.
+  start: report?.start || start,
+  // Replicas of older versions do not report this field.
+  ...(report?.stateFault == null ? {} : { stateFault: report.stateFault }),
+  // Also null if a replica of release 0.1.0 does not report the field.
+  version: report?.version ?? null,
+  stateSize: report?.stateSize ?? null,
+  spaceLow: report?.spaceLow ?? null,
+  syncPendingMs: report?.syncPendingMs ?? null,
+  ...(report?.waitsFor === undefined ? {} : { waitsFor: report.waitsFor }),
+  // Only present if the states differ.
+  ...(report === null || report.divergedAt === null ? {} : { divergedAt: report.divergedAt }),
+});
+
+/** A replica whose disk is stalled this long cannot report its current role. */
+const diskMsMax = 1_000;
+const roleText = ({ role, syncPendingMs }: ReturnType<typeof rowOf>): string =>
+  (syncPendingMs ?? 0) > diskMsMax ? "waits for disk" : String(role);
+
+const printTable = (cluster: string, leader: number | null, replicas: readonly ReturnType<typeof rowOf>[]): void => {
+  const { paint } = terminalOf();
+  const head = ["id", "endpoint", "pid", "role", "term", "applied", "state hash"];
+  const rows = replicas.map((row) =>
+    row.pid === null
+      ? [String(row.id), row.endpoint, "-", "unreachable", "-", "-", "-"]
+      : [row.id, row.endpoint, row.pid, roleText(row), row.term, row.applied, row.stateHash ?? "-"].map(String),
+  );
+  const widths = head.map((name, at) => Math.max(name.length, ...rows.map((row) => row[at]!.length)));
+  const lineOf = (cells: readonly string[]): string =>
+    cells
+      .map((cell, at) => cell.padEnd(widths[at]!))
+      .join("  ")
+      .trimEnd();
+  print(`${paint(cluster, "bold")}: ${leader === null ? "no leader" : `replica ${leader} leads`}\n\n`);
+  print(`${paint(lineOf(head), "dim")}\n${rows.map(lineOf).join("\n")}\n`);
+  for (const { id, divergedAt } of replicas)
+    if (divergedAt !== undefined)
+      print(
+        `${paint("ALARM", "red", "bold")}: the state of replica ${id} differs from that of another replica after entry ${divergedAt}.\n`,
+      );
+};

@@ -1,0 +1,337 @@
+import type { Server } from "node:http";
+import { relative, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { leaderIn, ServiceConnection } from "../../../client/index.ts";
+import { shellWord } from "../../../host/shell-word.ts";
+import { counted } from "../../../model/text/numbers.ts";
+import { usage } from "../../../runners/cli-error.ts";
+import { exitUnavailable } from "../../../runners/exit-code.ts";
+import { type Paint, wrapText } from "../../../search/text/terminal-text.ts";
+import {
+  clusterHolder,
+  hasLocalCluster,
+  type LocalCluster,
+  lockCluster,
+  makeLocalCluster,
+  readLocalCluster,
+  readReplicaConfiguration,
+  renewLocalCertificates,
+  replicasThatRun,
+} from "../../../server/index.ts";
+import { addressText, type ClusterFile, type ReplicaReport, readClusterFile } from "../../../wire/index.ts";
+import { tooFewForPbft } from "../../../wire/pbft/limits.ts";
+import { dataDefault } from "../../options/data-default.ts";
+import { stopSignals } from "../../process/signals.ts";
+import { StopRequest } from "../../process/stop-request.ts";
+import { sayFailure } from "../../terminal/say-failure.ts";
+import { complain, print, printJson, terminalOf } from "../../terminal/terminal.ts";
+import { studioPort } from "../learn/studio/studio-port.ts";
+import { startStudio } from "../learn/studio/studio-server.ts";
+import { loadService } from "./load-machine.ts";
+import { ReplicaProcesses } from "./replica-processes.ts";
+import { startCommandOf } from "./start-command.ts";
+
+/** Options of `quorate up`. */
+export interface UpFlags {
+  readonly replicas?: number;
+  readonly data?: string;
+  readonly restart?: boolean;
+  readonly machine?: string;
+  readonly consensus?: Consensus;
+  readonly studio?: boolean;
+  readonly json?: boolean;
+}
+
+type Consensus = "raft" | "pbft";
+
+type Connection = ServiceConnection<unknown, unknown, unknown, unknown>;
+
+const replicasDefault: { readonly [K in Consensus]: number } = { raft: 3, pbft: 4 };
+/** Other numbers tolerate no more failures than the next smaller one. */
+const replicasOf: { readonly [K in Consensus]: readonly number[] } = { raft: [1, 3, 5], pbft: [4, 7] };
+const consensusNames: { readonly [K in Consensus]: string } = { raft: "Raft", pbft: "PBFT" };
+const leaderMs = 30_000;
+/** Time for another `up` to create its files, and for running replicas to respond. */
+const answerMs = 10_000;
+/** Time for the remaining replicas once one has responded. */
+const othersMs = 2_000;
+/** Time for the replicas of a killed `up` to stop. */
+const orphansMs = 2_000;
+const pauseMs = 50;
+const dayMs = 24 * 60 * 60 * 1_000;
+
+/** The leader; null if there is none in time. */
+const awaitLeader = async (connection: Connection, isOver: () => boolean): Promise<number | null> => {
+  const until = performance.now() + leaderMs;
+  while (performance.now() < until && !isOver()) {
+    const reports = await connection.status().catch(() => new Map());
+    const leader = leaderIn([...reports.values()]);
+    if (leader !== null) return leader.member;
+    await sleep(pauseMs);
+  }
+  return null;
+};
+
+/** The state machine of an existing cluster; undefined for the key-value store. */
+const machineOf = ({ replicaFiles }: LocalCluster): string | undefined => {
+  const [file] = replicaFiles.values();
+  return file === undefined ? undefined : readReplicaConfiguration(file).machine;
+};
+
+/** The number of replicas is fixed when the cluster is created. */
+const warnOfCount = (
+  directory: string,
+  { members: { length: count }, consensus }: ClusterFile,
+  wanted: number | undefined,
+): void => {
+  if (wanted === undefined || wanted === count) return;
+  const remedy =
+    consensus === "pbft" ? "its members are fixed, so create another one" : "use `quorate member` to change that";
+  complain(`quorate: the cluster in ${relativePath(directory)} has ${counted(count, "replica")}: ${remedy}.`);
+};
+
+/** @throws CliError that says why a new cluster cannot have so many replicas. */
+const checkCount = (replicas: number, consensus: Consensus): void => {
+  const counts = replicasOf[consensus];
+  if (counts.includes(replicas)) return;
+  if (consensus === "pbft" && replicas < counts[0]!) throw usage(tooFewForPbft(replicas));
+  const fewer = counts.findLast((count) => count < replicas);
+  throw usage(
+    `a cluster on ${consensusNames[consensus]} with ${replicas} replicas tolerates no more failures than one with ${fewer}: use ${counts.join(" or ")}`,
+  );
+};
+
+/** @throws CliError if an existing cluster uses another protocol. */
+const checkConsensus = (directory: string, wanted: Consensus | undefined): void => {
+  const { consensus = "raft" } = readLocalCluster(directory).file;
+  if (wanted !== undefined && wanted !== consensus)
+    throw usage(
+      `the cluster in ${directory} uses ${consensusNames[consensus]}, not ${consensusNames[wanted]}: name another directory with --data`,
+    );
+};
+
+const make = async (directory: string, flags: UpFlags): Promise<LocalCluster> => {
+  const { machine, consensus = "raft", replicas = replicasDefault[consensus] } = flags;
+  if (hasLocalCluster(directory)) {
+    checkConsensus(directory, flags.consensus);
+    const cluster = readLocalCluster(directory);
+    warnOfCount(directory, cluster.file, flags.replicas);
+    if (machine !== undefined && machineOf(cluster) !== resolve(machine))
+      throw usage(
+        `the cluster in ${directory} runs ${machineOf(cluster) ?? "the key-value store"}, not ${machine}: name another directory with --data`,
+      );
+    return cluster;
+  }
+  checkCount(replicas, consensus);
+  if (consensus === "pbft" && machine !== undefined)
+    throw usage("a cluster on PBFT runs the key-value store: leave out --machine, or use Raft");
+  // Load it first: if that fails, no files have been created yet.
+  if (machine !== undefined) await loadService({ machine: resolve(machine), quotaBytes: 0 });
+  const name = `quorate-${Math.floor(Math.random() * 2 ** 32).toString(36)}`;
+  return makeLocalCluster({
+    directory,
+    cluster: name,
+    replicas,
+    consensus,
+    ...(machine === undefined ? {} : { machine }),
+  });
+};
+
+const relativePath = (path: string): string => {
+  const short = relative(process.cwd(), path);
+  return short.startsWith("..") ? path : short || ".";
+};
+
+const tryText = (cluster: LocalCluster, paint: Paint): string => {
+  const folder = relativePath(cluster.directory);
+  const data = folder === dataDefault ? "" : ` --data ${shellWord(folder)}`;
+  const lines: readonly string[] = machineOf(cluster)
+    ? [`npx quorate status${data}`]
+    : [`npx quorate kv put${data} greeting hello`, `npx quorate kv get${data} greeting`, `npx quorate status${data}`];
+  return `${paint("Try it, in another terminal", "bold")}\n${lines.map((line) => `  ${paint(line, "cyan")}\n`).join("")}`;
+};
+
+const clusterText = (
+  { directory, replicaFiles }: LocalCluster,
+  leader: number | null,
+  pids: ReadonlyMap<number, number>,
+): string => {
+  const { paint } = terminalOf();
+  const file = readLocalCluster(directory).file;
+  const rows = file.members.map(({ id, client }) => {
+    const pid = pids.get(id);
+    const what = id === leader ? ", leads" : "";
+    const again = startCommandOf(replicaFiles.get(id) ?? "");
+    const process = pid === undefined ? "unreachable" : `process ${pid}`;
+    return `  replica ${id}  ${addressText(client)}  ${process}${what}\n    to restart it: ${paint(again, "cyan")}\n`;
+  });
+  return `${paint(`Cluster ${file.cluster}`, "bold")}, ${counted(file.members.length, "replica")}, data in ${relativePath(directory)}\n\n${rows.join("")}\n`;
+};
+
+/** The status of running replicas, once one responds and the others had a moment to; empty after a timeout. */
+const awaitReports = async (connection: Connection): Promise<readonly ReplicaReport[]> => {
+  let until = performance.now() + answerMs;
+  for (let isFirst = true; ; ) {
+    const reports = [...(await connection.status().catch(() => new Map<number, ReplicaReport | null>())).values()];
+    const up = reports.filter((report) => report !== null);
+    if (up.length > 0 && isFirst) {
+      isFirst = false;
+      until = Math.min(until, performance.now() + othersMs);
+    }
+    const isWhole = up.length > 0 && up.length === reports.length && leaderIn(up) !== null;
+    if (isWhole || performance.now() > until) return up;
+    await sleep(pauseMs);
+  }
+};
+
+/** Shows the cluster that another process runs, or is just creating, in a directory. */
+const showRunning = async (directory: string, flags: UpFlags): Promise<number> => {
+  const until = performance.now() + answerMs;
+  while (!hasLocalCluster(directory)) {
+    if (performance.now() > until) throw usage(`${directory} is in use by another process, which has no cluster there`);
+    await sleep(pauseMs);
+  }
+  checkConsensus(directory, flags.consensus);
+  const cluster = readLocalCluster(directory);
+  warnOfCount(directory, cluster.file, flags.replicas);
+  await using connection: Connection = await ServiceConnection.open({ cluster: cluster.clusterFile });
+  const up = await awaitReports(connection);
+  if (up.length === 0) {
+    const holder = await clusterHolder(directory);
+    complain(
+      `quorate: ${holder === null ? "a replica" : `process ${holder}`} already uses ${relativePath(directory)}, but no replica responds. Stop it first, or start its replicas.`,
+    );
+    return exitUnavailable;
+  }
+  const leader = leaderIn(up)?.member ?? null;
+  const pids = new Map(up.map(({ member, pid }) => [member, pid]));
+  if (flags.json === true) printJson(upJson(cluster, leader, pids, true));
+  else {
+    print(`The cluster in ${relativePath(directory)} is already running.\n\n${clusterText(cluster, leader, pids)}`);
+    print(tryText(cluster, terminalOf().paint));
+  }
+  return 0;
+};
+
+const upJson = (
+  { directory, clusterFile, replicaFiles }: LocalCluster,
+  leader: number | null,
+  pids: ReadonlyMap<number, number>,
+  running: boolean,
+): object => {
+  const { cluster, members } = readClusterFile(clusterFile);
+  const replicas = members.map(({ id, client }) => ({
+    id,
+    endpoint: addressText(client),
+    pid: pids.get(id) ?? null,
+    start: startCommandOf(replicaFiles.get(id) ?? ""),
+  }));
+  return { cluster, directory, alreadyRunning: running, leader, replicas };
+};
+
+/** The replicas of a cluster as child processes. Their messages go to stderr. */
+const processesOf = ({ replicaFiles }: LocalCluster, restarts: boolean): ReplicaProcesses =>
+  new ReplicaProcesses(replicaFiles, restarts, {
+    onLine: (_id, line) => {
+      if (!/^replica \d+ of .* serves clients/.test(line)) complain(line);
+    },
+    onEnd: (id, how, isStartedAgain) => {
+      const again = isStartedAgain
+        ? "It will be restarted."
+        : `Restart it: ${startCommandOf(replicaFiles.get(id) ?? "")}`;
+      complain(`replica ${id} ${how}. ${again}`);
+    },
+  });
+
+/** Announces the cluster once it has a leader; false if it gets none. */
+const announce = async (
+  cluster: LocalCluster,
+  processes: ReplicaProcesses,
+  flags: UpFlags,
+  isStopped: () => boolean,
+): Promise<boolean> => {
+  await using connection: Connection = await ServiceConnection.open({ cluster: cluster.clusterFile });
+  const leader = await awaitLeader(connection, () => isStopped() || processes.running === 0);
+  if (isStopped()) return true;
+  if (leader === null) return false;
+  const { pids } = processes;
+  if (flags.json === true) printJson(upJson(cluster, leader, pids, false));
+  else {
+    print(`\n${clusterText(cluster, leader, pids)}${tryText(cluster, terminalOf().paint)}`);
+    const rest =
+      "Ctrl-C stops the replicas. If you kill one, it stays down until you restart it; with --restart it restarts by itself.";
+    print(`\n${wrapText(rest, terminalOf().width)}\n`);
+  }
+  return true;
+};
+
+/** Renews certificates that expire soon. A failure is only printed: the replicas can keep running for a while. */
+const renew = async (cluster: LocalCluster): Promise<void> => {
+  try {
+    if (await renewLocalCertificates(cluster))
+      complain(
+        `quorate: renewed the certificates in ${relativePath(cluster.directory)}, which were valid for less than 30 days.`,
+      );
+  } catch (error) {
+    sayFailure(error);
+  }
+};
+
+/** Serves the studio beside the cluster; at another port if its own is in use. */
+const serveStudio = async (): Promise<Server> => {
+  const { url, server } = await startStudio(studioPort).catch(() => startStudio(0));
+  print(`\n${terminalOf().paint("See and break protocols in the browser", "bold")}\n  ${url}\n`);
+  return server;
+};
+
+/** Runs the replicas of a cluster until it receives a request to stop. */
+const run = async (cluster: LocalCluster, flags: UpFlags): Promise<number> => {
+  const processes = processesOf(cluster, flags.restart === true);
+  using stop = new StopRequest(stopSignals);
+  // The timer also keeps this process alive when every replica was killed and restarted by hand.
+  let studio: Server | undefined;
+  const daily = setInterval(() => void renew(cluster), dayMs);
+  try {
+    await renew(cluster);
+    processes.start();
+    if (!(await announce(cluster, processes, flags, () => stop.isReceived))) {
+      complain("quorate: the replicas elected no leader; see their messages above.");
+      return exitUnavailable;
+    }
+    studio = flags.studio === true && flags.json !== true ? await serveStudio() : undefined;
+    await stop.received;
+    if (flags.json !== true) print("\nstopping\n");
+    return 0;
+  } finally {
+    clearInterval(daily);
+    studio?.closeAllConnections();
+    studio?.close();
+    await processes.stop();
+  }
+};
+
+/** Whether replicas run here without an `up`. Those of a killed `up` get time to stop. */
+const hasOwnReplicas = async (directory: string): Promise<boolean> => {
+  if (!hasLocalCluster(directory)) return false;
+  const until = performance.now() + orphansMs;
+  while ((await replicasThatRun(readLocalCluster(directory))).length > 0) {
+    if (performance.now() > until) return true;
+    await sleep(pauseMs);
+  }
+  return false;
+};
+
+/** `quorate up`: runs a local cluster until Ctrl-C. */
+export const up = async (flags: UpFlags): Promise<number> => {
+  const directory = flags.data ?? dataDefault;
+  const lock = await lockCluster(directory);
+  if (lock === null) return showRunning(directory, flags);
+  try {
+    if (await hasOwnReplicas(directory)) return await showRunning(directory, flags);
+    const cluster = await make(directory, flags);
+    if (cluster.replicaFiles.size === 0) throw usage(`${directory} has no configuration file of a replica to start`);
+    return await run(cluster, flags);
+  } finally {
+    await lock.release();
+  }
+};

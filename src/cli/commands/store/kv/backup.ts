@@ -1,0 +1,102 @@
+import { type Exported, type ExportOptions, exportBackup } from "../../../../client/backup/export-backup.ts";
+import { type Backup, openBackup } from "../../../../client/backup/open-backup.ts";
+import { KeyValueClient } from "../../../../client/index.ts";
+import { RangeBrokenError } from "../../../../client/kv/range-stream.ts";
+import { counted } from "../../../../model/text/numbers.ts";
+import { usage } from "../../../../runners/cli-error.ts";
+import { readClusterFile } from "../../../../wire/index.ts";
+import { type ClusterFlags, clusterFileOf } from "../../../options/cluster-flags.ts";
+import { standardOutput, writeNewFile } from "../../../options/new-file.ts";
+import { complain, print, printJson } from "../../../terminal/terminal.ts";
+import { importBackup } from "./import-backup.ts";
+import { type ImportTarget, inspectTarget, isRestore, raiseRevisions, type TargetFlags } from "./import-target.ts";
+
+/** Options of `quorate kv export`. */
+export interface ExportFlags extends ClusterFlags {
+  readonly prefix?: string;
+  readonly out?: string;
+  readonly serializable?: boolean;
+  readonly timeout: number;
+}
+
+/** Options of `quorate kv import`. */
+export interface ImportFlags extends ClusterFlags, TargetFlags {
+  readonly timeout: number;
+}
+
+/** Attempts of an export to a file. It starts again if its replica stops and no other one can continue. */
+const attemptsMax = 5;
+
+const exportToFile = async (options: ExportOptions, path: string): Promise<Exported> => {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await writeNewFile(path, (output) => exportBackup(options, output));
+    } catch (error) {
+      if (!(error instanceof RangeBrokenError) || attempt === attemptsMax) throw error;
+      complain(`quorate: ${error.message} The export starts again.`);
+    }
+  }
+};
+
+/** `quorate kv export`: writes all keys of one revision as JSON lines. */
+export const exportKeys = async (flags: ExportFlags): Promise<number> => {
+  const { prefix = "", out, serializable = false, timeout } = flags;
+  const options: ExportOptions = {
+    cluster: readClusterFile(clusterFileOf(flags)),
+    prefix,
+    consistency: serializable ? "serializable" : "linearizable",
+    timeoutMs: timeout * 1_000,
+  };
+  if (out === undefined) {
+    await exportBackup(options, standardOutput);
+    return 0;
+  }
+  const exported = await exportToFile(options, out);
+  if (flags.json === true) printJson({ file: out, ...exported });
+  else print(`${counted(exported.count, "key")} of revision ${exported.revision} saved in ${out}\n`);
+  return 0;
+};
+
+/** Raises the revisions before the first key, so that no key gets an old one, and ends the leases again after the last. */
+const restoreBackup = async (
+  backup: Backup,
+  client: KeyValueClient,
+  target: ImportTarget,
+  flags: ImportFlags,
+): Promise<number> => {
+  const raisedTo = await raiseRevisions(client, Math.max(target.revision, backup.header?.revision ?? 0), flags);
+  if (raisedTo === null) return importBackup(backup, client);
+  complain("Restoring. If this is interrupted, repeat it with --overwrite --restore.");
+  const count = await importBackup(backup, client, "--overwrite --restore");
+  // A client that took a lock meanwhile has seen only a part of the keys, and its writes may be replaced.
+  const { revision } = await client.range("\0", { countOnly: true });
+  await raiseRevisions(client, revision, { revision: revision + 1 });
+  complain(`Revisions continue above ${revision}. All leases and watches have ended.`);
+  return count;
+};
+
+/** `quorate kv import FILE`: writes the keys of a backup. */
+export const importKeys = async (path: string, flags: ImportFlags): Promise<number> => {
+  if (flags.restore === false && flags.revision !== undefined)
+    throw usage("--revision raises the revisions, and --no-restore keeps them: give only one");
+  const backup = await openBackup(path);
+  try {
+    await using client = await KeyValueClient.open({
+      cluster: clusterFileOf(flags),
+      timeoutMs: flags.timeout * 1_000,
+    });
+    const target = await inspectTarget(client, readClusterFile(clusterFileOf(flags)).cluster);
+    const restores = isRestore(target, backup.header, flags);
+    if (!restores && flags.restore === undefined && target.origin !== backup.header?.origin)
+      complain(
+        "Revisions and leases are kept. If this cluster replaces a lost one,\nimport again with --overwrite --restore.",
+      );
+    const count = await (restores ? restoreBackup(backup, client, target, flags) : importBackup(backup, client));
+    const skipped = backup.count - count;
+    if (flags.json === true) printJson({ count, ...(skipped > 0 && { skipped }) });
+    else print(`${counted(count, "key")} written${skipped > 0 ? `, ${skipped} with a lease skipped` : ""}\n`);
+    return 0;
+  } finally {
+    await backup.close();
+  }
+};

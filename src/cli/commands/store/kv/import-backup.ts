@@ -1,0 +1,29 @@
+import { Writer } from "../../../../client/backup/backup-writer.ts";
+import type { Backup } from "../../../../client/backup/open-backup.ts";
+import type { KeyValueClient } from "../../../../client/index.ts";
+import { CliError, failureOf } from "../../../../runners/cli-error.ts";
+import { asSentence } from "../../../terminal/say-failure.ts";
+
+/**
+ * Writes the keys of a backup in order. Returns their number. Leased keys are skipped: a restored lock would never expire.
+ *
+ * @throws CliError that says how many keys were written, and names the options `again` for another attempt.
+ */
+export const importBackup = async (
+  { count, entries }: Backup,
+  client: KeyValueClient,
+  again = "--overwrite",
+): Promise<number> => {
+  const writer = new Writer(client);
+  try {
+    for await (const entry of entries) if (!entry.lease) await writer.add(entry);
+    await writer.finish();
+    return writer.written;
+  } catch (error) {
+    const { exitCode, message } = failureOf(error);
+    const how = `stopped after the first ${writer.written} of ${count} keys; some later ones may have been written too`;
+    throw new CliError(exitCode, `${how}. ${asSentence(message)} To write all of them, import again with ${again}.`, {
+      cause: error,
+    });
+  }
+};

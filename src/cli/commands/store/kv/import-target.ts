@@ -1,0 +1,75 @@
+import type { BackupHeader } from "../../../../client/backup/backup-format.ts";
+import { originOf } from "../../../../client/backup/export-backup.ts";
+import { checkedCalls } from "../../../../client/connection/checked-calls.ts";
+import { type KeyValueClient, OperatorError } from "../../../../client/index.ts";
+import { usage } from "../../../../runners/cli-error.ts";
+import { type FloorFlags, floorMin, restoreAfter } from "../../../options/restore-floor.ts";
+import { complain } from "../../../terminal/terminal.ts";
+
+/** The store into which a backup is imported. */
+export interface ImportTarget {
+  readonly cluster: string;
+  readonly origin: number | undefined;
+  readonly revision: number;
+  readonly keys: "none" | "leased" | "some";
+}
+
+const leasedKeysMax = 10_000;
+
+/** Reads what decides whether an import is allowed, and whether it is a restore. */
+export const inspectTarget = async (client: KeyValueClient, cluster: string): Promise<ImportTarget> => {
+  const { entries, more, revision } = await client.range({ prefix: "" }, { limit: leasedKeysMax, keysOnly: true });
+  const keys = more || entries.some(({ lease }) => !lease) ? "some" : entries.length > 0 ? "leased" : "none";
+  return { cluster, revision, origin: await originOf(client), keys };
+};
+
+/** Whether the store takes the place of the one that was exported. Otherwise the import must not disturb its clients. */
+const isReplacement = ({ cluster, origin, revision, keys }: ImportTarget, header: BackupHeader | null): boolean => {
+  if (header?.cluster !== cluster) return keys === "none";
+  const isBehind = revision < header.revision;
+  if (header.origin !== undefined && header.origin === origin) return isBehind;
+  if (keys === "none") return true;
+  if (header.prefix !== undefined) return false;
+  // A successor whose revisions were raised already is in use.
+  return isBehind || (header.origin !== undefined && revision < floorMin);
+};
+
+/** The options of an import that say what may happen to the store. */
+export interface TargetFlags extends FloorFlags {
+  readonly overwrite?: boolean;
+  readonly restore?: boolean;
+}
+
+/** Whether an import is a restore. @throws CliError if the store has keys that the user may not know of. */
+export const isRestore = (target: ImportTarget, header: BackupHeader | null, flags: TargetFlags): boolean => {
+  const restores = flags.restore ?? (flags.revision !== undefined || isReplacement(target, header));
+  // Running clients take their locks again as soon as a new cluster is up.
+  if (flags.overwrite === true || target.keys === "none" || (restores && target.keys === "leased")) return restores;
+  throw usage(
+    "the store already has keys; nothing was written. With --overwrite, keys in the file replace existing ones, and others stay",
+  );
+};
+
+/** Raises the revisions above a known one, and ends leases and watches. Returns the new revision, if the cluster can. */
+export const raiseRevisions = async (
+  client: KeyValueClient,
+  known: number,
+  flags: TargetFlags,
+): Promise<number | null> => {
+  const { lead } = checkedCalls.get(client.connection)!;
+  let why = "this cluster uses PBFT";
+  if (lead !== null) {
+    const restore = restoreAfter(known, flags);
+    try {
+      await lead({ kind: "restore", restore });
+      return restore.floor;
+    } catch (error) {
+      if (!(error instanceof OperatorError && error.why === "unsupported")) throw error;
+      why = "a replica runs a release before 0.3.0";
+    }
+  }
+  if (flags.restore === true || flags.revision !== undefined)
+    throw usage(`revisions cannot be raised, because ${why}. To write only the keys, use --no-restore`);
+  complain(`quorate: revisions are not raised, because ${why}. Restart all clients of the old cluster.`);
+  return null;
+};

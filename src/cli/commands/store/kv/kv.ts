@@ -1,0 +1,212 @@
+import { createReadStream } from "node:fs";
+import type { Output } from "../../../../client/backup/export-backup.ts";
+import { type Entry, KeyValueClient } from "../../../../client/index.ts";
+import { entryJson } from "../../../../client/kv/entry-json.ts";
+import { bytesOf } from "../../../../client/kv/latin1-bytes.ts";
+import { streamRange } from "../../../../client/kv/range-stream.ts";
+import { counted } from "../../../../model/text/numbers.ts";
+import { usage } from "../../../../runners/cli-error.ts";
+import { keyValueLimits } from "../../../../store/index.ts";
+import { prefixKeys } from "../../../../store/kv/prefix-keys.ts";
+import { JsonFields } from "../../../../wire/json-fields.ts";
+import { parseJsonFile } from "../../../../wire/json-file.ts";
+import { type ClusterFlags, clusterFileOf } from "../../../options/cluster-flags.ts";
+import { standardOutput, writeNewFile } from "../../../options/new-file.ts";
+import { complain, print, printJson } from "../../../terminal/terminal.ts";
+import { transactionAt } from "./transaction-file.ts";
+
+/** Options of `quorate kv …`. */
+export interface KeyValueFlags extends ClusterFlags {
+  readonly serializable?: boolean;
+  readonly prefix?: boolean;
+  readonly limit?: number;
+  readonly timeout?: number;
+}
+
+/** Options of `quorate kv put`. */
+export interface PutFlags extends KeyValueFlags {
+  readonly lease?: number;
+  readonly file?: string;
+}
+
+/** Options of `quorate kv get`. */
+export interface GetFlags extends KeyValueFlags {
+  readonly revision?: number;
+  readonly raw?: boolean;
+  readonly out?: string;
+}
+
+/** The key does not exist, or has another value. */
+export const exitNot = 1;
+
+const consistencyOf = ({ serializable }: KeyValueFlags): "serializable" | "linearizable" =>
+  serializable === true ? "serializable" : "linearizable";
+
+const timeoutOf = ({ timeout = 10 }: KeyValueFlags): number => timeout * 1_000;
+
+/** Runs a command with a client of the cluster that its options name. */
+export const withClient = async (
+  flags: KeyValueFlags,
+  use: (client: KeyValueClient) => Promise<number>,
+): Promise<number> => {
+  await using client = await KeyValueClient.open({ cluster: clusterFileOf(flags), timeoutMs: timeoutOf(flags) });
+  return await use(client);
+};
+
+const printEntry = ({ value }: Entry): void => {
+  process.stdout.write(value);
+  print("\n");
+};
+
+/** More than any value may have, so reading stops here. */
+const fileBytesMax = 4 * 1024 * 1024;
+
+const bytesOfFile = async (path: string): Promise<Uint8Array> => {
+  const pieces: Buffer[] = [];
+  let bytes = 0;
+  try {
+    for await (const piece of path === "-" ? process.stdin : createReadStream(path)) {
+      pieces.push(piece);
+      bytes += piece.length;
+      if (bytes > fileBytesMax) break;
+    }
+  } catch (error) {
+    throw usage(`${path} cannot be read: ${(error as Error).message}`);
+  }
+  if (bytes > fileBytesMax)
+    throw usage(
+      `${path} is too large: a value has at most ${keyValueLimits.valueBytesMax} bytes, and a transaction file ${fileBytesMax}`,
+    );
+  return Buffer.concat(pieces);
+};
+
+/** `quorate kv put KEY VALUE`, or with a file instead of the value. */
+export const put = async (key: string, value: string | undefined, flags: PutFlags): Promise<number> => {
+  if ((value === undefined) === (flags.file === undefined))
+    throw usage("give either a value or --file: quorate kv put KEY VALUE, or quorate kv put KEY --file FILE");
+  const bytes = value ?? (await bytesOfFile(flags.file!));
+  return withClient(flags, async (client) => {
+    const revision = await client.put(key, bytes, flags.lease === undefined ? {} : { lease: flags.lease });
+    if (flags.json === true) printJson({ revision });
+    else print(`revision ${revision}\n`);
+    return 0;
+  });
+};
+
+/** A value as `printJson` formats it, nested `depth` levels deep. */
+const indented = (value: object, depth: number): string =>
+  JSON.stringify(value, null, 2).replaceAll("\n", `\n${"  ".repeat(depth)}`);
+
+/** Writes keys as one JSON document in pieces: the whole may exceed the maximum length of a string. */
+class EntriesJson {
+  #count = 0;
+
+  piece(entries: readonly Entry[]): string {
+    return entries
+      .map((entry) => `${this.#count++ === 0 ? '{\n  "entries": [\n    ' : ",\n    "}${indented(entryJson(entry), 2)}`)
+      .join("");
+  }
+
+  end(): string {
+    return this.#count === 0 ? '{\n  "entries": []\n}\n' : "\n  ]\n}\n";
+  }
+}
+
+const tab = Buffer.from("\t");
+const newline = Buffer.from("\n");
+
+/** Lists all keys with a prefix at one revision, in bounded memory. */
+const listKeys = async (client: KeyValueClient, prefix: string, flags: GetFlags): Promise<number> => {
+  const { revision } = flags;
+  // This enables old revisions, or says why the cluster has none.
+  if (revision !== undefined) await client.range("\0", { revision, countOnly: true });
+  const request = {
+    ...prefixKeys(bytesOf(Buffer.from(prefix))),
+    limit: flags.limit ?? 0,
+    ...(revision === undefined ? {} : { revision }),
+  };
+  const json = flags.json === true ? new EntriesJson() : null;
+  for await (const { entries } of streamRange(client, request, consistencyOf(flags))) {
+    await standardOutput.write(
+      json?.piece(entries) ?? Buffer.concat(entries.flatMap(({ key, value }) => [key, tab, value, newline])),
+    );
+  }
+  if (json !== null) await standardOutput.write(json.end());
+  return 0;
+};
+
+const read = async (client: KeyValueClient, key: string, flags: GetFlags): Promise<Entry | null> =>
+  (await client.range(key, { consistency: consistencyOf(flags), revision: flags.revision ?? 0 })).entries[0] ?? null;
+
+const getRaw = async (client: KeyValueClient, key: string, flags: GetFlags): Promise<number> => {
+  const entry = await read(client, key, flags);
+  if (entry === null) {
+    complain(`quorate: there is no key ${JSON.stringify(key)}.`);
+    return exitNot;
+  }
+  const write = (output: Output): Promise<void> => output.write(entry.value);
+  await (flags.out === undefined ? write(standardOutput) : writeNewFile(flags.out, write));
+  return 0;
+};
+
+/** `quorate kv get KEY`. */
+export const get = async (key: string, flags: GetFlags): Promise<number> => {
+  const isRaw = flags.raw === true || flags.out !== undefined;
+  if (isRaw && (flags.prefix === true || flags.json === true))
+    throw usage("--raw and --out write the bytes of a single value: leave out --prefix and --json");
+  return withClient(flags, async (client) => {
+    if (flags.prefix === true) return listKeys(client, key, flags);
+    if (isRaw) return getRaw(client, key, flags);
+    const entry = await read(client, key, flags);
+    if (flags.json === true) printJson({ found: entry !== null, ...(entry === null ? {} : entryJson(entry)) });
+    else if (entry === null) complain(`quorate: there is no key ${JSON.stringify(key)}.`);
+    else printEntry(entry);
+    return entry === null ? exitNot : 0;
+  });
+};
+
+const deletePrefix = async (client: KeyValueClient, prefix: string, { json }: KeyValueFlags): Promise<number> => {
+  // Most likely a variable of a script that is not set.
+  if (prefix === "") throw usage("an empty prefix would delete every key: name a prefix");
+  const { deleted: count } = await client.deleteRange({ prefix });
+  if (json === true) printJson({ deleted: count > 0, count });
+  else print(`deleted ${counted(count, "key")}`);
+  return count > 0 ? 0 : exitNot;
+};
+
+/** `quorate kv del KEY`. */
+export const del = (key: string, flags: KeyValueFlags): Promise<number> =>
+  withClient(flags, async (client) => {
+    if (flags.prefix === true) return deletePrefix(client, key, flags);
+    const deleted = await client.delete(key);
+    if (flags.json === true) printJson({ deleted });
+    else print(deleted ? "deleted\n" : "there is no such key\n");
+    return deleted ? 0 : exitNot;
+  });
+
+/** `quorate kv cas KEY EXPECTED NEW`; without EXPECTED the key must not exist. */
+export const cas = (key: string, expected: string | null, value: string, flags: KeyValueFlags): Promise<number> =>
+  withClient(flags, async (client) => {
+    const succeeded = await client.compareAndSet(key, expected, value);
+    if (flags.json === true) printJson({ succeeded });
+    else print(succeeded ? "set\n" : "not set: the key has another value\n");
+    return succeeded ? 0 : exitNot;
+  });
+
+/** `quorate kv txn FILE`. */
+export const txn = async (file: string, flags: KeyValueFlags): Promise<number> => {
+  if (file === "-" && process.stdin.isTTY)
+    throw usage("give a file with the transaction, or pipe it in: `quorate kv txn --help` has an example");
+  const name = file === "-" ? "standard input" : file;
+  const parts = transactionAt(new JsonFields(name, "", parseJsonFile(name, await bytesOfFile(file))));
+  return withClient(flags, async (client) => {
+    const result = await client
+      .transaction()
+      .if(...parts.if)
+      .andThen(...parts.andThen)
+      .orElse(...parts.orElse)
+      .commit();
+    printJson({ revision: result.revision, ...parts.json(result) });
+    return result.succeeded ? 0 : exitNot;
+  });
+};

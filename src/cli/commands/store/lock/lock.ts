@@ -1,0 +1,120 @@
+import { once } from "node:events";
+import { hostname } from "node:os";
+import type { KeyValueClient, Leader, Lock } from "../../../../client/index.ts";
+import { bytesJson } from "../../../../client/kv/entry-json.ts";
+import { CliError, usage } from "../../../../runners/cli-error.ts";
+import { exitInterrupted, exitUnavailable } from "../../../../runners/exit-code.ts";
+import { print } from "../../../terminal/terminal.ts";
+import { exitNot, type KeyValueFlags } from "../kv/kv.ts";
+import { quotedBytes } from "../quoted-bytes.ts";
+import { untilStopped } from "../until-stopped.ts";
+import { type FinishedCommand, runGuarded } from "./run-guarded.ts";
+
+/** Options of `quorate lock`. */
+export interface LockFlags extends KeyValueFlags {
+  readonly ttl: number;
+  readonly wait?: number;
+}
+
+/** Options of `quorate elect`. */
+export interface ElectFlags extends LockFlags {
+  readonly value?: string;
+  readonly show?: boolean;
+  readonly observe?: boolean;
+}
+
+const ttlMsOf = ({ ttl }: LockFlags): number => Math.round(ttl * 1_000);
+
+/** Holds a lock while the command runs, or until the signal if there is none. */
+const hold = async (
+  held: Lock,
+  command: readonly string[],
+  stop: AbortSignal,
+  { json }: LockFlags,
+): Promise<number> => {
+  const { token, lease } = held;
+  const key = Buffer.from(held.key).toString();
+  const signal = AbortSignal.any([stop, held.signal]);
+  let finished: FinishedCommand | undefined;
+  if (command.length > 0)
+    finished = await runGuarded(
+      command,
+      { QUORATE_TOKEN: `${token}`, QUORATE_LEASE: `${lease}`, QUORATE_LOCK_KEY: key },
+      { signal, lockLost: held.signal },
+    );
+  else {
+    print(json === true ? JSON.stringify({ token, lease, key }) : `acquired with token ${token}`);
+    if (!signal.aborted) await once(signal, "abort");
+  }
+  // Also if the command succeeded: another holder may have run beside it.
+  if (!held.isHeld) throw held.signal.reason;
+  if (finished === undefined) return exitInterrupted;
+  if (stop.aborted) return finished.exitCode;
+  try {
+    await held[Symbol.asyncDispose]();
+  } finally {
+    // A signal can also arrive during the release.
+    if (stop.aborted) await finished.tree.terminate();
+  }
+  return finished.exitCode;
+};
+
+const acquire = async (
+  client: KeyValueClient,
+  name: string,
+  flags: LockFlags,
+  stop: AbortSignal,
+): Promise<Lock | null> => {
+  const options = { ttlMs: ttlMsOf(flags), signal: stop };
+  if (flags.wait === undefined) return client.lock(name, options);
+  if (flags.wait === 0) return client.tryLock(name, options);
+  const late = AbortSignal.timeout(Math.ceil(flags.wait * 1_000));
+  try {
+    return await client.lock(name, { ...options, signal: AbortSignal.any([stop, late]) });
+  } catch (error) {
+    if (late.aborted) return null;
+    throw error;
+  }
+};
+
+const checkCommand = ([file]: readonly string[]): void => {
+  if (file === "") throw usage("the name of the command is empty: write it after --");
+};
+
+/** `quorate lock NAME -- COMMAND`. */
+export const lock = (name: string, command: readonly string[], flags: LockFlags): Promise<number> =>
+  untilStopped(flags, async (client, signal) => {
+    checkCommand(command);
+    await using held = await acquire(client, name, flags, signal);
+    if (held === null)
+      throw new CliError(
+        exitUnavailable,
+        `the lock ${JSON.stringify(name)} was not acquired within ${flags.wait} s: try again later, or raise --wait`,
+      );
+    return await hold(held, command, signal, flags);
+  });
+
+const printLeader = (leader: Leader | null, { json }: ElectFlags): void => {
+  if (json === true)
+    print(JSON.stringify({ leader: leader && { ...bytesJson("value", leader.value), token: leader.token } }));
+  else print(leader === null ? "no leader" : `${quotedBytes(leader.value)} leads with token ${leader.token}`);
+};
+
+/** `quorate elect NAME`. */
+export const elect = (name: string, command: readonly string[], flags: ElectFlags): Promise<number> =>
+  untilStopped(flags, async (client, signal) => {
+    const { show = false, observe = false, value = `${hostname()}:${process.pid}` } = flags;
+    checkCommand(command);
+    if (!show && !observe) {
+      await using held = await client.elect(name, value, { ttlMs: ttlMsOf(flags), signal });
+      return await hold(held, command, signal, flags);
+    }
+    if (command.length > 0) throw usage("--show and --observe only read the leader: leave out the command");
+    if (show) {
+      const leader = await client.leader(name, { signal });
+      printLeader(leader, flags);
+      return leader === null ? exitNot : 0;
+    }
+    for await (const leader of client.observe(name, { signal })) printLeader(leader, flags);
+    return exitInterrupted;
+  });

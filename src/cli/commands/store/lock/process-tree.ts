@@ -1,0 +1,77 @@
+import { spawnSync } from "node:child_process";
+import { setTimeout as sleep } from "node:timers/promises";
+import { assert } from "../../../../model/index.ts";
+import { type RunningProcess, runningProcesses } from "./process-table.ts";
+
+/** Time from SIGTERM to SIGKILL. */
+const graceMs = 5_000;
+const pollMs = 100;
+/** SIGKILL is repeated for processes that were started meanwhile. Those of other users never end by it. */
+const killsMax = 10;
+
+const send = (pid: number, signal: NodeJS.Signals | 0): boolean => {
+  try {
+    return process.kill(pid, signal);
+  } catch {
+    // It has ended, or belongs to another user.
+    return false;
+  }
+};
+
+/**
+ * A command and every process that it started. A process group is not enough: Node gives a command its own group only
+ * together with a session, which has no terminal, and programs such as `timeout` leave their group. So the tree also
+ * has all descendants, and the orphans that inherited a marker variable.
+ */
+export class ProcessTree {
+  readonly #root: number | null;
+  readonly #marker: string;
+  /** Processes that were found last time. They stay in the tree when their parent ends. */
+  #known: ReadonlySet<number>;
+
+  constructor(root: number | null, marker: string) {
+    assert((root === null || root > 1) && marker !== "", "a process tree never includes all processes");
+    this.#root = root;
+    this.#marker = marker;
+    this.#known = new Set(root === null ? [] : [root]);
+  }
+
+  /** Sends a signal once to each process. Returns whether there was any. */
+  signal(signal: NodeJS.Signals | 0): boolean {
+    const all = runningProcesses(this.#marker);
+    const members = this.#membersAmong(all);
+    if (this.#root !== null) {
+      const hasGroup = send(-this.#root, signal);
+      if (all.length === 0) return hasGroup || send(this.#root, signal);
+    }
+    for (const { pid, group } of members) if (group !== this.#root) send(pid, signal);
+    return members.length > 0;
+  }
+
+  /** Sends SIGTERM, waits until no process is left, and sends SIGKILL if that takes too long. */
+  async terminate(): Promise<void> {
+    if (process.platform === "win32" && this.#root !== null)
+      return void spawnSync("taskkill", ["/pid", `${this.#root}`, "/t", "/f"], { stdio: "ignore", windowsHide: true });
+    this.signal("SIGTERM");
+    // A suspended process could not clean up.
+    this.signal("SIGCONT");
+    await this.grace();
+    for (let kills = 0; kills < killsMax && this.signal("SIGKILL"); kills++) await sleep(pollMs);
+  }
+
+  /** Waits until all processes have ended, their time to clean up is over, or `cancel` is aborted. */
+  async grace(cancel?: AbortSignal): Promise<void> {
+    const dueMs = performance.now() + graceMs;
+    while (performance.now() < dueMs && cancel?.aborted !== true && this.signal(0)) await sleep(pollMs);
+  }
+
+  /** Parents come first: a shell that saw its child end would begin the next step. */
+  #membersAmong(all: readonly RunningProcess[]): readonly RunningProcess[] {
+    const found = all.filter(({ pid, group, isMarked }) => isMarked || group === this.#root || this.#known.has(pid));
+    const pids = new Set(found.map(({ pid }) => pid));
+    const members = new Set(found.filter(({ parent }) => !pids.has(parent)));
+    for (const { pid } of members) for (const other of all) if (other.parent === pid) members.add(other);
+    this.#known = new Set([...members].map(({ pid }) => pid));
+    return [...members];
+  }
+}

@@ -1,0 +1,129 @@
+import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { closeSync, openSync } from "node:fs";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { onAbort } from "../../../../host/abort-actions.ts";
+import { builtFile } from "../../../../runners/built-files.ts";
+import { missing } from "../../../../runners/cli-error.ts";
+import { exitCodeOfSignal } from "../../../process/signals.ts";
+import { ProcessTree } from "./process-tree.ts";
+
+/** Ctrl-C and service managers signal the command too, and its exit may be noticed this long before the signal. */
+const signalDelayMsMax = 500;
+const suspendingSignals = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
+
+/** Whether this process has a controlling terminal, whatever its standard input is. */
+const hasTerminal = (): boolean => {
+  try {
+    closeSync(openSync("/dev/tty", "r"));
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+const start = async ([file, ...args]: readonly string[], options: SpawnOptions): Promise<ChildProcess> => {
+  try {
+    // Some errors are thrown, others are events.
+    const child = spawn(file!, args, options);
+    await once(child, "spawn");
+    return child;
+  } catch (error) {
+    const remedy = process.platform === "win32" ? "put cmd /c before a batch file such as npm" : "use sh -c '…'";
+    const { code } = error as NodeJS.ErrnoException;
+    throw missing(`${JSON.stringify(file)} cannot be started (${code}): name a program, or ${remedy}`);
+  }
+};
+
+/** Suspends the command together with this process, which renews no lease meanwhile. */
+const suspendTogether = (tree: ProcessTree): Disposable => {
+  const suspend = (signal: NodeJS.Signals): void => {
+    tree.signal("SIGSTOP");
+    process.off(signal, suspend);
+    process.kill(process.pid, signal);
+    process.on(signal, suspend);
+    // After overdue timers: if the lock was lost, the command gets SIGTERM first.
+    setTimeout(() => tree.signal("SIGCONT"));
+  };
+  for (const signal of suspendingSignals) process.on(signal, suspend);
+  return {
+    [Symbol.dispose]() {
+      for (const signal of suspendingSignals) process.off(signal, suspend);
+    },
+  };
+};
+
+/** The reasons to stop a command. */
+export interface Guards {
+  /** Aborted for any reason, a lost lock included. */
+  readonly signal: AbortSignal;
+  readonly lockLost: AbortSignal;
+}
+
+const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, { signal, lockLost }: Guards): Promise<number> => {
+  using _suspension = suspendTogether(tree);
+  let terminated: Promise<void> | undefined;
+  let isInterrupted = false;
+  const onInterrupt = (): void => {
+    isInterrupted = hasTerminal();
+  };
+  process.prependOnceListener("SIGINT", onInterrupt);
+  const terminate = (): void => {
+    // Ctrl-C has reached the command too. SIGTERM would cut off the clean-up that it has begun.
+    terminated ??= isInterrupted ? tree.grace(lockLost).then(() => tree.terminate()) : tree.terminate();
+  };
+  const forget = onAbort(signal, terminate);
+  if (signal.aborted) terminate();
+  const [code, killedBy] = (await once(child, "exit")) as [number | null, NodeJS.Signals];
+  if (killedBy === "SIGINT") onInterrupt();
+  // A script that was killed leaves its current step running.
+  if (code === null) terminate();
+  if (terminated === undefined && tree.signal(0)) {
+    await sleep(signalDelayMsMax);
+    // On a busy machine, an overdue timer runs before a pending signal is read.
+    await nextTurn();
+  }
+  forget();
+  process.off("SIGINT", onInterrupt);
+  await terminated;
+  return code ?? exitCodeOfSignal(killedBy);
+};
+
+/** A command that has exited. */
+export interface FinishedCommand {
+  readonly exitCode: number;
+  /** The processes that it left in the background. */
+  readonly tree: ProcessTree;
+}
+
+/** Runs a command, and terminates it with its children when the signal is aborted. */
+export const runGuarded = async (
+  command: readonly string[],
+  env: NodeJS.ProcessEnv,
+  guards: Guards,
+): Promise<FinishedCommand> => {
+  guards.signal.throwIfAborted();
+  // The name is unique, so that a command under two locks has both markers.
+  const marker = `QUORATE_RUN_${randomBytes(8).toString("hex")}`;
+  const watchdog = await start([process.execPath, fileURLToPath(builtFile("cli/store/watchdog.js")), marker], {
+    stdio: ["pipe", "ignore", "ignore"],
+    detached: true,
+    windowsHide: true,
+    env: { ...process.env, NODE_OPTIONS: "" },
+  });
+  try {
+    const child = await start(command, {
+      stdio: "inherit",
+      // A detached command could not open /dev/tty, as password prompts do.
+      detached: process.platform !== "win32" && !hasTerminal(),
+      env: { ...process.env, ...env, [marker]: "1" },
+    });
+    watchdog.stdin!.write(`${child.pid}`);
+    const tree = new ProcessTree(child.pid!, marker);
+    return { exitCode: await exitCodeOf(child, tree, guards), tree };
+  } finally {
+    watchdog.kill("SIGKILL");
+  }
+};

@@ -1,0 +1,105 @@
+import type { RecordedHistory, RecordedVerdict, ToldCulprit } from "../../../../check/index.ts";
+import { counted } from "../../../../model/text/numbers.ts";
+import { type Style, type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
+import { markOf } from "../../../../search/text/verdict-text.ts";
+import { intervalDiagram } from "./interval-diagram.ts";
+
+/** What was checked, and the verdict. */
+export interface CheckReport {
+  /** Name of the history: its file, or the first of several. */
+  readonly title: string;
+  readonly history: RecordedHistory;
+  readonly model: string;
+  readonly consistency: string;
+  readonly verdict: RecordedVerdict;
+  readonly seconds: number;
+}
+
+const styles: { readonly [K in RecordedVerdict["verdict"]]: Style } = {
+  holds: "green",
+  violated: "red",
+  unknown: "yellow",
+};
+
+const statesMax = 200;
+const cut = (text: string, max = statesMax): string => (text.length > max ? `${text.slice(0, max)}…` : text);
+const sentenceEnd = (text: string): string => text.replace(/([^.!?…])$/, "$1.");
+const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+
+/** The initial state, the longest valid order with its states, and the operation that does not fit after it. */
+const orderText = ({ before, best, misfit, operations }: ToldCulprit): string | undefined => {
+  if (best === undefined) return undefined;
+  const start = before === undefined ? [] : [`Initially: ${before.map((state) => cut(state)).join(", or ")}.`];
+  const steps = best.slice(-6).map(({ operation, state }) => `${operations[operation]!.text} leaves ${cut(state, 80)}`);
+  const order = best.length === 0 ? [] : [`Longest valid order: ${best.length > 6 ? "…; " : ""}${steps.join("; ")}.`];
+  const end = misfit === undefined ? [] : [`Then ${operations[misfit]!.text} is not possible.`];
+  return [...start, ...order, ...end].join(" ");
+};
+
+/** Transactions are listed in full: the diagram has no room for them. */
+const transactionsText = ({ anomaly, operations }: ToldCulprit, width: number): string | undefined =>
+  anomaly === undefined
+    ? undefined
+    : operations.map(({ text }) => wrapText(cut(text, 400), width, "    ").replace("    ", "  ")).join("\n");
+
+/** The steps of a cycle, each with its reason. */
+const stepsText = ({ steps = [], operations }: ToldCulprit, width: number): string | undefined => {
+  if (steps.length === 0) return undefined;
+  const nameOf = (at: number): string => operations[at]!.text.split(":")[0]!;
+  return steps
+    .map(({ from, to, dependency, sentence }) =>
+      wrapText(`${nameOf(from)} → ${nameOf(to)} (${dependency}): ${sentence}`, width, "    ").replace("    ", "  "),
+    )
+    .join("\n");
+};
+
+/** Explains a violation. */
+const culpritText = (culprit: ToldCulprit, terminal: Terminal): string => {
+  const { width } = terminal;
+  const order = orderText(culprit);
+  return [
+    wrapText(sentenceEnd(capital(culprit.sentence)), width),
+    intervalDiagram(culprit, terminal),
+    ...[transactionsText(culprit, width), stepsText(culprit, width)].filter((text) => text !== undefined),
+    ...(order === undefined ? [] : [wrapText(order, width)]),
+  ].join("\n\n");
+};
+
+/** The report as text. */
+export const checkText = (report: CheckReport, terminal: Terminal): string => {
+  const { title: name, history, model, consistency, verdict, seconds } = report;
+  const { paint, width } = terminal;
+  const processes = new Set(history.operations.map(({ process }) => process)).size;
+  const title = `${counted(history.operations.length, "operation")} of ${processes === 1 ? "1 process" : `${processes} processes`}`;
+  const head = `${paint(name, "bold")}\n${paint(
+    wrapText(`${history.format}, ${title}, checked as ${model} in ${seconds.toFixed(2)} s`, width),
+    "dim",
+  )}`;
+  const outcome = verdict.verdict;
+  const parts = [
+    head,
+    ...(history.notes ?? []).map((note) => wrapText(`Note: ${sentenceEnd(note)}`, width)),
+    `  ${markOf(outcome, terminal)} ${paint(consistency, "bold")}  ${paint(outcome, styles[outcome])}`,
+  ];
+  if (verdict.reason !== undefined) parts.push(wrapText(sentenceEnd(capital(verdict.reason)), width));
+  if (verdict.culprit !== undefined) parts.push(culpritText(verdict.culprit, terminal));
+  const others = (verdict.anomalies ?? []).filter(({ kind }) => kind !== verdict.culprit?.anomaly);
+  if (others.length > 0) parts.push(wrapText(`Also found: ${others.map(({ kind }) => kind).join(", ")}.`, width));
+  return `${parts.join("\n\n")}\n`;
+};
+
+/** The report as JSON. */
+export const checkJson = ({ history, model, consistency, verdict }: CheckReport): object => ({
+  verdict: verdict.verdict,
+  operations: history.operations.length,
+  format: history.format,
+  model,
+  consistency,
+  ...(history.notes === undefined || history.notes.length === 0 ? {} : { notes: history.notes }),
+  ...(verdict.reason === undefined ? {} : { reason: verdict.reason }),
+  ...(verdict.witness === undefined ? {} : { witness: verdict.witness }),
+  ...(verdict.views === undefined ? {} : { witness: verdict.views }),
+  ...(verdict.schedule === undefined ? {} : { schedule: verdict.schedule }),
+  ...(verdict.culprit === undefined ? {} : { culprit: verdict.culprit }),
+  ...(verdict.anomalies === undefined ? {} : { anomalies: verdict.anomalies }),
+});

@@ -1,0 +1,35 @@
+import {
+  type ConsistencyModel,
+  consistencyModels,
+  historyModels,
+  type ObjectConsistency,
+  objectConsistencies,
+  type TransactionWorkload,
+} from "../../../../check/index.ts";
+import { tracePropertyNames } from "../../../../textbook/trace-properties.ts";
+
+const workloads: readonly TransactionWorkload[] = ["list-append", "rw-register"];
+
+/** Whether a model is a transaction workload. `list-append` is both an object and a workload. */
+export const isWorkload = (model: string): model is TransactionWorkload =>
+  (workloads as readonly string[]).includes(model);
+
+/** Whether a consistency model is for transactions. */
+export const isOfTransactions = (consistency: string): consistency is ConsistencyModel =>
+  (consistencyModels as readonly string[]).includes(consistency);
+
+/** Whether a consistency model is for single objects. */
+export const isOfObjects = (consistency: string): consistency is ObjectConsistency =>
+  (objectConsistencies as readonly string[]).includes(consistency);
+
+/** The objects and workloads that `quorate check` knows. */
+export const checkableModels: readonly string[] = [
+  ...new Set([...historyModels.map(({ name }) => name), ...workloads]),
+];
+
+/** The consistency models for histories, and the properties for recorded runs. */
+export const checkableConsistencies: readonly string[] = [
+  ...objectConsistencies,
+  ...consistencyModels,
+  ...tracePropertyNames,
+];

@@ -1,0 +1,114 @@
+import {
+  checkRecorded,
+  checkRecordedTransactions,
+  guessModel,
+  type HistoryModel,
+  hasIntervals,
+  historyModels,
+  ownModel,
+  type RecordedHistory,
+  type RecordedVerdict,
+  type ToldOperation,
+  tellRecorded,
+  tellRecordedTransactions,
+} from "../../../../check/index.ts";
+import { nearest, quoteBack } from "../../../../model/text/nearest.ts";
+import { usage } from "../../../../runners/cli-error.ts";
+import { checkableModels, isOfObjects, isOfTransactions, isWorkload } from "./checkable.ts";
+import { isSpecificationFile, loadSpecification } from "./user-specification.ts";
+
+/** What a history is checked against. */
+export interface Claim {
+  readonly model: string;
+  /** Undefined if the model is only a transaction workload. */
+  readonly object: HistoryModel | undefined;
+  readonly consistency: string;
+}
+
+/** Steps for shrinking a counterexample: a few seconds, however long the search took. */
+const explainStepsMax = 2_000_000;
+
+/** Limits and assumptions of a check. */
+export interface Budget {
+  readonly seconds: number;
+  readonly bytesMax: number;
+  /** Initial value of the object; undefined for the model's default. */
+  readonly initial: unknown;
+  /** Assumptions about each key, for transactions on registers. */
+  readonly sequentialKeys: boolean;
+  readonly linearizableKeys: boolean;
+}
+
+/** The model and consistency from the command line; what is missing is detected from the history. */
+export const claimOf = async (history: RecordedHistory, named?: string, consistency?: string): Promise<Claim> => {
+  const model = named ?? guessModel(history);
+  const object = isSpecificationFile(model)
+    ? ownModel(history, await loadSpecification(model))
+    : historyModels.find(({ name }) => name === model);
+  if (object === undefined && !isWorkload(model)) {
+    const near = nearest(model, checkableModels);
+    const hint = near === undefined ? "" : ` Did you mean "${near}"?`;
+    throw usage(
+      `there is no model ${quoteBack(model)}.${hint} Use one of ${checkableModels.join(", ")}, or your own file.`,
+    );
+  }
+  const usual = isWorkload(model) ? "strict-serializable" : (object?.usual ?? "linearizable");
+  return { model, object, consistency: consistency ?? usual };
+};
+
+const expiryOf = ({ seconds }: Budget): (() => boolean) => {
+  const started = performance.now();
+  return () => performance.now() - started > seconds * 1_000;
+};
+
+const holdObject = (
+  history: RecordedHistory,
+  { model, object, consistency }: Claim,
+  budget: Budget,
+): RecordedVerdict => {
+  const isOfIntervals = consistency === "interval" || consistency === "final-interval";
+  if (isOfIntervals && (object === undefined || !hasIntervals(object)))
+    throw usage(`${model} cannot be checked for ${consistency}: that applies to a set or a counter.`);
+  if (object === undefined || !isOfObjects(consistency)) {
+    const why = isOfTransactions(consistency)
+      ? `${consistency} applies to transactions: --model list-append or rw-register`
+      : isOfObjects(consistency)
+        ? `${model} applies to transactions: for example --consistency serializable`
+        : `${consistency} applies to a trace file`;
+    throw usage(`${model} cannot be checked for ${consistency}: ${why}.`);
+  }
+  const verdict = checkRecorded(history, object, {
+    consistency,
+    ...(budget.initial === undefined ? {} : { initial: budget.initial }),
+    stepsMax: Number.MAX_SAFE_INTEGER,
+    bytesMax: budget.bytesMax,
+    explainStepsMax,
+    expired: expiryOf(budget),
+  });
+  // Only a verdict that ran into a limit gets the hint.
+  const isLimited = verdict.reason?.includes("did not suffice") === true;
+  const hasHint = verdict.reason?.includes("--consistency") === true;
+  if (!isLimited || hasHint || consistency !== "linearizable" || !hasIntervals(object)) return verdict;
+  return { ...verdict, reason: `${verdict.reason}; --consistency interval is weaker, and fast to check` };
+};
+
+/** Checks a history. */
+export const holdHistory = (history: RecordedHistory, claim: Claim, budget: Budget): RecordedVerdict =>
+  isWorkload(claim.model) && isOfTransactions(claim.consistency)
+    ? checkRecordedTransactions(history, claim.model, claim.consistency, {
+        expired: expiryOf(budget),
+        bytesMax: budget.bytesMax,
+        initial: budget.initial,
+        sequentialKeys: budget.sequentialKeys,
+        linearizableKeys: budget.linearizableKeys,
+      })
+    : holdObject(history, claim, budget);
+
+/** All operations of a history as text. */
+export const tellHistory = (
+  history: RecordedHistory,
+  { model, object, consistency }: Claim,
+): readonly ToldOperation[] => {
+  if (isWorkload(model) && isOfTransactions(consistency)) return tellRecordedTransactions(history, model);
+  return object === undefined ? [] : tellRecorded(history, object);
+};

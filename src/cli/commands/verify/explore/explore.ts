@@ -1,0 +1,187 @@
+import { type Outcome, worst } from "../../../../check/index.ts";
+import type { SystemModel } from "../../../../model/index.ts";
+import { grouped } from "../../../../model/text/numbers.ts";
+import { usage } from "../../../../runners/cli-error.ts";
+import { codeVersion } from "../../../../runners/code-version.ts";
+import { exitCodeOfSearch } from "../../../../runners/exit-code.ts";
+import { scenarioOf } from "../../../../runners/tasks/load-scenario.ts";
+import { mutantOf } from "../../../../runners/tasks/mutants.ts";
+import { lostExploration } from "../../../../runners/workers/lost-exploration.ts";
+import {
+  type ExploreTask,
+  phaseLoading,
+  pulseGenerated,
+  pulseOpen,
+  pulsePhase,
+  pulseRuns,
+  type ScenarioReference,
+} from "../../../../runners/workers/search-task.ts";
+import { bugNamed } from "../../../../search/find-bug.ts";
+import type { Settings } from "../../../../search/reference-models.ts";
+import { isReferenceId, referenceOf } from "../../../../search/reference-models.ts";
+import type { ExploreReport } from "../../../../search/reports.ts";
+import { checkOutputFile, writeOutputFile } from "../../../options/output-file.ts";
+import { scenarioArgument, stepSecondsFor } from "../../../options/scenario-argument.ts";
+import { expandWildcards } from "../../../options/wildcards.ts";
+import { searchAll } from "../../../search/search-all.ts";
+import { complain, drawingOf, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
+import { listBugs } from "../list-bugs.ts";
+import { exploreJson, exploreText } from "./explore-report.ts";
+
+/** Options of `quorate explore`. */
+export interface ExploreFlags {
+  readonly network?: string;
+  readonly nodes?: string;
+  readonly timing?: string;
+  readonly set?: Settings;
+  readonly workers?: number;
+  readonly memoryMb: number;
+  readonly seconds: number;
+  readonly stepSeconds?: number;
+  readonly depth?: number;
+  readonly crashes?: number;
+  readonly losses?: number;
+  readonly duplicates?: number;
+  readonly timeouts?: number;
+  readonly partitions?: number;
+  readonly traitors?: number;
+  readonly lies?: number;
+  readonly forgeries?: number;
+  readonly sync?: "at-once" | "later";
+  readonly goal?: string;
+  readonly stages?: string;
+  readonly mutant?: string;
+  /** Name of a known bug to inject; true: list them. */
+  readonly bug?: string | true;
+  readonly carries?: "set" | "multiset" | "ordered";
+  readonly depthFirst?: boolean;
+  readonly fewInterruptions?: boolean;
+  readonly goOn?: boolean;
+  /** False with --no-symmetry. */
+  readonly symmetry: boolean;
+  /** False with --no-reduction. */
+  readonly reduction: boolean;
+  readonly trace?: string;
+  readonly json?: boolean;
+}
+
+const orderOf = ({ depthFirst, fewInterruptions }: ExploreFlags): ExploreTask["order"] => {
+  if (depthFirst === true && fewInterruptions === true)
+    throw usage("--depth-first and --few-interruptions exclude each other: give one of them.");
+  if (fewInterruptions === true) return "few interruptions first";
+  return depthFirst === true ? "depth-first" : "breadth-first";
+};
+
+const taskOf = (scenario: ScenarioReference, flags: ExploreFlags): ExploreTask => {
+  const { network, nodes, timing, crashes, losses, duplicates, timeouts, partitions, traitors, lies, forgeries } =
+    flags;
+  return {
+    kind: "explore",
+    scenario,
+    code: codeVersion(),
+    change: {
+      ...(network === undefined ? {} : { network }),
+      ...(nodes === undefined ? {} : { nodes }),
+      ...(timing === undefined ? {} : { timing }),
+    } as Partial<SystemModel>,
+    set: flags.set ?? {},
+    budgets: { crashes, losses, duplicates, timeouts, partitions, traitors, lies, forgeries },
+    sync: flags.sync === "at-once" ? "at once" : flags.sync,
+    stages: flags.stages?.split(",").filter((id) => id !== "") ?? [],
+    goal: flags.goal,
+    mutant: flags.mutant,
+    bug: flags.bug === true ? undefined : flags.bug,
+    seconds: flags.seconds,
+    megabytes: flags.memoryMb,
+    depth: flags.depth,
+    order: orderOf(flags),
+    goesOn: flags.goOn ?? false,
+    carries: flags.carries,
+    symmetry: flags.symmetry,
+    reduction: flags.reduction,
+    drawing: drawingOf(),
+    trace: flags.trace !== undefined,
+  };
+};
+
+const nameOf = (scenario: ScenarioReference): string => (scenario.kind === "id" ? scenario.id : scenario.path);
+
+const progressText = (scenario: ScenarioReference, pulse: Int32Array, seconds: number): string => {
+  const name = nameOf(scenario);
+  if (Atomics.load(pulse, pulsePhase) === phaseLoading) return `${name}: loading`;
+  const generated = Atomics.load(pulse, pulseGenerated) * 1_000;
+  const open = Atomics.load(pulse, pulseOpen) * 1_000;
+  const rate = grouped(Math.round(generated / Math.max(seconds, 0.001)));
+  return `${name}: ${grouped(Atomics.load(pulse, pulseRuns))} states · ${rate} generated/s · about ${grouped(open)} open · ${Math.round(seconds)} s`;
+};
+
+/** Looks up ids before workers start, so that a wrong id fails at once. */
+const argumentOf = (text: string, set: Settings): ScenarioReference => {
+  const scenario = scenarioArgument(text);
+  if (scenario.kind === "file") return scenario;
+  if (isReferenceId(scenario.id)) referenceOf(scenario.id, set);
+  else scenarioOf(scenario.id);
+  return scenario;
+};
+
+/** An unreachable goal counts as violated. */
+const reachOutcomes = { reached: "holds", violated: "violated", no: "violated", unknown: "unknown" } as const;
+
+const outcomeOf = ({ verdicts, reach }: ExploreReport): Outcome =>
+  reach === undefined ? worst(verdicts.map(({ verdict }) => verdict)) : reachOutcomes[reach.outcome];
+
+/** A report, and the user's file that it is about. */
+interface Explored {
+  readonly report: ExploreReport;
+  readonly file: string | undefined;
+}
+
+const tell = (explored: readonly Explored[], { json, trace }: ExploreFlags, several: boolean): void => {
+  const first = explored[0]?.report;
+  if (json === true)
+    printJson(several ? { explorations: explored.map(({ report }) => exploreJson(report)) } : exploreJson(first!));
+  else print(explored.map(({ report, file }) => exploreText(report, terminalOf(), file)).join("\n"));
+  if (trace === undefined || first === undefined) return;
+  if (first.trace !== undefined) return writeOutputFile(trace, first.trace);
+  complain(`quorate: ${trace} was not written: there is no run to save.`);
+};
+
+/** Refuses a misspelt name before the search. The bugs of a file are known once it is loaded. */
+const checkBug = (scenario: ScenarioReference, { bug, mutant }: ExploreFlags): void => {
+  if (mutant !== undefined) throw usage("--bug and --mutant exclude each other: give one of them.");
+  if (scenario.kind === "file") return;
+  if (isReferenceId(scenario.id)) throw usage(`the reference model ${scenario.id} has no known bug.`);
+  if (typeof bug === "string") bugNamed(scenarioOf(scenario.id), bug);
+};
+
+/** `quorate explore`. */
+export const explore = async (patterns: readonly string[], flags: ExploreFlags): Promise<number> => {
+  const texts = expandWildcards(patterns);
+  checkOutputFile(flags.trace);
+  if (texts.length > 1)
+    for (const name of ["trace", "goal", "stages", "mutant", "bug"] as const)
+      if (flags[name] !== undefined) throw usage(`--${name} needs a single scenario: name one.`);
+  if (flags.mutant !== undefined) mutantOf(flags.mutant);
+  const jobs = texts.map((text) => argumentOf(text, flags.set ?? {}));
+  if (flags.bug !== undefined) checkBug(jobs[0]!, flags);
+  if (flags.bug === true) return listBugs("explore", jobs[0]!, flags.json);
+  const reports = new Map<ScenarioReference, ExploreReport>();
+  const interrupted = await searchAll<ScenarioReference, ExploreReport>({
+    jobs,
+    noun: "searches",
+    workers: flags.workers,
+    taskOf: (scenario) => taskOf(scenario, flags),
+    onReport: (scenario, report) => reports.set(scenario, report),
+    silenceMsMaxOf: (scenario) => stepSecondsFor(scenario, flags.stepSeconds) * 1_000,
+    onLost: (scenario, task, lost, pulse, note) =>
+      lostExploration(task as ExploreTask, lost, pulse, note, stepSecondsFor(scenario, flags.stepSeconds)),
+    progressOf: progressText,
+  });
+  const found = jobs.flatMap((job, at): readonly Explored[] => {
+    const report = reports.get(job);
+    return report === undefined ? [] : [{ report, file: job.kind === "file" ? texts[at] : undefined }];
+  });
+  if (found.length > 0) tell(found, flags, jobs.length > 1);
+  if (interrupted) complain("quorate: interrupted: these results are incomplete.");
+  return exitCodeOfSearch(worst(found.map(({ report }) => outcomeOf(report))), interrupted);
+};

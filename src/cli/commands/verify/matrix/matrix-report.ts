@@ -1,0 +1,56 @@
+import { worst } from "../../../../check/index.ts";
+import { isClaimed } from "../../../../lab/catalog/claimed-models.ts";
+import type { CellReport } from "../../../../search/reports.ts";
+import { modelText } from "../../../../search/text/report-head.ts";
+import type { TestCase } from "../../../terminal/junit.ts";
+import type { Presentation } from "../../../terminal/presentation.ts";
+import { terminalOf } from "../../../terminal/terminal.ts";
+import { evidence, type MatrixBlock, matrixMarkdown, matrixText } from "./matrix-table.ts";
+
+/** A table of scenarios and system models, or a shard of one. */
+export interface MatrixResult {
+  readonly subjects: readonly MatrixBlock["subject"][];
+  /** Each with the index of its subject. */
+  readonly cells: readonly { readonly subject: number; readonly report: CellReport }[];
+}
+
+/** A cell as JSON. The violated property is part of the replay string. */
+const cellJson = ({ scenario, model, verdict, strength, clause, replay, error, adversaryIn }: CellReport): object => ({
+  scenario,
+  model,
+  verdict,
+  strength,
+  ...(clause === undefined ? {} : { clause }),
+  ...(replay === undefined ? {} : { replay }),
+  ...(adversaryIn === undefined ? {} : { adversaryIn }),
+  ...(error === undefined ? {} : { error }),
+});
+
+const caseOf = (cell: CellReport): TestCase => ({
+  suite: cell.scenario,
+  name: modelText(cell.model),
+  outcome: cell.verdict,
+  message: evidence(cell),
+  details: [evidence(cell), cell.clause ?? cell.error ?? [], cell.replay ?? []].flat().join("\n"),
+});
+
+/** The table in each form. Only claimed models and failed searches are judged: elsewhere violations are expected. */
+export const matrixPresentation = ({ subjects, cells }: MatrixResult, markdown: boolean): Presentation => {
+  const blocks = subjects
+    .map(
+      (subject, at): MatrixBlock => ({
+        subject,
+        cells: cells.flatMap((cell) => (cell.subject === at ? [cell.report] : [])),
+      }),
+    )
+    .filter((block) => block.cells.length > 0);
+  const judged = blocks.flatMap((block) =>
+    block.cells.filter(({ model, error }) => error !== undefined || isClaimed(block.subject, model)),
+  );
+  return {
+    outcome: worst(judged.map(({ verdict }) => verdict)),
+    text: () => (markdown ? matrixMarkdown(blocks) : matrixText(blocks, terminalOf())),
+    json: () => ({ cells: cells.map(({ report }) => cellJson(report)) }),
+    cases: () => judged.map(caseOf),
+  };
+};

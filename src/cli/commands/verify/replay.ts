@@ -1,0 +1,125 @@
+import { existsSync } from "node:fs";
+import { findScenario } from "../../../lab/index.ts";
+import { quoteBack } from "../../../model/text/nearest.ts";
+import { usage } from "../../../runners/cli-error.ts";
+import { codeVersion } from "../../../runners/code-version.ts";
+import type { ScenarioReference } from "../../../runners/workers/search-task.ts";
+import { parseReplay, type Replay } from "../../../simulate/index.ts";
+import { checkOutputFile } from "../../options/output-file.ts";
+import { scenarioArgument, stepSecondsFor, upgradedFrom } from "../../options/scenario-argument.ts";
+import { fileArguments } from "../../search/run-presentation.ts";
+import { search } from "../../search/search.ts";
+import { complain, drawingOf } from "../../terminal/terminal.ts";
+import { finishReport } from "./run.ts";
+
+/** Options of `quorate replay`. */
+export interface ReplayFlags {
+  readonly upgradeFrom?: string;
+  readonly anyway?: boolean;
+  readonly trace?: string;
+  readonly json?: boolean;
+  readonly stepSeconds?: number;
+}
+
+const isWhole = (value: unknown): boolean => Number.isSafeInteger(value);
+
+/** A string with a valid checksum can still contain nonsense if it was made by hand. */
+const isSound = ({ scenario, code, parameters, source, schedule, faults }: Replay): boolean =>
+  typeof scenario === "string" &&
+  typeof code === "string" &&
+  typeof parameters === "object" &&
+  parameters !== null &&
+  (faults === undefined || (Array.isArray(faults) && faults.every((fault) => typeof fault?.kind === "string"))) &&
+  (schedule === undefined ||
+    (Array.isArray(schedule.steps) &&
+      schedule.steps.every(isWhole) &&
+      (schedule.loopFrom === null || isWhole(schedule.loopFrom)))) &&
+  (source.kind === "seed"
+    ? isWhole(source.seed) &&
+      source.edits.every(
+        ({ name, which, count, value }) => typeof name === "string" && [which, count, value].every(isWhole),
+      )
+    : Array.isArray(source.path) &&
+      source.path.every(isWhole) &&
+      isWhole(source.crashesMax) &&
+      isWhole(source.lossesMax));
+
+const readReplay = (text: string): Replay => {
+  const replay = parseReplay(text.trim());
+  if (!isSound(replay))
+    throw usage("this replay string is damaged or truncated; copy all of it from the output of run");
+  return replay;
+};
+
+/** The scenario of a replay string. A run of a user's file needs that file. */
+const referenceOf = (scenario: string, file: string | undefined): ScenarioReference => {
+  const isOfTheLab = findScenario(scenario) !== undefined;
+  if (isOfTheLab && file !== undefined)
+    throw usage(`this replay string is for scenario ${scenario}: leave out the file ${file}.`);
+  if (isOfTheLab) return { kind: "id", id: scenario };
+  const isByHash = scenario.startsWith("file:");
+  if (file === undefined) {
+    const whose = isByHash ? "a run of your own file" : `your own scenario ${quoteBack(scenario)}`;
+    throw usage(`this replay string is for ${whose}: pass its path too, \`quorate replay STRING FILE.ts\`.`);
+  }
+  const reference = scenarioArgument(file);
+  const path = reference.kind === "file" ? reference.path : file;
+  if (!existsSync(path)) throw usage(`there is no file ${path}: pass the path of the file that was run.`);
+  return { kind: "file", path, name: reference.kind === "file" ? reference.name : undefined };
+};
+
+/** The string of an upgrade names the new file and the old one. */
+const referenceWithUpgrade = (
+  { scenario }: Replay,
+  file: string | undefined,
+  { upgradeFrom }: ReplayFlags,
+): ScenarioReference => {
+  if (!scenario.startsWith("file:")) return upgradedFrom(referenceOf(scenario, file), upgradeFrom);
+  const [next = "", old] = scenario.split(" ");
+  if (old === undefined && upgradeFrom !== undefined)
+    throw usage("this replay string is not for an upgrade: leave out --upgrade-from.");
+  if (old !== undefined && upgradeFrom === undefined)
+    throw usage(
+      "this replay string is for an upgrade: pass both files, `quorate replay STRING NEW.ts --upgrade-from OLD.ts`.",
+    );
+  if (old !== undefined) referenceOf(old, upgradeFrom);
+  return upgradedFrom(referenceOf(next, file), upgradeFrom);
+};
+
+const checkCode = ({ code }: Replay, anyway: boolean): void => {
+  const current = codeVersion();
+  // Programs and tests may leave the code version out.
+  if (code === current || code === "unknown") return;
+  const what = `this replay string was created by other code (${code}, this is ${current})`;
+  if (!anyway) throw usage(`${what}: the run may differ. Add --anyway to run it with this code.`);
+  complain(`quorate: ${what}; the run may differ.`);
+};
+
+/** `quorate replay`. */
+export const replay = async (text: string, file: string | undefined, flags: ReplayFlags): Promise<number> => {
+  checkOutputFile(flags.trace);
+  const parsed = readReplay(text);
+  const anyway = flags.anyway ?? false;
+  const scenario = referenceWithUpgrade(parsed, file, flags);
+  checkCode(parsed, anyway);
+  const { report, interrupted } = await search(
+    {
+      kind: "replay",
+      scenario,
+      code: codeVersion(),
+      replay: parsed,
+      anyway,
+      text: text.trim(),
+      drawing: drawingOf(),
+      trace: flags.trace !== undefined,
+    },
+    stepSecondsFor(scenario, flags.stepSeconds),
+  );
+  const { property } = parsed;
+  const stillBroken = report.verdicts.some(
+    (verdict) => verdict.verdict === "violated" && verdict.property === property,
+  );
+  if (property !== undefined && !stillBroken)
+    complain(`quorate: this run violated ${property} when the string was created, but no longer does.`);
+  return finishReport(report, interrupted, flags, file && fileArguments(file, flags.upgradeFrom));
+};

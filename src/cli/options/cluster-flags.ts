@@ -1,0 +1,26 @@
+import { join } from "node:path";
+import { shellWord } from "../../host/shell-word.ts";
+import { usage } from "../../runners/cli-error.ts";
+import { hasLocalCluster } from "../../server/index.ts";
+import { dataDefault } from "./data-default.ts";
+
+/** Selects a cluster. */
+export interface ClusterFlags {
+  readonly data?: string;
+  readonly cluster?: string;
+  readonly json?: boolean;
+}
+
+/**
+ * The cluster file for clients.
+ *
+ * @throws CliError if there is none.
+ */
+export const clusterFileOf = ({ cluster, data = dataDefault }: ClusterFlags): string => {
+  if (cluster !== undefined) return cluster;
+  if (!hasLocalCluster(data))
+    throw usage(
+      `there is no cluster in ${data}: start one with \`npx quorate up --data ${shellWord(data)}\`, or name a cluster file with --cluster`,
+    );
+  return join(data, "cluster.json");
+};

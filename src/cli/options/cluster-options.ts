@@ -1,0 +1,25 @@
+import { type Command, Option } from "commander";
+import { wrapText } from "../../search/text/terminal-text.ts";
+import { dataDefault } from "./data-default.ts";
+import { secondsOption, wholeNumber } from "./option-values.ts";
+
+/** Exit codes for --help. Code 1 means something only to some of the commands. */
+export const exitCodes = (one = ""): string =>
+  `\n${wrapText(
+    `Exit codes: 0 done, ${one === "" ? "" : `1 ${one}, `}64 bad usage or input, 70 internal error, 74 the disk failed or its data is damaged, 75 temporary, try again later: no replica responded in time, or a replica cannot start yet (serve), 130 interrupted by Ctrl-C.`,
+    80,
+  )}`;
+
+/** Adds the options that select a cluster. */
+export const addClusterOptions = (command: Command): Command =>
+  command
+    .addOption(new Option("--data <DIR>", "the directory that `quorate up` uses").default(dataDefault))
+    .option("--cluster <FILE>", "the cluster file of another cluster")
+    .option("--json", "print JSON");
+
+/** `--timeout` of a client. */
+export const timeoutOption = (): Option =>
+  new Option("--timeout <SECONDS>", "how long to wait for a response").argParser(secondsOption).default(10);
+
+/** Parses a revision, the id of a lease, or a count. */
+export const positiveOption: (text: string) => number = wholeNumber(1, Number.MAX_SAFE_INTEGER);

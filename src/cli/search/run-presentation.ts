@@ -1,0 +1,40 @@
+import { shellWord } from "../../host/shell-word.ts";
+import { outcomeOf } from "../../search/outcome.ts";
+import type { RunReport } from "../../search/reports.ts";
+import { propertyTitle } from "../../search/text/property-title.ts";
+import { reportJson, reportText, violationText } from "../../search/text/report-text.ts";
+import { plainTerminal } from "../../search/text/terminal-text.ts";
+import { verdictLines } from "../../search/text/verdict-text.ts";
+import type { TestCase } from "../terminal/junit.ts";
+import type { Presentation } from "../terminal/presentation.ts";
+import { terminalOf } from "../terminal/terminal.ts";
+
+const quoted = (file: FileArguments = []): readonly string[] => [file].flat().map((word) => shellWord(word));
+
+const casesOf = ({ scenario, verdicts, violations }: RunReport, file: FileArguments | undefined): readonly TestCase[] =>
+  verdicts.map((verdict) => {
+    const line = verdictLines([verdict], plainTerminal).trim();
+    const violation = violations.find(({ property }) => property === verdict.property);
+    return {
+      suite: scenario,
+      name: propertyTitle(verdict),
+      outcome: verdict.verdict,
+      message: verdict.clause ?? line,
+      details: violation === undefined ? line : violationText(violation, plainTerminal, quoted(file)),
+    };
+  });
+
+/** The report in each form. `file` is the user's file, if the scenario is in one. */
+export const runPresentation = (report: RunReport, file?: FileArguments): Presentation => ({
+  outcome: outcomeOf(report),
+  text: () => reportText(report, terminalOf(), quoted(file)),
+  json: () => reportJson(report),
+  cases: () => casesOf(report, file),
+});
+
+/** What follows the string in the command that replays a run of a user's file. */
+export type FileArguments = string | readonly string[];
+
+/** A file, with the old one if the run is of an upgrade. */
+export const fileArguments = (file: string, upgradeFrom: string | undefined): FileArguments =>
+  upgradeFrom === undefined ? file : [file, "--upgrade-from", upgradeFrom];

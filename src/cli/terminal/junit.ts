@@ -1,0 +1,42 @@
+import { stripVTControlCharacters } from "node:util";
+import type { Outcome } from "../../check/index.ts";
+import { escaped } from "../../check/recorded/page/markup.ts";
+import { writeOutputFile } from "../options/output-file.ts";
+
+/** One verdict as a test case. */
+export interface TestCase {
+  readonly suite: string;
+  readonly name: string;
+  readonly outcome: Outcome;
+  /** The strength of the verdict, or what went wrong. */
+  readonly message: string;
+  readonly details?: string | undefined;
+}
+
+/** An unknown verdict is an error, not a skipped test: CI systems show those as success. */
+const elements = { violated: "failure", unknown: "error" } as const;
+
+const caseXml = ({ suite, name, outcome, message, details = message }: TestCase): string => {
+  // Diagrams may have been drawn for a terminal.
+  const text = escaped(stripVTControlCharacters(details));
+  const body =
+    outcome === "holds"
+      ? `<system-out>${text}</system-out>`
+      : `<${elements[outcome]} type="${outcome}" message="${escaped(message)}">${text}</${elements[outcome]}>`;
+  return `    <testcase classname="${escaped(suite)}" name="${escaped(name)}">${body}</testcase>`;
+};
+
+const countsXml = (cases: readonly TestCase[]): string => {
+  const count = (wanted: Outcome): number => cases.filter(({ outcome }) => outcome === wanted).length;
+  return `tests="${cases.length}" failures="${count("violated")}" errors="${count("unknown")}"`;
+};
+
+/** Writes verdicts as JUnit XML, for `--junit FILE`. */
+export const writeJunit = (path: string, cases: readonly TestCase[]): void => {
+  const suites = [...new Set(cases.map(({ suite }) => suite))].flatMap((name) => {
+    const own = cases.filter(({ suite }) => suite === name);
+    return [`  <testsuite name="${escaped(name)}" ${countsXml(own)}>`, ...own.map(caseXml), "  </testsuite>"];
+  });
+  const head = ['<?xml version="1.0" encoding="UTF-8"?>', `<testsuites name="quorate" ${countsXml(cases)}>`];
+  writeOutputFile(path, [...head, ...suites, "</testsuites>", ""].join("\n"));
+};

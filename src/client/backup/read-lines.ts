@@ -1,0 +1,34 @@
+import type { FileHandle } from "node:fs/promises";
+import { shownEncoding } from "../../host/files/text-encoding.ts";
+import { BackupError } from "./backup-error.ts";
+
+const readBytes = 1024 * 1024;
+/** More than the largest command takes as JSON, with six characters for each byte. */
+const lineLengthMax = 32 * 1024 * 1024;
+
+const withContent = (lines: readonly string[]): readonly string[] =>
+  lines.map((line) => line.trim()).filter((line) => line !== "");
+
+/**
+ * The lines of a file, some at a time, without what editors, shells and Git change: line ends, blank lines, white space
+ * around a line, a byte order mark, UTF-16. Holds the longest line and one chunk in memory.
+ */
+export async function* readLines(path: string, file: FileHandle): AsyncGenerator<readonly string[], void> {
+  const buffer = Buffer.allocUnsafe(readBytes);
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  let begun = "";
+  for (let at = 0; ; ) {
+    const { bytesRead } = await file.read(buffer, 0, readBytes, at);
+    if (bytesRead === 0) break;
+    at += bytesRead;
+    const piece = buffer.subarray(0, bytesRead);
+    decoder ??= new TextDecoder(shownEncoding(piece));
+    const lines = decoder.decode(piece, { stream: true }).split(/[\r\n]/);
+    lines[0] = begun + lines[0];
+    begun = lines.pop()!;
+    if (begun.length > lineLengthMax)
+      throw new BackupError(`${path} is not a backup: a line has over ${lineLengthMax} characters`);
+    yield withContent(lines);
+  }
+  yield withContent([begun]);
+}

@@ -1,0 +1,80 @@
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, relative, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterAll, describe, expect, it } from "vitest";
+import { codeHash, codeParts, codeVersion } from "./code-version.ts";
+
+const sources = fileURLToPath(new URL("../", import.meta.url));
+const copy = mkdtempSync(join(tmpdir(), "quorate-code-"));
+afterAll(() => rmSync(copy, { recursive: true }));
+
+const importsOf = (module: string): string[] =>
+  [...readFileSync(module, "utf8").matchAll(/^(?:import|export)\s(?!type\b)[^"';]*?from "(\.[^"]+)"/gm)].map(
+    ([, path]) => resolve(dirname(module), path!),
+  );
+
+/** All modules that a module loads. */
+const reached = (start: string): ReadonlySet<string> => {
+  const modules = new Set([start]);
+  for (const module of modules) for (const path of importsOf(module)) modules.add(path);
+  return modules;
+};
+
+const isPart = (module: string): boolean => {
+  const path = relative(sources, module).replaceAll("\\", "/");
+  return codeParts.some((part) => path === part || path.startsWith(`${part}/`));
+};
+
+const modulesIn = (part: string): string[] =>
+  readdirSync(join(sources, part), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".ts") && !/\.test(-d)?\.ts$|\btesting\b/.test(name))
+    .map((name) => join(sources, part, name));
+
+describe("the code version", () => {
+  it("is that of the sources of the build, the same in a copy of them elsewhere", () => {
+    expect(codeVersion()).toMatch(/^[0-9a-f]{12}$/);
+    expect(codeHash(sources)).toBe(codeVersion());
+    cpSync(sources, copy, { recursive: true });
+    expect(codeHash(copy)).toBe(codeVersion());
+  });
+
+  it("ignores line ends", () => {
+    const path = join(copy, "simulate/index.ts");
+    writeFileSync(path, readFileSync(path, "utf8").replaceAll("\n", "\r\n"));
+    expect(codeHash(copy)).toBe(codeVersion());
+  });
+
+  it("changes with what decides how a run goes, and not with what only shows it", () => {
+    const version = codeHash(copy);
+    const changed = (path: string): boolean => {
+      const whole = readFileSync(join(copy, path));
+      writeFileSync(join(copy, path), `${whole.toString()}\n// changed\n`);
+      const now = codeHash(copy);
+      writeFileSync(join(copy, path), whole);
+      return now !== version;
+    };
+    for (const path of [
+      "simulate/index.ts",
+      "textbook/links/perfect-link.ts",
+      "cli/search/forbidden-globals.ts",
+      "entries/quorate.ts",
+    ])
+      expect([path, changed(path)]).toEqual([path, true]);
+    for (const path of ["search/text/report-text.ts", "cli/program.ts", "trace/index.ts", "model/assert.test.ts"])
+      expect([path, changed(path)]).toEqual([path, false]);
+  });
+
+  it("names parts that are there", () => {
+    expect(codeParts.filter((part) => !existsSync(join(sources, part)))).toEqual([]);
+  });
+
+  it("covers all that its parts load, but for what only the command says and draws", () => {
+    const rooms = codeParts.filter((part) => statSync(join(sources, part)).isDirectory());
+    const outside = (starts: readonly string[]): string[] =>
+      [...new Set(starts.flatMap((module) => [...reached(module)]))].filter((module) => !isPart(module));
+    for (const module of outside(rooms.flatMap(modulesIn))) expect(relative(sources, module)).toMatch(/^trace\b/);
+    const files = codeParts.filter((part) => part.endsWith(".ts")).map((part) => join(sources, part));
+    for (const module of outside(files)) expect(relative(sources, module)).toMatch(/^(runners|search|host|trace)\b/);
+  });
+});

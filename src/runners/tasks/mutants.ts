@@ -1,0 +1,21 @@
+import { mutants } from "../../lab/index.ts";
+import { nearest, quoteBack } from "../../model/text/nearest.ts";
+import type { Mutant } from "../../simulate/index.ts";
+import { usage } from "../cli-error.ts";
+import { isModulePath } from "../user-files/module-path.ts";
+
+/** The known bug with an id. Throws a usage error that names the nearest one. */
+export const mutantOf = (id: string): Mutant => {
+  const found = mutants.find((mutant) => mutant.id === id);
+  if (found !== undefined) return found;
+  if (isModulePath(id))
+    throw usage(
+      `${quoteBack(id)}: only known bugs of the lab have an id here. docs/guides/writing-a-protocol.md shows how to search for those of your own file`,
+    );
+  const near = nearest(
+    id,
+    mutants.map((mutant) => mutant.id),
+  );
+  const hint = near === undefined ? "" : ` Did you mean "${near}"?`;
+  throw usage(`there is no known bug ${quoteBack(id)}.${hint} \`quorate mutants\` lists all ${mutants.length}.`);
+};

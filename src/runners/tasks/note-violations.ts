@@ -1,0 +1,30 @@
+import type { CampaignOptions, Prepared } from "../../simulate/index.ts";
+import { replayString } from "../../simulate/index.ts";
+import type { FoundViolation, SearchNote } from "../workers/search-task.ts";
+
+/**
+ * Sends a note for each property that is violated, as soon as it is: the search may be lost in a later step. `options`
+ * are those of the campaign.
+ */
+export const notingViolations = (
+  options: CampaignOptions,
+  { scenario, model, parameters, mutant }: Prepared,
+  before: SearchNote,
+  note: (note: SearchNote) => void,
+): Pick<CampaignOptions, "progress"> => {
+  const found = new Map<string, FoundViolation>();
+  return {
+    progress(runs, violated, broken) {
+      options.progress?.(runs, violated, broken);
+      if (broken.size === found.size) return;
+      for (const [property, [first]] of broken) {
+        if (found.has(property) || first === undefined) continue;
+        const { code = "unknown" } = options;
+        const { source } = first;
+        const replay = replayString({ scenario: scenario.id, code, model, parameters, source, property, mutant });
+        found.set(property, { property, replay });
+      }
+      note({ ...before, found: [...found.values()] });
+    },
+  };
+};

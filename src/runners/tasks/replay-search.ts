@@ -1,0 +1,197 @@
+import { basename } from "node:path";
+import type { Verdict } from "../../check/index.ts";
+import type { Trace } from "../../model/index.ts";
+import { replayAdversary, violationBy } from "../../search/adversary-search.ts";
+import { hashText } from "../../search/campaign-report.ts";
+import { drawViolation, rowsShownOfOne } from "../../search/draw-violation.ts";
+import { drawnOptions } from "../../search/drawn-options.ts";
+import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
+import type { DrawnViolation, RunReport } from "../../search/reports.ts";
+import {
+  countEvents,
+  type Prepared,
+  prepare,
+  type RunResult,
+  runOnce,
+  sliceOf,
+  tooHard,
+  withFaults,
+} from "../../simulate/index.ts";
+import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
+import { withViolation, writeTrace } from "../../trace/index.ts";
+import { usage } from "../cli-error.ts";
+import type { ReplayTask, SearchNote } from "../workers/search-task.ts";
+import { asReplayable, type Loaded } from "./load-scenario.ts";
+import { noteOf } from "./run-search.ts";
+import { SearchClock } from "./search-clock.ts";
+
+/** Strings from programs and tests have an id in place of a hash. The string of an upgrade has two hashes. */
+const checkUnchanged = ({ replayId }: Loaded, { scenario, replay, anyway }: ReplayTask): void => {
+  if (anyway === true || scenario.kind !== "file" || !replay.scenario.startsWith("file:")) return;
+  const hashesIn = (id: string): readonly string[] => id.replaceAll("file:", "").split(" ");
+  for (const [at, file] of [scenario, scenario.upgradeFrom].entries()) {
+    const [hash, wanted] = [hashesIn(replayId)[at], hashesIn(replay.scenario)[at]];
+    if (file === undefined || hash === wanted) continue;
+    throw usage(
+      `${basename(file.path)} has changed since this run (with its imports, its hash is ${hash}, the string has ${wanted}): restore it, or add --anyway to run it as it is now.`,
+    );
+  }
+};
+
+const prepareReplay = (loaded: Loaded, { replay }: ReplayTask): Prepared => {
+  const { mutant, parameters, model, faults = [] } = replay;
+  const changed = mutant === undefined ? {} : { rules: bugNamed(loaded.scenario, mutant).rules, mutant };
+  return withFaults(prepare(asReplayable(loaded), parameters, model, changed), faults);
+};
+
+const kindOf = ({ setup }: Prepared, property: string): "safety" | "liveness" =>
+  setup.properties.find(({ id }) => id === property)?.kind ?? "safety";
+
+const nameOf = ({ setup }: Prepared, property: string): { readonly name?: string } => {
+  const name = setup.properties.find(({ id }) => id === property)?.name;
+  return name === undefined ? {} : { name };
+};
+
+/** The verdicts that a single run allows. */
+const verdictsOf = (prepared: Prepared, result: RunResult, text: string): Verdict[] => {
+  const broken = new Map(result.violations.map((violation) => [violation.property, violation]));
+  const stated = prepared.setup.properties.map(({ id, kind, text: words }) => ({ id, kind, words }));
+  const unstated = [...broken.keys()].filter((id) => stated.every((property) => property.id !== id));
+  const all = [...stated, ...unstated.map((id) => ({ id, kind: "safety" as const, words: "No handler throws." }))];
+  return all.map(({ id, kind, words }): Verdict => {
+    const violation = broken.get(id);
+    const exercised = result.exercised.get(id) ?? 0;
+    const common = { property: id, ...nameOf(prepared, id), kind, text: words, exercised };
+    if (violation !== undefined && result.trace !== null) {
+      const events = countEvents(result.trace, sliceOf(result.trace, violation.events, kind));
+      const { clause } = violation;
+      return { ...common, verdict: "violated", strength: { by: "counterexample", events }, clause, replay: text };
+    }
+    // A run that ended early, at a violation or its budget, does not decide the other properties.
+    const overdue = result.overdue.find(({ property }) => property === id);
+    const whole = (result.ended === "quiet" || result.ended === "patience") && overdue === undefined;
+    const verdict = whole && exercised > 0 ? "holds" : "unknown";
+    const clause =
+      exercised === 0
+        ? { clause: "never checked: its premise did not occur" }
+        : overdue === undefined
+          ? {}
+          : overdue.clause.startsWith(tooHard)
+            ? { clause: overdue.clause }
+            : {
+                clause: `the run ended before the property could be decided; a longer run may tell: ${overdue.clause}`,
+              };
+    return { ...common, verdict, strength: { by: whole ? "seeds" : "budget", runs: 1 }, ...clause };
+  });
+};
+
+const drawn = (prepared: Prepared, result: RunResult, task: ReplayTask, text: string): DrawnViolation[] =>
+  result.violations.map(({ property, clause, events }) => {
+    const trace = result.trace!;
+    const kind = kindOf(prepared, property);
+    const slice = sliceOf(trace, events, kind);
+    return {
+      property,
+      ...nameOf(prepared, property),
+      clause,
+      diagram: drawViolation(trace, slice, events, task.drawing, rowsShownOfOne, { clause, kind }),
+      replay: text,
+      drawn: drawnOptions(prepared, task.replay.source),
+    };
+  });
+
+/** The run with its first violation. */
+const savedTrace = (prepared: Prepared, { trace, violations }: RunResult): Trace => {
+  const [first] = violations;
+  if (first === undefined) return trace!;
+  const { property, clause, events } = first;
+  return withViolation(trace!, { property, kind: kindOf(prepared, property), clause, events });
+};
+
+/** The run of a schedule that an adversary chose. */
+const scheduledReport = (prepared: Prepared, task: ReplayTask, clock: SearchClock): RunReport => {
+  const { scenario, model, parameters, setup } = prepared;
+  const { report: adversary, trace } = replayAdversary(prepared, task.replay.schedule!, task);
+  const violates = setup.adversary!.violates;
+  const { kind, text } = setup.properties.find(({ id }) => id === violates)!;
+  const verdict: Verdict = {
+    property: violates,
+    kind,
+    text,
+    verdict: adversary.wins ? "violated" : "holds",
+    strength: adversary.wins ? { by: "counterexample" } : { by: "seeds", runs: 1 },
+    exercised: 1,
+    ...(adversary.wins ? { clause: adversary.text, replay: task.text } : {}),
+  };
+  return {
+    scenario: scenario.id,
+    title: scenario.title,
+    model,
+    parameters,
+    seed: 0,
+    runs: 1,
+    exhaustive: false,
+    hash: adversary.hash,
+    verdicts: [verdict],
+    violations: adversary.wins ? [violationBy({ ...adversary, replay: task.text }, violates)] : [],
+    ...(adversary.wins ? {} : { adversary }),
+    struck: [],
+    seconds: clock.seconds,
+    trace: task.trace ? writeTrace(trace) : undefined,
+  };
+};
+
+/** Repeats the run of a replay string. */
+export const searchReplay = (
+  loaded: Loaded,
+  task: ReplayTask,
+  pulse: Int32Array,
+  note: (note: SearchNote) => void,
+): RunReport => {
+  checkUnchanged(loaded, task);
+  const { scenario: wanted } = task.replay;
+  if (loaded.file !== undefined && !wanted.startsWith("file:") && loaded.scenario.id !== wanted)
+    throw usage(
+      `this replay string is of the scenario ${wanted}, and ${loaded.file} has ${loaded.scenario.id}: add #NAME to the path, the name under which the file exports it.`,
+    );
+  const prepared = prepareReplay(loaded, task);
+  note(noteOf(loaded, prepared));
+  const clock = new SearchClock(pulse, undefined);
+  const { replay, text } = task;
+  if (replay.schedule !== undefined) return scheduledReport(prepared, task, clock);
+  const { source } = replay;
+  const run = runOnce(prepared, source, { trace: true, code: task.code });
+  const result = source.kind === "seed" ? withoutUnfairVerdicts(prepared, source.edits, run) : run;
+  const trace = result.trace!;
+  return {
+    scenario: loaded.scenario.id,
+    title: loaded.scenario.title,
+    model: prepared.model,
+    parameters: prepared.parameters,
+    seed: source.kind === "seed" ? source.seed : 0,
+    runs: 1,
+    exhaustive: source.kind === "path",
+    hash: hashText(result.hash),
+    verdicts: verdictsOf(prepared, result, text),
+    violations:
+      result.violations.length > 0
+        ? drawn(prepared, result, task, text)
+        : [
+            {
+              property: "",
+              clause: "",
+              diagram: drawViolation(
+                trace,
+                new Set(trace.events.map(({ id }) => id)),
+                [],
+                task.drawing,
+                rowsShownOfOne,
+              ),
+            },
+          ],
+    struck: [...result.struck],
+    seconds: clock.seconds,
+    ...(replay.mutant === undefined ? {} : { bug: bugReportOf(bugNamed(loaded.scenario, replay.mutant)) }),
+    trace: task.trace ? writeTrace(savedTrace(prepared, result)) : undefined,
+  };
+};

@@ -1,0 +1,152 @@
+import type { KnownBug } from "../../lab/catalog/bugs.ts";
+import { againstAdversary, campaignReport, ordered } from "../../search/campaign-report.ts";
+import { exampleRun } from "../../search/example-run.ts";
+import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
+import type { RunReport } from "../../search/reports.ts";
+import { tellStory } from "../../search/story.ts";
+import {
+  type AnyScenario,
+  type CampaignOptions,
+  type CampaignResult,
+  type Prepared,
+  prepare,
+  runCampaign,
+  runOnce,
+  saveRun,
+  UsageError,
+  writeSavedRun,
+} from "../../simulate/index.ts";
+import { drawDiagram, withViolation, writeTrace } from "../../trace/index.ts";
+import type { AheadTask, RunTask, SearchNote } from "../workers/search-task.ts";
+import { asReplayable, type Loaded, lawsFor, statedProperties } from "./load-scenario.ts";
+import { notingViolations } from "./note-violations.ts";
+import { receiveRuns, sendRuns } from "./runs-ahead.ts";
+import { SearchClock } from "./search-clock.ts";
+import { untilFound } from "./until-found.ts";
+
+/** The facts about a prepared scenario that are known before it runs. */
+export const noteOf = ({ scenario, replayId }: Loaded, { model, parameters, setup }: Prepared): SearchNote => ({
+  replayId,
+  scenario: scenario.id,
+  title: scenario.title,
+  model,
+  parameters,
+  properties: statedProperties(scenario, setup).map(({ id, kind, text }) => ({ property: id, kind, text })),
+});
+
+const prepareTask = (loaded: Loaded, { set, change }: RunTask, bug: KnownBug | undefined): Prepared => {
+  const scenario: AnyScenario = asReplayable(loaded);
+  if (bug === undefined) return prepare(scenario, set, change);
+  const { parameters = {}, model = {}, rules, id } = bug;
+  return prepare(scenario, { ...parameters, ...set }, { ...model, ...change }, { rules, mutant: id });
+};
+
+/** The trace of the first violation after shrinking, or of the first run if nothing is violated. */
+const traceText = (
+  prepared: Prepared,
+  result: CampaignResult,
+  task: RunTask,
+  bug: KnownBug | undefined,
+): string | undefined => {
+  if (!task.trace) return undefined;
+  const broken = ordered(result, bug).find(({ property }) => result.counterexamples.has(property));
+  if (broken === undefined) {
+    const { trace } = runOnce(prepared, result.firstSource, { trace: true, code: task.code });
+    return trace === null ? undefined : writeTrace(trace);
+  }
+  const { property, kind } = broken;
+  const { violation, result: run } = result.counterexamples.get(property)!;
+  const { clause, events } = violation;
+  return run.trace === null ? undefined : writeTrace(withViolation(run.trace, { property, kind, clause, events }));
+};
+
+/** The first violated safety property as a saved run. */
+const savedRunOf = (
+  { scenario }: Loaded,
+  prepared: Prepared,
+  { counterexamples, verdicts }: CampaignResult,
+): string | undefined => {
+  const broken = verdicts.find(({ kind, property }) => kind === "safety" && counterexamples.has(property));
+  if (broken === undefined) return undefined;
+  const { source } = counterexamples.get(broken.property)!;
+  try {
+    return writeSavedRun({ ...saveRun(prepared, source, broken.property), scenario: scenario.id });
+  } catch (thrown) {
+    // The violation must be reported all the same.
+    if (thrown instanceof UsageError && source.kind === "seed") return undefined;
+    throw thrown;
+  }
+};
+
+/** Runs that the search for an example may take. Counted, so that the example is the same on a busy machine. */
+const exampleRunsMax = 600;
+
+/** The diagram of a short run, for a scenario without a telling run. */
+const drawExample = (prepared: Prepared, { drawing }: RunTask, clock: SearchClock): string | undefined => {
+  let runs = 0;
+  const example = exampleRun(prepared, () => {
+    clock.beat();
+    return ++runs > exampleRunsMax;
+  });
+  return example && drawDiagram(example.trace, { ...drawing, only: example.slice, brief: true });
+};
+
+const bugOf = ({ scenario }: Loaded, { mutant }: RunTask): KnownBug | undefined =>
+  mutant === undefined ? undefined : bugNamed(scenario, mutant);
+
+/** The options that determine the runs. */
+const campaignOf = (loaded: Loaded, task: RunTask, bug: KnownBug | undefined): CampaignOptions => {
+  const first = bug?.violates[0];
+  return {
+    seed: task.seed,
+    runs: task.runs ?? Number.MAX_SAFE_INTEGER,
+    exhaustive: task.exhaustive,
+    code: task.code,
+    ...(bug === undefined ? lawsFor(loaded) : {}),
+    ...(first === undefined ? {} : { first }),
+  };
+};
+
+/** Computes runs for `searchRuns` in another worker. */
+export const searchAhead = (loaded: Loaded, task: AheadTask): void => {
+  const bug = bugOf(loaded, task.run);
+  sendRuns(prepareTask(loaded, task.run, bug), campaignOf(loaded, task.run, bug), task);
+};
+
+/** Runs a scenario as often as requested and reports the results. */
+export const searchRuns = (
+  loaded: Loaded,
+  task: RunTask,
+  pulse: Int32Array,
+  note: (note: SearchNote) => void,
+): RunReport => {
+  const bug = bugOf(loaded, task);
+  const prepared = prepareTask(loaded, task, bug);
+  const known = noteOf(loaded, prepared);
+  note(known);
+  const clock = new SearchClock(pulse, task.seconds);
+  const options: CampaignOptions = {
+    ...(bug === undefined ? clock.options() : untilFound(clock, bug)),
+    ...campaignOf(loaded, task, bug),
+    ...(task.team === undefined ? {} : { computed: receiveRuns(task.team) }),
+  };
+  const result = runCampaign(prepared, { ...options, ...notingViolations(options, prepared, known, note) });
+  const found = againstAdversary(prepared, task, () => clock.beat());
+  const adversary = found?.report;
+  const { tellsStory = false } = task;
+  const tells = tellsStory !== false && result.verdicts.every(({ verdict }) => verdict === "holds");
+  const storyName = tellsStory === true ? undefined : tellsStory || undefined;
+  const { seconds } = clock;
+  const story = tells ? tellStory(loaded.scenario, task.drawing, task.code, storyName) : undefined;
+  return {
+    scenario: loaded.scenario.id,
+    title: loaded.scenario.title,
+    ...campaignReport(prepared, result, task, adversary, bug),
+    seconds,
+    trace: task.trace && adversary?.wins === true ? writeTrace(found!.trace) : traceText(prepared, result, task, bug),
+    ...(bug === undefined ? {} : { bug: bugReportOf(bug) }),
+    story,
+    example: tells && story === undefined && adversary === undefined ? drawExample(prepared, task, clock) : undefined,
+    savedRun: task.savesTest === true ? savedRunOf(loaded, prepared, result) : undefined,
+  };
+};

@@ -1,0 +1,48 @@
+import type { Verdict } from "../../check/index.ts";
+import type { RunReport } from "../../search/reports.ts";
+import { parseReplay } from "../../simulate/index.ts";
+import type { FoundViolation, ReplayTask, RunTask, SearchNote } from "./search-task.ts";
+
+/** Violations that are replayed to be drawn; of the others the replay string is enough. */
+const replaysMax = 3;
+
+const taskFor = ({ scenario, code, drawing, trace }: RunTask | ReplayTask, text: string): ReplayTask => {
+  return { kind: "replay", scenario, code, replay: parseReplay(text), text, drawing, trace };
+};
+
+const verdictOf = ({ properties }: SearchNote, found: FoundViolation, replayed: RunReport | undefined): Verdict => {
+  const { property, replay } = found;
+  const verdict = replayed?.verdicts.find((one) => one.property === property && one.verdict === "violated");
+  const { kind = "safety", text = "No handler throws." } = properties.find((one) => one.property === property) ?? {};
+  const strength = { by: "counterexample" } as const;
+  return verdict ?? { property, kind, text, verdict: "violated", strength, exercised: 1, replay };
+};
+
+/**
+ * Adds the violations that a search had found before it was lost. `run` replays their runs, which had come to their end, so
+ * that they can be drawn; it gives undefined where that fails.
+ */
+export const withFoundViolations = async (
+  report: RunReport,
+  task: RunTask | ReplayTask,
+  note: SearchNote,
+  run: (task: ReplayTask) => Promise<RunReport | undefined>,
+): Promise<RunReport> => {
+  let { verdicts, trace } = report;
+  const drawn: RunReport["violations"][number][] = [];
+  for (const [at, found] of (note.found ?? []).entries()) {
+    const replayed = at < replaysMax ? await run(taskFor(task, found.replay)) : undefined;
+    const verdict = verdictOf(note, found, replayed);
+    // A step that does not end has a verdict of the same name as a handler that throws: both stand.
+    const place = verdicts.findIndex((one) => one.property === found.property && one.verdict === "unknown");
+    verdicts = place < 0 ? [...verdicts, verdict] : verdicts.with(place, verdict);
+    drawn.push(...(replayed?.violations.filter(({ property }) => property === found.property) ?? []));
+    trace ??= replayed?.trace;
+  }
+  return {
+    ...report,
+    verdicts,
+    violations: [...drawn, ...report.violations],
+    ...(trace === undefined ? {} : { trace }),
+  };
+};

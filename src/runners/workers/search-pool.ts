@@ -1,0 +1,10 @@
+import { builtFile } from "../built-files.ts";
+import { heapMegabytesMax } from "./lost-report.ts";
+import { WorkerPool } from "./worker-pool.ts";
+
+/** A pool of search workers. */
+export const searchPool = (size: number): WorkerPool =>
+  new WorkerPool(builtFile("cli/search/search-worker.js"), size, {
+    execArgv: ["--no-warnings"],
+    resourceLimits: { maxOldGenerationSizeMb: heapMegabytesMax },
+  });

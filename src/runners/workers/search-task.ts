@@ -1,0 +1,196 @@
+import type { Parameters, Verdict } from "../../check/index.ts";
+import type { ExploreOptions } from "../../explore/index.ts";
+import type { SystemModel } from "../../model/index.ts";
+import type { Drawing } from "../../search/reports.ts";
+import type { Replay } from "../../simulate/index.ts";
+import type { Failure } from "../cli-error.ts";
+
+/* The messages between the command and its search workers: plain data. */
+
+/** Indexes into the shared memory, after those of the worker pool. */
+export const pulseRuns = 2;
+export const pulseViolated = 3;
+/** One of the phases below. */
+export const pulsePhase = 4;
+/** Counters of an exhaustive search, in thousands: steps taken, and states not expanded yet. */
+export const pulseGenerated = 5;
+export const pulseOpen = 6;
+/** Which code is running: one of the `activities`. */
+export const pulseActivity = 7;
+
+/** The phases of a search. */
+export const phaseLoading = 0;
+export const phaseRunning = 1;
+export const phaseShrinking = 2;
+
+/** A scenario of the lab, or one in a user's file. */
+export type ScenarioReference =
+  | { readonly kind: "id"; readonly id: string }
+  | {
+      readonly kind: "file";
+      readonly path: string;
+      readonly name?: string | undefined;
+      /** The old version of its state machine. */
+      readonly upgradeFrom?: { readonly path: string; readonly name?: string | undefined };
+    };
+
+interface Common {
+  readonly scenario: ScenarioReference;
+  readonly code: string;
+}
+
+/** Runs a scenario with many seeds, or with every choice. */
+export interface RunTask extends Common {
+  readonly kind: "run";
+  readonly change: Partial<SystemModel>;
+  readonly set: { readonly [name: string]: string };
+  readonly seed: number;
+  /** Absent: as many as the time allows. */
+  readonly runs?: number | undefined;
+  readonly seconds?: number | undefined;
+  readonly exhaustive: boolean;
+  readonly drawing: Drawing;
+  readonly trace: boolean;
+  /** Save the first violation as steps. */
+  readonly savesTest?: boolean;
+  /** Show the telling run of the scenario if everything holds. */
+  readonly tellsStory?: boolean | string;
+  /** Name or id of a known bug to inject. Its model and parameters apply unless the fields above override them. */
+  readonly mutant?: string | undefined;
+  /** Absent: one worker computes all runs. */
+  readonly team?: Team | undefined;
+}
+
+/** The workers of one campaign. */
+export interface Team {
+  /** Names their channels. */
+  readonly name: string;
+  readonly workers: number;
+}
+
+/** Computes runs for a campaign in another worker. */
+export interface AheadTask {
+  readonly kind: "ahead";
+  readonly scenario: ScenarioReference;
+  readonly run: RunTask;
+  readonly team: Team;
+  readonly worker: number;
+  /** Shared: counts the runs that the workers have taken. */
+  readonly tickets: BigInt64Array;
+  /** The pulse of the campaign. */
+  readonly campaign: Int32Array;
+}
+
+/** Replays one run. */
+export interface ReplayTask extends Common {
+  readonly kind: "replay";
+  /** Run a user's file even if it has changed since the string was created. */
+  readonly anyway?: boolean;
+  readonly replay: Replay;
+  /** The replay string itself. */
+  readonly text: string;
+  readonly drawing: Drawing;
+  readonly trace: boolean;
+}
+
+/** Searches one cell of the matrix of protocols and system models. */
+export interface CellTask extends Common {
+  readonly kind: "cell";
+  readonly model: SystemModel;
+  readonly set: { readonly [name: string]: string };
+  readonly seconds: number;
+  /** Every run instead of random ones, for a cell that has few. */
+  readonly exhaustive?: boolean;
+  /** In an asynchronous model, the scenario's scheduling adversary tries first. */
+  readonly adversary?: boolean;
+}
+
+/** Describes a scenario. */
+export interface DescribeTask {
+  readonly kind: "describe";
+  readonly scenario: ScenarioReference;
+  /** Settings whose values it must accept, if it has them. */
+  readonly set: { readonly [name: string]: string };
+}
+
+/** Searches for one known bug. */
+export interface MutantTask {
+  readonly kind: "mutant";
+  readonly mutant: string;
+  readonly seconds?: number | undefined;
+  /** The kind of search. */
+  readonly search: "seeds" | "states" | "both";
+  readonly code: string;
+  /** How to draw what is found; absent: no diagram. */
+  readonly drawing?: Drawing | undefined;
+}
+
+/** Maximum faults of each kind in one run of an exhaustive search; absent: the scenario's own. */
+export interface ExploreBudgets {
+  readonly crashes?: number | undefined;
+  readonly losses?: number | undefined;
+  readonly duplicates?: number | undefined;
+  readonly timeouts?: number | undefined;
+  readonly partitions?: number | undefined;
+  readonly traitors?: number | undefined;
+  /** Messages of Byzantine nodes. */
+  readonly lies?: number | undefined;
+  /** Messages that the network forges. */
+  readonly forgeries?: number | undefined;
+}
+
+/** Searches every state of a scenario or a reference model. */
+export interface ExploreTask extends Common {
+  readonly kind: "explore";
+  readonly change: Partial<SystemModel>;
+  readonly set: { readonly [name: string]: string };
+  readonly budgets: ExploreBudgets;
+  readonly seconds: number;
+  readonly megabytes: number;
+  readonly depth?: number | undefined;
+  readonly order: NonNullable<ExploreOptions["order"]>;
+  /** Continue after a violation, to count every state. */
+  readonly goesOn: boolean;
+  /** The network delivers messages repeatedly, once, or in order. */
+  readonly carries?: "set" | "multiset" | "ordered" | undefined;
+  readonly symmetry: boolean;
+  readonly reduction: boolean;
+  /** When writes become durable. */
+  readonly sync?: "at once" | "later" | undefined;
+  /** Goals to reach one after the other before the search continues. */
+  readonly stages: readonly string[];
+  /** The goal of the search; absent: search for a violation. */
+  readonly goal?: string | undefined;
+  /** Id of a known bug to inject. */
+  readonly mutant?: string | undefined;
+  /** Name of a known bug to inject. Its searches bring their own bounds. */
+  readonly bug?: string | undefined;
+  readonly drawing: Drawing;
+  readonly trace: boolean;
+}
+
+/** Every task of a search worker. */
+export type SearchTask = RunTask | AheadTask | ReplayTask | CellTask | DescribeTask | MutantTask | ExploreTask;
+
+/** A violation found while the search continues. */
+export interface FoundViolation {
+  readonly property: string;
+  readonly replay: string;
+}
+
+/** Sent when a search starts and when it finds a violation: what is known even if the search never replies. */
+export interface SearchNote {
+  /** `file:` and the hash of the sources, for a user's file. */
+  readonly replayId: string;
+  readonly scenario: string;
+  readonly title: string;
+  readonly model: SystemModel;
+  readonly parameters: Parameters;
+  readonly properties: readonly Pick<Verdict, "property" | "kind" | "text">[];
+  readonly found?: readonly FoundViolation[];
+}
+
+/** The replies of a search worker. */
+export type SearchAnswer<Report = unknown> =
+  | { readonly kind: "report"; readonly report: Report }
+  | { readonly kind: "failure"; readonly failure: Failure };

@@ -1,0 +1,57 @@
+import { activity } from "../../model/index.ts";
+import { isReferenceId, type ReferenceModel, referenceOf } from "../../search/reference-models.ts";
+import { CliError, failureOf } from "../cli-error.ts";
+import { exitFault, exitUsage } from "../exit-code.ts";
+import { searchCell } from "../tasks/cell-search.ts";
+import { searchPacked, searchStates } from "../tasks/explore-search.ts";
+import { type Loaded, loadScenario } from "../tasks/load-scenario.ts";
+import { searchMutant } from "../tasks/mutant-search.ts";
+import { searchReplay } from "../tasks/replay-search.ts";
+import { searchAhead, searchRuns } from "../tasks/run-search.ts";
+import { describeScenario } from "../tasks/scenario-description.ts";
+import { type ExploreTask, pulseActivity, type SearchAnswer, type SearchTask } from "./search-task.ts";
+import { serveTasks, type TaskSite } from "./worker-task.ts";
+
+/** Errors outside a handler (setup, workload, a property) are the author's if the scenario is in a user's file. */
+const inTheFile = (loaded: Loaded, thrown: unknown): unknown => {
+  const failure = failureOf(thrown);
+  if (loaded.file === undefined) return thrown;
+  // Internally a file is identified by its hash. Messages show its path.
+  if (failure.exitCode !== exitFault)
+    return new CliError(failure.exitCode, failure.message.replaceAll(loaded.replayId, loaded.file));
+  return new CliError(exitUsage, `the scenario in ${loaded.file} does not run: ${failure.message}`);
+};
+
+const referenceIn = ({ scenario, set }: ExploreTask): ReferenceModel | undefined =>
+  scenario.kind === "id" && isReferenceId(scenario.id) ? referenceOf(scenario.id, set) : undefined;
+
+const search = async (task: SearchTask, { pulse, note }: TaskSite): Promise<unknown> => {
+  activity.word = pulse.subarray(pulseActivity);
+  if (task.kind === "mutant") return searchMutant(task, pulse);
+  const reference = task.kind === "explore" ? referenceIn(task) : undefined;
+  if (task.kind === "explore" && reference?.kind === "packed") return searchPacked(reference, task, pulse);
+  const loaded =
+    reference?.kind === "scenario"
+      ? { scenario: reference.scenario, replayId: reference.scenario.id }
+      : await loadScenario(task.scenario);
+  try {
+    // Published counts include every state, so there is no reduction.
+    if (task.kind === "explore")
+      return searchStates(loaded, reference === undefined ? task : { ...task, reduction: false }, pulse, note);
+    if (task.kind === "run") return searchRuns(loaded, task, pulse, note);
+    if (task.kind === "ahead") return searchAhead(loaded, task);
+    if (task.kind === "replay") return searchReplay(loaded, task, pulse, note);
+    if (task.kind === "describe") return describeScenario(loaded, task.set);
+    return searchCell(loaded, task, pulse, note);
+  } catch (thrown) {
+    throw inTheFile(loaded, thrown);
+  }
+};
+
+serveTasks(async (input, site): Promise<SearchAnswer> => {
+  try {
+    return { kind: "report", report: await search(input as SearchTask, site) };
+  } catch (thrown) {
+    return { kind: "failure", failure: failureOf(thrown) };
+  }
+});

@@ -1,0 +1,169 @@
+import type { Verdict } from "../check/index.ts";
+import { type Fairness, followSchedule, keepUndecided, type UndecidedRun } from "../explore/index.ts";
+import { hashPlain, type Trace, toHex } from "../model/index.ts";
+import { grouped } from "../model/text/numbers.ts";
+import { type Prepared, replayString } from "../simulate/index.ts";
+import { withViolation } from "../trace/index.ts";
+import { drawViolation } from "./draw-violation.ts";
+import type { Drawing, DrawnViolation } from "./reports.ts";
+
+/** Rows of a diagram: the first few steps, and all that repeat. */
+const rowsMax = 72;
+const rowsLast = 60;
+/** Runs with other coins, where the protocol tosses any. */
+const seeds = 10;
+
+/** What an adversary did to a scenario beside its random schedules. */
+export interface AdversaryReport {
+  /** Whether it keeps the processes undecided forever. */
+  readonly wins: boolean;
+  readonly text: string;
+  readonly diagram: string;
+  readonly replay: string;
+  /** Of all events, as a replay prints it. */
+  readonly hash: string;
+}
+
+/** The same with the run itself. */
+export interface AdversaryFinding {
+  readonly report: AdversaryReport;
+  readonly trace: Trace;
+}
+
+const listed = (parts: readonly string[]): string =>
+  parts.length < 2 ? parts.join("") : `${parts.slice(0, -1).join(", ")} and ${parts.at(-1)}`;
+
+/** `ballot, promised and refused are 3 higher, attempts and round are 1 higher` */
+const raisedText = ({ raised }: Fairness): string => {
+  const amounts = [...new Set(raised.map(({ by }) => by))];
+  return amounts
+    .map((by) => {
+      const names = raised.filter((each) => each.by === by).map(({ name }) => name);
+      return `${listed(names)} ${names.length === 1 ? "is" : "are"} ${grouped(by)} higher`;
+    })
+    .join(", ");
+};
+
+const stepsText = ({ steps }: Fairness, names: readonly string[]): string =>
+  listed(steps.flatMap((count, node) => (count === 0 ? [] : [`${names[node]} takes ${count}`])));
+
+/** Why a run without a decision counts as one. */
+const foreverText = (
+  fairness: Fairness,
+  { steps, loopFrom, crashed }: UndecidedRun,
+  names: readonly string[],
+): string => {
+  const faults = crashed.length === 0 ? "no process crashes" : `only ${listed(crashed)} crashes`;
+  const length = steps.length - loopFrom!;
+  if (length === 0) return `No process ever decides: ${faults}, every message has arrived, and nothing more happens.`;
+  const raised = fairness.raised.length === 0 ? "" : `${raisedText(fairness)}, and `;
+  return (
+    `An adversary orders the events so that no process ever decides: the last ${length} steps repeat forever. After each repetition ${raised}all else is the same ` +
+    `(compared ${fairness.repetitions} times). The run is fair: ${faults}. Of the ${length} steps, ${stepsText(fairness, names)}. ` +
+    `Every message arrives, and nothing is pending for more than ${fairness.waitMax} steps.`
+  );
+};
+
+const decidedText = ({ steps, decisions, crashed }: UndecidedRun, names: readonly string[]): string => {
+  const deciders = names.filter((_, node) => decisions[node] !== null);
+  const value = decisions.find((each) => each !== null) ?? "nothing";
+  const crash = crashed.length === 0 ? "" : ` ${listed(crashed)} crashes.`;
+  return `${listed(deciders)} decide ${value} within ${steps.length} steps.${crash}`;
+};
+
+const namesOf = ({ setup }: Prepared): readonly string[] => setup.processes.map(({ name }) => name);
+
+const findingOf = (
+  prepared: Prepared,
+  found: UndecidedRun,
+  text: string,
+  { drawing, code }: { readonly drawing: Drawing; readonly code: string },
+): AdversaryFinding => {
+  const { fairness, run, steps, loopFrom } = found;
+  const { scenario, model, parameters, setup } = prepared;
+  const wins = fairness !== null;
+  const { violates: property } = setup.adversary!;
+  const replay = replayString({
+    scenario: scenario.id,
+    code,
+    model,
+    parameters,
+    source: { kind: "seed", seed: 0, edits: [] },
+    ...(wins ? { property } : {}),
+    schedule: { steps, loopFrom },
+  });
+  const diagram = drawViolation(run.trace, run.slice, [], drawing, rowsMax, { loop: run.loop }, rowsLast);
+  const violation = { property, kind: "liveness", clause: text, events: run.faulty, loop: run.loop } as const;
+  return {
+    report: { wins, text, diagram, replay, hash: toHex(hashPlain(0, run.trace.events)) },
+    trace: wins ? withViolation(run.trace, violation) : run.trace,
+  };
+};
+
+/** How the adversary fared with other coins; empty where the protocol tosses none. */
+const otherCoins = (prepared: Prepared, beat: () => void): string => {
+  const lengths: number[] = [];
+  for (let seed = 2; seed <= seeds + 1; seed++) {
+    const { fairness, steps } = keepUndecided(prepared, { seed, beat });
+    if (fairness !== null) return ` With other coins (seed ${seed}) no process decides.`;
+    lengths.push(steps.length);
+  }
+  return ` With other coins, in ${seeds} more runs, they decide within ${Math.min(...lengths)} to ${Math.max(...lengths)} steps.`;
+};
+
+/** Lets an adversary order the events of a scenario, and says what came of it. */
+export const searchAdversary = (
+  prepared: Prepared,
+  options: { readonly drawing: Drawing; readonly code: string; readonly beat: () => void },
+): AdversaryFinding => {
+  const { code, beat } = options;
+  const found = keepUndecided(prepared, { code, beat });
+  const names = namesOf(prepared);
+  if (found.fairness !== null) return findingOf(prepared, found, foreverText(found.fairness, found, names), options);
+  const { boundedAfter = Number.POSITIVE_INFINITY } = prepared.setup.adversary!;
+  const { bivalentFor, draws } = found;
+  const why = draws
+    ? "then the coins decide"
+    : bivalentFor >= boundedAfter
+      ? "then delays are bounded: every message arrives before a timeout"
+      : "then it finds no schedule that does";
+  const start = `The adversary loses. It keeps two decisions possible for ${bivalentFor} steps; ${why}.`;
+  const coins = draws ? otherCoins(prepared, beat) : "";
+  return findingOf(prepared, found, `${start} ${decidedText(found, names)}${coins}`, options);
+};
+
+/** Shows a schedule of an adversary again. */
+export const replayAdversary = (
+  prepared: Prepared,
+  schedule: { readonly steps: readonly number[]; readonly loopFrom: number | null },
+  options: { readonly drawing: Drawing; readonly code: string },
+): AdversaryFinding => {
+  const found = followSchedule(prepared, schedule, options.code);
+  const names = namesOf(prepared);
+  const text = found.fairness === null ? decidedText(found, names) : foreverText(found.fairness, found, names);
+  return findingOf(prepared, found, text, options);
+};
+
+/** The verdict on the property that the adversary attacks, with its schedule. */
+export const withAdversary = (
+  verdicts: readonly Verdict[],
+  adversary: AdversaryReport | undefined,
+  violates: string,
+): readonly Verdict[] =>
+  verdicts.map((verdict) => {
+    if (adversary?.wins !== true || verdict.property !== violates || verdict.verdict === "violated") return verdict;
+    const { text, replay } = adversary;
+    const { notTried: _notTried, adversaryIn: _adversaryIn, ...judged } = verdict;
+    const { runs = 0 } = verdict.strength;
+    const strength = { by: "counterexample", schedule: "adversary", runs } as const;
+    return { ...judged, verdict: "violated", strength, clause: text, replay };
+  });
+
+/** The schedule as a violation to draw. */
+export const violationBy = ({ text, diagram, replay, hash }: AdversaryReport, violates: string): DrawnViolation => ({
+  property: violates,
+  clause: text,
+  diagram,
+  replay,
+  hash,
+});

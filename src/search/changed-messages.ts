@@ -1,0 +1,36 @@
+import type { Verdict } from "../check/index.ts";
+import { type Counterexample, isChangeAfterSending, type Prepared, runCampaign } from "../simulate/index.ts";
+import { drawViolation, rowsShownOfMany } from "./draw-violation.ts";
+import type { Drawing, DrawnViolation } from "./reports.ts";
+
+/** Runs of this search: a module with this fault shows it in most runs. */
+const runsMax = 20;
+const eventsMax = 3_000;
+const shrinkRunsMax = 200;
+
+interface ChangedMessage {
+  readonly verdict: Verdict;
+  readonly violation: DrawnViolation;
+}
+
+/**
+ * Searches for a run in which a module changes a value after it sent, wrote or indicated it. An exhaustive search can't
+ * see that: it stores messages and local states separately, so the change is lost.
+ */
+export const findChangedMessage = (prepared: Prepared, code: string, drawing: Drawing): ChangedMessage | undefined => {
+  const { counterexamples, verdicts } = runCampaign(prepared, {
+    runs: runsMax,
+    eventsMax,
+    shrinkRunsMax,
+    code,
+    cover: "outside",
+    first: "protocol",
+  });
+  const verdict = verdicts.find(({ property }) => property === "protocol");
+  const found: Counterexample | undefined = counterexamples.get("protocol");
+  if (verdict === undefined || found === undefined || !isChangeAfterSending(found.violation.clause)) return undefined;
+  const { result, violation, slice } = found;
+  const { clause, events } = violation;
+  const diagram = drawViolation(result.trace!, slice, events, drawing, rowsShownOfMany);
+  return { verdict, violation: { property: "protocol", clause, diagram, replay: verdict.replay } };
+};

@@ -1,0 +1,29 @@
+import { type Draw, type Prepared, type RunSource, runOnce } from "../simulate/index.ts";
+
+/** The options that one run drew, by name. */
+export type DrawnOptions = readonly (readonly [string, unknown])[];
+
+const noting = (draw: Draw, seen: [string, unknown][]): Draw => {
+  const note = <T>(name: string, value: T): T => {
+    seen.push([name, value]);
+    return value;
+  };
+  return {
+    below: (name, alternatives) => note(name, draw.below(name, alternatives)),
+    between: (name, from, to) => note(name, draw.between(name, from, to)),
+    chance: (name, probability) => note(name, draw.chance(name, probability)),
+    pick: (name, from) => note(name, draw.pick(name, from)),
+    pause: (name, alternatives) => note(name, draw.pause(name, alternatives)),
+  };
+};
+
+/** The options that a run drew, if its scenario draws some per run: repeats the draws without running the protocol. */
+export const drawnOptions = (prepared: Prepared, source: RunSource): DrawnOptions | undefined => {
+  const { setup } = prepared;
+  const { swarm } = setup;
+  if (swarm === undefined || source.kind === "path") return undefined;
+  const seen: [string, unknown][] = [];
+  const watched = { ...prepared, setup: { ...setup, swarm: (draw: Draw) => swarm(noting(draw, seen)) } };
+  runOnce(watched, source, { eventsMax: 0 });
+  return seen;
+};

@@ -1,0 +1,160 @@
+import type { Outcome, Parameters, Strength, Verdict } from "../check/index.ts";
+import type { Cut, Growth, ReachResult } from "../explore/index.ts";
+import type { SystemModel } from "../model/index.ts";
+import type { AdversaryReport } from "./adversary-search.ts";
+import type { DrawnOptions } from "./drawn-options.ts";
+import type { BugReport } from "./find-bug.ts";
+import type { Story } from "./story.ts";
+
+/** How to draw a counterexample. */
+export interface Drawing {
+  readonly width: number;
+  readonly colour: boolean;
+  readonly ascii: boolean;
+}
+
+/** A violation with its diagram. */
+export interface DrawnViolation {
+  readonly property: string;
+  /** The name of the property, where it has one. */
+  readonly name?: string | undefined;
+  readonly clause: string;
+  readonly diagram: string;
+  readonly replay?: string | undefined;
+  /** Of the events of this run alone, where the report is on more: the replay prints the same. */
+  readonly hash?: string | undefined;
+  /** The options that the run drew, if the scenario draws some per run. */
+  readonly drawn?: DrawnOptions | undefined;
+}
+
+/** The result of a run, a campaign or a replay. */
+export interface RunReport {
+  readonly scenario: string;
+  readonly title: string;
+  readonly model: SystemModel;
+  readonly parameters: Parameters;
+  readonly seed: number;
+  readonly runs: number;
+  /** Every choice was tried instead of random seeds. */
+  readonly exhaustive: boolean;
+  /** Eight hexadecimal digits. */
+  readonly hash: string;
+  readonly verdicts: readonly Verdict[];
+  readonly violations: readonly DrawnViolation[];
+  /** How often each fault was injected. */
+  readonly struck: readonly (readonly [string, number])[];
+  readonly seconds: number;
+  /** The trace file, if requested. */
+  readonly trace?: string | undefined;
+  /** The first violation as a saved run, if requested. */
+  readonly savedRun?: string | undefined;
+  /** The known bug that was injected. */
+  readonly bug?: BugReport | undefined;
+  /** The telling run, if requested. */
+  readonly story?: Story | undefined;
+  /** The diagram of a short run, if all properties hold and the scenario has no telling run. */
+  readonly example?: string | undefined;
+  /** What an adversary did that orders the events, where the scenario has one. */
+  readonly adversary?: AdversaryReport | undefined;
+}
+
+/** The result of an exhaustive search. */
+export interface ExploreReport {
+  readonly scenario: string;
+  readonly title: string;
+  readonly model: SystemModel | null;
+  readonly parameters: Parameters;
+  /** The known bug that was injected. */
+  readonly bug?: BugReport;
+  /**
+   * Distinct states, and the steps that led to them. With symmetry reduction: of all states that the visited ones
+   * represent.
+   */
+  readonly distinct: number;
+  readonly generated: number;
+  /** The visited states, one per orbit of interchangeable processes; absent if every state was visited. */
+  readonly orbits?: { readonly distinct: number; readonly generated: number } | undefined;
+  readonly depth: number;
+  readonly complete: boolean;
+  readonly cut: Cut | null;
+  /** States that were not expanded. */
+  readonly open: number;
+  /** The deepest level of an incomplete search: its states, and how many were expanded. */
+  readonly lastLevel?: { readonly states: number; readonly taken: number };
+  readonly growing: readonly Growth[];
+  readonly bounds: readonly string[];
+  /** Why symmetry reduction was not possible. */
+  readonly asymmetry?: string | undefined;
+  /** What partial-order reduction left out, in words. */
+  readonly reduction?: string | undefined;
+  readonly verdicts: readonly Verdict[];
+  readonly violations: readonly DrawnViolation[];
+  /** The result of a search for goals. */
+  readonly reach?: Pick<ReachResult, "outcome" | "stages" | "prunes" | "start" | "frontier"> | undefined;
+  /** How often the protocol's own code ran; absent for a plain set of actions. */
+  readonly calls?: number | undefined;
+  /** Memory of the tables. */
+  readonly bytes: number;
+  readonly seconds: number;
+  /** The trace file, if requested and if a property is violated. */
+  readonly trace?: string | undefined;
+}
+
+/** The verdict of one cell: the worst over its properties. */
+export interface CellReport {
+  readonly scenario: string;
+  readonly model: SystemModel;
+  readonly verdict: Outcome;
+  readonly strength: Strength;
+  /** The property that decides, unless all hold. */
+  readonly property?: string | undefined;
+  readonly clause?: string | undefined;
+  readonly replay?: string | undefined;
+  /** A handler loops forever. */
+  readonly loops?: true;
+  /** An adversary's schedule can violate what holds under random ones: the id of the scenario that shows one. */
+  readonly adversaryIn?: string | undefined;
+  /** Why the cell could not be searched. */
+  readonly error?: string | undefined;
+}
+
+/** The result of the search for one known bug. */
+export interface MutantReport {
+  readonly id: string;
+  readonly found: boolean;
+  /** The violated property; null if there is none. */
+  readonly property: string | null;
+  /** Which search found it first: random seeds or the exhaustive one. */
+  readonly search: "seeds" | "states";
+  /** Runs until the bug was found, or in total. */
+  readonly cost: number;
+  /** Events of the minimal counterexample; null if there is none. */
+  readonly length: number | null;
+  readonly equivalent: boolean;
+  /** False if the time was used up before all seeds were tried. */
+  readonly complete: boolean;
+  /** The result of the exhaustive search; null if it was not requested. */
+  readonly byStates: StatesReport | null;
+  /** The violation, if a diagram was requested. */
+  readonly violation?: DrawnViolation | undefined;
+}
+
+/** The result of the exhaustive search for one known bug. */
+export interface StatesReport {
+  readonly found: boolean;
+  readonly property: string | null;
+  /** Distinct states until the bug was found, or in total. */
+  readonly states: number;
+  /** Events of the run; null if there is none. */
+  readonly length: number | null;
+  /** False if the time was used up. */
+  readonly complete: boolean;
+  /**
+   * Why the search is inconclusive although it had enough time: it is bounded, or the protocol needs something that
+   * such a search does not have. Otherwise null.
+   */
+  readonly why: string | null;
+  readonly seconds: number;
+  /** The violation, if a diagram was requested. */
+  readonly violation?: DrawnViolation | undefined;
+}

@@ -1,0 +1,20 @@
+import type { Verdict } from "../../check/index.ts";
+import { propertyNames } from "../../lab/catalog/property-names.ts";
+import { escapeControls } from "./terminal-text.ts";
+
+/** An id that is made of words, such as `ElectionSafety` or `gap-free`, and not of a few letters and a number. */
+const isInWords = (id: string): boolean => /^(?![A-Z]+\d).*[a-z]{2}/.test(id);
+
+/** The first clause of a sentence, without its full stop. */
+const firstClause = (text: string): string => /^.*?(?=[,;:.]( |$)|$)/.exec(text)![0];
+
+/** The name of a property with its id: `Termination (C1)`. An id in words needs no name, and a name no such id. */
+export const propertyTitle = ({
+  property,
+  name,
+  text,
+}: Pick<Verdict, "property" | "text"> & { readonly name?: string | undefined }): string => {
+  const words = name ?? propertyNames[property] ?? (isInWords(property) ? property : firstClause(text));
+  if (words === "") return escapeControls(property);
+  return escapeControls(isInWords(property) ? words : `${words} (${property})`);
+};

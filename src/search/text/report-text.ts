@@ -1,0 +1,160 @@
+import { describe } from "../../model/index.ts";
+import { counted, grouped } from "../../model/text/numbers.ts";
+import { sentenceOf } from "../../trace/index.ts";
+import type { DrawnViolation, RunReport } from "../reports.ts";
+import { bugText } from "./bug-text.ts";
+import { propertyTitle } from "./property-title.ts";
+import { headOf } from "./report-head.ts";
+import { storyText } from "./story-text.ts";
+import { type Paint, type Terminal, wrapText } from "./terminal-text.ts";
+import { verdictLines } from "./verdict-text.ts";
+
+/** What the simulator counts beside the faults that it injects: lost messages, and what traitors do. */
+const effectsOfFaults: ReadonlySet<string> = new Set([
+  "node is down",
+  "partition cut",
+  "cut off",
+  "lost with its sender",
+]);
+
+const faultsOf = ({ struck }: RunReport): string =>
+  struck
+    .filter(
+      ([fault, count]) =>
+        count > 0 && !effectsOfFaults.has(fault) && !fault.startsWith("traitor ") && !fault.startsWith("message for "),
+    )
+    .sort(([, a], [, b]) => b - a)
+    .map(([fault, count]) => `${fault} ${grouped(count)}×`)
+    .join(" · ");
+
+/** Runs, time, hash; the injected faults. */
+export const effortOf = (report: RunReport, { paint, width, ascii }: Terminal): string => {
+  const { runs, seed, seconds, hash, exhaustive } = report;
+  const which = exhaustive ? "by enumeration" : runs === 1 ? `with seed ${seed}` : `with seeds from ${seed}`;
+  const effort = `${counted(runs, exhaustive ? "run" : "random run")} ${which} in ${seconds.toFixed(1)} s, hash ${hash}`;
+  const faults = faultsOf(report);
+  const injected =
+    faults === "" ? "" : `Injected faults: ${ascii ? faults.replaceAll("·", ",").replaceAll("×", "x") : faults}`;
+  return paint(wrapText(effort, width) + (injected === "" ? "" : `\n${wrapText(injected, width)}`), "dim");
+};
+
+/** What follows the replay string in a command, quoted for the user's shell: the file, if the scenario is in one. */
+type QuotedWords = readonly string[];
+
+const replayText = (replay: string, paint: Paint, file: QuotedWords, hash?: string): string => {
+  const again = paint(hash === undefined ? "Replay it:" : `Replay it, hash ${hash}:`, "dim");
+  const words = [replay, ...file];
+  const command = `${again}\nnpx quorate replay ${words.join(" ")}`;
+  // The studio loads one version of a file, so it cannot show an upgrade.
+  if (words.includes("--upgrade-from")) return command;
+  return `${command}\n${paint("See it in the browser, and change it there:", "dim")}\nnpx quorate studio ${words.join(" ")}`;
+};
+
+/** What an adversary did that did not keep the processes undecided. */
+const adversaryText = (
+  { text, diagram, replay, hash }: NonNullable<RunReport["adversary"]>,
+  { paint, width }: Terminal,
+  file: QuotedWords,
+): string => {
+  const head = `${paint("An adversary orders the events.", "bold")}\n${wrapText(text, width)}`;
+  return [head, diagram.trimEnd(), replayText(replay, paint, file, hash)].join("\n\n");
+};
+
+/** The sentence, the diagram, and the string that replays the run. */
+export const violationText = (
+  { property, name, clause, diagram, replay, hash, drawn }: DrawnViolation,
+  { paint, width }: Terminal,
+  file: QuotedWords = [],
+): string => {
+  const parts =
+    property === ""
+      ? []
+      : [
+          `${paint(`${propertyTitle({ property, name, text: "" })} is violated.`, "bold", "red")}\n${wrapText(sentenceOf(clause), width)}`,
+        ];
+  if (drawn !== undefined) {
+    const options = drawn.map(([name, value]) => `${name} ${describe(value)}`).join(" · ");
+    parts.push(wrapText(`This run drew: ${options}`, width));
+  }
+  if (diagram !== "") parts.push(diagram.trimEnd());
+  if (replay !== undefined) parts.push(replayText(replay, paint, file, hash));
+  return parts.join("\n\n");
+};
+
+const violationsShownMax = 3;
+
+/** A search for a known bug ends once the bug is found, which says little about the other properties. */
+const verdictsShown = ({ bug, verdicts }: RunReport): RunReport["verdicts"] => {
+  const broken = bug === undefined ? [] : verdicts.filter(({ verdict }) => verdict === "violated");
+  return broken.length > 0 ? broken : verdicts;
+};
+
+/** The report as text. */
+export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWords = []): string => {
+  const { violations } = report;
+  const shown: Paint = terminal.paint;
+  // A known bug or a wrong upgrade needs one diagram: its other violations have the same cause.
+  const shownMax = report.bug !== undefined || violations[0]?.property.startsWith("UPG") ? 1 : violationsShownMax;
+  const parts = [
+    `${headOf(report, terminal)}\n${effortOf(report, terminal)}`,
+    ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
+    verdictLines(verdictsShown(report), terminal),
+    ...violations.slice(0, shownMax).map((violation) => violationText(violation, terminal, file)),
+  ];
+  const more = violations.slice(shownMax);
+  if (more.length > 0) {
+    const ids = more.map(({ property }) => property).join(", ");
+    parts.push(shown(`Also violated: ${ids}. --json prints the strings that replay them.`, "dim"));
+  }
+  if (report.adversary !== undefined) parts.push(adversaryText(report.adversary, terminal, file));
+  if (report.story !== undefined) parts.push(storyText(report.story, terminal));
+  if (report.example !== undefined) parts.push(`${shown("A short run:", "bold")}\n\n${report.example.trimEnd()}`);
+  return `${parts.join("\n\n")}\n`;
+};
+
+/** The hash of the violating run, where it has its own, and the options that the scenario drew in it, by name. */
+const violatingRunOf = (
+  violation: DrawnViolation | undefined,
+): { readonly hash?: string; readonly drawn?: { readonly [name: string]: unknown } } => ({
+  ...(violation?.hash === undefined ? {} : { hash: violation.hash }),
+  ...(violation?.drawn === undefined ? {} : { drawn: Object.fromEntries(violation.drawn) }),
+});
+
+/** The report as JSON. */
+export const reportJson = ({
+  scenario,
+  model,
+  parameters,
+  seed,
+  runs,
+  hash,
+  verdicts,
+  violations,
+  bug,
+  story,
+  adversary,
+}: RunReport): object => ({
+  scenario,
+  model,
+  parameters,
+  seed,
+  runs,
+  hash,
+  ...(bug === undefined ? {} : { bug }),
+  ...(story === undefined ? {} : { story }),
+  ...(adversary === undefined
+    ? {}
+    : { adversary: { text: adversary.text, replay: adversary.replay, hash: adversary.hash } }),
+  verdicts: verdicts.map(({ property, kind, verdict, strength, exercised, clause, notTried, adversaryIn, replay }) => ({
+    property,
+    kind,
+    verdict,
+    strength,
+    exercised,
+    ...(clause === undefined ? {} : { clause }),
+    ...(notTried === undefined ? {} : { notTried }),
+    ...(adversaryIn === undefined ? {} : { adversaryIn }),
+    ...(replay === undefined ? {} : { replay }),
+    ...violatingRunOf(violations.find((violation) => violation.property === property)),
+  })),
+});

@@ -1,0 +1,17 @@
+import type { Story } from "../story.ts";
+import { type Terminal, wrapText } from "./terminal-text.ts";
+
+/** Room for the numbers of two rows: `12–15  `. */
+const indent = 9;
+
+/** The captions of a telling run, each with the rows of the diagram that it is about, and the diagram. */
+export const storyText = ({ title, scenes, diagram }: Story, { paint, width, ascii }: Terminal): string => {
+  const lines = scenes.map(({ caption, rows }) => {
+    const dash = ascii ? "-" : "–";
+    const numbers =
+      rows === null ? "" : rows.first === rows.last ? `${rows.first}` : `${rows.first}${dash}${rows.last}`;
+    const text = wrapText(caption, width, " ".repeat(indent));
+    return `  ${paint(numbers.padEnd(indent - 2), "cyan")}${text.slice(indent)}`;
+  });
+  return `${paint(title, "bold")}\n${lines.join("\n")}\n\n${diagram.trimEnd()}`;
+};

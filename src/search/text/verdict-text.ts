@@ -1,0 +1,78 @@
+import type { Outcome, Strength, Verdict } from "../../check/index.ts";
+import { counted } from "../../model/text/numbers.ts";
+import { propertyTitle } from "./property-title.ts";
+import { type Style, type Terminal, wrapText } from "./terminal-text.ts";
+
+const marks: { readonly [K in Outcome]: string } = { holds: "✔", violated: "✘", unknown: "?" };
+const asciiMarks: { readonly [K in Outcome]: string } = { holds: "+", violated: "!", unknown: "?" };
+const styles: { readonly [K in Outcome]: Style } = { holds: "green", violated: "red", unknown: "yellow" };
+
+/** A verdict as a mark and a colour. */
+export const markOf = (outcome: Outcome, { ascii, paint }: Terminal): string =>
+  paint((ascii ? asciiMarks : marks)[outcome], styles[outcome], "bold");
+
+const sizeOf = ({ runs = 0, states }: Strength, adjective = ""): string =>
+  states === undefined ? counted(runs, `${adjective}run`) : counted(states, "state");
+
+const effortText = ({ verdict, strength, exercised }: Verdict): string => {
+  const { by, events, within } = strength;
+  if (verdict === "violated" && strength.schedule === "adversary")
+    return `violated by an adversary's schedule, in none of ${sizeOf(strength, "random ")}`;
+  if (verdict === "violated")
+    return events === undefined ? "violated" : `violated, minimal counterexample with ${counted(events, "event")}`;
+  const size = sizeOf(strength, by === "seeds" ? "random " : "");
+  if (verdict === "unknown") return exercised === 0 ? `undecided, no case in ${size}` : `undecided after ${size}`;
+  if (by !== "exhaustive") return `no violation in ${size}`;
+  return `holds in all ${size}${within === undefined ? "" : ` with ${within}`}`;
+};
+
+/** What was checked, in words: `no violation in 1,000 random runs, 2,934 cases checked`. */
+const checkedText = (verdict: Verdict): string => {
+  const { verdict: outcome, exercised } = verdict;
+  const cases = exercised > 0 && outcome !== "violated" ? `, ${counted(exercised, "case")} checked` : "";
+  return effortText(verdict) + cases;
+};
+
+const indent = 4;
+
+/**
+ * The verdict on one property: its name, what was checked, and why that decides nothing where it does not. What several
+ * properties were not tried with follows once, after all of them.
+ */
+const verdictText = (verdict: Verdict, terminal: Terminal, common: ReadonlySet<string>): string => {
+  const { paint, width } = terminal;
+  const { verdict: outcome, exercised, strength, clause, notTried, adversaryIn } = verdict;
+  const title = propertyTitle(verdict);
+  const line = wrapText(`${title}: ${checkedText(verdict)}`, width - indent).replaceAll(
+    "\n",
+    `\n${" ".repeat(indent)}`,
+  );
+  const head = line.startsWith(title) ? paint(title, "bold") + line.slice(title.length) : line;
+  const isExplained = outcome === "unknown" && (exercised > 0 || strength.by === "budget") && clause !== undefined;
+  const notes = [
+    ...(isExplained ? [clause] : []),
+    ...(notTried === undefined || common.has(notTried) ? [] : [`Not tried: ${notTried}`]),
+    ...(adversaryIn === undefined
+      ? []
+      : [`A schedule that prevents consensus forever: npx quorate run ${adversaryIn}`]),
+  ];
+  const details = notes.map((note) => paint(wrapText(note, width, " ".repeat(indent + 2)), "dim"));
+  return [`  ${markOf(outcome, terminal)} ${head}`, ...details].join("\n");
+};
+
+/** What several properties were not tried with. */
+const commonlyUntried = (verdicts: readonly Verdict[]): ReadonlySet<string> => {
+  const all = verdicts.flatMap(({ notTried = [] }) => notTried);
+  return new Set(all.filter((text, at) => all.indexOf(text) !== at));
+};
+
+/** A paragraph for each property. */
+export const verdictLines = (verdicts: readonly Verdict[], terminal: Terminal): string => {
+  const common = commonlyUntried(verdicts);
+  const notes = [...common].map((text) => {
+    const without = verdicts.filter(({ notTried }) => notTried === text).map(({ property }) => property);
+    const of = without.length === verdicts.length ? "" : ` (${without.join(", ")})`;
+    return terminal.paint(wrapText(`Not tried${of}: ${text}`, terminal.width, "    "), "dim");
+  });
+  return [...verdicts.map((verdict) => verdictText(verdict, terminal, common)), ...notes].join("\n");
+};
