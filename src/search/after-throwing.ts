@@ -1,8 +1,11 @@
 import type { Verdict } from "../check/index.ts";
 
+/** The id under which an exception in a handler is reported, like a violated property. */
+export const thrownId = "protocol";
+
 /** Weakens verdicts if a handler threw in some run. That run ended early, so no other property is known to hold. */
 export const afterThrowing = (verdicts: readonly Verdict[]): readonly Verdict[] =>
-  verdicts.some(({ property, verdict }) => property === "protocol" && verdict === "violated")
+  verdicts.some(({ property, verdict }) => property === thrownId && verdict === "violated")
     ? verdicts.map((verdict) =>
         verdict.verdict === "holds"
           ? { ...verdict, verdict: "unknown", clause: "undecided: runs ended early because a handler threw" }

@@ -8,9 +8,9 @@ import {
   violationBy,
   withAdversary,
 } from "./adversary-search.ts";
-import { afterThrowing } from "./after-throwing.ts";
 import { drawViolation, rowsShownOfMany } from "./draw-violation.ts";
 import { drawnOptions } from "./drawn-options.ts";
+import { type RandomSearchOptions, randomSearch } from "./random-search.ts";
 import type { Drawing, DrawnViolation, RunReport } from "./reports.ts";
 
 // `quorate/testing` imports this module, so it must not load the scenarios of the lab.
@@ -19,6 +19,12 @@ interface Task {
   readonly drawing: Drawing;
   readonly code: string;
   readonly exhaustive: boolean;
+}
+
+export interface ReportedSearch {
+  readonly result: CampaignResult;
+  readonly adversary: AdversaryFinding | undefined;
+  readonly report: Omit<RunReport, "scenario" | "title" | "seconds">;
 }
 
 /** A hash as eight hexadecimal digits. */
@@ -56,20 +62,20 @@ const drawn = (prepared: Prepared, result: CampaignResult, task: Task, bug: Know
   });
 
 /** Lets the adversary of a scenario order its events, where delays have no bound. */
-export const againstAdversary = (prepared: Prepared, task: Task, beat: () => void): AdversaryFinding | undefined => {
+const againstAdversary = (prepared: Prepared, task: Task, beat: () => void): AdversaryFinding | undefined => {
   const { setup, model } = prepared;
   if (setup.adversary === undefined || model.timing !== "asynchronous" || task.exhaustive) return undefined;
   return searchAdversary(prepared, { drawing: task.drawing, code: task.code, beat });
 };
 
 /** The verdicts of a campaign, with a diagram of each violation. */
-export const campaignReport = (
+const campaignReport = (
   prepared: Prepared,
   result: CampaignResult,
   task: Task,
   adversary: AdversaryReport | undefined,
-  bug?: KnownBug,
-): Omit<RunReport, "scenario" | "title" | "seconds"> => {
+  bug: KnownBug | undefined,
+): ReportedSearch["report"] => {
   const violates = prepared.setup.adversary?.violates ?? "";
   return {
     model: result.model,
@@ -78,7 +84,7 @@ export const campaignReport = (
     runs: result.runs,
     exhaustive: task.exhaustive,
     hash: hashText(result.hash),
-    verdicts: withAdversary(afterThrowing(result.verdicts), adversary, violates),
+    verdicts: withAdversary(result.verdicts, adversary, violates),
     violations: [
       ...drawn(prepared, result, task, bug),
       ...(adversary?.wins === true ? [violationBy(adversary, violates)] : []),
@@ -86,4 +92,19 @@ export const campaignReport = (
     ...(adversary?.wins === false ? { adversary } : {}),
     struck: [...result.struck],
   };
+};
+
+/**
+ * Searches random runs and the schedules of the scenario's adversary, and draws what they violate. `beat` is called
+ * after each step of the adversary.
+ */
+export const searchAndReport = (
+  prepared: Prepared,
+  options: RandomSearchOptions,
+  task: Task,
+  { bug, beat = () => undefined }: { readonly bug?: KnownBug | undefined; readonly beat?: () => void } = {},
+): ReportedSearch => {
+  const result = randomSearch(prepared, options);
+  const adversary = againstAdversary(prepared, task, beat);
+  return { result, adversary, report: campaignReport(prepared, result, task, adversary?.report, bug) };
 };

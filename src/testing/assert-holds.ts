@@ -12,11 +12,11 @@ import {
 import { type KnownOptions, warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../model/index.ts";
 import { codeVersion } from "../runners/code-version.ts";
-import { againstAdversary, campaignReport } from "../search/campaign-report.ts";
+import { searchAndReport } from "../search/campaign-report.ts";
 import { outcomeOf } from "../search/outcome.ts";
 import { reportText } from "../search/text/report-text.ts";
 import { painter } from "../search/text/terminal-text.ts";
-import { type AnyScenario, prepare, runCampaign, UsageError } from "../simulate/index.ts";
+import { type AnyScenario, prepare, UsageError } from "../simulate/index.ts";
 
 /** Options of `assertHolds`. None depends on time, so the result is the same on every machine. */
 export interface AssertHoldsOptions {
@@ -90,8 +90,7 @@ export const assertHolds = (scenario: AnyScenario, options: AssertHoldsOptions =
     throw new UsageError(`the scenario ${id} states no property: add one to the \`properties\` of its setup`);
   const startMs = performance.now();
   const task = { drawing, code: codeVersion(), exhaustive: false };
-  const result = runCampaign(prepared, { runs, seed, shrinkRunsMax, code: task.code });
-  const found = campaignReport(prepared, result, task, againstAdversary(prepared, task, () => undefined)?.report);
+  const found = searchAndReport(prepared, { runs, seed, shrinkRunsMax, code: task.code }, task).report;
   const outcome = outcomeOf(found);
   if (outcome === "holds") return found.verdicts;
   const failed = found.verdicts.filter(({ verdict }) => verdict === outcome).map(({ property }) => property);

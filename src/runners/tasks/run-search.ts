@@ -1,7 +1,8 @@
 import type { KnownBug } from "../../lab/catalog/bugs.ts";
-import { againstAdversary, campaignReport, ordered } from "../../search/campaign-report.ts";
+import { ordered, searchAndReport } from "../../search/campaign-report.ts";
 import { exampleRun } from "../../search/example-run.ts";
 import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
+import type { RandomSearchOptions } from "../../search/random-search.ts";
 import type { RunReport } from "../../search/reports.ts";
 import { tellStory } from "../../search/story.ts";
 import {
@@ -10,7 +11,6 @@ import {
   type CampaignResult,
   type Prepared,
   prepare,
-  runCampaign,
   runOnce,
   saveRun,
   UsageError,
@@ -22,7 +22,6 @@ import { asReplayable, type Loaded, lawsFor, statedProperties } from "./load-sce
 import { notingViolations } from "./note-violations.ts";
 import { receiveRuns, sendRuns } from "./runs-ahead.ts";
 import { SearchClock } from "./search-clock.ts";
-import { untilFound } from "./until-found.ts";
 
 /** The facts about a prepared scenario that are known before it runs. */
 export const noteOf = ({ scenario, replayId }: Loaded, { model, parameters, setup }: Prepared): SearchNote => ({
@@ -107,6 +106,24 @@ const campaignOf = (loaded: Loaded, task: RunTask, bug: KnownBug | undefined): C
   };
 };
 
+/** Runs after the first that shows a known bug. */
+const runsAfterFound = 20;
+/** The counterexample of a known bug is short after a few seconds. */
+const shrinkSecondsMax = 20;
+
+/** Ends the search for a known bug soon after finding it. */
+const untilFound = (clock: SearchClock, { violates }: KnownBug): RandomSearchOptions => {
+  let shrinksSince: number | undefined;
+  return {
+    ...clock.options(),
+    until: { isWanted: (property) => violates.includes(property), runsAfter: runsAfterFound },
+    shrinkExpired() {
+      shrinksSince ??= clock.seconds;
+      return clock.shrinkExpired() || clock.seconds > shrinksSince + shrinkSecondsMax;
+    },
+  };
+};
+
 /** Computes runs for `searchRuns` in another worker. */
 export const searchAhead = (loaded: Loaded, task: AheadTask): void => {
   const bug = bugOf(loaded, task.run);
@@ -125,13 +142,17 @@ export const searchRuns = (
   const known = noteOf(loaded, prepared);
   note(known);
   const clock = new SearchClock(pulse, task.seconds);
-  const options: CampaignOptions = {
+  const options: RandomSearchOptions = {
     ...(bug === undefined ? clock.options() : untilFound(clock, bug)),
     ...campaignOf(loaded, task, bug),
     ...(task.team === undefined ? {} : { computed: receiveRuns(task.team) }),
   };
-  const result = runCampaign(prepared, { ...options, ...notingViolations(options, prepared, known, note) });
-  const found = againstAdversary(prepared, task, () => clock.beat());
+  const noted = { ...options, ...notingViolations(options, prepared, known, note) };
+  const {
+    result,
+    report,
+    adversary: found,
+  } = searchAndReport(prepared, noted, task, { bug, beat: () => clock.beat() });
   const adversary = found?.report;
   const { tellsStory = false } = task;
   const tells = tellsStory !== false && result.verdicts.every(({ verdict }) => verdict === "holds");
@@ -141,7 +162,7 @@ export const searchRuns = (
   return {
     scenario: loaded.scenario.id,
     title: loaded.scenario.title,
-    ...campaignReport(prepared, result, task, adversary, bug),
+    ...report,
     seconds,
     trace: task.trace && adversary?.wins === true ? writeTrace(found!.trace) : traceText(prepared, result, task, bug),
     ...(bug === undefined ? {} : { bug: bugReportOf(bug) }),

@@ -1,6 +1,5 @@
 import { bugsOf, type ChangedRule, type KnownBug } from "../../lab/catalog/bugs.ts";
 import { describeStep, isClaimed, modelsAround } from "../../lab/catalog/claimed-models.ts";
-import { propertyNames } from "../../lab/catalog/property-names.ts";
 import { shownBy } from "../../lab/course/find-in-course.ts";
 import { type Concept, course } from "../../lab/course/index.ts";
 import { findScenario, scenarios } from "../../lab/index.ts";
@@ -60,8 +59,6 @@ export interface ScenarioCard {
   readonly hasAdversary: boolean;
   /** Titles of its telling runs. */
   readonly stories: readonly string[];
-  /** Names of properties by their ids. */
-  readonly propertyNames: { readonly [id: string]: string };
 }
 
 const known = (scenario: AnyScenario): Scenario => scenario as unknown as Scenario;
@@ -152,6 +149,5 @@ export const cardOf = (scenario: AnyScenario): ScenarioCard => {
     breaks: breaksOf(known(scenario)),
     stories,
     hasAdversary: prepare(scenario).setup.adversary !== undefined,
-    propertyNames,
   };
 };

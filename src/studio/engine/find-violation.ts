@@ -1,5 +1,6 @@
 import type { Verdict } from "../../check/index.ts";
-import { type Prepared, runCampaign, shrink } from "../../simulate/index.ts";
+import { randomSearch } from "../../search/random-search.ts";
+import { type Prepared, shrink } from "../../simulate/index.ts";
 import { type RunRequest, sourceOf, withSource } from "./run-request.ts";
 
 /** Runs after the first violation, for one that shrinks to a shorter run. */
@@ -22,19 +23,13 @@ export const findViolation = (
   shrinkExpired: () => boolean,
 ): Search => {
   const { violates, seed } = request;
-  let enough = runsMax;
-  let runs = 0;
-  const { counterexamples, verdicts } = runCampaign(prepared, {
+  const { counterexamples, verdicts, runs } = randomSearch(prepared, {
     seed,
     runs: runsMax,
     shrinkRunsMax,
     ...(violates === undefined ? {} : { first: violates }),
-    progress(count, _violated, broken) {
-      runs = count;
-      const isFound = violates === undefined ? broken.size > 0 : broken.has(violates);
-      if (isFound && enough === runsMax) enough = count + runsAfterFirst;
-    },
-    expired: () => runs >= enough || isOver(),
+    until: { isWanted: (property) => violates === undefined || property === violates, runsAfter: runsAfterFirst },
+    expired: isOver,
     shrinkExpired,
   });
   const all = [...counterexamples];

@@ -1,7 +1,7 @@
-import { propertyNames } from "../../lab/catalog/property-names.ts";
 import type { SystemModel } from "../../model/index.ts";
-import { type Prepared, replayString, runCampaign } from "../../simulate/index.ts";
-import { titleOfProperty } from "./property-title.ts";
+import { decideCell } from "../../search/cell.ts";
+import type { Prepared } from "../../simulate/index.ts";
+import { titleOf } from "./property-title.ts";
 
 /** What a quick search says about a scenario in one system model. */
 export interface ModelCell {
@@ -25,24 +25,9 @@ const shrinkRunsMax = 100;
 
 /** Searches a few random runs for a violation. */
 export const cellFor = (prepared: Prepared, code: string, isOver: () => boolean): ModelCell => {
-  const { scenario, model, parameters } = prepared;
-  let isFound = false;
-  const { counterexamples, runs, verdicts } = runCampaign(prepared, {
-    runs: runsMax,
-    shrinkRunsMax,
-    progress(_runs, violated) {
-      isFound = violated > 0;
-    },
-    expired: () => isFound || isOver(),
-    shrinkExpired: isOver,
-  });
-  const [found] = counterexamples;
-  if (found === undefined) {
-    const isDecided = runs > 0 && verdicts.every(({ verdict }) => verdict === "holds");
-    return { verdict: isDecided ? "holds" : "unknown", runs, violates: "", replay: "" };
-  }
-  const [property, { source }] = found;
-  const replay = replayString({ scenario: scenario.id, code, model, parameters, source, property });
-  const name = verdicts.find((one) => one.property === property)?.name ?? propertyNames[property];
-  return { verdict: "violated", runs, violates: titleOfProperty(property, name), replay };
+  const options = { runs: runsMax, shrinkRunsMax, code, expired: isOver };
+  const { outcome, runs, deciding } = decideCell(prepared, options, 0);
+  if (outcome === "violated")
+    return { verdict: outcome, runs, violates: titleOf(deciding!), replay: deciding!.replay! };
+  return { verdict: deciding === undefined ? "unknown" : outcome, runs, violates: "", replay: "" };
 };

@@ -1,11 +1,11 @@
 import type { EventId, Trace, TraceEvent } from "../../model/index.ts";
+import { thrownId } from "../../search/after-throwing.ts";
 import { type MessageFate, type Prepared, runOnce, sliceOf } from "../../simulate/index.ts";
 import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
 import { countedAs, viewOf } from "../../trace/index.ts";
 import { eventSentence } from "./event-details.ts";
 import type { MessageControl } from "./message-control.ts";
 import type { PerformedRun } from "./perform-run.ts";
-import { thrownId } from "./property-title.ts";
 import { type RunRequest, sourceOf, withEdit } from "./run-request.ts";
 
 /** A run without the violation that differs in one decision. */

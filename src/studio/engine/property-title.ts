@@ -1,6 +1,11 @@
-/** The id under which the simulator reports that a handler threw. */
-export const thrownId = "protocol";
+import type { Verdict } from "../../check/index.ts";
+import { thrownId } from "../../search/after-throwing.ts";
+import { propertyTitle } from "../../search/text/property-title.ts";
 
-/** The name of a property with its id: `Termination (C1)`. */
-export const titleOfProperty = (id: string, name: string = id): string =>
-  id === thrownId ? "No exceptions" : name === id ? id : `${name} (${id})`;
+/** The title of a property as the command prints it. An exception has its own words. */
+export const titleOf = ({
+  property,
+  name,
+  text = "",
+}: Pick<Verdict, "property"> & { readonly name?: string | undefined; readonly text?: string }): string =>
+  property === thrownId ? "No exceptions" : propertyTitle({ property, name, text });

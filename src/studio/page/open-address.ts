@@ -1,9 +1,9 @@
-import { thrownId } from "../engine/property-title.ts";
+import { thrownId } from "../../search/after-throwing.ts";
+import { titleOf } from "../engine/property-title.ts";
 import { plainRequest, type RunRequest } from "../engine/run-request.ts";
 import type { ScenarioFile } from "../engine/user-scenario.ts";
 import type { Address } from "./address.ts";
 import { replayOf } from "./link.ts";
-import { propertyTitle } from "./property-list.tsx";
 import type { RunStore } from "./run-store.ts";
 
 /** A file whose code waits for the user's consent. */
@@ -40,10 +40,7 @@ const show = async (store: RunStore, id: string, request?: RunRequest, notice = 
   const isRepaired =
     request?.violates !== undefined && store.summary.value !== null && store.violation.value === undefined;
   const property = request?.violates ?? "";
-  const title = propertyTitle(
-    store,
-    store.summary.value?.verdicts.find((one) => one.property === property) ?? { property },
-  );
+  const title = titleOf(store.summary.value?.verdicts.find((one) => one.property === property) ?? { property });
   store.notice.value = isRepaired
     ? `${notice} It no longer ${property === thrownId ? "throws" : `violates ${title}`}.`.trim()
     : notice;

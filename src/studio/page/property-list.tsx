@@ -1,13 +1,8 @@
 import type { JSX } from "preact";
 import type { Verdict } from "../../check/index.ts";
-import { titleOfProperty } from "../engine/property-title.ts";
+import { titleOf } from "../engine/property-title.ts";
 import type { RunVerdict } from "../engine/run-verdicts.ts";
 import { counted, marks, Panel, type StoreProps } from "./controls.tsx";
-import type { RunStore } from "./run-store.ts";
-
-/** The name of a property with its id: `Termination (C1)`. */
-export const propertyTitle = ({ card }: RunStore, { property, name }: Pick<RunVerdict, "property" | "name">): string =>
-  titleOfProperty(property, name ?? card.value?.propertyNames[property]);
 
 const strengthOfRun = ({ verdict, checks, sentence }: RunVerdict): string => {
   if (verdict === "holds") return `Holds in this run, ${counted(checks, "case")} checked.`;
@@ -39,7 +34,7 @@ export const PropertyList = ({ store }: StoreProps): JSX.Element => {
               </b>
               <details>
                 <summary>
-                  <b>{propertyTitle(store, one)}</b>
+                  <b>{titleOf(one)}</b>
                   <small>{"strength" in one ? strengthOfSearch(one) : strengthOfRun(one)}</small>
                 </summary>
                 {one.text} <small>({one.kind})</small>

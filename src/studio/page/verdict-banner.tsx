@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
-import { thrownId } from "../engine/property-title.ts";
+import { thrownId } from "../../search/after-throwing.ts";
+import { titleOf } from "../engine/property-title.ts";
 import { Button, counted, type StoreProps } from "./controls.tsx";
-import { propertyTitle } from "./property-list.tsx";
 import type { RunStore } from "./run-store.ts";
 
 const callsNamedMax = 3;
@@ -35,10 +35,7 @@ export const VerdictBanner = ({ store }: StoreProps): JSX.Element | null => {
     <div class="banner violation">
       <p role="status">
         <b class="violated">
-          ✘{" "}
-          {violation.property === thrownId
-            ? "The code threw an exception."
-            : `${propertyTitle(store, violation)} is violated.`}
+          ✘ {violation.property === thrownId ? "The code threw an exception." : `${titleOf(violation)} is violated.`}
         </b>{" "}
         {violation.sentence}
         {removedCalls.length > 0 && (

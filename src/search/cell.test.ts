@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Verdict } from "../../check/index.ts";
-import { deciding } from "./cell-search.ts";
+import type { Verdict } from "../check/index.ts";
+import { decidingVerdict } from "./cell.ts";
 
 const violated = (property: string, events: number): Verdict => ({
   property,
@@ -14,18 +14,18 @@ const violated = (property: string, events: number): Verdict => ({
 describe("the verdict that decides a cell", () => {
   it("is the shortest violation of a stated property", () => {
     const verdicts = [violated("A", 9), violated("B", 4), violated("C", 6)];
-    expect(deciding(verdicts, "violated")?.property).toBe("B");
+    expect(decidingVerdict(verdicts, "violated")?.property).toBe("B");
   });
 
   it("is a throwing handler only if no stated property is violated", () => {
-    expect(deciding([violated("protocol", 1), violated("A", 9)], "violated")?.property).toBe("A");
-    expect(deciding([violated("A", 9), violated("protocol", 1)], "violated")?.property).toBe("A");
-    expect(deciding([violated("protocol", 1)], "violated")?.property).toBe("protocol");
+    expect(decidingVerdict([violated("protocol", 1), violated("A", 9)], "violated")?.property).toBe("A");
+    expect(decidingVerdict([violated("A", 9), violated("protocol", 1)], "violated")?.property).toBe("A");
+    expect(decidingVerdict([violated("protocol", 1)], "violated")?.property).toBe("protocol");
   });
 
   it("has the outcome of the cell", () => {
     const open: Verdict = { ...violated("A", 0), verdict: "unknown", strength: { by: "seeds", runs: 5 } };
-    expect(deciding([open, { ...open, property: "B", verdict: "holds" }], "unknown")?.property).toBe("A");
-    expect(deciding([{ ...open, verdict: "holds" }], "violated")).toBeUndefined();
+    expect(decidingVerdict([open, { ...open, property: "B", verdict: "holds" }], "unknown")?.property).toBe("A");
+    expect(decidingVerdict([{ ...open, verdict: "holds" }], "violated")).toBeUndefined();
   });
 });

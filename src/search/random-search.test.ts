@@ -1,0 +1,42 @@
+import { describe, expect, it } from "vitest";
+import { findScenario } from "../lab/index.ts";
+import { type AnyScenario, prepare, type Scenario } from "../simulate/index.ts";
+import { decideCell } from "./cell.ts";
+import { randomSearch } from "./random-search.ts";
+
+const links = findScenario("links/perfect")!;
+const broken = prepare(links, {}, { nodes: "crash-recovery" });
+
+describe("randomSearch", () => {
+  it("stops the given number of runs after the first violation of a wanted property", () => {
+    const runsWith = (runsAfter: number, isWanted = () => true) =>
+      randomSearch(broken, { runs: 200, shrinkRunsMax: 1, until: { isWanted, runsAfter } }).runs;
+    expect(runsWith(1)).toBe(runsWith(0) + 1);
+    expect(runsWith(0, () => false)).toBeGreaterThan(runsWith(1));
+  });
+
+  it("still shrinks after the stop rule has ended the runs", () => {
+    const eventsWith = (shrinkRunsMax: number) => {
+      const until = { isWanted: () => true, runsAfter: 0 };
+      const [first] = randomSearch(broken, { runs: 200, shrinkRunsMax, until }).counterexamples.values();
+      return first!.events;
+    };
+    expect(eventsWith(500)).toBeLessThan(eventsWith(1));
+  });
+
+  it("says of no property that it holds if a handler threw in some run", () => {
+    const scenario = links as unknown as Scenario;
+    const throwsSometimes = {
+      ...scenario,
+      setup: (...args: Parameters<Scenario["setup"]>) => {
+        const setup = scenario.setup(...args);
+        const unknownRequest = [{ node: 0, calls: [{ request: "no-such-request", args: [] }] }];
+        let runs = 0;
+        return { ...setup, workload: (draw: never) => (++runs > 20 ? unknownRequest : setup.workload(draw)) };
+      },
+    } as unknown as AnyScenario;
+    const { outcome, verdicts } = decideCell(prepare(throwsSometimes), { runs: 30, shrinkRunsMax: 1 }, 0);
+    expect(outcome).toBe("violated");
+    expect(new Set(verdicts.map(({ verdict }) => verdict))).toEqual(new Set(["violated", "unknown"]));
+  });
+});
