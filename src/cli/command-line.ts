@@ -45,11 +45,10 @@ const helpAsked = (program: Command, args: readonly string[]): Command | null =>
 const pathOf = (command: Command): string =>
   command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`;
 
-/** The commands, without `check` if another one is called: its options name every model, so it loads all checkers. */
-export const programFor = async ([name]: readonly string[], finish: Finish): Promise<Command> => {
-  const program = makeProgram(finish);
-  if (name !== "completion" && program.commands.some((command) => command.name() === name)) return program;
-  return makeProgram(finish, (await import("./check-program.ts")).addCheck);
+/** The program with the command that the arguments call. `completion` describes all commands. */
+export const programFor = (args: readonly string[], finish: Finish): Promise<Command> => {
+  const called = args.find((word) => word !== helpWord && !word.startsWith("-"));
+  return makeProgram(finish, (name) => name === called || called === "completion");
 };
 
 /** `lock` and `elect` run another command, whose options commander would take for its own. */

@@ -34,7 +34,7 @@ export const checkOptions = (options: unknown, argument = "options"): void =>
   check(typeof options === "object" && options !== null, argument, "an object", options);
 
 /** Validates a signal by its methods, since one from another realm has a different class. */
-export const checkSignal = (signal: unknown): void => {
+const checkSignal = (signal: unknown): void => {
   const { aborted, addEventListener } = Object(signal) as Partial<AbortSignal>;
   check(typeof aborted === "boolean" && typeof addEventListener === "function", "signal", "an AbortSignal", signal);
 };

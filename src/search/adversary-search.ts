@@ -4,8 +4,8 @@ import { hashPlain, type Trace, toHex } from "../model/index.ts";
 import { grouped } from "../model/text/numbers.ts";
 import { type Prepared, replayString } from "../simulate/index.ts";
 import { withViolation } from "../trace/index.ts";
+import type { Drawing, DrawnViolation } from "./draw-violation.ts";
 import { drawViolation } from "./draw-violation.ts";
-import type { Drawing, DrawnViolation } from "./reports.ts";
 
 /** Rows of a diagram: the first few steps, and all that repeat. */
 const rowsMax = 72;

@@ -8,10 +8,11 @@ import {
   violationBy,
   withAdversary,
 } from "./adversary-search.ts";
+import type { Drawing, DrawnViolation } from "./draw-violation.ts";
 import { drawViolation, rowsShownOfMany } from "./draw-violation.ts";
 import { drawnOptions } from "./drawn-options.ts";
 import { type RandomSearchOptions, randomSearch } from "./random-search.ts";
-import type { Drawing, DrawnViolation, RunReport } from "./reports.ts";
+import type { RunReport } from "./reports.ts";
 
 // `quorate/testing` imports this module, so it must not load the scenarios of the lab.
 

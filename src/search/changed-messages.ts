@@ -1,7 +1,7 @@
 import type { Verdict } from "../check/index.ts";
 import { type Counterexample, isChangeAfterSending, type Prepared, runCampaign } from "../simulate/index.ts";
+import type { Drawing, DrawnViolation } from "./draw-violation.ts";
 import { drawViolation, rowsShownOfMany } from "./draw-violation.ts";
-import type { Drawing, DrawnViolation } from "./reports.ts";
 
 /** Runs of this search: a module with this fault shows it in most runs. */
 const runsMax = 20;

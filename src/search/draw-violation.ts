@@ -1,6 +1,7 @@
 import type { EventId, Trace } from "../model/index.ts";
 import { drawDiagram, focusOn, type ViolationToDraw } from "../trace/index.ts";
-import type { Drawing } from "./reports.ts";
+
+import type { DrawnOptions } from "./drawn-options.ts";
 
 /** Rows of a diagram if it is one result of a search: more than a page is hard to read. */
 export const rowsShownOfMany = 60;
@@ -33,3 +34,24 @@ export const drawViolation = (
     rowsLast,
   });
 };
+
+/** How to draw a counterexample. */
+export interface Drawing {
+  readonly width: number;
+  readonly colour: boolean;
+  readonly ascii: boolean;
+}
+
+/** A violation with its diagram. */
+export interface DrawnViolation {
+  readonly property: string;
+  /** The name of the property, where it has one. */
+  readonly name?: string | undefined;
+  readonly clause: string;
+  readonly diagram: string;
+  readonly replay?: string | undefined;
+  /** Of the events of this run alone, where the report is on more: the replay prints the same. */
+  readonly hash?: string | undefined;
+  /** The options that the run drew, if the scenario draws some per run. */
+  readonly drawn?: DrawnOptions | undefined;
+}

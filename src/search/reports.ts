@@ -2,30 +2,9 @@ import type { Outcome, Parameters, Strength, Verdict } from "../check/index.ts";
 import type { Cut, Growth, ReachResult } from "../explore/index.ts";
 import type { SystemModel } from "../model/index.ts";
 import type { AdversaryReport } from "./adversary-search.ts";
-import type { DrawnOptions } from "./drawn-options.ts";
+import type { DrawnViolation } from "./draw-violation.ts";
 import type { BugReport } from "./find-bug.ts";
 import type { Story } from "./story.ts";
-
-/** How to draw a counterexample. */
-export interface Drawing {
-  readonly width: number;
-  readonly colour: boolean;
-  readonly ascii: boolean;
-}
-
-/** A violation with its diagram. */
-export interface DrawnViolation {
-  readonly property: string;
-  /** The name of the property, where it has one. */
-  readonly name?: string | undefined;
-  readonly clause: string;
-  readonly diagram: string;
-  readonly replay?: string | undefined;
-  /** Of the events of this run alone, where the report is on more: the replay prints the same. */
-  readonly hash?: string | undefined;
-  /** The options that the run drew, if the scenario draws some per run. */
-  readonly drawn?: DrawnOptions | undefined;
-}
 
 /** The result of a run, a campaign or a replay. */
 export interface RunReport {

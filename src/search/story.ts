@@ -7,7 +7,7 @@ import {
   UsageError,
 } from "../simulate/index.ts";
 import { drawDiagram } from "../trace/index.ts";
-import type { Drawing } from "./reports.ts";
+import type { Drawing } from "./draw-violation.ts";
 
 /** Rows of a diagram that fit on a screen beside the captions. */
 const rowsMax = 60;

@@ -20,7 +20,7 @@ const entries: readonly [entry: string, exports: Exports][] = releases.flatMap((
   Object.entries<Exports>(JSON.parse(readFileSync(releasedFile(release, "exports.json"), "utf8"))),
 );
 
-const program = await programFor([], () => undefined);
+const program = await programFor(["completion"], () => undefined);
 
 describe("the exports of the released entries", () => {
   it.each(entries)("%s has every value", async (entry, { values }) => {

@@ -1,8 +1,10 @@
 import type { Command } from "commander";
+import { Argument } from "commander";
 import { scenarios } from "../../lab/index.ts";
 import { usage } from "../../runners/cli-error.ts";
 import { referenceIds } from "../../search/reference-models.ts";
 import type { Scenario } from "../../simulate/index.ts";
+import type { Finish } from "../options/common-options.ts";
 import { print } from "../terminal/terminal.ts";
 
 /** What a completion needs to know about one command. */
@@ -27,11 +29,13 @@ const wordsOf = (program: Command): readonly Words[] =>
   program.commands.map((command) => ({
     name: command.name(),
     summary: command.summary(),
-    options: command.options.map(({ long, description, argChoices }) => ({
-      flag: long ?? "",
-      text: description,
-      choices: argChoices ?? [],
-    })),
+    options: command.options
+      .filter(({ hidden }) => !hidden)
+      .map(({ long, description, argChoices }) => ({
+        flag: long ?? "",
+        text: description,
+        choices: argChoices ?? [],
+      })),
     ids: [...idsFor(command.name()), ...command.commands.map((part) => part.name())],
   }));
 
@@ -110,10 +114,16 @@ const shells: { readonly [shell: string]: (words: readonly Words[]) => string } 
   fish,
 };
 
-/** `quorate completion`. */
 export const completion = (shell: string, program: Command): number => {
   const write = shells[shell];
   if (write === undefined) throw usage(`there is no completion for "${shell}": use ${Object.keys(shells).join(", ")}.`);
   print(write(wordsOf(program)));
   return 0;
+};
+
+export const declareCompletion = (command: Command, finish: Finish): void => {
+  command
+    .description("Prints a completion script for a shell, to be sourced.")
+    .addArgument(new Argument("<SHELL>", "the shell").choices(["bash", "zsh", "fish"]))
+    .action((shell) => finish(completion(shell, command.parent!)));
 };

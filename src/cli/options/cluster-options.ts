@@ -1,5 +1,6 @@
-import { type Command, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { wrapText } from "../../search/text/terminal-text.ts";
+import { memberMax } from "../../wire/configuration-fields.ts";
 import { dataDefault } from "./data-default.ts";
 import { secondsOption, wholeNumber } from "./option-values.ts";
 
@@ -23,3 +24,23 @@ export const timeoutOption = (): Option =>
 
 /** Parses a revision, the id of a lease, or a count. */
 export const positiveOption: (text: string) => number = wholeNumber(1, Number.MAX_SAFE_INTEGER);
+
+/** Parses the id of a replica. */
+export const idOption: (text: string) => number = wholeNumber(0, memberMax);
+
+const daySeconds = 86_400;
+
+export const secondsFrom =
+  (min: number) =>
+  (text: string): number => {
+    const seconds = /^\d*\.?\d+$/.test(text) ? Number(text) : Number.NaN;
+    if (seconds >= min && seconds <= daySeconds) return seconds;
+    throw new InvalidArgumentError(`It must be a number of seconds from ${min} to ${daySeconds}.`);
+  };
+
+export const ttlSeconds: (text: string) => number = secondsFrom(0.5);
+
+export const withClientOptions = (command: Command): Command => addClusterOptions(command).addOption(timeoutOption());
+
+export const clientCommand = (parent: Command, name: string, summary: string): Command =>
+  withClientOptions(parent.command(name).summary(summary));

@@ -36,3 +36,9 @@ export const shardOption = (): Option =>
 
 /** The option `--junit`. */
 export const junitOption = (): Option => new Option("--junit <FILE>", "write the verdicts as JUnit XML");
+
+export const cacheOption = (): Option => new Option("--no-cache", "ignore cached results of earlier searches");
+
+/** A released spelling of a flag: it keeps working, and --help does not show it. `key` is the flag's name in camel case. */
+export const deprecatedAlias = (flag: string, key: string): Option =>
+  new Option(flag).hideHelp().implies({ [key]: true });

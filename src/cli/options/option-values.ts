@@ -70,3 +70,8 @@ export const shardValue = (text: string): Shard => {
     throw new InvalidArgumentError(`Give I/N, such as 3/10. I counts from 1 to N, and N is at most ${shardsMax}.`);
   return { index, count };
 };
+
+export const portMax = 65_535;
+
+/** Parses a port to listen on; 0 means any free one. */
+export const portOption: (text: string) => number = wholeNumber(0, portMax);

@@ -1,6 +1,8 @@
+import { Option } from "commander";
 import type { Restore } from "../../replication/index.ts";
 import { usage } from "../../runners/cli-error.ts";
 import { floorMax } from "../../wire/client-protocol.ts";
+import { positiveOption } from "./cluster-options.ts";
 
 /** The option of every command that restores. */
 export interface FloorFlags {
@@ -26,3 +28,9 @@ export const restoreAfter = (after: number, { revision }: FloorFlags, nowMs: num
       `the last restore. Correct the clock, or give a --revision of at least ${least}, above all that clients have seen`,
   );
 };
+
+export const revisionOption = (): Option =>
+  new Option(
+    "--revision <N>",
+    "continue at this revision, not at the time in microseconds; it must exceed all that clients have seen",
+  ).argParser(positiveOption);

@@ -1,5 +1,6 @@
 import type { ScenarioReference } from "../../runners/workers/search-task.ts";
-import type { CellReport, Drawing } from "../../search/reports.ts";
+import type { Drawing } from "../../search/draw-violation.ts";
+import type { CellReport } from "../../search/reports.ts";
 import { parseReplay } from "../../simulate/index.ts";
 import { search } from "./search.ts";
 

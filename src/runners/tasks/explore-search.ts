@@ -12,10 +12,11 @@ import {
 } from "../../explore/index.ts";
 import { afterThrowing } from "../../search/after-throwing.ts";
 import { findChangedMessage } from "../../search/changed-messages.ts";
+import type { DrawnViolation } from "../../search/draw-violation.ts";
 import { drawViolation, rowsShownOfMany } from "../../search/draw-violation.ts";
 import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
 import type { ReferenceModel } from "../../search/reference-models.ts";
-import type { DrawnViolation, ExploreReport } from "../../search/reports.ts";
+import type { ExploreReport } from "../../search/reports.ts";
 import { type Prepared, prepare, UsageError } from "../../simulate/index.ts";
 import { withViolation, writeTrace } from "../../trace/index.ts";
 import { type ExploreTask, pulseGenerated, pulseOpen, type SearchNote } from "../workers/search-task.ts";

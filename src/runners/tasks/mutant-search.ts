@@ -1,5 +1,6 @@
+import type { DrawnViolation } from "../../search/draw-violation.ts";
 import { drawViolation, rowsShownOfMany } from "../../search/draw-violation.ts";
-import type { DrawnViolation, MutantReport } from "../../search/reports.ts";
+import type { MutantReport } from "../../search/reports.ts";
 import {
   type Counterexample,
   type Mutant,

@@ -1,6 +1,7 @@
 import { decideLiveness, type ExploredRun, type ExploreOptions, explore, reach } from "../../explore/index.ts";
+import type { Drawing } from "../../search/draw-violation.ts";
 import { drawViolation, rowsShownOfMany } from "../../search/draw-violation.ts";
-import type { Drawing, StatesReport } from "../../search/reports.ts";
+import type { StatesReport } from "../../search/reports.ts";
 import { type Mutant, type Prepared, prepare, type StateSearch, UsageError } from "../../simulate/index.ts";
 import { asReplayable, type Loaded } from "./load-scenario.ts";
 import type { SearchClock } from "./search-clock.ts";

@@ -3,10 +3,11 @@ import type { Verdict } from "../../check/index.ts";
 import type { Trace } from "../../model/index.ts";
 import { replayAdversary, violationBy } from "../../search/adversary-search.ts";
 import { hashText } from "../../search/campaign-report.ts";
+import type { DrawnViolation } from "../../search/draw-violation.ts";
 import { drawViolation, rowsShownOfOne } from "../../search/draw-violation.ts";
 import { drawnOptions } from "../../search/drawn-options.ts";
 import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
-import type { DrawnViolation, RunReport } from "../../search/reports.ts";
+import type { RunReport } from "../../search/reports.ts";
 import {
   countEvents,
   type Prepared,

@@ -1,7 +1,7 @@
 import type { Parameters, Verdict } from "../../check/index.ts";
 import type { ExploreOptions } from "../../explore/index.ts";
 import type { SystemModel } from "../../model/index.ts";
-import type { Drawing } from "../../search/reports.ts";
+import type { Drawing } from "../../search/draw-violation.ts";
 import type { Replay } from "../../simulate/index.ts";
 import type { Failure } from "../cli-error.ts";
 

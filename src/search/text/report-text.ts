@@ -1,7 +1,8 @@
 import { describe } from "../../model/index.ts";
 import { counted, grouped } from "../../model/text/numbers.ts";
 import { sentenceOf } from "../../trace/index.ts";
-import type { DrawnViolation, RunReport } from "../reports.ts";
+import type { DrawnViolation } from "../draw-violation.ts";
+import type { RunReport } from "../reports.ts";
 import { bugText } from "./bug-text.ts";
 import { propertyTitle } from "./property-title.ts";
 import { headOf } from "./report-head.ts";

@@ -1,3 +1,4 @@
+import type { Command } from "commander";
 import { mutants } from "../../../lab/index.ts";
 import { codeVersion } from "../../../runners/code-version.ts";
 import { exitCodeOf, exitInterrupted, exitUnknown } from "../../../runners/exit-code.ts";
@@ -10,6 +11,7 @@ import { effortOf, violationText } from "../../../search/text/report-text.ts";
 import { type Terminal, wrapText } from "../../../search/text/terminal-text.ts";
 import { verdictLines } from "../../../search/text/verdict-text.ts";
 import type { Mutant } from "../../../simulate/index.ts";
+import type { Finish } from "../../options/common-options.ts";
 import { type Searched, search } from "../../search/search.ts";
 import { drawingOf, print, terminalOf } from "../../terminal/terminal.ts";
 
@@ -85,4 +87,12 @@ export const demo = async (): Promise<number> => {
   print(`${nextText(terminal, scenario)}\n\n`);
   // If the known bug was not found, the demo proves nothing.
   return outcome === "holds" && bug.report.violations.length === 0 ? exitUnknown : exitCodeOf(outcome);
+};
+
+export const declareDemo = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Runs a scenario of the lab, once as it is and once with a known bug, and prints verdicts and a diagram.",
+    )
+    .action(async () => finish(await demo()));
 };

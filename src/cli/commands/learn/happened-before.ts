@@ -1,3 +1,4 @@
+import type { Command } from "commander";
 import type { EventId, TraceEvent } from "../../../model/index.ts";
 import { counted } from "../../../model/text/numbers.ts";
 import { usage } from "../../../runners/cli-error.ts";
@@ -16,6 +17,7 @@ import {
 import { judgeCut, type Relation, relationsIn } from "../../../trace/view/causal-questions.ts";
 import { oneLine } from "../../../trace/view/event-text.ts";
 import { isStep } from "../../../trace/view/stamps.ts";
+import type { Finish } from "../../options/common-options.ts";
 import { readInput } from "../../options/input-file.ts";
 import { print, printJson, terminalOf } from "../../terminal/terminal.ts";
 
@@ -178,8 +180,7 @@ const answerOf = (run: Run, events: readonly TraceEvent[], isCut: boolean): Answ
   return a === undefined || b === undefined ? listEvents(run, a) : compare(run, a.id, b.id);
 };
 
-/** `quorate happened-before`. */
-export const happenedBefore = (
+const happenedBefore = (
   path: string,
   texts: readonly string[],
   { cut = false, all = false, json = false }: HappenedBeforeFlags,
@@ -194,4 +195,28 @@ export const happenedBefore = (
   );
   printAnswer(run, answer, json);
   return answer.exitCode;
+};
+
+const moreHelp = `
+Name an event by its id, such as e12, or by a part of its line in the list that
+fits no other event, such as "p1 indication enter".
+
+Exit codes: 0 yes, 1 no, 2 unknown because the trace lacks the sending of a
+message, 64 bad usage or input.
+
+Example: quorate run clocks/happens-before --trace run.jsonl
+         quorate happened-before run.jsonl`;
+
+export const declareHappenedBefore = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "With two events: did the first happen before the second, and by which chain of messages? With one: lists its past, its future, and what is concurrent. With none: lists the events with their vector timestamps.",
+    )
+    .argument("<TRACE>", "a trace file")
+    .argument("[EVENT...]", "events of the trace")
+    .option("--cut", "tell whether a cut is consistent: give the last event of each process that has one in the cut")
+    .option("--all", "also list and search the events between the layers of a process")
+    .option("--json", "print JSON")
+    .addHelpText("after", moreHelp)
+    .action((trace, events, flags) => finish(happenedBefore(trace, events, flags)));
 };

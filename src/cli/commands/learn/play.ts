@@ -1,3 +1,4 @@
+import type { Command } from "commander";
 import { raftSituations } from "../../../consensus/raft/verification/scripted/index.ts";
 import { type Performance, perform } from "../../../consensus/raft/verification/scripted/perform.ts";
 import type { Situation } from "../../../consensus/raft/verification/scripted/situation.ts";
@@ -7,6 +8,7 @@ import { codeVersion } from "../../../runners/code-version.ts";
 import { exitHolds, exitViolated } from "../../../runners/exit-code.ts";
 import { type Paint, wrapText } from "../../../search/text/terminal-text.ts";
 import { drawDiagram, writeTrace } from "../../../trace/index.ts";
+import type { Finish } from "../../options/common-options.ts";
 import { checkOutputFile, writeOutputFile } from "../../options/output-file.ts";
 import { drawingOf, print, printJson, terminalOf } from "../../terminal/terminal.ts";
 
@@ -50,7 +52,6 @@ const asSaid = ({ breaks }: Situation): string =>
     ? "All expectations of the script and Raft's safety properties hold."
     : `All expectations of the script hold. ${breaks.join(" and ")} break, as expected with this known bug.`;
 
-/** `quorate play`. */
 export const play = (text: string | undefined, { diagram, trace: file, json }: PlayFlags): number => {
   const { paint, width } = terminalOf();
   if (text === undefined) {
@@ -73,4 +74,14 @@ export const play = (text: string | undefined, { diagram, trace: file, json }: P
   }
   if (file !== undefined) writeOutputFile(file, writeTrace(trace));
   return isAsSaid ? exitHolds : exitViolated;
+};
+
+export const declarePlay = (command: Command, finish: Finish): void => {
+  command
+    .description("Runs a scripted Raft scenario and prints the effect of each step.")
+    .argument("[NAME]", "name of a scripted scenario; without it, all are listed")
+    .option("--diagram", "draw a space-time diagram instead")
+    .option("--trace <FILE>", "write the run to a trace file")
+    .option("--json", "print JSON")
+    .action((name, flags) => finish(play(name, flags)));
 };

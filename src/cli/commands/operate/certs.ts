@@ -1,9 +1,13 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { type Command, Option } from "commander";
 import { issueCertificates } from "../../../host/index.ts";
 import { clusterNameRule, isClusterName } from "../../../host/tls/member-name.ts";
 import { usage } from "../../../runners/cli-error.ts";
 import { wrapText } from "../../../search/text/terminal-text.ts";
+import { exitCodes, idOption } from "../../options/cluster-options.ts";
+import type { Finish } from "../../options/common-options.ts";
+import { hostOption, list, wholeNumber } from "../../options/option-values.ts";
 import { complain, print, printJson, terminalOf } from "../../terminal/terminal.ts";
 
 /** Options of `quorate certs`. */
@@ -53,4 +57,33 @@ export const certs = async (
     print(`\n${wrapText(advice, terminalOf().width)}\n`);
   }
   return 0;
+};
+
+export const declareCerts = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Creates a local certificate authority, if the folder has none, and a certificate for each replica and client. A certificate names cluster and member; both are verified on every connection.",
+    )
+    .argument("<DIR>", "the folder for the files")
+    .requiredOption("--cluster <NAME>", "the name of the cluster: letters, digits, dots and hyphens")
+    .addOption(
+      new Option("--members <IDS>", "ids of replicas, comma-separated").argParser(list(idOption)).default([0, 1, 2]),
+    )
+    .addOption(
+      new Option("--clients <NAMES>", "names of clients, comma-separated").argParser(list(String)).default(["client"]),
+    )
+    .addOption(
+      new Option(
+        "--hosts <HOSTS>",
+        "host names and addresses of the replicas, comma-separated, for tools that verify them (default: those of the replaced certificate, else this machine)",
+      ).argParser(list(hostOption)),
+    )
+    .addOption(
+      new Option("--days <N>", "validity in days; a new CA is valid ten times as long")
+        .argParser(wholeNumber(1, 3_650))
+        .default(365),
+    )
+    .option("--json", "print JSON")
+    .addHelpText("after", exitCodes())
+    .action(async (folder, flags) => finish(await certs(folder, flags)));
 };

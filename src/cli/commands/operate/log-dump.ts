@@ -1,10 +1,13 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import type { Command } from "commander";
 import { type LogLine, readLog } from "../../../host/index.ts";
 import { describe } from "../../../model/index.ts";
 import { encodedIn } from "../../../model/plain/describe.ts";
 import { usage } from "../../../runners/cli-error.ts";
 import { readReplicaConfiguration } from "../../../server/index.ts";
+import { exitCodes } from "../../options/cluster-options.ts";
+import type { Finish } from "../../options/common-options.ts";
 import { print } from "../../terminal/terminal.ts";
 
 /** Options of `quorate log dump`. */
@@ -67,8 +70,22 @@ const plainJson = (_key: string, value: unknown): unknown => {
 };
 
 /** `quorate log dump PATH`: prints the log of a replica. Read-only, so the replica may be running. */
-export const logDump = async (path: string, { values = false, json }: LogDumpFlags): Promise<number> => {
+const logDump = async (path: string, { values = false, json }: LogDumpFlags): Promise<number> => {
   for await (const line of readLog(directoryOf(path), { values }))
     print(json === true ? `${JSON.stringify(line, plainJson)}\n` : `${lineText(line)}\n`);
   return 0;
+};
+
+export const declareLog = (log: Command, finish: Finish): void => {
+  log
+    .command("dump")
+    .summary("print the log of a replica")
+    .description(
+      "Prints segments, batches and writes of a replica's log, oldest first, and reports damage with its position. The log is not changed. Values may be confidential: they are printed only with --values.",
+    )
+    .argument("<PATH>", "the data directory of a replica, or its configuration file")
+    .option("--values", "print records and entries, not only their length")
+    .option("--json", "print JSON lines")
+    .addHelpText("after", exitCodes())
+    .action(async (path, flags) => finish(await logDump(path, flags)));
 };

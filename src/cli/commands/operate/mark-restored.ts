@@ -1,8 +1,11 @@
+import { type Command, Option } from "commander";
 import { usage } from "../../../runners/cli-error.ts";
 import { readReplicaConfiguration } from "../../../server/index.ts";
 import { readLocalCluster } from "../../../server/local-cluster/local-cluster.ts";
 import { markRestored } from "../../../server/replica/restore-marker.ts";
-import { type FloorFlags, restoreAfter } from "../../options/restore-floor.ts";
+import { exitCodes } from "../../options/cluster-options.ts";
+import type { Finish } from "../../options/common-options.ts";
+import { type FloorFlags, restoreAfter, revisionOption } from "../../options/restore-floor.ts";
 import { print, printJson } from "../../terminal/terminal.ts";
 
 /** Options of `quorate mark-restored`. */
@@ -19,7 +22,7 @@ const filesOf = ({ config, data }: MarkRestoredFlags): readonly string[] => {
 };
 
 /** `quorate mark-restored`: tells stopped replicas that their directories were copied back. */
-export const markRestoredReplicas = async (flags: MarkRestoredFlags): Promise<number> => {
+const markRestoredReplicas = async (flags: MarkRestoredFlags): Promise<number> => {
   const replicas: { readonly member: number; readonly revision: number }[] = [];
   for (const configuration of filesOf(flags).map((file) => readReplicaConfiguration(file))) {
     if (configuration.pbft !== undefined)
@@ -31,4 +34,17 @@ export const markRestoredReplicas = async (flags: MarkRestoredFlags): Promise<nu
   if (flags.json === true) printJson({ replicas });
   else print("When the cluster starts, it raises its revisions and ends leases and watches.\n");
   return 0;
+};
+
+export const declareMarkRestored = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Run this for every replica after its directory was restored from a copy, before any replica starts. The cluster then raises its revisions and ends all leases and watches, so that running clients cannot mistake new numbers for old ones.",
+    )
+    .option("--config <FILE>", "the configuration file of a replica")
+    .addOption(new Option("--data <DIR>", "all replicas in a directory of `quorate up`").conflicts("config"))
+    .addOption(revisionOption())
+    .option("--json", "print JSON")
+    .addHelpText("after", exitCodes())
+    .action(async (flags) => finish(await markRestoredReplicas(flags)));
 };

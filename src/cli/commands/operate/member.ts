@@ -1,7 +1,11 @@
+import type { Command } from "commander";
 import { leaderIn, OperatorError, ServiceConnection } from "../../../client/index.ts";
 import { usage } from "../../../runners/cli-error.ts";
 import { type ReplicaReport, readClusterFile, setClusterMember } from "../../../wire/index.ts";
 import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
+import { addClusterOptions, exitCodes, idOption } from "../../options/cluster-options.ts";
+import type { Finish } from "../../options/common-options.ts";
+import { addressOption } from "../../options/option-values.ts";
 import { complain, print, printJson } from "../../terminal/terminal.ts";
 
 type Connection = ServiceConnection<unknown, unknown, unknown, unknown>;
@@ -50,7 +54,6 @@ const memberAt = async (connection: Connection, id: number): Promise<Member> => 
   return found;
 };
 
-/** `quorate member list`. */
 export const list = (flags: ClusterFlags): Promise<number> =>
   withConnection(flags, async (connection) => {
     const members = await membersOf(connection);
@@ -72,10 +75,7 @@ const tellClients = (flags: ClusterFlags, id: number, client: string | null): vo
 /**
  * `quorate member add ID --peer HOST:PORT --client HOST:PORT`: adds a learner, which receives the log but has no vote.
  */
-export const add = (
-  id: number,
-  flags: ClusterFlags & { readonly peer: string; readonly client: string },
-): Promise<number> =>
+const add = (id: number, flags: ClusterFlags & { readonly peer: string; readonly client: string }): Promise<number> =>
   withConnection(flags, async (connection) => {
     // For an existing member this would change its address, and demote a voter.
     if ((await membersOf(connection)).some((member) => member.id === id))
@@ -87,10 +87,7 @@ export const add = (
   });
 
 /** `quorate member move ID --peer HOST:PORT --client HOST:PORT`: changes the addresses of a member. */
-export const move = (
-  id: number,
-  flags: ClusterFlags & { readonly peer: string; readonly client: string },
-): Promise<number> =>
+const move = (id: number, flags: ClusterFlags & { readonly peer: string; readonly client: string }): Promise<number> =>
   withConnection(flags, async (connection) => {
     await memberAt(connection, id);
     await connection.setAddress(id, { peer: flags.peer, client: flags.client });
@@ -113,7 +110,7 @@ const explainLag = async (connection: Connection, id: number, error: unknown): P
 };
 
 /** `quorate member promote ID`: a learner becomes a voter. */
-export const promote = (id: number, flags: ClusterFlags): Promise<number> =>
+const promote = (id: number, flags: ClusterFlags): Promise<number> =>
   withConnection(flags, async (connection) => {
     await memberAt(connection, id);
     try {
@@ -124,8 +121,7 @@ export const promote = (id: number, flags: ClusterFlags): Promise<number> =>
     say(flags, `replica ${id} is a voter`);
   });
 
-/** `quorate member remove ID`. */
-export const remove = (id: number, flags: ClusterFlags): Promise<number> =>
+const remove = (id: number, flags: ClusterFlags): Promise<number> =>
   withConnection(flags, async (connection) => {
     // If an earlier removal was interrupted, the replica may only be left in the cluster file. Then this completes the
     // removal.
@@ -138,10 +134,45 @@ export const remove = (id: number, flags: ClusterFlags): Promise<number> =>
   });
 
 /** `quorate member lead ID`: transfers leadership. */
-export const lead = (id: number, flags: ClusterFlags): Promise<number> =>
+const lead = (id: number, flags: ClusterFlags): Promise<number> =>
   withConnection(flags, async (connection) => {
     const { kind } = await memberAt(connection, id);
     if (kind !== "voter") throw usage(`replica ${id} cannot lead: it is not a voter`);
     if (leaderIn([...(await connection.status()).values()])?.member !== id) await connection.transferLeadership(id);
     say(flags, `replica ${id} leads`);
   });
+
+export const declareMember = (member: Command, finish: Finish): void => {
+  member
+    .description(
+      "Changes the membership, one change at a time. To add a replica, start it with its own configuration file (with joins: true), add it as a learner, and promote it once it has caught up.",
+    )
+    .addHelpText("after", exitCodes());
+  addClusterOptions(member.command("list").summary("list the members")).action(async (flags) =>
+    finish(await list(flags)),
+  );
+  addClusterOptions(
+    member.command("add").summary("add a learner").argument("<ID>", "an id that no replica has had", idOption),
+  )
+    .requiredOption("--peer <HOST:PORT>", "address for the other replicas", addressOption)
+    .requiredOption("--client <HOST:PORT>", "address for clients", addressOption)
+    .action(async (id, flags) => finish(await add(id, flags)));
+  addClusterOptions(
+    member
+      .command("move")
+      .summary("change the addresses of a replica")
+      .argument("<ID>", "the id of the replica", idOption),
+  )
+    .requiredOption("--peer <HOST:PORT>", "address for the other replicas", addressOption)
+    .requiredOption("--client <HOST:PORT>", "address for clients", addressOption)
+    .action(async (id, flags) => finish(await move(id, flags)));
+  addClusterOptions(
+    member.command("promote").summary("make a learner a voter").argument("<ID>", "the id of the replica", idOption),
+  ).action(async (id, flags) => finish(await promote(id, flags)));
+  addClusterOptions(
+    member.command("remove").summary("remove a replica").argument("<ID>", "the id of the replica", idOption),
+  ).action(async (id, flags) => finish(await remove(id, flags)));
+  addClusterOptions(
+    member.command("lead").summary("transfer leadership").argument("<ID>", "the voter that shall lead", idOption),
+  ).action(async (id, flags) => finish(await lead(id, flags)));
+};

@@ -1,9 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Command } from "commander";
 import { CliError, usage } from "../../../runners/cli-error.ts";
 import { exitUnavailable } from "../../../runners/exit-code.ts";
 import { ReplicaServer, readReplicaConfiguration } from "../../../server/index.ts";
 import { markRestored } from "../../../server/replica/restore-marker.ts";
-import { type FloorFlags, restoreAfter } from "../../options/restore-floor.ts";
+import { exitCodes } from "../../options/cluster-options.ts";
+import type { Finish } from "../../options/common-options.ts";
+import { type FloorFlags, restoreAfter, revisionOption } from "../../options/restore-floor.ts";
 import { print, printJson } from "../../terminal/terminal.ts";
 import { loadService } from "./load-machine.ts";
 
@@ -57,4 +60,16 @@ export const recover = async (flags: RecoverFlags): Promise<number> => {
       `replica ${member} is now the only member, with ${applied} entries.\nRevisions are raised, and all leases and watches have ended.\nStart it, then add replicas with new ids and new data directories.\n`,
     );
   return 0;
+};
+
+export const declareRecover = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "For a cluster that has lost the disks of a majority for good. Makes the replica of FILE the only member, with the data on its disk, then exits. Acknowledged writes may be missing, so it raises the revisions and ends all leases and watches. Stop all replicas first, and never start the others again.",
+    )
+    .requiredOption("--config <FILE>", "the configuration file of the replica with the most data")
+    .addOption(revisionOption())
+    .option("--json", "print JSON")
+    .addHelpText("after", exitCodes())
+    .action(async (flags) => finish(await recover(flags)));
 };

@@ -1,4 +1,5 @@
 import { closeSync, openSync } from "node:fs";
+import type { Command } from "commander";
 import { usage } from "../../../runners/cli-error.ts";
 import {
   eventText,
@@ -7,6 +8,8 @@ import {
   readReplicaConfiguration,
 } from "../../../server/index.ts";
 import { addressText } from "../../../wire/index.ts";
+import { exitCodes } from "../../options/cluster-options.ts";
+import { deprecatedAlias, type Finish } from "../../options/common-options.ts";
 import { StopRequest } from "../../process/stop-request.ts";
 import { sayFailure } from "../../terminal/say-failure.ts";
 import { complain, print } from "../../terminal/terminal.ts";
@@ -17,7 +20,7 @@ import { startCommandOf } from "./start-command.ts";
 export interface ServeFlags {
   readonly config: string;
   readonly stopOnStdinEnd?: boolean;
-  readonly found?: boolean;
+  readonly bootstrap?: boolean;
 }
 
 /**
@@ -71,7 +74,7 @@ const runReplica = async (
 };
 
 /** `quorate serve`: runs one replica until it receives a request to stop. */
-export const serve = async ({ config, found = false, stopOnStdinEnd = false }: ServeFlags): Promise<number> => {
+export const serve = async ({ config, bootstrap = false, stopOnStdinEnd = false }: ServeFlags): Promise<number> => {
   using stop = new StopRequest(["SIGINT", "SIGTERM"]);
   if (stopOnStdinEnd) stop.watchInput();
   const hadTerminal = process.stdin.isTTY || process.stdout.isTTY;
@@ -85,17 +88,30 @@ export const serve = async ({ config, found = false, stopOnStdinEnd = false }: S
   process.on("SIGHUP", onHangUp);
   try {
     const configuration = readReplicaConfiguration(config);
-    if (found && configuration.pbft !== undefined)
-      throw usage("the replicas of a cluster on PBFT do not wait for each other: leave out --found");
+    if (bootstrap && configuration.pbft !== undefined)
+      throw usage("the replicas of a cluster on PBFT do not wait for each other: leave out --bootstrap");
     const service = await loadService(configuration);
     // If the reader of the output exits first, the replica must still stop cleanly.
     for (const stream of [process.stdout, process.stderr])
       stream.removeAllListeners("error").on("error", () => undefined);
-    return await runReplica({ configuration, service, founds: found }, stop, (started) => {
+    return await runReplica({ configuration, service, founds: bootstrap }, stop, (started) => {
       server = started;
       if (isReloadPending) onHangUp();
     });
   } finally {
     process.off("SIGHUP", onHangUp);
   }
+};
+
+export const declareServe = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Runs one replica until SIGTERM or SIGINT, which stop it cleanly. SIGHUP reloads the certificates; they are also reloaded when their files change.",
+    )
+    .requiredOption("--config <FILE>", "the configuration file of the replica, such as `quorate up` creates")
+    .option("--stop-on-stdin-end", "stop when standard input closes; for programs that start replicas")
+    .option("--bootstrap", "start a new cluster without waiting for all voters; only once, on one replica")
+    .addOption(deprecatedAlias("--found", "bootstrap"))
+    .addHelpText("after", exitCodes())
+    .action(async (flags) => finish(await serve(flags)));
 };

@@ -1,9 +1,12 @@
+import type { Command } from "commander";
 import { leaderIn, ServiceConnection } from "../../../client/index.ts";
 import type { NodeId } from "../../../model/index.ts";
 import { exitUnavailable, exitViolated } from "../../../runners/exit-code.ts";
 import { readLocalCluster, waitingText } from "../../../server/index.ts";
 import { addressText, type ReplicaReport, readClusterFile } from "../../../wire/index.ts";
 import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
+import { addClusterOptions, exitCodes } from "../../options/cluster-options.ts";
+import type { Finish } from "../../options/common-options.ts";
 import { dataDefault } from "../../options/data-default.ts";
 import { complain, print, printJson, terminalOf } from "../../terminal/terminal.ts";
 import { startCommandOf } from "./start-command.ts";
@@ -38,7 +41,6 @@ export interface StatusFlags extends ClusterFlags {
   readonly strict?: boolean;
 }
 
-/** `quorate status`. */
 export const status = async (flags: StatusFlags): Promise<number> => {
   const file = readClusterFile(clusterFileOf(flags));
   await using connection = await ServiceConnection.open<unknown, unknown, unknown, unknown>({ cluster: file });
@@ -150,4 +152,14 @@ const printTable = (cluster: string, leader: number | null, replicas: readonly R
       print(
         `${paint("ALARM", "red", "bold")}: the state of replica ${id} differs from that of another replica after entry ${divergedAt}.\n`,
       );
+};
+
+export const declareStatus = (command: Command, finish: Finish): void => {
+  addClusterOptions(command)
+    .description(
+      "Shows the leader, the progress of each replica, and the hash of its state. Hashes are comparable only at the same log index, so the command waits briefly until the replicas have reached the same one.",
+    )
+    .option("--strict", "also exit with 75 if a replica is unreachable or its disk is nearly full")
+    .addHelpText("after", exitCodes("the states of replicas differ"))
+    .action(async (flags) => finish(await status(flags)));
 };

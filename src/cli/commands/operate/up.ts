@@ -1,6 +1,7 @@
 import type { Server } from "node:http";
 import { relative, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { type Command, Option } from "commander";
 import { leaderIn, ServiceConnection } from "../../../client/index.ts";
 import { shellWord } from "../../../host/shell-word.ts";
 import { counted } from "../../../model/text/numbers.ts";
@@ -20,6 +21,8 @@ import {
 } from "../../../server/index.ts";
 import { addressText, type ClusterFile, type ReplicaReport, readClusterFile } from "../../../wire/index.ts";
 import { tooFewForPbft } from "../../../wire/pbft/limits.ts";
+import { exitCodes } from "../../options/cluster-options.ts";
+import type { Finish } from "../../options/common-options.ts";
 import { dataDefault } from "../../options/data-default.ts";
 import { stopSignals } from "../../process/signals.ts";
 import { StopRequest } from "../../process/stop-request.ts";
@@ -334,4 +337,40 @@ export const up = async (flags: UpFlags): Promise<number> => {
   } finally {
     await lock.release();
   }
+};
+
+export const declareUp = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Starts a cluster on this machine, one process per replica, and stops it on Ctrl-C. The first start creates the directory with certificates and ports; later starts reuse it. If the cluster is already running, prints its members.",
+    )
+    .addOption(
+      new Option("--replicas <N>", "number of replicas of a new cluster: 1, 3 or 5 (3); with PBFT 4 or 7 (4)").choices([
+        "1",
+        "3",
+        "4",
+        "5",
+        "7",
+      ]),
+    )
+    .addOption(
+      new Option(
+        "--consensus <PROTOCOL>",
+        "how the replicas of a new cluster agree (raft); pbft tolerates replicas that lie, one of 4 or two of 7",
+      ).choices(["raft", "pbft"]),
+    )
+    .addOption(new Option("--data <DIR>", "the data directory of the cluster").default(dataDefault))
+    .option("--machine <FILE>", "your own state machine, exported by FILE, instead of the key-value store")
+    .option("--restart", "restart a replica that exits")
+    .option("--studio", "also serve the studio, as `quorate studio` does")
+    .option("--json", "print JSON once the cluster has a leader")
+    .addHelpText("after", exitCodes())
+    .action(async (flags) =>
+      finish(
+        await up({
+          ...flags,
+          ...(flags.replicas === undefined ? {} : { replicas: Number(flags.replicas) }),
+        }),
+      ),
+    );
 };

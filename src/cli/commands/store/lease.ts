@@ -1,13 +1,16 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Command } from "commander";
 import { throughOutages } from "../../../client/coordination/outages.ts";
 import { KeyValueError } from "../../../client/index.ts";
 import { bytesJson } from "../../../client/kv/entry-json.ts";
 import { counted } from "../../../model/text/numbers.ts";
 import { CliError } from "../../../runners/cli-error.ts";
+import { clientCommand, exitCodes, positiveOption, ttlSeconds } from "../../options/cluster-options.ts";
+import type { Finish } from "../../options/common-options.ts";
 import { complain, printJson } from "../../terminal/terminal.ts";
-import { exitNot, type KeyValueFlags, withClient } from "./kv/kv.ts";
 import { quotedBytes } from "./quoted-bytes.ts";
 import { untilStopped } from "./until-stopped.ts";
+import { exitNot, type KeyValueFlags, withClient } from "./with-client.ts";
 
 const done = ({ json }: KeyValueFlags, value: object, ...lines: readonly (string | readonly unknown[])[]): number => {
   if (json === true) printJson(value);
@@ -37,7 +40,6 @@ export const grant = (seconds: number, flags: KeyValueFlags): Promise<number> =>
     return done(flags, { lease, ttlMs }, `${lease}`);
   });
 
-/** `quorate lease renew ID`. */
 export const renew = (lease: number, flags: KeyValueFlags & { readonly keep?: boolean }): Promise<number> =>
   untilStopped(flags, async ({ leases }, signal) => {
     const once = () => onLease(lease, leases.renew(lease, { signal }));
@@ -52,14 +54,12 @@ export const renew = (lease: number, flags: KeyValueFlags & { readonly keep?: bo
     return 0;
   });
 
-/** `quorate lease revoke ID`. */
 export const revoke = (lease: number, flags: KeyValueFlags): Promise<number> =>
   withClient(flags, async ({ leases }) => {
     await onLease(lease, leases.revoke(lease));
     return done(flags, { revoked: true }, "revoked");
   });
 
-/** `quorate lease show ID`. */
 export const show = (lease: number, flags: KeyValueFlags): Promise<number> =>
   withClient(flags, async ({ leases }) => {
     const info = await leases.inspect(lease);
@@ -69,9 +69,25 @@ export const show = (lease: number, flags: KeyValueFlags): Promise<number> =>
     return done(flags, { lease, ...info, keys: keys.map((key) => bytesJson("key", key)) }, head, keys.map(quotedBytes));
   });
 
-/** `quorate lease list`. */
 export const list = (flags: KeyValueFlags): Promise<number> =>
   withClient(flags, async (client) => {
     const leases = await client.leases.list();
     return done(flags, { leases }, leases);
   });
+
+export const declareLease = (lease: Command, finish: Finish): void => {
+  lease
+    .description("A lease ends unless it is renewed in time. Keys that were put with --lease are then deleted.")
+    .addHelpText("after", exitCodes("the lease has ended"));
+  const withId = (name: string, summary: string, act: typeof renew): Command =>
+    clientCommand(lease, name, summary)
+      .argument("<ID>", "the id of the lease", positiveOption)
+      .action(async (id, flags) => finish(await act(id, flags)));
+  clientCommand(lease, "grant", "create a lease, and print its id")
+    .argument("<SECONDS>", "its time to live", ttlSeconds)
+    .action(async (seconds, flags) => finish(await grant(seconds, flags)));
+  withId("renew", "restart the time to live", renew).option("--keep", "keep renewing until Ctrl-C");
+  withId("revoke", "end a lease, and delete its keys", revoke);
+  withId("show", "print the remaining time and the keys", show);
+  clientCommand(lease, "list", "print the ids of all leases").action(async (flags) => finish(await list(flags)));
+};

@@ -1,7 +1,7 @@
 import type { KeyValueClient } from "../../../client/index.ts";
 import { exitInterrupted } from "../../../runners/exit-code.ts";
 import { StopRequest } from "../../process/stop-request.ts";
-import { type KeyValueFlags, withClient } from "./kv/kv.ts";
+import { type KeyValueFlags, withClient } from "./with-client.ts";
 
 /**
  * The signals that would end this process and that JavaScript can handle. It can't handle faults such as SIGSEGV, the

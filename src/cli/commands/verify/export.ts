@@ -1,5 +1,7 @@
+import { type Command, Option } from "commander";
 import { usage } from "../../../runners/cli-error.ts";
-import { type ExportFormat, exportTrace, readTrace, TraceError } from "../../../trace/index.ts";
+import { type ExportFormat, exportFormats, exportTrace, readTrace, TraceError } from "../../../trace/index.ts";
+import type { Finish } from "../../options/common-options.ts";
 import { readInput } from "../../options/input-file.ts";
 import { checkOutputFile, writeOutputFile } from "../../options/output-file.ts";
 import { print } from "../../terminal/terminal.ts";
@@ -11,8 +13,7 @@ export interface ExportFlags {
   readonly all?: boolean;
 }
 
-/** `quorate export`. */
-export const exportCommand = (path: string, { to, out, all }: ExportFlags): number => {
+const exportCommand = (path: string, { to, out, all }: ExportFlags): number => {
   checkOutputFile(out);
   const text = readInput(path);
   try {
@@ -24,4 +25,16 @@ export const exportCommand = (path: string, { to, out, all }: ExportFlags): numb
     throw thrown;
   }
   return 0;
+};
+
+export const declareExport = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Converts a trace file, as written by --trace FILE, to an SVG, text or Mermaid diagram, JSON, a ShiViz log, or a Perfetto file. SVG and text show what led to the violation, or to the first responses.",
+    )
+    .argument("<TRACE>", "a trace file")
+    .addOption(new Option("--to <FORMAT>", "the format").choices(exportFormats).makeOptionMandatory())
+    .option("--all", "SVG and text: draw every event of the run")
+    .option("--out <FILE>", "write to a file instead of stdout")
+    .action((trace, flags) => finish(exportCommand(trace, flags)));
 };

@@ -1,7 +1,9 @@
+import { type Command, Option } from "commander";
 import { worst } from "../../../check/index.ts";
 import { exitCodeOf } from "../../../runners/exit-code.ts";
 import { mergeRuns } from "../../../search/shards/merge-runs.ts";
 import { interleaved } from "../../../search/shards/shard.ts";
+import { exitCodes, type Finish, junitOption } from "../../options/common-options.ts";
 import { checkOutputFile } from "../../options/output-file.ts";
 import { expandWildcards } from "../../options/wildcards.ts";
 import { runPresentation } from "../../search/run-presentation.ts";
@@ -36,7 +38,6 @@ const missingOf = (shards: readonly ShardRecord[]): readonly number[] => {
   return Array.from({ length: shards[0]!.count }, (_, at) => at + 1).filter((index) => !complete.has(index));
 };
 
-/** `quorate merge`. */
 export const merge = (paths: readonly string[], flags: MergeFlags): number => {
   checkOutputFile(flags.junit);
   const shards = readShards(expandWildcards(paths));
@@ -52,4 +53,17 @@ export const merge = (paths: readonly string[], flags: MergeFlags): number => {
   present({ ...whole, cases: () => [...whole.cases(), ...gaps] }, flags, { missingShards: missing });
   if (missing.length > 0) complain(`quorate: ${message}`);
   return exitCodeOf(worst([whole, ...gaps].map(({ outcome }) => outcome)));
+};
+
+export const declareMerge = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Joins what run, matrix or mutants printed with --shard I/N --json. If a shard is missing and no property is violated, the exit code is 2.",
+    )
+    .argument("<FILE...>", "the output of each shard")
+    .addOption(junitOption())
+    .addOption(new Option("--markdown", "for matrix and mutants: print a Markdown table").conflicts("json"))
+    .option("--json", "print JSON")
+    .addHelpText("after", exitCodes)
+    .action((files, flags) => finish(merge(files, flags)));
 };

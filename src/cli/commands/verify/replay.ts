@@ -1,16 +1,18 @@
 import { existsSync } from "node:fs";
+import type { Command } from "commander";
 import { findScenario } from "../../../lab/index.ts";
 import { quoteBack } from "../../../model/text/nearest.ts";
 import { usage } from "../../../runners/cli-error.ts";
 import { codeVersion } from "../../../runners/code-version.ts";
 import type { ScenarioReference } from "../../../runners/workers/search-task.ts";
 import { parseReplay, type Replay } from "../../../simulate/index.ts";
+import { exitCodes, type Finish, stepOption } from "../../options/common-options.ts";
 import { checkOutputFile } from "../../options/output-file.ts";
 import { scenarioArgument, stepSecondsFor, upgradedFrom } from "../../options/scenario-argument.ts";
+import { finishReport } from "../../search/finish-report.ts";
 import { fileArguments } from "../../search/run-presentation.ts";
 import { search } from "../../search/search.ts";
 import { complain, drawingOf } from "../../terminal/terminal.ts";
-import { finishReport } from "./run.ts";
 
 /** Options of `quorate replay`. */
 export interface ReplayFlags {
@@ -95,7 +97,6 @@ const checkCode = ({ code }: Replay, anyway: boolean): void => {
   complain(`quorate: ${what}; the run may differ.`);
 };
 
-/** `quorate replay`. */
 export const replay = async (text: string, file: string | undefined, flags: ReplayFlags): Promise<number> => {
   checkOutputFile(flags.trace);
   const parsed = readReplay(text);
@@ -122,4 +123,27 @@ export const replay = async (text: string, file: string | undefined, flags: Repl
   if (property !== undefined && !stillBroken)
     complain(`quorate: this run violated ${property} when the string was created, but no longer does.`);
   return finishReport(report, interrupted, flags, file && fileArguments(file, flags.upgradeFrom));
+};
+
+const codeText = `
+The string contains the scenario, its model and parameters, the seed with the
+changes from shrinking, and the version of the code: a hash of the built files
+that determine the course of a run (protocols, scenarios, simulator, checks).
+With other code the run may differ, so it is refused without --anyway. For your
+own file the string contains a hash of the file and of its relative imports;
+packages that it imports are not included.
+`;
+
+export const declareReplay = (command: Command, finish: Finish): void => {
+  command
+    .description("Replays the run encoded in a replay string.")
+    .argument("<STRING>", "a replay string from `quorate run`, starting with q1:")
+    .argument("[FILE.ts]", "your own file, if the run was of one")
+    .option("--upgrade-from <OLD.ts>", "the old file, if the run was of an upgrade")
+    .option("--anyway", "replay it even if the code or your file has changed since")
+    .option("--trace <FILE>", "write the run to a trace file")
+    .addOption(stepOption())
+    .option("--json", "print JSON")
+    .addHelpText("after", `${codeText}${exitCodes}`)
+    .action(async (text, file, flags) => finish(await replay(text, file, flags)));
 };

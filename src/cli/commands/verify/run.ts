@@ -1,26 +1,40 @@
 import { randomUUID } from "node:crypto";
+import { type Command, Option } from "commander";
 import type { SystemModel } from "../../../model/index.ts";
+import { networkModels, nodeModels, timingModels } from "../../../model/index.ts";
+import { grouped } from "../../../model/text/numbers.ts";
 import { usage } from "../../../runners/cli-error.ts";
 import { codeVersion } from "../../../runners/code-version.ts";
-import { exitCodeOfSearch } from "../../../runners/exit-code.ts";
 import { scenarioOf } from "../../../runners/tasks/load-scenario.ts";
 import { watchLoadedCode } from "../../../runners/user-files/late-code.ts";
 import { defaultWorkers } from "../../../runners/workers/default-workers.ts";
 import type { RunTask, ScenarioReference } from "../../../runners/workers/search-task.ts";
 import { bugNamed } from "../../../search/find-bug.ts";
-import { outcomeOf } from "../../../search/outcome.ts";
 import type { Settings } from "../../../search/reference-models.ts";
 import type { RunReport } from "../../../search/reports.ts";
 import { type Shard, seedsOf } from "../../../search/shards/shard.ts";
 import { storyNamed } from "../../../search/story.ts";
+import { wrapText } from "../../../search/text/terminal-text.ts";
 import { runsToCover } from "../../../simulate/campaign/fault-coverage.ts";
+import { dialDefinitions, dialNames } from "../../../simulate/scenario/dials.ts";
+import {
+  exitCodes,
+  type Finish,
+  junitOption,
+  modelOption,
+  setOption,
+  shardOption,
+  stepOption,
+  workersOption,
+} from "../../options/common-options.ts";
+import { secondsOption, wholeNumber } from "../../options/option-values.ts";
 import { checkOutputFile, writeOutputFile } from "../../options/output-file.ts";
 import { scenarioArgument, stepSecondsFor, upgradedFrom } from "../../options/scenario-argument.ts";
 import { describeReference } from "../../search/describe-reference.ts";
-import { type FileArguments, fileArguments, runPresentation } from "../../search/run-presentation.ts";
+import { finishReport } from "../../search/finish-report.ts";
+import { fileArguments } from "../../search/run-presentation.ts";
 import { search } from "../../search/search.ts";
 import { shardJson } from "../../search/shard-file.ts";
-import { type OutputFlags, present } from "../../terminal/presentation.ts";
 import { complain, drawingOf } from "../../terminal/terminal.ts";
 import { listBugs } from "./list-bugs.ts";
 
@@ -104,20 +118,6 @@ const taskOf = (scenario: ScenarioReference, flags: RunFlags): RunTask => ({
   mutant: flags.bug === true ? undefined : flags.bug,
 });
 
-/** Prints a report, writes the trace and returns the exit code. */
-export const finishReport = (
-  report: RunReport,
-  interrupted: boolean,
-  { trace, ...output }: OutputFlags & { readonly trace?: string | undefined },
-  file?: FileArguments,
-  moreJson: object = {},
-): number => {
-  present(runPresentation(report, file), output, moreJson);
-  if (trace !== undefined && report.trace !== undefined) writeOutputFile(trace, report.trace);
-  if (interrupted) complain("quorate: interrupted: the report covers the runs until then.");
-  return exitCodeOfSearch(outcomeOf(report), interrupted);
-};
-
 const saveTest = ({ savedRun, verdicts }: RunReport, path: string): void => {
   if (savedRun !== undefined) return writeOutputFile(path, savedRun);
   const isViolated = verdicts.some(({ kind, verdict }) => kind === "safety" && verdict === "violated");
@@ -133,7 +133,6 @@ const campaignOf = (replayId: string, report: RunReport, flags: RunFlags): unkno
   return [replayId, report.scenario, report.model, parameters, flags.bug, flags.seed, flags.runs];
 };
 
-/** `quorate run`. */
 export const run = async (text: string, flags: RunFlags): Promise<number> => {
   for (const path of [flags.trace, flags.saveTest, flags.junit]) checkOutputFile(path);
   const scenario = upgradedFrom(scenarioArgument(text), flags.upgradeFrom);
@@ -151,4 +150,63 @@ export const run = async (text: string, flags: RunFlags): Promise<number> => {
   const campaign = described && campaignOf(described.replayId, report, flags);
   const result = { kind: "run", report: { ...report, trace: undefined, savedRun: undefined }, file } as const;
   return finishReport(report, interrupted, flags, file, shardJson(flags.shard, campaign, interrupted, result, loaded));
+};
+
+/** The parameters of the simulator, for --help. */
+const dialsText = (): string =>
+  dialNames
+    .map((name) => {
+      const definition = dialDefinitions[name];
+      const range =
+        "options" in definition
+          ? definition.options.join(", ")
+          : `${grouped(definition.min)}…${grouped(definition.max)}`;
+      return wrapText(`${definition.text}: ${definition.default} (${range})`, 80, " ".repeat(25)).replace(
+        /^ {25}/,
+        `  ${name.padEnd(23)}`,
+      );
+    })
+    .join("\n");
+
+const seedMax = 2 ** 31 - 1;
+
+const runsOptionMax = 1_000_000_000;
+
+export const declareRun = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Runs a scenario of the lab, or one that your own file exports, under many seeds, and gives a verdict on each property. Violations are minimized, drawn, and replayable.",
+    )
+    .argument("<ID|FILE.ts>", "id of a scenario (see `quorate lab`), or a file that exports one")
+    .addOption(modelOption("network", "the network model", networkModels))
+    .addOption(modelOption("nodes", "the failure model of the nodes", nodeModels))
+    .addOption(modelOption("timing", "the timing model", timingModels))
+    .addOption(new Option("--seed <N>", "the first seed").argParser(wholeNumber(0, seedMax)).default(1))
+    .addOption(new Option("--runs <N>", "number of runs (default: 1000)").argParser(wholeNumber(1, runsOptionMax)))
+    .addOption(new Option("--seconds <N>", "time limit (default: 10; exhaustive: 60)").argParser(secondsOption))
+    .addOption(setOption())
+    .option(
+      "--upgrade-from <OLD.ts>",
+      "upgrade replicas one by one from the state machine in this file, and replay its logs and snapshots with the new one",
+    )
+    .option("--bug [NAME]", "inject a known bug, and show the changed line; without a name: list them")
+    .option("--story [NAME]", "if all properties hold, show how the protocol works in one run (default: on a terminal)")
+    .option("--no-story", "leave that run out")
+    .option(
+      "--exhaustive",
+      "every order of events instead of seeds, with an increasing number of faults; for small scenarios",
+    )
+    .option("--trace <FILE>", "write the minimal counterexample, else the first run, to a trace file")
+    .option("--save-test <FILE>", "save the violation as named steps, for a test that calls runSaved")
+    .addOption(workersOption())
+    .addOption(shardOption().conflicts("exhaustive"))
+    .addOption(junitOption())
+    .addOption(stepOption())
+    .option("--json", "print JSON")
+    .addHelpText(
+      "after",
+      () => `\nParameters of the simulator, for --set (of a scenario: quorate lab ID):\n${dialsText()}`,
+    )
+    .addHelpText("after", `${exitCodes}\n\nExample: quorate run links/perfect --nodes crash-recovery --set loss=0.3`)
+    .action(async (scenario, flags) => finish(await run(scenario, flags)));
 };

@@ -1,3 +1,4 @@
+import { type Command, Option } from "commander";
 import type { Outcome } from "../../../../check/index.ts";
 import { worst } from "../../../../check/index.ts";
 import { type BoundsCell, boundsCells } from "../../../../lab/catalog/bounds.ts";
@@ -5,6 +6,8 @@ import { codeVersion } from "../../../../runners/code-version.ts";
 import { exitCodeOfSearch, exitHolds } from "../../../../runners/exit-code.ts";
 import type { CellTask } from "../../../../runners/workers/search-task.ts";
 import type { CellReport } from "../../../../search/reports.ts";
+import type { Finish } from "../../../options/common-options.ts";
+import { secondsOption } from "../../../options/option-values.ts";
 import { searchAll } from "../../../search/search-all.ts";
 import { complain, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { boundsMarkdown, boundsText, type FoundCell } from "./bounds-table.ts";
@@ -51,7 +54,6 @@ const cellJson = ({ cell: { system, n, f, command }, verdict, report }: FoundCel
   command: `npx quorate ${command}`,
 });
 
-/** `quorate bounds`. */
 export const bounds = async (flags: BoundsFlags): Promise<number> => {
   const { json, markdown, hexagon, broadcasts, seconds } = flags;
   if (broadcasts === true) return await broadcastTable(flags);
@@ -85,4 +87,28 @@ export const bounds = async (flags: BoundsFlags): Promise<number> => {
   else print(markdown === true ? boundsMarkdown(found, ns) : boundsText(found, ns, terminalOf()));
   if (interrupted) complain("quorate: interrupted: cells that were not searched are unknown.");
   return exitCodeOfSearch(worst(found.map(agreement)), interrupted);
+};
+
+export const declareBounds = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Searches protocols with two to seven processes, of which one or two are faulty: crashes and lies, with and without signatures, synchronous and partially synchronous. Each cell has its counterexample, or the strength of its verdict.",
+    )
+    .addOption(new Option("--seconds <N>", "time limit for the whole table").argParser(secondsOption).default(120))
+    .addOption(new Option("--markdown", "print Markdown tables").conflicts("json"))
+    .addOption(
+      new Option("--hexagon", "draw why no protocol lets three processes tolerate a liar").conflicts([
+        "json",
+        "markdown",
+      ]),
+    )
+    .addOption(
+      new Option("--broadcasts", "compute instead which broadcast each kind of update needs").conflicts("hexagon"),
+    )
+    .option("--json", "print JSON, with the command of each cell")
+    .addHelpText(
+      "after",
+      "\nThe exit code compares the table with the theorems: 0 they agree, 1 a cell\ncontradicts one, 2 a verdict is unknown.",
+    )
+    .action(async (flags) => finish(await bounds(flags)));
 };

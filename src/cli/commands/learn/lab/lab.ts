@@ -1,3 +1,4 @@
+import type { Command } from "commander";
 import { findInCourse } from "../../../../lab/course/find-in-course.ts";
 import { findScenario, scenarios } from "../../../../lab/index.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
@@ -6,6 +7,7 @@ import { describeScenario, type ScenarioDescription } from "../../../../runners/
 import type { ScenarioReference } from "../../../../runners/workers/search-task.ts";
 import type { Settings } from "../../../../search/reference-models.ts";
 import type { AnyScenario, Scenario } from "../../../../simulate/index.ts";
+import { type Finish, stepOption } from "../../../options/common-options.ts";
 import { scenarioArgument } from "../../../options/scenario-argument.ts";
 import { describeReference } from "../../../search/describe-reference.ts";
 import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
@@ -73,7 +75,6 @@ const showMeant = async (words: string, flags: LabFlags): Promise<void> => {
   else print(foundText(found, concepts, paint, width));
 };
 
-/** `quorate lab`. */
 export const lab = async (text: string | undefined, flags: LabFlags): Promise<number> => {
   if (text === undefined) showAll(flags.json === true);
   else {
@@ -82,4 +83,17 @@ export const lab = async (text: string | undefined, flags: LabFlags): Promise<nu
     await (isKnown ? showOne(reference, flags) : showMeant(text, flags));
   }
   return 0;
+};
+
+export const declareLab = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Lists the scenarios of the lab in the order of a course. With an id or a few words, describes the scenario that is meant, or lists those that fit.",
+    )
+    .argument("[ID|WORDS|FILE.ts...]", 'id of a scenario, words such as "two generals", or a file that exports one')
+    .addOption(stepOption())
+    .option("--json", "print JSON")
+    .action(async (words: string[], flags) =>
+      finish(await lab(words.length === 0 ? undefined : words.join(" "), flags)),
+    );
 };

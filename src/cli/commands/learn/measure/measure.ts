@@ -1,3 +1,4 @@
+import { type Command, Option } from "commander";
 import type { MeasuredTable, Measurement } from "../../../../lab/measure/measurement.ts";
 import { measurements } from "../../../../lab/measure/measurements.ts";
 import { nearest, quoteBack } from "../../../../model/text/nearest.ts";
@@ -6,6 +7,8 @@ import { exitHolds } from "../../../../runners/exit-code.ts";
 import type { Settings } from "../../../../search/reference-models.ts";
 import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
 import { parseParameter } from "../../../../simulate/scenario/prepare.ts";
+import type { Finish } from "../../../options/common-options.ts";
+import { setting } from "../../../options/option-values.ts";
 import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { tableText } from "./table-text.ts";
 
@@ -44,7 +47,6 @@ const valuesOf = ({ name, parameters }: Measurement, set: Settings): { readonly 
   );
 };
 
-/** `quorate measure`. */
 export const measure = (name: string | undefined, { set = {}, json }: MeasureFlags): number => {
   const terminal = terminalOf();
   if (name === undefined) {
@@ -74,4 +76,16 @@ export const measure = (name: string | undefined, { set = {}, json }: MeasureFla
   print(head);
   for (const table of tables()) print(`\n${tableText(table, terminal)}`);
   return exitHolds;
+};
+
+export const declareMeasure = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Runs a protocol many times, and prints what it measured beside the formula. The same parameters give the same numbers.",
+    )
+    .argument("[NAME]", "name of a measurement; without it, all are listed")
+    .addOption(new Option("--set <NAME=VALUE>", "a parameter of the measurement; repeatable").argParser(setting))
+    .option("--json", "print JSON")
+    .addHelpText("after", "\nExample: quorate measure gossip --set fanOut=2")
+    .action((name, flags) => finish(measure(name, flags)));
 };

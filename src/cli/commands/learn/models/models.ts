@@ -1,3 +1,4 @@
+import { type Command, Option } from "commander";
 import type { Outcome } from "../../../../check/index.ts";
 import { counterexampleCommand } from "../../../../lab/catalog/commands.ts";
 import { type ModelStep, nextStep, problems, stepsMax, weakestOf } from "../../../../lab/catalog/minimum-models.ts";
@@ -7,6 +8,8 @@ import { codeVersion } from "../../../../runners/code-version.ts";
 import { exitCodeOfSearch } from "../../../../runners/exit-code.ts";
 import type { CellTask } from "../../../../runners/workers/search-task.ts";
 import type { CellReport } from "../../../../search/reports.ts";
+import type { Finish } from "../../../options/common-options.ts";
+import { secondsOption } from "../../../options/option-values.ts";
 import { searchAll, workersFor } from "../../../search/search-all.ts";
 import { complain, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { type FoundStep, modelsJson, modelsMarkdown, modelsText } from "./models-table.ts";
@@ -40,7 +43,6 @@ const foundOf = (step: ModelStep, report: CellReport | undefined): FoundStep => 
   command: commandOf(step),
 });
 
-/** `quorate models`. */
 export const models = async ({ json, markdown, seconds }: ModelsFlags): Promise<number> => {
   const code = codeVersion();
   const rows = new Map(problems.map((problem) => [problem, [] as FoundStep[]]));
@@ -73,4 +75,16 @@ export const models = async ({ json, markdown, seconds }: ModelsFlags): Promise<
   if (interrupted) complain("quorate: interrupted: problems that were not searched are unknown.");
   else if (!isComplete) complain("quorate: some problems are undecided. Allow more time with --seconds.");
   return exitCodeOfSearch(isComplete ? "holds" : "unknown", interrupted);
+};
+
+export const declareModels = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Weakens the system model of commit, consensus, broadcast, registers and eventual consistency step by step. Prints the weakest model in which each holds, and the command of its counterexample one step below.",
+    )
+    .addOption(new Option("--seconds <N>", "time limit for the random runs").argParser(secondsOption).default(120))
+    .addOption(new Option("--markdown", "print a Markdown table").conflicts("json"))
+    .option("--json", "print JSON, with every step of the search")
+    .addHelpText("after", "\nExit codes: 0 every problem has its weakest model, 2 one is undecided.")
+    .action(async (flags) => finish(await models(flags)));
 };

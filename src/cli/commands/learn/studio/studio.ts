@@ -1,10 +1,13 @@
 import { closeSync, existsSync, openSync, readSync, statSync } from "node:fs";
+import { type Command, Option } from "commander";
 import { findScenario } from "../../../../lab/index.ts";
 import { traceFormat } from "../../../../model/index.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { usage } from "../../../../runners/cli-error.ts";
 import { isModulePath } from "../../../../runners/user-files/module-path.ts";
 import { parseReplay } from "../../../../simulate/index.ts";
+import type { Finish } from "../../../options/common-options.ts";
+import { portOption } from "../../../options/option-values.ts";
 import { scenarioArgument } from "../../../options/scenario-argument.ts";
 import { stopSignals } from "../../../process/signals.ts";
 import { StopRequest } from "../../../process/stop-request.ts";
@@ -84,7 +87,6 @@ const startOf = async (text: string | undefined, file: string | undefined): Prom
   );
 };
 
-/** `quorate studio`. */
 export const studio = async (
   text: string | undefined,
   file: string | undefined,
@@ -104,4 +106,23 @@ export const studio = async (
   server.closeAllConnections();
   server.close();
   return 0;
+};
+
+export const declareStudio = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Serves a web page on this machine. It shows a scenario of the lab or of your own file, the run of a replay string, or a trace file as a space-time diagram.",
+    )
+    .argument(
+      "[ID|FILE|STRING]",
+      "a scenario, a scenario file, a trace file, or a replay string; without it, a guided tour",
+    )
+    .argument("[FILE]", "the scenario file that the replay string is of")
+    .addOption(
+      new Option("--port <N>", `port to listen on; 0: any free one (default: ${studioPort} if it is free)`).argParser(
+        portOption,
+      ),
+    )
+    .option("--json", "print JSON")
+    .action(async (text, file, flags) => finish(await studio(text, file, flags)));
 };

@@ -1,8 +1,9 @@
 import { type Command, Option } from "commander";
 import type { Finish } from "../../../options/common-options.ts";
-import { wholeNumber } from "../../../options/option-values.ts";
+import { portMax, portOption, wholeNumber } from "../../../options/option-values.ts";
+import { swimDemo } from "./demo.ts";
+import { swimJoin, swimMembers } from "./member.ts";
 
-const portMax = 65_535;
 const ports = (text: string, before: readonly number[] = []): readonly number[] => [
   ...before,
   wholeNumber(1, portMax)(text),
@@ -18,31 +19,25 @@ const withProtocolOptions = (command: Command): Command =>
     )
     .option("--json", "print JSON");
 
-/** Adds `quorate swim`. */
-export const addSwim = (program: Command, finish: Finish): void => {
-  const swim = program
-    .command("swim")
-    .summary("run gossip membership on real processes")
-    .description(
-      "Runs the lab's SWIM on UDP. Messages are not authenticated, so members use only 127.0.0.1. A member's name is its port.",
-    );
+export const declareSwim = (swim: Command, finish: Finish): void => {
+  swim.description(
+    "Runs the lab's SWIM on UDP. Messages are not authenticated, so members use only 127.0.0.1. A member's name is its port.",
+  );
   withProtocolOptions(swim.command("demo", { isDefault: true }))
     .description("start a group, kill members, and show who believes what and how soon (default)")
     .addOption(new Option("--members <N>", "number of processes").argParser(wholeNumber(3, 32)).default(6))
     .addOption(new Option("--kills <N>", "number of crashes to measure").argParser(wholeNumber(1, 1_000)).default(8))
-    .action(async (flags) => finish(await (await import("./demo.ts")).swimDemo(flags)));
+    .action(async (flags) => finish(await swimDemo(flags)));
   withProtocolOptions(swim.command("join"))
     .description("run one member and print each change of its list; Ctrl-C leaves the group")
     .argument("[PORT...]", "members to join through; without any, start a new group", ports)
-    .addOption(
-      new Option("--port <N>", "port to listen on; 0: any free one").argParser(wholeNumber(0, portMax)).default(0),
-    )
+    .addOption(new Option("--port <N>", "port to listen on; 0: any free one").argParser(portOption).default(0))
     .option("--stop-on-stdin-end", "also leave when standard input closes")
-    .action(async (contacts, flags) => finish(await (await import("./member.ts")).swimJoin(contacts, flags)));
+    .action(async (contacts, flags) => finish(await swimJoin(contacts, flags)));
   swim
     .command("members")
     .description("ask all members for their lists, and print who believes what")
     .argument("<PORT>", "any member", wholeNumber(1, portMax))
     .option("--json", "print JSON")
-    .action(async (port, flags) => finish(await (await import("./member.ts")).swimMembers(port, flags)));
+    .action(async (port, flags) => finish(await swimMembers(port, flags)));
 };

@@ -1,3 +1,4 @@
+import type { Command } from "commander";
 import { type Exported, type ExportOptions, exportBackup } from "../../../../client/backup/export-backup.ts";
 import { type Backup, openBackup } from "../../../../client/backup/open-backup.ts";
 import { KeyValueClient } from "../../../../client/index.ts";
@@ -6,7 +7,10 @@ import { counted } from "../../../../model/text/numbers.ts";
 import { usage } from "../../../../runners/cli-error.ts";
 import { readClusterFile } from "../../../../wire/index.ts";
 import { type ClusterFlags, clusterFileOf } from "../../../options/cluster-flags.ts";
+import { addClusterOptions, timeoutOption } from "../../../options/cluster-options.ts";
+import type { Finish } from "../../../options/common-options.ts";
 import { standardOutput, writeNewFile } from "../../../options/new-file.ts";
+import { revisionOption } from "../../../options/restore-floor.ts";
 import { complain, print, printJson } from "../../../terminal/terminal.ts";
 import { importBackup } from "./import-backup.ts";
 import { type ImportTarget, inspectTarget, isRestore, raiseRevisions, type TargetFlags } from "./import-target.ts";
@@ -39,7 +43,7 @@ const exportToFile = async (options: ExportOptions, path: string): Promise<Expor
 };
 
 /** `quorate kv export`: writes all keys of one revision as JSON lines. */
-export const exportKeys = async (flags: ExportFlags): Promise<number> => {
+const exportKeys = async (flags: ExportFlags): Promise<number> => {
   const { prefix = "", out, serializable = false, timeout } = flags;
   const options: ExportOptions = {
     cluster: readClusterFile(clusterFileOf(flags)),
@@ -76,7 +80,7 @@ const restoreBackup = async (
 };
 
 /** `quorate kv import FILE`: writes the keys of a backup. */
-export const importKeys = async (path: string, flags: ImportFlags): Promise<number> => {
+const importKeys = async (path: string, flags: ImportFlags): Promise<number> => {
   if (flags.restore === false && flags.revision !== undefined)
     throw usage("--revision raises the revisions, and --no-restore keeps them: give only one");
   const backup = await openBackup(path);
@@ -99,4 +103,35 @@ export const importKeys = async (path: string, flags: ImportFlags): Promise<numb
   } finally {
     await backup.close();
   }
+};
+
+export const declareBackups = (kv: Command, finish: Finish): void => {
+  addClusterOptions(
+    kv
+      .command("export")
+      .summary("export all keys at one revision")
+      .description(
+        "Writes all keys and values of one revision as JSON lines, while the cluster keeps running. The last line has a checksum, which `quorate kv import` verifies.",
+      ),
+  )
+    .option("--prefix <PREFIX>", "only keys that begin with PREFIX")
+    .option("--out <FILE>", "write to a file, which appears under its name once it is complete")
+    .option("--serializable", "read from one replica only; the result may be stale")
+    .addOption(timeoutOption())
+    .action(async (flags) => finish(await exportKeys(flags)));
+  addClusterOptions(
+    kv
+      .command("import")
+      .summary("import the keys of an export")
+      .description(
+        "Verifies the whole file, then writes its keys. If the cluster is new, and takes the place of the exported one, its revisions are raised, and all its leases and watches end. If an import is interrupted, repeat it with --overwrite, and in such a cluster with --restore too.",
+      )
+      .argument("<FILE>"),
+  )
+    .option("--overwrite", "import into a store that has keys: keys in the file are replaced, others stay")
+    .option("--restore", "raise the revisions and end leases and watches in any case")
+    .option("--no-restore", "only write the keys")
+    .addOption(revisionOption())
+    .addOption(timeoutOption())
+    .action(async (file, flags) => finish(await importKeys(file, flags)));
 };

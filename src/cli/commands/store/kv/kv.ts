@@ -1,6 +1,7 @@
 import { createReadStream } from "node:fs";
+import { type Command, Option } from "commander";
 import type { Output } from "../../../../client/backup/export-backup.ts";
-import { type Entry, KeyValueClient } from "../../../../client/index.ts";
+import type { Entry, KeyValueClient } from "../../../../client/index.ts";
 import { entryJson } from "../../../../client/kv/entry-json.ts";
 import { bytesOf } from "../../../../client/kv/latin1-bytes.ts";
 import { streamRange } from "../../../../client/kv/range-stream.ts";
@@ -10,18 +11,21 @@ import { keyValueLimits } from "../../../../store/index.ts";
 import { prefixKeys } from "../../../../store/kv/prefix-keys.ts";
 import { JsonFields } from "../../../../wire/json-fields.ts";
 import { parseJsonFile } from "../../../../wire/json-file.ts";
-import { type ClusterFlags, clusterFileOf } from "../../../options/cluster-flags.ts";
+import {
+  addClusterOptions,
+  clientCommand,
+  exitCodes,
+  positiveOption,
+  timeoutOption,
+} from "../../../options/cluster-options.ts";
+import type { Finish } from "../../../options/common-options.ts";
 import { standardOutput, writeNewFile } from "../../../options/new-file.ts";
+import { wholeNumber } from "../../../options/option-values.ts";
 import { complain, print, printJson } from "../../../terminal/terminal.ts";
+import { exitNot, type KeyValueFlags, withClient } from "../with-client.ts";
+import { declareBackups } from "./backup.ts";
 import { transactionAt } from "./transaction-file.ts";
-
-/** Options of `quorate kv …`. */
-export interface KeyValueFlags extends ClusterFlags {
-  readonly serializable?: boolean;
-  readonly prefix?: boolean;
-  readonly limit?: number;
-  readonly timeout?: number;
-}
+import { declareWatch } from "./watch.ts";
 
 /** Options of `quorate kv put`. */
 export interface PutFlags extends KeyValueFlags {
@@ -36,22 +40,8 @@ export interface GetFlags extends KeyValueFlags {
   readonly out?: string;
 }
 
-/** The key does not exist, or has another value. */
-export const exitNot = 1;
-
 const consistencyOf = ({ serializable }: KeyValueFlags): "serializable" | "linearizable" =>
   serializable === true ? "serializable" : "linearizable";
-
-const timeoutOf = ({ timeout = 10 }: KeyValueFlags): number => timeout * 1_000;
-
-/** Runs a command with a client of the cluster that its options name. */
-export const withClient = async (
-  flags: KeyValueFlags,
-  use: (client: KeyValueClient) => Promise<number>,
-): Promise<number> => {
-  await using client = await KeyValueClient.open({ cluster: clusterFileOf(flags), timeoutMs: timeoutOf(flags) });
-  return await use(client);
-};
 
 const printEntry = ({ value }: Entry): void => {
   process.stdout.write(value);
@@ -149,7 +139,6 @@ const getRaw = async (client: KeyValueClient, key: string, flags: GetFlags): Pro
   return 0;
 };
 
-/** `quorate kv get KEY`. */
 export const get = async (key: string, flags: GetFlags): Promise<number> => {
   const isRaw = flags.raw === true || flags.out !== undefined;
   if (isRaw && (flags.prefix === true || flags.json === true))
@@ -174,8 +163,7 @@ const deletePrefix = async (client: KeyValueClient, prefix: string, { json }: Ke
   return count > 0 ? 0 : exitNot;
 };
 
-/** `quorate kv del KEY`. */
-export const del = (key: string, flags: KeyValueFlags): Promise<number> =>
+const del = (key: string, flags: KeyValueFlags): Promise<number> =>
   withClient(flags, async (client) => {
     if (flags.prefix === true) return deletePrefix(client, key, flags);
     const deleted = await client.delete(key);
@@ -185,7 +173,7 @@ export const del = (key: string, flags: KeyValueFlags): Promise<number> =>
   });
 
 /** `quorate kv cas KEY EXPECTED NEW`; without EXPECTED the key must not exist. */
-export const cas = (key: string, expected: string | null, value: string, flags: KeyValueFlags): Promise<number> =>
+const cas = (key: string, expected: string | null, value: string, flags: KeyValueFlags): Promise<number> =>
   withClient(flags, async (client) => {
     const succeeded = await client.compareAndSet(key, expected, value);
     if (flags.json === true) printJson({ succeeded });
@@ -193,8 +181,7 @@ export const cas = (key: string, expected: string | null, value: string, flags: 
     return succeeded ? 0 : exitNot;
   });
 
-/** `quorate kv txn FILE`. */
-export const txn = async (file: string, flags: KeyValueFlags): Promise<number> => {
+const txn = async (file: string, flags: KeyValueFlags): Promise<number> => {
   if (file === "-" && process.stdin.isTTY)
     throw usage("give a file with the transaction, or pipe it in: `quorate kv txn --help` has an example");
   const name = file === "-" ? "standard input" : file;
@@ -209,4 +196,74 @@ export const txn = async (file: string, flags: KeyValueFlags): Promise<number> =
     printJson({ revision: result.revision, ...parts.json(result) });
     return result.succeeded ? 0 : exitNot;
   });
+};
+
+const transactionExample = `
+Example:
+  {
+    "if": [{ "key": "owner", "exists": false }],
+    "then": [{ "put": "owner", "value": "a" }, { "delete": "draft" }],
+    "else": [{ "get": "owner" }]
+  }
+
+A condition has "exists", or compares "value", "version", "createRevision",
+"modRevision" or "lease" by "is": "=" (default), "!=", "<" or ">". A put takes
+"lease"; conditions, get and delete take "prefix": true. Transactions nest.`;
+
+const declareTransaction = (kv: Command, finish: Finish): void => {
+  clientCommand(kv, "txn", "run a transaction")
+    .description("Runs a transaction atomically, and prints its results as JSON.")
+    .argument("[FILE]", "the transaction as JSON; - is standard input", "-")
+    .addHelpText("after", `${transactionExample}\n${exitCodes('a condition was false, and "else" ran')}`)
+    .action(async (file, flags) => finish(await txn(file, flags)));
+};
+
+export const declareKeyValue = (kv: Command, finish: Finish): void => {
+  kv.description(
+    "Reads and writes keys. Each write takes effect at most once. Reads are linearizable by default.",
+  ).addHelpText(
+    "after",
+    `${exitCodes("the key does not exist or has another value")}\n\nExample: quorate kv put greeting hello`,
+  );
+  addClusterOptions(kv.command("put").summary("set a key").argument("<KEY>").argument("[VALUE]"))
+    .option("--file <FILE>", "read the value from a file; - is standard input")
+    .option("--lease <ID>", "delete the key when this lease ends", positiveOption)
+    .addOption(timeoutOption())
+    .action(async (key, value, flags) => finish(await put(key, value, flags)));
+  addClusterOptions(kv.command("get").summary("print the value of a key").argument("<KEY>"))
+    .option("--serializable", "read from one replica only; the result may be stale")
+    .option("--prefix", "list all keys that begin with KEY, with their values")
+    .addOption(new Option("--limit <N>", "list at most N keys").argParser(wholeNumber(1, 1e9)))
+    .option("--revision <N>", "read the store as it was at this revision", positiveOption)
+    .option("--raw", "print only the bytes of the value, without a newline")
+    .option("--out <FILE>", "write the bytes of the value to a file")
+    .addOption(timeoutOption())
+    .action(async (key, flags) => finish(await get(key, flags)));
+  addClusterOptions(kv.command("del").summary("delete a key").argument("<KEY>"))
+    .option("--prefix", "delete all keys that begin with KEY")
+    .addOption(timeoutOption())
+    .action(async (key, flags) => finish(await del(key, flags)));
+  addClusterOptions(
+    kv
+      .command("cas")
+      .summary("set a key if it has the expected value")
+      .argument("<KEY>")
+      .argument("<EXPECTED>", "the expected value; leave it out with --absent")
+      .argument("[NEW]"),
+  )
+    .option("--absent", "only if the key does not exist: quorate kv cas KEY NEW --absent")
+    .addOption(timeoutOption())
+    .action(async (key, expected, value, flags) => {
+      const isAbsent = flags.absent === true;
+      if (isAbsent === (value !== undefined))
+        throw usage(
+          isAbsent
+            ? "--absent takes no expected value: quorate kv cas KEY NEW --absent"
+            : "the new value is missing: quorate kv cas KEY EXPECTED NEW, or KEY NEW --absent if the key must not exist",
+        );
+      finish(await cas(key, isAbsent ? null : expected, isAbsent ? expected : value, flags));
+    });
+  declareTransaction(kv, finish);
+  declareWatch(kv, finish);
+  declareBackups(kv, finish);
 };

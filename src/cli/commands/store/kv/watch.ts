@@ -1,11 +1,13 @@
+import type { Command } from "commander";
 import type { WatchEvent } from "../../../../client/index.ts";
 import { bytesJson, entryJson } from "../../../../client/kv/entry-json.ts";
 import { exitInterrupted } from "../../../../runners/exit-code.ts";
+import { clientCommand, positiveOption } from "../../../options/cluster-options.ts";
+import type { Finish } from "../../../options/common-options.ts";
 import { standardOutput } from "../../../options/new-file.ts";
-import { print, printJson } from "../../../terminal/terminal.ts";
 import { quotedBytes } from "../quoted-bytes.ts";
 import { untilStopped } from "../until-stopped.ts";
-import { type KeyValueFlags, withClient } from "./kv.ts";
+import type { KeyValueFlags } from "../with-client.ts";
 
 /** Options of `quorate kv watch`. */
 export interface WatchFlags extends KeyValueFlags {
@@ -33,7 +35,7 @@ const eventText = ({ revision, kind, key, entry, previous }: WatchEvent): string
     .join(" ");
 
 /** `quorate kv watch KEY`: one line for each change. */
-export const watch = (key: string, flags: WatchFlags): Promise<number> =>
+const watch = (key: string, flags: WatchFlags): Promise<number> =>
   untilStopped(flags, async (client, signal) => {
     const { from, previous = false, prefix = false, json = false, limit } = flags;
     const options = { signal, previous, ...(from === undefined ? {} : { fromRevision: from }) };
@@ -45,11 +47,13 @@ export const watch = (key: string, flags: WatchFlags): Promise<number> =>
     return exitInterrupted;
   });
 
-/** `quorate compact REVISION`. */
-export const compact = (revision: number, flags: KeyValueFlags): Promise<number> =>
-  withClient(flags, async (client) => {
-    await client.compact(revision);
-    if (flags.json === true) printJson({ oldestRevision: revision });
-    else print(`the history now begins at revision ${revision}`);
-    return 0;
-  });
+export const declareWatch = (kv: Command, finish: Finish): void => {
+  clientCommand(kv, "watch", "print the changes of a key")
+    .description("Prints each change once and in order, one per line, until Ctrl-C. Resumes by itself after failures.")
+    .argument("<KEY>")
+    .option("--prefix", "watch all keys that begin with KEY")
+    .option("--from <REVISION>", "begin at this revision, instead of now", positiveOption)
+    .option("--previous", "also print the value before the change")
+    .option("--limit <N>", "exit after N changes", positiveOption)
+    .action(async (key, flags) => finish(await watch(key, flags)));
+};

@@ -1,13 +1,16 @@
 import { once } from "node:events";
 import { hostname } from "node:os";
+import { type Command, Option } from "commander";
 import type { KeyValueClient, Leader, Lock } from "../../../../client/index.ts";
 import { bytesJson } from "../../../../client/kv/entry-json.ts";
 import { CliError, usage } from "../../../../runners/cli-error.ts";
 import { exitInterrupted, exitUnavailable } from "../../../../runners/exit-code.ts";
+import { secondsFrom, ttlSeconds, withClientOptions } from "../../../options/cluster-options.ts";
+import type { Finish } from "../../../options/common-options.ts";
 import { print } from "../../../terminal/terminal.ts";
-import { exitNot, type KeyValueFlags } from "../kv/kv.ts";
 import { quotedBytes } from "../quoted-bytes.ts";
 import { untilStopped } from "../until-stopped.ts";
+import { exitNot, type KeyValueFlags } from "../with-client.ts";
 import { type FinishedCommand, runGuarded } from "./run-guarded.ts";
 
 /** Options of `quorate lock`. */
@@ -81,7 +84,6 @@ const checkCommand = ([file]: readonly string[]): void => {
   if (file === "") throw usage("the name of the command is empty: write it after --");
 };
 
-/** `quorate lock NAME -- COMMAND`. */
 export const lock = (name: string, command: readonly string[], flags: LockFlags): Promise<number> =>
   untilStopped(flags, async (client, signal) => {
     checkCommand(command);
@@ -100,7 +102,6 @@ const printLeader = (leader: Leader | null, { json }: ElectFlags): void => {
   else print(leader === null ? "no leader" : `${quotedBytes(leader.value)} leads with token ${leader.token}`);
 };
 
-/** `quorate elect NAME`. */
 export const elect = (name: string, command: readonly string[], flags: ElectFlags): Promise<number> =>
   untilStopped(flags, async (client, signal) => {
     const { show = false, observe = false, value = `${hostname()}:${process.pid}` } = flags;
@@ -118,3 +119,38 @@ export const elect = (name: string, command: readonly string[], flags: ElectFlag
     for await (const leader of client.observe(name, { signal })) printLeader(leader, flags);
     return exitInterrupted;
   });
+
+const holderText = `
+The command gets the fencing token in QUORATE_TOKEN. If the lock is lost or
+quorate is ended, the command and its children get SIGTERM, and SIGKILL 5 s
+later. To outlast the terminal, start quorate with setsid; nohup is not enough.
+
+Exit codes: that of the command; 64 bad usage, 69 the command cannot be started,
+75 the lock was not acquired or was lost, 130 interrupted by Ctrl-C.`;
+
+const declareHolder = (command: Command, finish: Finish, act: typeof elect): Command =>
+  withClientOptions(command)
+    .usage("[options] <NAME> [-- COMMAND...]")
+    .argument("<NAME>")
+    .argument("[COMMAND...]")
+    .option("--ttl <SECONDS>", "how long others wait if this process dies", ttlSeconds, 10)
+    .addHelpText("after", holderText)
+    .action(async (name, words, flags) => finish(await act(name, words, flags)));
+
+export const declareLock = (command: Command, finish: Finish): void => {
+  declareHolder(command, finish, lock)
+    .description("Waits for a lock, and holds it while the command runs. Without a command, holds it until Ctrl-C.")
+    .option("--wait <SECONDS>", "give up after this time; with 0, if the lock is taken", secondsFrom(0));
+};
+
+export const declareElect = (command: Command, finish: Finish): void => {
+  declareHolder(command, finish, elect)
+    .description(
+      "Waits until this process leads, and leads while the command runs, or until Ctrl-C. Leadership is a lock with a value that others can read.",
+    )
+    .option("--value <TEXT>", "what others see of this leader (default: HOST:PID)")
+    .addOption(
+      new Option("--show", "only print the leader; exit with 1 if there is none").conflicts(["value", "observe"]),
+    )
+    .addOption(new Option("--observe", "only print the leader, and each new one").conflicts("value"));
+};

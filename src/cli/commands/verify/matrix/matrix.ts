@@ -1,3 +1,4 @@
+import { type Command, Option } from "commander";
 import { isClaimed, isSameModel, modelsAround } from "../../../../lab/catalog/claimed-models.ts";
 import { scenarios } from "../../../../lab/index.ts";
 import { describeModel, type SystemModel } from "../../../../model/index.ts";
@@ -12,6 +13,16 @@ import type { Settings } from "../../../../search/reference-models.ts";
 import type { CellReport } from "../../../../search/reports.ts";
 import { jobsOf, type Shard } from "../../../../search/shards/shard.ts";
 import type { Scenario } from "../../../../simulate/index.ts";
+import {
+  cacheOption,
+  type Finish,
+  junitOption,
+  setOption,
+  shardOption,
+  stepOption,
+  workersOption,
+} from "../../../options/common-options.ts";
+import { secondsOption } from "../../../options/option-values.ts";
 import { checkOutputFile } from "../../../options/output-file.ts";
 import { scenarioArgument, stepSecondsFor } from "../../../options/scenario-argument.ts";
 import { expandWildcards } from "../../../options/wildcards.ts";
@@ -207,7 +218,6 @@ const reportFailures = (cells: readonly CellReport[], failures: readonly CliErro
     complain("quorate: this is an internal error of quorate. Please report it with the command that you ran.");
 };
 
-/** `quorate matrix`. */
 export const matrix = async (texts: readonly string[], flags: MatrixFlags): Promise<number> => {
   checkOutputFile(flags.junit);
   const subjects = await subjectsOf(expandWildcards(texts), flags);
@@ -230,4 +240,27 @@ export const matrix = async (texts: readonly string[], flags: MatrixFlags): Prom
   reportFailures(cells, failures);
   if (interrupted) complain("quorate: interrupted: cells that were not searched are unknown.");
   return exitCodeOfSearch(presentation.outcome, interrupted);
+};
+
+export const declareMatrix = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Searches each scenario in the models that it claims and in models one step weaker. Each cell is a verdict with its evidence, or the shortest counterexample found.",
+    )
+    .argument("[ID|FILE.ts...]", "only these scenarios, or those that your own files export")
+    .addOption(new Option("--seconds <N>", "time limit for the whole table").argParser(secondsOption).default(120))
+    .addOption(setOption())
+    .option("--all", "every model, not only those one step weaker than the claim")
+    .addOption(workersOption())
+    .addOption(shardOption())
+    .addOption(junitOption())
+    .addOption(cacheOption())
+    .addOption(stepOption())
+    .addOption(new Option("--markdown", "print a Markdown table").conflicts("json"))
+    .option("--json", "print JSON")
+    .addHelpText(
+      "after",
+      "\nThe exit code covers only the claimed models: 0 all hold, 1 a property is\nviolated, 2 a verdict is unknown. Violations outside the claims are expected.",
+    )
+    .action(async (texts, flags) => finish(await matrix(texts, flags)));
 };

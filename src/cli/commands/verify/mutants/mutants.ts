@@ -1,3 +1,4 @@
+import { type Command, Option } from "commander";
 import { type Outcome, worst } from "../../../../check/index.ts";
 import { knownBugs } from "../../../../lab/catalog/bugs.ts";
 import { mutants as allMutants } from "../../../../lab/index.ts";
@@ -5,13 +6,16 @@ import { counted } from "../../../../model/text/numbers.ts";
 import { codeVersion } from "../../../../runners/code-version.ts";
 import { exitCodeOf, exitInterrupted } from "../../../../runners/exit-code.ts";
 import { mutantOf } from "../../../../runners/tasks/mutants.ts";
-import type { Drawing, MutantReport } from "../../../../search/reports.ts";
+import type { Drawing } from "../../../../search/draw-violation.ts";
+import type { MutantReport } from "../../../../search/reports.ts";
 import { jobsOf, type Shard } from "../../../../search/shards/shard.ts";
 import { bugText } from "../../../../search/text/bug-text.ts";
 import { violationText } from "../../../../search/text/report-text.ts";
 import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
 import { markOf } from "../../../../search/text/verdict-text.ts";
 import type { Mutant } from "../../../../simulate/index.ts";
+import { cacheOption, type Finish, junitOption, shardOption, workersOption } from "../../../options/common-options.ts";
+import { secondsOption } from "../../../options/option-values.ts";
 import { checkOutputFile } from "../../../options/output-file.ts";
 import { ResultCache } from "../../../search/cache.ts";
 import { searchAll } from "../../../search/search-all.ts";
@@ -242,7 +246,6 @@ export const mutantsPresentation = (reports: readonly MutantReport[], markdown: 
     })),
 });
 
-/** `quorate mutants`. */
 export const mutants = async (ids: readonly string[], flags: MutantsFlags): Promise<number> => {
   checkOutputFile(flags.junit);
   const chosen = ids.length === 0 ? allMutants : ids.map(mutantOf);
@@ -262,4 +265,31 @@ export const mutants = async (ids: readonly string[], flags: MutantsFlags): Prom
   const why = interrupted ? "interrupted" : limit;
   if (open.length > 0) complain(`quorate: ${why}: undecided: ${open.join(", ")}.`);
   return interrupted ? exitInterrupted : exitCodeOf(presentation.outcome);
+};
+
+export const declareMutants = (command: Command, finish: Finish): void => {
+  command
+    .description(
+      "Injects each known bug into its protocol and searches for it with random seeds and, if the scenario is small enough, exhaustively. Equivalent changes, which are not bugs, must not be reported.",
+    )
+    .argument("[ID...]", "only these mutants")
+    .addOption(
+      new Option("--seconds <N>", "time limit (default: a fixed number of runs and states)").argParser(secondsOption),
+    )
+    .addOption(
+      new Option("--search <HOW>", "by random seeds, exhaustively by states, or both")
+        .choices(["seeds", "states", "both"])
+        .default("both"),
+    )
+    .addOption(workersOption())
+    .addOption(shardOption())
+    .addOption(junitOption())
+    .addOption(cacheOption())
+    .option("--markdown", "print a Markdown table")
+    .option("--json", "print JSON")
+    .addHelpText(
+      "after",
+      "\nEach search has a fixed number of runs and states, so the result is the same on\nevery machine. With --seconds the time is shared out: what one search does not\nneed is left for the next ones.\n\nExit codes: 0 every bug is found, 1 a bug is not found or an equivalent change\nis reported, 2 time ran out before all were decided (unknown).",
+    )
+    .action(async (ids, flags) => finish(await mutants(ids, flags)));
 };

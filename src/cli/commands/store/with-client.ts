@@ -1,0 +1,24 @@
+import { KeyValueClient } from "../../../client/index.ts";
+import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
+
+/** Options of `quorate kv …`. */
+export interface KeyValueFlags extends ClusterFlags {
+  readonly serializable?: boolean;
+  readonly prefix?: boolean;
+  readonly limit?: number;
+  readonly timeout?: number;
+}
+
+/** The key does not exist, or has another value. */
+export const exitNot = 1;
+
+/** Runs a command with a client of the cluster that its options name. */
+export const withClient = async (
+  flags: KeyValueFlags,
+  use: (client: KeyValueClient) => Promise<number>,
+): Promise<number> => {
+  await using client = await KeyValueClient.open({ cluster: clusterFileOf(flags), timeoutMs: timeoutOf(flags) });
+  return await use(client);
+};
+
+const timeoutOf = ({ timeout = 10 }: KeyValueFlags): number => timeout * 1_000;
