@@ -1,9 +1,15 @@
 import { availableParallelism } from "node:os";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 
-// The long tests are for `npm run campaign`, which has hours.
+// A test file belongs to a tier by its name: *.long.test.ts runs only in `npm run campaign`, *.slow.test.ts in `.ci/run`
+// too, and every other one in `npm test` too.
 const isCampaign = process.env["QUORATE_CAMPAIGN"] === "1";
-const long = isCampaign ? [] : ["**/*.long.test.ts"];
+const tiers = (process.env["QUORATE_TIERS"] ?? "fast,slow").split(",");
+const otherTiers = [
+  ...(isCampaign ? [] : ["**/*.long.test.ts"]),
+  ...(tiers.includes("slow") ? [] : ["**/*.slow.test.ts"]),
+  ...(tiers.includes("fast") ? [] : ["**/!(*.slow).test.ts"]),
+];
 
 const commands = [
   "test/repository/*.test.ts",
@@ -13,7 +19,7 @@ const commands = [
 
 /** Files share their modules, and Node itself loads the build: loading both for each file would take minutes. */
 const withProcesses = {
-  exclude: ["test/repository/gates/**", "test/web/**", ...long],
+  exclude: ["test/repository/gates/**", "test/web/**", ...otherTiers],
   pool: "forks" as const,
   isolate: false,
   server: { deps: { external: [/[\\/]dist[\\/]/] } },
@@ -30,7 +36,7 @@ export default defineConfig({
         test: {
           name: "pure",
           include: ["src/**/*.test.ts"],
-          exclude: ["src/{host,wire,client,server,runners,cli}/**", ...long],
+          exclude: ["src/{host,wire,client,server,runners,cli}/**", ...otherTiers],
           setupFiles: ["test/support/fast-check-seed.ts"],
           pool: "forks",
           experimental: { viteModuleRunner: false, nodeLoader: false },

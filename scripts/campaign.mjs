@@ -23,7 +23,7 @@ const node = (...command) =>
 
 ensureReady();
 const run = {
-  tests: () => node(join(root, "scripts", "run-tests.mjs")),
+  tests: () => node(join(root, "scripts", "test.mjs"), "all-tests"),
   chaos: () => node(join(root, "scripts", "chaos.mjs"), "--seconds", chaosSeconds),
 };
 // Every part runs, so that one long campaign tells all that is wrong.

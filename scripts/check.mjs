@@ -1,4 +1,4 @@
-// `npm run check`: the quick gates, without running any test.
-import { runStages } from "./stages.mjs";
+// `npm run check`: every gate, without the tests.
+import { runStages } from "./test/stages.mjs";
 
-runStages(["install", "build", "types", "lint", "style", "unused"]);
+await runStages(["install", "build", "types", "lint", "style", "unused", "docs", "api", "package"]);

@@ -1,25 +1,47 @@
-// `npm run quick -- FOLDER…`: what to run after each change. Compiles, formats and lints the folders, and runs their tests.
+// `npm run quick -- PATH…`: what to run after each change. Builds, checks types, formats and lints the files or folders,
+// and runs their tests. With `--list` it only prints those tests.
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { compile, ensureInstalled, ensureNode, refuse, root } from "./build/setup.mjs";
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import { build, compile, ensureInstalled, ensureNode, refuse, root } from "./build/setup.mjs";
 
-const folders = process.argv.slice(2);
-if (folders.length === 0) refuse(64, "name at least one folder: npm run quick -- src/textbook/links");
-const missing = folders.find((folder) => !existsSync(join(root, folder)));
-if (missing !== undefined) refuse(64, `there is no ${missing} in ${root}.`);
+const args = process.argv.slice(2);
+// npm runs scripts in the root, and tells where the user was.
+const paths = args.filter((arg) => arg !== "--list").map((path) => resolve(process.env.INIT_CWD ?? ".", path));
+const shown = (path) => relative(root, path);
+if (paths.length === 0) refuse(64, "name at least one file or folder: npm run quick -- src/textbook/links");
+const missing = paths.find((path) => !existsSync(path));
+if (missing !== undefined) refuse(64, `there is no file or folder ${missing}.`);
 ensureNode();
 ensureInstalled();
 
-const node =
-  (...path) =>
-  (...args) =>
-    spawnSync(process.execPath, [join(root, "node_modules", ...path), ...args], { cwd: root, stdio: "inherit" })
-      .status === 0;
-const biome = node("@biomejs", "biome", "bin", "biome");
-const vitest = node("vitest", "vitest.mjs");
+const modulesIn = (path) =>
+  (statSync(path).isDirectory() ? readdirSync(path, { recursive: true }).map((name) => join(path, name)) : [path])
+    .filter((file) => /\.(tsx?|mjs)$/.test(file))
+    .filter((file) => !/\.long\.test\.ts$|^test.(web|repository.gates)[\\/]/.test(shown(file)));
+const allTests = ["src", "test"]
+  .flatMap((name) => modulesIn(join(root, name)))
+  .filter((file) => file.endsWith(".test.ts"));
+const { relatedTests } = await import("./test/related-tests.mjs");
+const { tests, unreached } = relatedTests(paths.flatMap(modulesIn), allTests);
+if (tests.length === 0)
+  refuse(
+    1,
+    `no test imports ${paths.map(shown).join(", ")}: write one. Browser tests run with \`npm run test:web\`, long ones with \`npm run campaign\`.`,
+  );
+if (args.includes("--list")) {
+  console.log(tests.map(shown).join("\n"));
+  process.exit(0);
+}
+
+const tool = (path, ...words) =>
+  spawnSync(process.execPath, [join(root, "node_modules", path), ...words], { cwd: root, stdio: "inherit" }).status ===
+  0;
+// Many tests import the build or start the command, so the build must match the sources.
 const passed =
-  compile(["-b"]) &&
-  biome("check", "--write", "--error-on-warnings", ...folders) &&
-  vitest("run", "--passWithNoTests", ...folders);
+  tool("@biomejs/biome/bin/biome", "check", "--write", "--error-on-warnings", ...paths) &&
+  build() &&
+  compile(["-p", "tsconfig.test.json"]) &&
+  tool("vitest/vitest.mjs", "run", ...tests);
+if (unreached.length > 0) console.log(`No test imports: ${unreached.map(shown).join(", ")}`);
 process.exitCode = passed ? 0 : 1;

@@ -57,7 +57,7 @@ describe("the code version", () => {
     for (const path of [
       "simulate/index.ts",
       "textbook/links/perfect-link.ts",
-      "cli/search/forbidden-globals.ts",
+      "runners/tasks/forbidden-globals.ts",
       "entries/quorate.ts",
     ])
       expect([path, changed(path)]).toEqual([path, true]);

@@ -32,7 +32,7 @@ export const registerLoader = (): void => {
   // Node 26 deprecates `register`, but Node 20 lacks its successor. Users can't act on that warning.
   const wasQuiet: unknown = Reflect.get(process, "noDeprecation");
   Reflect.set(process, "noDeprecation", true);
-  register(builtFile("cli/user-files/module-hooks.js"));
+  register(builtFile("runners/user-files/module-hooks.js"));
   Reflect.set(process, "noDeprecation", wasQuiet);
   registerRequireHooks();
   process.setSourceMapsEnabled(true);

@@ -4,7 +4,7 @@ import { WorkerPool } from "./worker-pool.ts";
 
 /** A pool of search workers. */
 export const searchPool = (size: number): WorkerPool =>
-  new WorkerPool(builtFile("cli/search/search-worker.js"), size, {
+  new WorkerPool(builtFile("runners/workers/search-worker.js"), size, {
     execArgv: ["--no-warnings"],
     resourceLimits: { maxOldGenerationSizeMb: heapMegabytesMax },
   });

@@ -107,12 +107,15 @@ export const runGuarded = async (
   guards.signal.throwIfAborted();
   // The name is unique, so that a command under two locks has both markers.
   const marker = `QUORATE_RUN_${randomBytes(8).toString("hex")}`;
-  const watchdog = await start([process.execPath, fileURLToPath(builtFile("cli/store/watchdog.js")), marker], {
-    stdio: ["pipe", "ignore", "ignore"],
-    detached: true,
-    windowsHide: true,
-    env: { ...process.env, NODE_OPTIONS: "" },
-  });
+  const watchdog = await start(
+    [process.execPath, fileURLToPath(builtFile("cli/commands/store/lock/watchdog.js")), marker],
+    {
+      stdio: ["pipe", "ignore", "ignore"],
+      detached: true,
+      windowsHide: true,
+      env: { ...process.env, NODE_OPTIONS: "" },
+    },
+  );
   try {
     const child = await start(command, {
       stdio: "inherit",

@@ -1,24 +1,25 @@
 // Runs named stages one after the other, prints the time of each, and stops at the first that fails.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { build, compile, ensureInstalled, ensureNode, refuse, root } from "./build/setup.mjs";
+import { build, compile, ensureInstalled, ensureNode, refuse, root } from "../build/setup.mjs";
+import { runTests } from "./run-tests.mjs";
 
 const bin = (...path) => join(root, "node_modules", ...path);
 const node = (...args) => spawnSync(process.execPath, args, { cwd: root, stdio: "inherit" }).status === 0;
 
-/** Every stage of `npm test`, in order; `remedy` is printed when it fails. */
+/** Every stage, in order. `run` returns whether it passed, or that and a summary; `remedy` is printed if it fails. */
 export const stages = [
-  { name: "install", run: () => !ensureInstalled(), remedy: "" },
-  { name: "build", run: build, remedy: "mend the compile errors above." },
+  { name: "install", run: () => !ensureInstalled() },
+  { name: "build", run: build, remedy: "fix the compile errors above." },
   {
     name: "types",
     run: () => compile(["-p", "tsconfig.test.json"]),
-    remedy: "mend the type errors in tests, benches or scripts above.",
+    remedy: "fix the type errors in tests, benches or scripts above.",
   },
   {
     name: "lint",
     run: () => node(bin("@biomejs", "biome", "bin", "biome"), "check", "--error-on-warnings", "."),
-    remedy: "run `npm run format`, then mend by hand what is left.",
+    remedy: "run `npm run format`, then fix by hand what is left.",
   },
   {
     name: "style",
@@ -35,32 +36,40 @@ export const stages = [
     run: () => node(bin("typedoc", "bin", "typedoc"), "--emit", "none", "--logLevel", "Warn"),
     remedy: "give each export named above a docstring.",
   },
-  { name: "api", run: () => node("scripts/gates/api.mjs", "--check"), remedy: "" },
+  { name: "api", run: () => node("scripts/gates/api.mjs", "--check") },
   {
     name: "package",
     run: () => node("scripts/gates/package.mjs"),
     remedy: "the shape of the package is wrong, see above.",
   },
-  { name: "tests", run: () => node("scripts/run-tests.mjs"), remedy: "" },
+  { name: "tests", run: () => runTests(["fast"]) },
+  { name: "slow-tests", run: () => runTests(["slow"]) },
+  { name: "all-tests", run: () => runTests(["fast", "slow"]) },
 ];
 
-/** Runs the stages of these names and exits with 1 at the first failure. */
-export function runStages(names) {
+/** What `npm test` runs. The other stages take long and rarely fail, so they wait for `.ci/run`. */
+export const everydayStages = ["install", "build", "types", "lint", "style", "tests"];
+
+/** Runs the stages of these names, prints one summary, and exits with 1 after the first failure. */
+export async function runStages(names) {
   ensureNode();
   const unknown = names.find((name) => stages.every((stage) => stage.name !== name));
   if (unknown !== undefined)
     refuse(64, `there is no stage "${unknown}"; the stages are ${stages.map(({ name }) => name).join(", ")}.`);
   const start = performance.now();
-  const seconds = (since) => `${((performance.now() - since) / 1000).toFixed(1)} s`;
-  const times = [];
+  const seconds = (since) => `${((performance.now() - since) / 1000).toFixed(0)} s`;
+  const lines = [];
+  const end = (verdict) => console.log(["", "── summary", ...lines, verdict].join("\n"));
   for (const { name, run, remedy } of stages.filter((stage) => names.includes(stage.name))) {
     console.log(`── ${name}`);
     const since = performance.now();
-    if (!run()) {
-      console.log(`\nFAILED at the stage "${name}" after ${seconds(start)}${remedy === "" ? "." : `: ${remedy}`}`);
+    const result = await run();
+    const { ok, summary = [] } = typeof result === "boolean" ? { ok: result } : result;
+    lines.push(`${ok ? "✔" : "✘"} ${name.padEnd(10)} ${seconds(since).padStart(6)}`, ...summary);
+    if (!ok) {
+      end(`FAILED at the stage "${name}" after ${seconds(start)}${remedy === undefined ? "." : `: ${remedy}`}`);
       process.exit(1);
     }
-    times.push(`${name} ${seconds(since)}`);
   }
-  console.log(`\nPASSED in ${seconds(start)} on Node ${process.versions.node}: ${times.join(", ")}`);
+  end(`PASSED in ${seconds(start)} on Node ${process.versions.node}`);
 }

@@ -1,0 +1,111 @@
+// Finds the tests of source files by following imports.
+//
+// Nearly every test imports an index that leads to nearly every file, so "all tests that load it" would select the whole
+// suite. Instead an imported name is traced through re-exports to the file that declares it, and a file gets the tests
+// that reach it and are named after it, or else those that reach it in the fewest steps.
+// Imports of the build count as imports of its sources.
+import { existsSync, readFileSync } from "node:fs";
+import { basename, dirname, join, sep } from "node:path";
+import { parseSync } from "rolldown/utils";
+import { root } from "../build/setup.mjs";
+
+const { exports, imports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+const dist = join(root, "dist") + sep;
+
+/** The source that a specifier means; undefined for other packages and for data. */
+function resolve(importer, specifier) {
+  const target = imports[specifier] ?? exports[specifier.replace(/^quorate(?=\/|$)/, ".")]?.default;
+  if (target === undefined && !specifier.startsWith(".")) return undefined;
+  const path = target === undefined ? join(dirname(importer), specifier) : join(root, target);
+  const source = path.startsWith(dist) ? join(root, "src", path.slice(dist.length).replace(/\.js$/, ".ts")) : path;
+  return /\.(tsx?|mjs)$/.test(source) && existsSync(source) ? source : undefined;
+}
+
+/** The command, workers and child processes are started by the path of their built file. */
+const builtPaths = (text) =>
+  [...text.matchAll(/(?:builtFile\("|dist\/(?!entries))([\w/-]+\.js)"/g)].flatMap(
+    ([, path]) => resolve(`${dist}.js`, `./${path}`) ?? [],
+  );
+
+const nameOf = ({ kind, name }) => (kind === "Name" ? name : undefined);
+const modules = new Map();
+
+/** `uses` and `reexports` have the file that they refer to, and its exported name; no name means all of them. */
+function moduleAt(path) {
+  if (modules.has(path)) return modules.get(path);
+  const text = readFileSync(path, "utf8");
+  const { staticImports, staticExports, dynamicImports } = parseSync(path, text).module;
+  const link = (specifier, name) => ({ file: resolve(path, specifier), name });
+  const uses = [
+    ...staticImports.flatMap(({ moduleRequest, entries }) =>
+      entries.filter(({ isType }) => !isType).map(({ importName }) => link(moduleRequest.value, nameOf(importName))),
+    ),
+    ...dynamicImports.map(({ moduleRequest: { start, end } }) => link(text.slice(start + 1, end - 1))),
+    ...builtPaths(text).map((file) => ({ file })),
+  ];
+  const values = staticExports.flatMap(({ entries }) => entries).filter(({ isType }) => !isType);
+  const reexports = values
+    .filter(({ moduleRequest }) => moduleRequest !== null)
+    .map((entry) => ({ ...link(entry.moduleRequest.value, nameOf(entry.importName)), as: nameOf(entry.exportName) }));
+  const declared = values.filter(({ moduleRequest }) => moduleRequest === null).map((entry) => entry.exportName.name);
+  const hasFile = ({ file }) => file !== undefined;
+  const module = { uses: uses.filter(hasFile), reexports: reexports.filter(hasFile), declared: new Set(declared) };
+  modules.set(path, module);
+  return module;
+}
+
+/** The file that declares a name, and the files that re-export it on the way. */
+function filesOf({ file, name }) {
+  const { reexports, declared } = moduleAt(file);
+  if (name === undefined) return [file, ...reexports.flatMap(filesOf)];
+  if (declared.has(name)) return [file];
+  const inner = reexports.flatMap((link) =>
+    link.as === name ? filesOf(link) : link.as === undefined ? filesOf({ file: link.file, name }) : [],
+  );
+  return inner.length === 0 ? [] : [file, ...inner];
+}
+
+function dependenciesOf(path) {
+  const module = moduleAt(path);
+  module.dependencies ??= new Set(module.uses.flatMap(filesOf));
+  return module.dependencies;
+}
+
+const isHelper = (path) => path.startsWith(join(root, "test", sep));
+
+/** The number of imports from a test to each file that it reaches. Helpers in test/ count as part of the test. */
+function distancesFrom(test) {
+  const own = new Set([test]);
+  for (const path of own) for (const next of dependenciesOf(path)) if (isHelper(next)) own.add(next);
+  const distances = new Map([...own].map((path) => [path, 0]));
+  for (const [path, distance] of distances)
+    for (const next of dependenciesOf(path)) if (!distances.has(next)) distances.set(next, distance + 1);
+  return distances;
+}
+
+/** `lock-command.test.ts` is named after `lock.ts`, and `http.test.ts` after each file in `http/`. */
+const isNamedAfter = (test, file) =>
+  [basename(file).split(".")[0], basename(dirname(file))].some((name) => basename(test).startsWith(name));
+
+/**
+ * Selects the tests among `files`, and for each other file that those do not reach, the nearest of `allTests`.
+ * `unreached` are the files that no test reaches. All paths are absolute.
+ */
+export function relatedTests(files, allTests) {
+  const distances = new Map(allTests.map((test) => [test, distancesFrom(test)]));
+  const own = files.filter((file) => distances.has(file));
+  const tests = new Set(own);
+  const unreached = [];
+  for (const file of files) {
+    const reaching = allTests.filter((test) => distances.get(test).has(file));
+    if (reaching.some((test) => own.includes(test))) continue;
+    // An index has no code of its own, and types have no behaviour.
+    if (own.length > 0 && moduleAt(file).declared.size === 0) continue;
+    const least = Math.min(...reaching.map((test) => distances.get(test).get(file)));
+    const named = reaching.filter((test) => isNamedAfter(test, file));
+    const nearest = reaching.filter((test) => distances.get(test).get(file) === least);
+    for (const test of named.length > 0 ? named : nearest) tests.add(test);
+    if (reaching.length === 0 && moduleAt(file).declared.size > 0) unreached.push(file);
+  }
+  return { tests: [...tests].sort(), unreached };
+}

@@ -1,0 +1,31 @@
+// Runs the tests of some tiers in two Vitest processes. Tests with sockets, disks and replicas mostly wait, so they run
+// beside those that only compute.
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { root } from "../build/setup.mjs";
+
+const vitest = join(root, "node_modules", "vitest", "vitest.mjs");
+const reporter = join(root, "scripts", "test", "reporter.mjs");
+
+async function runProjects(projects, tiers) {
+  const args = ["run", `--reporter=${reporter}`, ...projects.map((name) => `--project=${name}`)];
+  const child = fork(vitest, args, { cwd: root, env: { ...process.env, QUORATE_TIERS: tiers.join(",") } });
+  let counts = { passed: 0, failed: 0, failedFiles: [] };
+  child.once("message", (message) => {
+    counts = message;
+  });
+  const [code] = await once(child, "close");
+  return { ...counts, ok: code === 0 };
+}
+
+/** Runs the tiers named in vitest.config.ts. Resolves with `ok` and the lines of a summary. */
+export async function runTests(tiers) {
+  const parts = await Promise.all([runProjects(["processes"], tiers), runProjects(["pure", "commands"], tiers)]);
+  const sum = (field) => parts.reduce((total, part) => total + part[field], 0);
+  const failedFiles = parts.flatMap((part) => part.failedFiles).map((file) => `failed: ${file}`);
+  return {
+    ok: parts.every((part) => part.ok),
+    summary: [...failedFiles, `tests: ${sum("passed")} passed, ${sum("failed")} failed`],
+  };
+}
