@@ -8,7 +8,7 @@ import type { Counterexample } from "./shrink.ts";
 import type { Tally } from "./tally.ts";
 import { untriedFaults } from "./untried-faults.ts";
 
-/** A protocol that throws is at fault itself: the verdict says so under a name of its own. */
+/** The implicit property that no handler throws. It is listed only if it was violated. */
 export const throwing = (
   tally: Tally,
 ): readonly { readonly id: string; readonly kind: "safety"; readonly text: string }[] =>
@@ -35,7 +35,7 @@ const unknownClause = (
   return { clause: `the liveness timeout ended ${runs} too early to tell, and longer runs may: ${overdue.clause}` };
 };
 
-/** The verdict that the runs of a campaign allow on one property. */
+/** The verdict on one property, given the runs of a campaign. */
 export const verdictOn = (
   { id, name, kind, text }: Pick<AnyProperty, "id" | "name" | "kind" | "text">,
   prepared: Prepared,
@@ -82,7 +82,7 @@ export const verdictOn = (
   if (untried.length === 0)
     return { ...stated, verdict: "holds", ...(kind === "liveness" ? beyondLiveness(prepared, enumeration) : {}) };
   const clause = `faults that were never injected: ${untried.join(", ")}`;
-  // A few runs are a first look: they say what they saw, and what they did not.
+  // A very short campaign cannot be expected to inject every fault, so it only lists the missing ones.
   if (enumeration === null && runs < runsToCover) return { ...stated, verdict: "holds", notTried: clause };
   return { ...stated, verdict: "unknown", clause };
 };
@@ -96,7 +96,7 @@ const strengthOf = ({ runs }: Tally, enumeration: Enumeration | null, isLate: bo
 
 const upTo = (count: number, one: string, more: string): string => `at most ${count} ${count === 1 ? one : more}`;
 
-/** The most faults of a run of a level, in words; null where more of them cannot occur. */
+/** Describes the fault bound of an exhaustive search. Returns null if the search covered every possible fault. */
 const levelText = ({ level, isWhole }: Enumeration): string | null => {
   if (level === null || isWhole) return null;
   const { crashes, messages } = level;
@@ -107,21 +107,21 @@ const levelText = ({ level, isWhole }: Enumeration): string | null => {
   return parts.length === 0 ? "no fault" : parts.join(" and ");
 };
 
-/** Liveness is judged where no more processes stop than the scenario survives: where it does not say, only without any. */
+/** Whether a crash-stop scenario omits `f`. Liveness is then checked only in runs without a crash. */
 const isSurvivalUnsaid = ({ setup, model }: Prepared): boolean =>
   model.nodes === "crash-stop" && setup.f === undefined && setup.faults?.crashes === undefined;
 
 const survivalUnsaid =
   "a crash: only runs in which no process crashed count here, since the scenario does not say how many it survives (f)";
 
-/** What a liveness property was not put to, though it holds in all runs. */
+/** The caveats on a liveness property that held in every run. */
 const beyondLiveness = (
   prepared: Prepared,
   enumeration: Enumeration | null,
 ): Pick<Verdict, "notTried" | "adversaryIn"> => {
   if (isSurvivalUnsaid(prepared)) return { notTried: survivalUnsaid };
   if (enumeration !== null || prepared.model.timing !== "asynchronous") return {};
-  // Without a bound on time an adversary may delay what random schedules let happen.
+  // With unbounded delays, an adversarial schedule may prevent progress that every random schedule makes.
   const { adversaryIn } = prepared.setup;
   const notTried = "schedules of an adversary, which may delay each message for any time";
   return adversaryIn === undefined ? { notTried } : { notTried, adversaryIn };

@@ -10,7 +10,7 @@ import { coveringEdits, runsToCover } from "./fault-coverage.ts";
 import { type Counterexample, shrink } from "./shrink.ts";
 import { startsMax, Tally, type ViolatingRun } from "./tally.ts";
 
-/** How many runs, and how they are looked at. */
+/** Options of a campaign. The inherited options apply to each of its runs. */
 export interface CampaignOptions extends RunOptions {
   readonly seed?: number;
   readonly runs?: number;
@@ -18,15 +18,21 @@ export interface CampaignOptions extends RunOptions {
   readonly exhaustive?: boolean;
   readonly crashesMax?: number;
   readonly lossesMax?: number;
-  /** True once no more time should be spent. Pure rooms have no clock: the host brings one. */
+  /** Returns true when the time budget is used up. The simulator has no access to a real clock. */
   readonly expired?: () => boolean;
-  /** The same for shrinking what was found, which comes after the runs; `expired` when absent. */
+  /** Like `expired`, but for the shrinking that follows the runs. Default: `expired`. */
   readonly shrinkExpired?: () => boolean;
-  /** Called after each run, with how many properties are violated so far, and by id the runs that violated them. */
+  /**
+   * Called after each run with the number of runs, the number of violated properties, and the violating runs by
+   * property.
+   */
   readonly progress?: (runs: number, violated: number, broken: ReadonlyMap<string, readonly ViolatingRun[]>) => void;
-  /** Runs that shrinking one counterexample may take; 0 leaves it as found. */
+  /** Maximum number of runs for shrinking one counterexample; 0 disables shrinking. */
   readonly shrinkRunsMax?: number;
-  /** Go on after a violation, to see which other properties break; without it the campaign ends when all that can break has. */
+  /**
+   * Id of a property to search for. The campaign ends soon after it is violated. By default, it ends early only when
+   * every property is violated.
+   */
   readonly first?: string;
   /** The result of run number `at`, from 0, if another thread has computed it already. */
   readonly computed?: (at: number) => RunResult | undefined;
@@ -39,7 +45,7 @@ export interface CampaignResult {
   readonly parameters: Parameters;
   readonly seed: number;
   readonly runs: number;
-  /** Of the single run, or over all run hashes in seed order. */
+  /** The hash of the only run, or a hash of all run hashes in order. */
   readonly hash: number;
   readonly complete: boolean;
   readonly verdicts: readonly Verdict[];
@@ -48,7 +54,7 @@ export interface CampaignResult {
   readonly struck: ReadonlyMap<string, number>;
   /** How often each marked path was taken. */
   readonly marks: ReadonlyMap<string, number>;
-  /** The first run's source, for a trace. */
+  /** The source of the first run, from which its trace can be reproduced. */
   readonly firstSource: RunSource;
   readonly events: number;
   readonly deliveries: number;
@@ -56,13 +62,15 @@ export interface CampaignResult {
 
 const runsDefault = 1_000;
 
-/** Runs that a search for one property goes on after the first violation, for better starts. */
+/** A search for one property continues this long after the first violation, to find shorter runs to shrink. */
 const runsAfterFirst = 200;
 
-/** A run goes on after a violation, or a property that breaks early would hide one that breaks late. */
+/**
+ * By default a run continues after a violation; otherwise an early violation would hide later ones of other properties.
+ */
 const stopOf = ({ stopAtViolation, first }: CampaignOptions): boolean | string => stopAtViolation ?? first ?? false;
 
-/** Run number `at` of a campaign by itself; undefined if its result depends on what earlier runs found. */
+/** Computes run number `at` of a campaign in isolation. Returns undefined if its result depends on earlier runs. */
 export const runAhead = (prepared: Prepared, options: CampaignOptions, at: number): RunResult | undefined => {
   if (at < runsToCover) return undefined;
   let isIndependent = true;
@@ -88,7 +96,7 @@ const runSeeds = (prepared: Prepared, options: CampaignOptions, tally: Tally): b
   return true;
 };
 
-/** Nothing more can be learnt: the property looked for broke, or all did. */
+/** Whether the campaign can stop early: all properties are violated, or the requested one has enough violating runs. */
 const done = ({ setup }: Prepared, { first }: CampaignOptions, tally: Tally): boolean =>
   first === undefined
     ? tally.found.size > 0 && setup.properties.every(({ id }) => tally.found.has(id))
@@ -121,8 +129,8 @@ const knownOptions: KnownOptions<CampaignOptions> = {
 };
 
 /**
- * Runs a scenario under many seeds, or under every choice there is, and gives a verdict on each property: with its
- * strength, how often its premise occurred, and on a violation a shrunk run.
+ * Runs a scenario with many seeds, or exhaustively, and returns a verdict on each property. A verdict states how strong
+ * the evidence is and how often the property's premise occurred. Violations come with a shrunk counterexample.
  */
 export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): CampaignResult => {
   warnOfUnknownOptions("runCampaign", options, knownOptions);
@@ -131,7 +139,8 @@ export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): 
   const watching: CampaignOptions = {
     ...options,
     stopAtViolation: stopOf(options),
-    // Known to break: whether it breaks in a further run too is looked at again before that run is shown.
+    // Skip the costly extension for a property that is already violated. `shrink` rechecks each run that it starts
+    // from.
     whenOwed: (property) => (tally.found.has(property) ? "broken" : "wait"),
   };
   const enumeration = exhaustive
@@ -170,7 +179,7 @@ export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): 
   };
 };
 
-/** The shortest run that shrinking reaches from several starts. */
+/** Shrinks several violating runs and returns the shortest result. */
 const shortest = (
   prepared: Prepared,
   property: string,
@@ -187,7 +196,7 @@ const shortest = (
       { runsMax: Math.ceil(runsMax * share), ...(expired === undefined ? {} : { expired }) },
       options,
     );
-  // Half of the runs find the best of the starts, the other half goes on from there.
+  // Spend half of the budget on all starting runs, and the other half on the best result.
   const reached = starts.flatMap(({ source }) => attempt(source, 0.5 / starts.length) ?? []);
   const [best] = reached.sort((a, b) => a.events - b.events);
   return best === undefined ? undefined : (attempt(best.source, 0.5) ?? best);

@@ -1,13 +1,13 @@
 import type { Trace } from "../../model/index.ts";
 import { countedAs } from "../../trace/index.ts";
 
-/** The events in the causal past of some events, themselves included: closed under program order and messages. */
+/** The given events and all events that happen before them, by program order and messages. */
 export const causalPast = ({ events }: Trace, ends: readonly number[]): Set<number> => {
   const byId = new Map(events.map((event) => [event.id, event]));
   const previous = new Map<number, number>();
   const last = new Map<number, number>();
   for (const { id, node, kind } of events) {
-    // What the environment does to a node is not a step of it: the node never learns of a message that was lost.
+    // Drops and faults are not steps of the node: for example, it never learns that a message was lost.
     if (node === undefined || kind === "drop" || kind === "fault" || kind === "pause") continue;
     const before = last.get(node);
     if (before !== undefined) previous.set(id, before);
@@ -27,14 +27,14 @@ export const causalPast = ({ events }: Trace, ends: readonly number[]): Set<numb
 };
 
 /**
- * The events that make a counterexample. For safety the causal past of the events at fault, with the faults that occur
- * before the last of them: by itself a run of the model wherever delivery may be late. For liveness the whole run.
+ * The events that make up a counterexample. For safety, these are the causal past of the violating events, plus the
+ * faults that occurred before the last of them. For liveness, they are the whole run.
  */
 export const sliceOf = (trace: Trace, ends: readonly number[], kind: "safety" | "liveness"): Set<number> => {
   if (kind === "liveness") return new Set(trace.events.map(({ id }) => id));
   const past = causalPast(trace, ends);
   const last = Math.max(...ends);
-  // What was lost explains why some process did not know; a loss counts where its sender is in the picture.
+  // Include a lost message if its send is in the slice, since it explains what the receiver did not learn.
   for (const event of trace.events) {
     if (event.id > last) break;
     const { kind: what, cause } = event;
@@ -44,6 +44,6 @@ export const sliceOf = (trace: Trace, ends: readonly number[], kind: "safety" | 
   return past;
 };
 
-/** How many events of a slice count. */
+/** The length of a counterexample: the number of deliveries, losses, timeouts, faults and client calls in the slice. */
 export const countEvents = (trace: Trace, slice: ReadonlySet<number>): number =>
   trace.events.reduce((count, event) => count + (slice.has(event.id) && countedAs(event) !== undefined ? 1 : 0), 0);

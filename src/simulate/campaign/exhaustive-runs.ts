@@ -6,21 +6,27 @@ import type { Prepared } from "../scenario/prepare.ts";
 import type { CampaignOptions } from "./campaign.ts";
 import type { Tally } from "./tally.ts";
 
+/*
+ * Stateless exhaustive search. A run is a sequence of choices, and an odometer enumerates all such sequences, running
+ * the scenario from the start for each. The search deepens iteratively by fault level: first no faults, then more and
+ * more crashes and message faults. If it runs out of time, the verdict holds for the last level that it completed.
+ */
+
 const exhaustiveRunsMax = 50_000_000;
 const eventsMax = 10_000;
 
-/** The most faults of a run, in an enumeration of every order of events. */
+/** The maximum number of faults in each run of one pass. */
 export interface FaultLevel {
   readonly crashes: number;
-  /** Messages lost, repeated or forged. */
+  /** Messages lost, duplicated or forged. */
   readonly messages: number;
 }
 
-/** How far an enumeration came. */
+/** How far an exhaustive search got. */
 export interface Enumeration {
-  /** The last level of which every run was tried; null where that is none. */
+  /** The last level that was searched completely; null if none was. */
   readonly level: FaultLevel | null;
-  /** Whether more faults could not have occurred in any run. */
+  /** Whether that level covers every run, because no further fault can occur. */
   readonly isWhole: boolean;
 }
 
@@ -29,7 +35,7 @@ const messageFaults = ["loss", "duplicate", "forgery"];
 const messageFaultsOf = ({ struck }: RunResult): number =>
   messageFaults.reduce((sum, fault) => sum + (struck.get(fault) ?? 0), 0);
 
-/** What the model allows at the most, however many runs there are time for. */
+/** The highest level that the model and the fault budget allow. */
 const mostOf = ({ setup, model, dials }: Prepared): FaultLevel => {
   const isLossy = model.network !== "reliable" && dials.loss + dials.duplication + dials.forgery > 0;
   const messages = isLossy ? Number.POSITIVE_INFINITY : 0;
@@ -42,8 +48,9 @@ const mostOf = ({ setup, model, dials }: Prepared): FaultLevel => {
 };
 
 /**
- * No fault, then one crash, one fault of a message, one of each, then both kinds in turn one more. `reached` is what runs of
- * this level had at the most: a limit that none of them met need not be raised. Null where neither need be.
+ * The level to search next, or null if none is needed. As (crashes, messages), the order is (0, 0), (1, 0), (0, 1), (1,
+ * 1), and then each limit grows in turn. `reached` holds the most faults that a run of this level had: a limit that no
+ * run reached need not be raised.
  */
 const nextLevel = ({ crashes, messages }: FaultLevel, reached: FaultLevel, most: FaultLevel): FaultLevel | null => {
   if (crashes === 1 && messages === 0 && most.messages > 0) return { crashes: 0, messages: 1 };
@@ -53,7 +60,7 @@ const nextLevel = ({ crashes, messages }: FaultLevel, reached: FaultLevel, most:
   return mayLose ? { crashes, messages: messages + 1 } : null;
 };
 
-/** Tries every run of one level; tells how many faults a run had at the most, or null where it did not come to the end. */
+/** Tries every run of one level. Returns the most faults that a run had, or null if the level was not completed. */
 const runLevel = (
   prepared: Prepared,
   level: FaultLevel,
@@ -82,9 +89,9 @@ const runLevel = (
 };
 
 /**
- * Enumerates every order of events of a scenario, level by level: first without faults, then with more and more of them,
- * until the time or the runs are used up, or more faults cannot occur. Without a bound on either it ends with the first
- * level that has a fault of each kind. `done` says that nothing more can be learnt.
+ * Searches level by level until the time or run budget is spent, no further fault can occur, or `done` returns true.
+ * Without a budget, it stops after the first level that allows one fault of each possible kind. If `crashesMax` or
+ * `lossesMax` is set, it searches only that level.
  */
 export const runEveryChoice = (
   prepared: Prepared,

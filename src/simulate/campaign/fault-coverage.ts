@@ -7,31 +7,34 @@ import type { Tally } from "./tally.ts";
 import { untriedFaults } from "./untried-faults.ts";
 
 /*
- * What a seed draws leaves some faults out for many runs. So a campaign looks after a few runs which of the declared
- * faults have not occurred, and makes the next runs draw them: by edits of their choices, which a replay string keeps.
+ * Random seeds can miss a kind of fault for many runs. After its first few runs, a campaign therefore checks which
+ * declared faults have not occurred, and forces them in the next runs by editing their choices. The edits become part
+ * of the replay string. They address draws by number, so they must match the order of the draws in `fault-plan.ts`.
  */
 
-/** Larger than any number of alternatives: an edit means the last one then. */
+/** An edit value beyond the number of alternatives selects the last alternative. */
 const last = 1 << 20;
 
 const edit = (name: string, which: number, count: number, value: number): Edit => ({ name, which, count, value });
 
-/** The plan has the first fault of a kind. */
+/** Edits that put a fault of this kind into the plan. */
 const planned = (kind: (typeof faultKinds)[number]): readonly Edit[] => {
   const number = faultKinds.indexOf(kind);
   return [edit("swarm", number, 0, 1), edit("fault", number, 0, 1)];
 };
 
-/** From the first moment to the end of the window. */
+/** Edits that start the fault at time 0 and make it last as long as possible. */
 const allTheTime = (kind: string): readonly Edit[] => [edit(kind, 0, 0, 0), edit(kind, 0, 1, last)];
 
-/** The first message of every link meets this fate. */
+/** Edits that apply a fault to the first message of every link. */
 const ofEachLink = ({ setup }: Prepared, name: string): readonly Edit[] => {
   const { length } = setup.processes;
   return Array.from({ length: length * length }, (_, link) => edit(name, link, 0, 1));
 };
 
-/** The number of the draw after a fault's victim. A single candidate takes no draw. */
+/**
+ * Index of the draw that follows the choice of the victim. That choice takes no draw if there is only one candidate.
+ */
 const afterVictim = ({ faults, processes }: Prepared["setup"]): number =>
   (faults?.candidates ?? processes).length > 1 ? 3 : 2;
 
@@ -44,7 +47,7 @@ const partition = (form: PartitionForm, { setup }: Prepared): readonly Edit[] =>
   ];
 };
 
-/** A process stops at the end of half a window in which its disk was stalled: those that write most first. */
+/** Stalls a process's disk for half a window, then crashes the process. Processes with more writes are tried first. */
 const crashWithUnsyncedWrites = ({ setup }: Prepared, { writes }: Tally, attempt: number): readonly Edit[] => {
   const { faults, processes, windowMs = windowMsDefault } = setup;
   const victims = (faults?.candidates ?? processes.map((_, node) => node))
@@ -52,7 +55,7 @@ const crashWithUnsyncedWrites = ({ setup }: Prepared, { writes }: Tally, attempt
     .filter(({ count }) => count > 0)
     .sort((one, other) => other.count - one.count);
   const victim = victims[attempt % victims.length]?.place ?? 0;
-  // A disk stalls for half a window at the most: in the first half, then in the second, then in between.
+  // A stall lasts at most half a window, so successive attempts try the first half, the second half and the middle.
   const stallsAtMs = ([0, 0.45, 0.2][attempt % 3] ?? 0) * windowMs;
   return [
     ...planned("crash"),
@@ -87,7 +90,7 @@ const editsFor = (fault: string, prepared: Prepared, tally: Tally, attempt: numb
       return ofEachLink(prepared, "severed");
     case "crash":
     case "recovery":
-      // Where a traitor takes the place of a process that stops, there is none in this run.
+      // Disable Byzantine faults in this run, since they would use up the budget for crashes.
       return [
         edit("swarm", faultKinds.indexOf("byzantine"), 0, 0),
         ...planned("crash"),
@@ -103,14 +106,14 @@ const editsFor = (fault: string, prepared: Prepared, tally: Tally, attempt: numb
   }
 };
 
-/** Runs in which every declared fault is to have occurred. */
+/** Every declared fault should have occurred within this many runs. */
 export const runsToCover = 10;
-/** Runs that are left as their seeds draw them, before anything is added. */
+/** Number of initial runs that get no edits. */
 const runsAsDrawn = 3;
 
 /**
- * What run number `at` of a campaign (from 0) is made to draw, so that faults that have not occurred do: one partition and
- * one other fault in each run, since faults hide each other.
+ * The edits that force missing faults in run number `at`, counted from 0. Each run gets at most one partition and one
+ * other fault, because faults can mask each other.
  */
 export const coveringEdits = (at: number, tally: Tally, prepared: Prepared): readonly Edit[] => {
   if (at < runsAsDrawn || at >= runsToCover) return [];

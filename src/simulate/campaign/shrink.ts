@@ -5,23 +5,32 @@ import type { RunResult, WhenOwed } from "../engine/run-input.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import { countEvents, sliceOf } from "./counted-events.ts";
 
-/** A run that violates a property, as short as it was found. */
+/*
+ * Shrinks a violating run by editing its choices. Each pass proposes one kind of simplification: omit client calls,
+ * remove faults, postpone messages and timers beyond the end of the run, or reset other draws to 0, their benign value.
+ * A pass tries its edits all at once and then in halving chunks (delta debugging; Zeller and Hildebrandt 2002). It
+ * keeps a chunk if the same property is still violated and the counterexample is no longer than before. The passes
+ * repeat until they stop helping or the budget is spent. A run from an exhaustive search is shrunk by deleting or
+ * zeroing parts of its path.
+ */
+
+/** The shortest run found that violates a property. */
 export interface Counterexample {
   readonly source: RunSource;
   readonly violation: Violation;
   readonly result: RunResult;
-  /** How many events of the run count. */
+  /** Length of the counterexample; see `countEvents`. */
   readonly events: number;
   /** The events to draw. */
   readonly slice: ReadonlySet<number>;
-  /** How many runs the shrinking took. */
+  /** Number of runs that shrinking took. */
   readonly runs: number;
 }
 
-/** How long shrinking may go on. */
+/** Limits on shrinking. */
 export interface ShrinkBudget {
   readonly runsMax: number;
-  /** True once no more time should be spent; asked between runs. */
+  /** Returns true when the time budget is used up. It is called between runs. */
   readonly expired?: () => boolean;
 }
 
@@ -33,7 +42,7 @@ interface Attempt {
 const kindOf = (prepared: Prepared, property: string): "safety" | "liveness" =>
   prepared.setup.properties.find(({ id }) => id === property)?.kind ?? "safety";
 
-/** One run with edits; undefined unless it violates the same property. */
+/** Executes one candidate run. Returns undefined unless it violates `property`. */
 const attempt = (
   prepared: Prepared,
   source: RunSource,
@@ -64,13 +73,13 @@ const attempt = (
   };
 };
 
-/** A concern of which decisions are taken out, and the value that takes one out. */
+/** One kind of simplification: the decisions that it applies to, and the value that it gives them. */
 interface Pass {
   readonly matches: (decision: Decision, lateIsLegal: boolean) => boolean;
   readonly value: number;
 }
 
-/** Calls and faults: taking one out takes much with it. */
+/** Removes calls and faults. These passes go first, because each removal eliminates many events. */
 const coarse: readonly Pass[] = [
   { matches: ({ name, value }) => name === "omit-call" && value === 0, value: 1 },
   { matches: ({ name, value }) => (name === "swarm" || name === "fault") && value !== 0, value: 0 },
@@ -80,12 +89,12 @@ const coarse: readonly Pass[] = [
   },
 ];
 
-/** Timers that do not matter: they come later than the run lasts, where timing allows that. */
+/** Postpones timers beyond the end of the run, if the timing model allows it. */
 const lateTimers: Pass = {
   matches: ({ name, value }, lateIsLegal) => lateIsLegal && name === "timer never" && value === 0,
   value: 1,
 };
-/** The same, of messages too. */
+/** Postpones both messages and timers. */
 const late: readonly Pass[] = [
   { matches: ({ name, value }, lateIsLegal) => lateIsLegal && name === "never" && value === 0, value: 1 },
   lateTimers,
@@ -93,7 +102,7 @@ const late: readonly Pass[] = [
 
 const structural: readonly string[] = ["never", "timer never", "omit-call", "swarm", "fault", "traitor"];
 
-/** Every other draw: towards the harmless alternative. */
+/** Resets the remaining draws to their benign value. */
 const rest: readonly Pass[] = [
   {
     matches: ({ name, value }) => value !== 0 && !structural.includes(name) && !name.startsWith("workload/"),
@@ -101,16 +110,15 @@ const rest: readonly Pass[] = [
   },
 ];
 
-/** The same run with nothing late by edit. */
+/** Removes the edits that postpone messages and timers. */
 const afresh = (source: RunSource): RunSource =>
   source.kind === "seed" ? { ...source, edits: source.edits.filter(({ name }) => !name.endsWith("never")) } : source;
 
 const editOf = ({ name, which, count }: Decision, value: number): Edit => ({ name, which, count, value });
 
 /**
- * Makes a violating run shorter, keeping the same violated property: calls are left out, faults taken away, messages and
- * timers delayed past the end (where the model allows that), every other draw set to its harmless alternative; in chunks
- * that halve (Zeller and Hildebrandt 2002, delta debugging), until nothing more helps or the budget is spent.
+ * Minimizes a run that violates `property`, by removing calls, faults, messages and timeouts. Returns undefined if the
+ * run does not violate the property.
  */
 export const shrink = (
   prepared: Prepared,
@@ -125,25 +133,26 @@ export const shrink = (
     const shortest = new Shrinker(prepared, first, property, budget, options).shrink();
     return isOfOneProcess(shortest) ? betweenProcesses(prepared, first, property, budget, shortest) : shortest;
   }
-  // Waiting for what never comes takes long. The first run was waited for; that the last one is right is seen at its end.
+  // Confirming a liveness violation needs a long extended run. Skip it for the candidates and confirm only the result.
+  // If that fails, shrink again and confirm every candidate.
   const trusting = new Shrinker(prepared, first, property, budget, options, "broken").shrink();
   const confirmed = attempt(prepared, trusting.source, property, options) !== undefined;
   return confirmed ? trusting : new Shrinker(prepared, first, property, budget, options).shrink();
 };
 
-/** Whether only one process acts, which happens where its messages to itself arrive out of order. */
+/** Whether only one process takes part, which can happen when its messages to itself are reordered. */
 const isOfOneProcess = ({ slice, result }: Counterexample): boolean =>
   new Set(result.trace!.events.filter(({ id, node }) => slice.has(id) && node !== undefined).map(({ node }) => node))
     .size === 1;
 
-/** Rounds in which messages of a process to itself are put in order: later messages come up as a run goes on. */
+/** Maximum attempts to undo the delays of self-messages. Each attempt can reveal new self-messages. */
 const roundsInOrder = 4;
 
-/** Whether a decision is about a message of a process to itself. */
+/** Whether a decision delays a message from a process to itself. */
 const isOwnMessage = (prepared: Prepared, { name, which }: Decision): boolean =>
   (name === "never" || name === "delay") && which % (prepared.setup.processes.length + 1) === 0;
 
-/** The run with the messages of each process to itself at once; undefined if it does not violate the property. */
+/** The run with no self-message delayed; undefined if that run does not violate the property. */
 const withOwnInOrder = (prepared: Prepared, first: Attempt, property: string): Attempt | undefined => {
   let run: Attempt | undefined = first;
   for (let round = 0; run !== undefined && round < roundsInOrder; round++) {
@@ -159,8 +168,8 @@ const withOwnInOrder = (prepared: Prepared, first: Attempt, property: string): A
 };
 
 /**
- * A run in which several processes act, at most one event longer than the shortest, if there is one: it explains a
- * distributed protocol better.
+ * Looks for a counterexample with several processes, which explains a distributed protocol better. It replaces
+ * `shortest` only if it is at most one event longer.
  */
 const betweenProcesses = (
   prepared: Prepared,
@@ -182,7 +191,7 @@ class Shrinker {
   readonly #options: RunOptions;
   readonly #lateIsLegal: boolean;
   readonly #whenOwed: WhenOwed;
-  /** Whether messages of a process to itself may be late. */
+  /** Whether messages from a process to itself may be postponed. */
   readonly #ownMayBeLate: boolean;
   #best: Attempt;
   #runs = 1;
@@ -246,9 +255,8 @@ class Shrinker {
   }
 
   /**
-   * A way round a local minimum: take one call, fault or timer out although the run gets longer (without a crash the
-   * timers go on; without a retry its first message must come), take out what then does not matter, and keep the result
-   * if it is shorter in the end.
+   * Escapes a local minimum. It removes one call, fault or timer even if the run gets longer (for example, a node that
+   * no longer crashes keeps firing timers), shrinks the result, and keeps it only if it ends up shorter.
    */
   #detour(): void {
     for (const { matches, value } of [...coarse, lateTimers]) {
@@ -256,7 +264,7 @@ class Shrinker {
         if (this.#spent) return;
         const before = this.#best;
         const edit = editOf(decision, value);
-        // Without a crash a link's third message is another one: which are late is then looked for afresh.
+        // The edit may renumber the messages on a link, so also try it without the earlier postponements.
         const tried = this.#try(this.#withEdits([edit])) ?? this.#try(withEdits(afresh(this.#source), [edit]));
         if (tried === undefined) continue;
         this.#best = tried;
@@ -266,7 +274,7 @@ class Shrinker {
     }
   }
 
-  /** Times that cannot be the earliest may still be earlier: draws with many alternatives go down by halves. */
+  /** Lowers draws with many alternatives, such as times, by binary search. */
   #halve(): void {
     const targets = this.#best.decisions.filter(
       ({ name, value, alternatives }) => value > 1 && alternatives > 8 && !name.startsWith("workload/"),
@@ -280,7 +288,7 @@ class Shrinker {
     }
   }
 
-  /** Digits of an exhaustive run: stretches are cut out, or set to the first alternative. */
+  /** Shrinks the path of an exhaustive run by deleting ranges of choices or setting them to 0. */
   #shrinkPath(): void {
     for (let round = 0; round < 2 && !this.#spent; round++) {
       for (
@@ -331,7 +339,10 @@ class Shrinker {
   }
 }
 
-/** Tries a list whole, then in halves, quarters …: what works stays. */
+/**
+ * Tries all edits at once, then the rejected ones in halves, quarters and so on. `works` applies a chunk that it
+ * accepts.
+ */
 const removeChunks = (
   edits: readonly Edit[],
   works: (chunk: readonly Edit[]) => boolean,
@@ -359,7 +370,7 @@ const merge = (edits: readonly Edit[], more: readonly Edit[]): Edit[] => [
 const withEdits = (source: RunSource, edits: readonly Edit[]): RunSource =>
   source.kind === "seed" ? { ...source, edits: merge(source.edits, edits) } : source;
 
-/** Edits of decisions that the shrunk run never asks for say nothing: the replay string is shorter without them. */
+/** Drops the edits of decisions that the shrunk run never makes, which shortens the replay string. */
 const withoutIdleEdits = (source: RunSource, decisions: readonly Decision[]): RunSource =>
   source.kind === "seed"
     ? { ...source, edits: source.edits.filter((edit) => decisions.some((decision) => same(edit, decision))) }

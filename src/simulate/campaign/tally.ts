@@ -2,31 +2,33 @@ import { hashWord } from "../../model/index.ts";
 import type { RunSource } from "../engine/run.ts";
 import type { RunResult } from "../engine/run-input.ts";
 
-/** A run that violated a property, before it was shrunk. */
+/** A run that violated a property, before shrinking. */
 export interface ViolatingRun {
   readonly source: RunSource;
   readonly events: number;
 }
 
-/** What the runs of a campaign add up to. */
+/** Accumulates the results of a campaign's runs. */
 export class Tally {
+  /** By property: the first violating run, followed by the shortest others. */
   readonly found: Map<string, ViolatingRun[]> = new Map();
-  /** In how many runs the liveness timeout was too short to tell, with what was pending in the first of them. */
+  /** By property: the number of runs that left it undecided, and the reason in the first of them. */
   readonly overdue: Map<string, { readonly runs: number; readonly clause: string }> = new Map();
   readonly exercised: Map<string, number> = new Map();
   readonly struck: Map<string, number> = new Map();
   readonly marks: Map<string, number> = new Map();
   runs = 0;
-  /** The how-manieth run was the first to violate anything; 0 while none was. */
+  /** Number of the first run with a violation, counted from 1; 0 if there is none yet. */
   firstViolation = 0;
+  /** Number of runs that were cut short by the event limit. */
   budgetSpent = 0;
   hash = 0;
   events = 0;
   deliveries = 0;
-  /** Writes of each process. */
+  /** Number of disk writes by each process. */
   readonly writes: number[] = [];
   firstSource: RunSource | null = null;
-  /** Liveness properties whose premise occurred in runs that were not fair to their end. */
+  /** Liveness properties whose premise occurred in a run that could not check liveness. */
   readonly unjudged: Set<string> = new Set();
   readonly #liveness: ReadonlySet<string>;
 
@@ -48,7 +50,7 @@ export class Tally {
     for (const [node, count] of result.writes.entries()) this.writes[node] = (this.writes[node] ?? 0) + count;
     if (result.ended === "budget") this.budgetSpent++;
     for (const [id, count] of result.exercised) {
-      // Liveness is put to the test only in a run that was fair to its end.
+      // A liveness premise counts only if the run checked liveness or violated the property.
       const counts = result.judged || !this.#liveness.has(id) || result.violations.some((one) => one.property === id);
       this.exercised.set(id, (this.exercised.get(id) ?? 0) + (counts ? count : 0));
       if (!counts && count > 0) this.unjudged.add(id);
@@ -66,11 +68,11 @@ export class Tally {
     if (this.firstViolation === 0) this.firstViolation = this.runs;
     const [first, ...others] = this.found.get(property) ?? [];
     const start = { source, events };
-    // The first one is certain, and stays.
+    // Always keep the first run: it is the only one whose liveness violation was confirmed by an extended run.
     const more = first === undefined ? [] : [...others, start].sort((a, b) => a.events - b.events);
     this.found.set(property, [first ?? start, ...more].slice(0, startsMax));
   }
 }
 
-/** Of the violating runs the shortest few are kept: shrinking is greedy, and the best start is not known before. */
+/** Violating runs kept per property. Shrinking is greedy, so several starting points give a shorter result. */
 export const startsMax = 8;

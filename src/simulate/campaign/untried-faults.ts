@@ -2,7 +2,7 @@ import { declaredFaults } from "../faults/declared-faults.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { Tally } from "./tally.ts";
 
-/** Faults of messages: where none is sent they cannot occur. */
+/** Faults that cannot occur unless a message is sent. */
 const ofMessages: ReadonlySet<string> = new Set([
   "loss",
   "duplicate",
@@ -13,17 +13,20 @@ const ofMessages: ReadonlySet<string> = new Set([
 ]);
 const ofWrites: ReadonlySet<string> = new Set(["unsynced write lost", "step torn apart", "failed write"]);
 
-/** Follow from other faults: where every order is tried and they did not come, they cannot. */
+/** Faults that only result from other faults. If an exhaustive search did not produce them, they are impossible. */
 const consequences: ReadonlySet<string> = new Set(["recovery", "partition cut", ...ofWrites]);
 
-/** Where every order is tried, what only makes messages, processes or disks late is among the orders. */
+/**
+ * Faults that an exhaustive search covers without injecting them, since it tries every delay and every Byzantine
+ * message.
+ */
 const isLateness = (fault: string): boolean => /partition$|^pause$|^slow|^traitor /.test(fault);
 
-/** Faults that the model allows, that had their chance, and that occurred in no run so far. */
+/** The declared faults that could have occurred but have not in any run so far. */
 export const untriedFaults = (prepared: Prepared, tally: Tally, exhaustive: boolean): readonly string[] =>
   declaredFaults(prepared).filter((fault) => {
     if (tally.struck.has(fault)) return false;
-    // Of all that a traitor may say one is nothing: so a process that stops was tried.
+    // A Byzantine process may stay silent, which covers a crash.
     if (exhaustive && fault === "crash" && prepared.model.nodes === "byzantine") return false;
     if (exhaustive) return !isLateness(fault) && !consequences.has(fault);
     if (ofWrites.has(fault)) return tally.writes.some((count) => count > 0);

@@ -5,7 +5,7 @@ import type { Running } from "../scenario/workload.ts";
 import { EventHeap } from "./event-heap.ts";
 import type { RunInput } from "./run-input.ts";
 
-/** A timer that is due at its time, unless it was set again or cancelled meanwhile. */
+/** A timer expiry. It is ignored if the timer has been reset or cancelled in the meantime. */
 export interface TimerItem {
   readonly kind: "timer";
   readonly node: NodeId;
@@ -14,26 +14,27 @@ export interface TimerItem {
   readonly generation: number;
 }
 
-/** A write of a node may be durable by now. */
+/** A disk sync completes. */
 export interface SyncItem {
   readonly kind: "sync";
   readonly node: NodeId;
   readonly incarnation: number;
 }
 
-/** A node is notified that it has no further input at hand. */
+/** A node has no more input waiting, so it may flush its batches. */
 export interface SettleItem {
   readonly kind: "settle";
   readonly node: NodeId;
   readonly incarnation: number;
 }
 
-/** What can happen next. */
+/** An event that is scheduled but has not happened yet. */
 export type Item =
   | Message
   | TimerItem
   | SyncItem
   | SettleItem
+  /** Notifies a module that its write is durable. */
   | {
       readonly kind: "notice";
       readonly node: NodeId;
@@ -43,42 +44,44 @@ export type Item =
       readonly args: readonly unknown[];
       readonly cause: number;
     }
-  /** `next` is the number of the call that was meant. */
+  /** A client's call. `next` is its index in the client's script. */
   | { readonly kind: "call"; readonly running: Running; readonly next: number }
   | { readonly kind: "begin"; readonly fault: Fault }
   | { readonly kind: "end"; readonly fault: Fault }
   | { readonly kind: "recover" | "leave"; readonly node: NodeId }
   | { readonly kind: "heal" };
 
-/** What is to come, and which of it comes next. Times are microseconds. */
+/** The event queue of a run. It holds the scheduled items and decides which one is next. Times are microseconds. */
 export interface Agenda {
   push(time: number, item: Item): void;
   /**
-   * A timer is set: it goes off at `time` and no more at the time it was set to before. One whose delay is a range may also
-   * come later, up to `until`: matters where orders are enumerated.
+   * Sets a timer to expire at `time`, replacing its previous expiry. If its delay is a range, `until` is the end of
+   * that range; only exhaustive runs use it.
    */
   arm(time: number, until: number, node: NodeId, incarnation: number, box: TimerBox): void;
-  /** Whether a timer that came up goes off now: it was not cancelled, and not put off. */
+  /** Whether a popped timer fires now. It does not if it was cancelled or postponed. */
   isDue(timer: TimerItem): boolean;
-  /** The next item; undefined when nothing is left. */
+  /** Removes the next item and advances `now`. Returns undefined if no item is left. */
   pop(): Item | undefined;
-  /** Time of the item that `pop` gave last. */
+  /** Time of the item popped last. */
   readonly now: number;
   readonly size: number;
-  /** Time of the next item where that is settled, else now. */
+  /** Time of the next item if it is known in advance, otherwise `now`. */
   readonly nextTime: number;
-  /** Whether what is left comes in good time: always where delays decide; else when nothing is under way but timers. */
+  /**
+   * Whether no item is being held back, so that liveness can be checked. A timed agenda is always idle; an exhaustive
+   * one is idle when it holds only timers.
+   */
   readonly isIdle: boolean;
 }
 
 /**
- * Items come in the order of their times: delays decide. What is pushed for the present moment (a node without further
- * input, a notice, a message to oneself: half of all items) comes after all that was pushed for it before, so it stands
- * in a row of its own and never enters the heap.
+ * Returns items in time order, and items of equal time in insertion order. About half of all items are scheduled for
+ * the current instant (flushes, durability notices, messages to self), so those bypass the heap through a FIFO queue.
  */
 export class TimedAgenda implements Agenda {
   readonly #heap = new EventHeap<Item>();
-  /** What is due now, from `#first` on. What the heap has for the same time was pushed before and comes first. */
+  /** FIFO queue of the items due now, from `#first` to `#end`. Heap items due now are older, so they go first. */
   readonly #present: (Item | undefined)[] = [];
   #first = 0;
   #end = 0;
@@ -101,7 +104,7 @@ export class TimedAgenda implements Agenda {
   arm(time: number, _until: number, node: NodeId, incarnation: number, box: TimerBox): void {
     box.due = Math.max(time, this.now);
     box.order = this.#heap.reserve();
-    // Most timers are put off long before they go off: they keep their old place until that comes up.
+    // Most timers are postponed long before they expire. Keep the old heap entry; `isDue` reschedules it.
     if (box.comesUp >= 0 && box.comesUp <= box.due) return;
     box.comesUp = box.due;
     box.generation++;
@@ -137,7 +140,7 @@ export class TimedAgenda implements Agenda {
   }
 }
 
-/** A run had more at hand than a run may have: no fault of the protocol, but no verdict either. */
+/** An exhaustive run has too many pending events. The run ends without a verdict. */
 export class AgendaFullError extends Error {
   readonly code: string = "AGENDA_FULL";
   override readonly name: string = "AgendaFullError";
@@ -145,36 +148,36 @@ export class AgendaFullError extends Error {
 
 interface Entry {
   readonly item: Item;
-  /** Not before, microseconds. */
+  /** Earliest time of the item, in microseconds. */
   readonly from: number;
-  /** No item that can only come later may overtake this one: the time by which it has to come. */
+  /** Latest time of the item. Another item cannot go first if its earliest time is later than this. */
   readonly deadline: number;
-  /** For a timer: the time by which its own node has it come. */
+  /** Latest expiry of a timer. It orders the timers of one node, whatever the timing model. */
   readonly until: number;
 }
 
-/** An event that an ordered run has at hand. */
+/** A pending event of an exhaustive run. */
 export interface AtHand {
   readonly item: Item;
-  /** Why it cannot come next; empty if it can. */
+  /** Why the event cannot be next; empty if it can. */
   readonly whyNot: string;
 }
 
-/** Observes what an ordered run has at hand before each event. The events that can come next are in the order of their numbers. */
+/** Receives the pending events before each step. The enabled ones appear in the order of their choice numbers. */
 export type ListenToOrder = (atHand: readonly AtHand[]) => void;
 
-/** How many items an exhaustive run may have at hand at a time. */
+/** Maximum number of pending events. */
 const entriesMax = 10_000;
 
 /**
- * Every order is a choice: the agenda of exhaustive runs. Time goes on only as far as the timers that fire force it.
- * Where timing is synchronous a timer may not overtake a message whose bound has passed before it; elsewhere it
- * may fire at any point: what is only synchronous in the end, or within a bound that is unknown, is for a finite run as
- * good as asynchronous. The timers of one node come in the order in which they are due, for one clock measures them all.
- * Equal items of one kind are not merged: there are no reductions here.
+ * The agenda of exhaustive runs: each `pop` chooses among all enabled items, so enumerating the choices enumerates the
+ * schedules. Every item has a time window, and is enabled unless another item's window closes before its own opens.
+ * Time advances only to the start of the chosen item's window. Windows close only under synchronous timing, because a
+ * finite run cannot distinguish partial synchrony from asynchrony. The timers of one node always fire in order, since
+ * they share a clock. There is no partial-order reduction.
  *
- * Where delays are exact (synchronous, and the shortest is the longest) events come in the order of their times, those
- * of one time in the order in which they were set off: protocols of rounds are then searched for what traitors say alone.
+ * If timing is synchronous and all delays are equal, items run in time order with ties in insertion order. A search of
+ * a round-based protocol then branches on faults and Byzantine messages, but not on schedules.
  */
 export class OrderedAgenda implements Agenda {
   readonly #choices: Choices;
@@ -239,7 +242,7 @@ export class OrderedAgenda implements Agenda {
   }
 
   #enabled(): readonly Entry[] {
-    // Timers that were set again or cancelled are not events.
+    // Discard timers that were reset or cancelled.
     this.#entries = this.#entries.filter(
       ({ item }) => item.kind !== "timer" || (item.box.armed && item.box.generation === item.generation),
     );
@@ -265,12 +268,12 @@ export class OrderedAgenda implements Agenda {
     return "Timing is synchronous, and something else must come before.";
   }
 
-  /** Between which times an item may come. Without a bound on time anything may come now or at any time later. */
+  /** The earliest and the latest time of an item. Only synchronous timing sets deadlines. */
   #windowOf(time: number, item: Item, until: number): Pick<Entry, "from" | "deadline"> {
     const { now } = this;
     const never = Number.POSITIVE_INFINITY;
     if (this.#model.timing !== "synchronous") return { from: item.kind === "timer" ? time : now, deadline: never };
-    // Where time is known so are the times at which clients call and scripted faults occur.
+    // Under synchronous timing, client calls and scripted faults keep their planned times too.
     if (item.kind === "timer" || item.kind === "call" || item.kind === "begin" || item.kind === "end")
       return { from: time, deadline: until };
     if (item.kind === "sync" || item.kind === "notice") return { from: now, deadline: now + this.#boundUs };
@@ -285,7 +288,7 @@ export class OrderedAgenda implements Agenda {
   }
 }
 
-/** The agenda that delays decide, or every order. */
+/** Creates the agenda for a kind of schedule. */
 export const agendaOf = ({
   schedule,
   choices,

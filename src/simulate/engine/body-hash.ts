@@ -1,7 +1,7 @@
 import { hashPlain, hashText, hashWord } from "../../model/index.ts";
 import { prototypeOf } from "../../model/plain/realm.ts";
 
-/** What kind of thing a part is; the end mark keeps a body of one field apart from the beginning of a longer one. */
+/** Type tags mixed into the hash. END distinguishes an object from a longer one with the same first fields. */
 const OBJECT = 0x3f84_d5b5;
 const ARRAY = 0x4c1b_6e21;
 const INTEGER = 0x1d2c_9a47;
@@ -9,7 +9,7 @@ const END = 0x07f8_09db;
 
 const keyHashes = new Map<string, number>();
 
-/** The hash of a field's name; names are few and come back with every message. */
+/** Hashes a field name. Protocols have few distinct names, so all of them are cached. */
 const keyHash = (key: string): number => {
   let hash = keyHashes.get(key);
   if (hash === undefined) {
@@ -19,62 +19,62 @@ const keyHash = (key: string): number => {
   return hash;
 };
 
-/** So many fields of a body are remembered by their place; a power of two. */
+/** Size of the field cache; a power of two. */
 const places = 128;
-/** What is an item of a list has no name. */
+/** The slot passed for array elements, which have no field name. */
 const noPlace = places;
-/** Fields of items stand apart from those behind their list, and those of one kind from those of another. */
+/** Slot offset for the fields of array elements, so that they do not evict the fields that follow the array. */
 const itemPlaces = 32;
-/** From here on in no value is remembered as a whole. */
+/** Objects nested at least this deep are not memoized. */
 const wholeDepth = 2;
+/** Slot offset per character of a `kind`, so that different message kinds mostly use different slots. */
 const kindPlaces = 5;
 
 type Fields = { readonly [key: string]: unknown };
 
 /**
- * Hashes the bodies of messages and the writes of steps into a rolling hash. It is the hash of one run, shown to no one who
- * could have another version of this code: so the name of a field is one word of it.
+ * Mixes message bodies, disk writes and states into the rolling hash of a run.
  *
- * Within one step a broadcast sends one and the same value to many, each time in an envelope of its own, perhaps with a
- * message in it that differs by receiver: what lies in the envelope, and in the message, is hashed once. A module that
- * changed it between two of these sends breaks the law of frozen messages, which is tested by itself; after the step
- * nothing is remembered.
+ * Two caches make this fast. First, messages of one kind have the same fields in the same order, so the hash of a field
+ * name is cached in a slot chosen by the field's position. Second, a broadcast wraps one payload in a new envelope for
+ * each receiver, so the most recent object at each of the two outer nesting levels is memoized by identity. That is
+ * safe because sent values must not be mutated, and `forget` clears the memo before every step.
  */
 export class BodyHash {
-  /** What was hashed last in an envelope, and in what lay in one. */
+  /** The object hashed last directly inside an envelope, and the one hashed last one level deeper. */
   #inEnvelope: object | null = null;
   #inEnvelopeHash = 0;
   #inMessage: object | null = null;
   #inMessageHash = 0;
-  /** Messages of one kind have the same fields in the same places, mostly with the same names: these stood there last. */
+  /** By slot: the field name seen last, and its hash. */
   readonly #names: string[] = new Array<string>(places).fill("");
   readonly #words: number[] = new Array<number>(places).fill(keyHash(""));
-  /** Whether its text is one of few: the kind of a message, the port path and the name of what is written. */
+  /** By slot: whether the field has few distinct string values (`kind`, `path`, `name`), which are worth caching. */
   readonly #isWord: boolean[] = new Array<boolean>(places + 1).fill(false);
-  /** Such a text that stood last in each place, and its hash. */
+  /** By slot: the last string value of such a field, and its hash. */
   readonly #texts: string[] = new Array<string>(places).fill("");
   readonly #textHashes: number[] = new Array<number>(places).fill(hashText(0, ""));
   #place = 0;
 
-  /** A new step: values may have changed. */
+  /** Clears the memoized objects, which the next step may mutate. */
   forget(): void {
     this.#inEnvelope = null;
     this.#inMessage = null;
   }
 
-  /** Mixes a body into `hash`. Plain data; throws as `hashPlain` does. */
+  /** Mixes a message body into `hash`. Throws, like `hashPlain`, if the body is not plain data. */
   mix(hash: number, body: unknown): number {
     if (typeof body !== "object" || body === null) return hashPlain(hash, body);
     this.#place = 0;
     try {
       return this.#container(hash, body, 0);
     } catch {
-      // Once more as a whole: the error then names the place within the body.
+      // Hash it again with `hashPlain`, whose error names the offending field.
       return hashPlain(hash, body);
     }
   }
 
-  /** Mixes what is not sent: a state, the arguments of a call. `which` tells values of one form from those of others. */
+  /** Mixes in a state or an argument list, without memoizing. `shape` selects the first slot of the field cache. */
   mixWhole(hash: number, value: object, which: number): number {
     this.#place = which & (places - 1);
     try {
@@ -85,7 +85,7 @@ export class BodyHash {
   }
 
   #container(hash: number, value: object, depth: number): number {
-    // Asking for the prototype is a call into the runtime.
+    // Fast path for arrays: `Object.getPrototypeOf` calls into the engine's runtime.
     if (Array.isArray(value) && value.constructor === Array) return this.#array(hash, value, depth);
     const own: unknown = Object.getPrototypeOf(value);
     // Objects without a prototype go to `hashPlain`: hashes of recorded runs depend on that.
@@ -114,7 +114,7 @@ export class BodyHash {
   #array(hash: number, value: readonly unknown[], depth: number): number {
     const { length } = value;
     let mixed = hashWord(hash ^ ARRAY, length);
-    // The items of a list mostly have the same fields.
+    // Array elements usually have the same fields, so they all use the same slots.
     const place = this.#place;
     for (let index = 0; index < length; index++) {
       this.#place = place + itemPlaces;

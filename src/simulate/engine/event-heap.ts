@@ -1,21 +1,23 @@
-/** Small: most runs of a campaign never have more outstanding. */
+/** Small, because most runs never have more pending events. */
 const sizeAtFirst = 64;
 
-/** The earlier of two places. Arithmetic instead of a branch, which the processor would mispredict half of the time. */
+/**
+ * The heap position with the earlier event. It uses arithmetic because a branch here is mispredicted half of the time.
+ */
 const earlier = (times: Float64Array, orders: Float64Array, a: number, b: number): number =>
   a + (b - a) * (times[a] === times[b] ? +(orders[b]! < orders[a]!) : +(times[b]! < times[a]!));
 
 /**
- * Events by time, and within one time by the order in which they were put in: a total order, so that the same run comes
- * out the same everywhere. Cancelled timers stay in it until they come up.
+ * A priority queue of events, ordered by time and then by insertion. The order is total, which keeps runs
+ * deterministic.
  *
- * A 4-ary heap over typed arrays. Items stay in their slots, since moving a reference costs a write barrier. It pays for
- * every row of `npm run bench -- simulator`.
+ * It is a 4-ary heap whose keys are in typed arrays. Sifting moves slot numbers rather than the items themselves,
+ * because moving a reference costs a garbage collector write barrier.
  */
 export class EventHeap<T> {
   #times = new Float64Array(sizeAtFirst);
   #orders = new Float64Array(sizeAtFirst);
-  /** By place: where its item is. From `#size` on, the slots that are free. */
+  /** Maps a heap position to an index into `#items`. The entries from `#size` on are the free indexes. */
   readonly #slots: number[] = [];
   readonly #items: (T | undefined)[] = [];
   #size = 0;
@@ -30,12 +32,12 @@ export class EventHeap<T> {
     return this.#size === 0 ? Number.POSITIVE_INFINITY : this.#times[0]!;
   }
 
-  /** A place in the order of what is put in, for an event that is put in later. */
+  /** Reserves a position in the insertion order for an event that is pushed later. */
   reserve(): number {
     return this.#order++;
   }
 
-  /** Puts an event in, in its turn or in a place that was reserved. */
+  /** Inserts an event. Pass an `order` from `reserve` to break ties as if it had been inserted then. */
   push(time: number, item: T, order: number = this.#order++): void {
     if (this.#size === this.#times.length) this.#grow();
     const times = this.#times;
@@ -59,7 +61,7 @@ export class EventHeap<T> {
     slots[at] = slot;
   }
 
-  /** Takes the earliest event out. */
+  /** Removes and returns the earliest event. */
   pop(): T | undefined {
     if (this.#size === 0) return undefined;
     const slot = this.#slots[0]!;
@@ -71,7 +73,7 @@ export class EventHeap<T> {
     return first;
   }
 
-  /** All events that are in, in no order. */
+  /** All queued events, in no particular order. */
   items(): readonly T[] {
     return this.#slots.slice(0, this.#size).map((slot) => this.#items[slot] as T);
   }

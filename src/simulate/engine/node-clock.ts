@@ -1,12 +1,12 @@
 import type { Choices, ClockKind, NodeId } from "../../model/index.ts";
 import type { Dials } from "../scenario/dials.ts";
 
-/** Milliseconds from the epoch to the start of every run: a fixed day, so that wall clocks look like wall clocks. */
+/** Unix time at which every run starts. It is a realistic date, so that wall clocks show plausible values. */
 export const epochMs = 1_800_000_000_000;
 
 /**
- * The two clocks of a simulated node. Both drift together (they share a quartz); steps and leap seconds occur the wall
- * clock alone. Times are microseconds inside, milliseconds for the protocol.
+ * The monotonic clock and the wall clock of a simulated node. Both drift at the same rate; clock steps and leap seconds
+ * affect only the wall clock. "True" time is the simulator's virtual time.
  */
 export class NodeClock {
   #partsPerMillion: number;
@@ -21,26 +21,26 @@ export class NodeClock {
     this.#bootUs = bootMs * 1000;
   }
 
-  /** Milliseconds that the clock shows at a true time. */
+  /** The clock's reading, in milliseconds, at the true time `nowUs`. */
   read(which: ClockKind, nowUs: number): number {
     const local = this.#localUs(nowUs);
     if (which === "monotonic") return Math.floor(local + this.#bootUs) / 1000;
     return epochMs + Math.floor(local + this.#wallOffsetUs) / 1000;
   }
 
-  /** From now on the clock gains (or loses) so much. Neither clock jumps. */
+  /** Changes the drift rate from now on. Neither clock jumps. */
   drift(partsPerMillion: number, nowUs: number): void {
     this.#anchorLocalUs = this.#localUs(nowUs);
     this.#anchorTrueUs = nowUs;
     this.#partsPerMillion = partsPerMillion;
   }
 
-  /** The wall clock jumps. */
+  /** Moves the wall clock forwards or backwards. */
   step(byMs: number): void {
     this.#wallOffsetUs += byMs * 1000;
   }
 
-  /** How long a wait of so many local microseconds takes in truth. */
+  /** Converts a duration on this clock to true time. */
   trueUs(localUs: number): number {
     return Math.ceil((localUs * 1_000_000) / (1_000_000 + this.#partsPerMillion));
   }
@@ -51,7 +51,7 @@ export class NodeClock {
   }
 }
 
-/** The clock of a node as it starts, within what the dials allow. */
+/** Creates a node's clock with a random offset and drift within the configured limits. */
 export const drawClock = (
   node: NodeId,
   choices: Choices,

@@ -21,22 +21,22 @@ import {
 import { isError } from "../../model/plain/realm.ts";
 import { BodyHash } from "./body-hash.ts";
 
-/** How a run was broken, with the events at fault. */
+/** A property violation and the events that caused it. */
 export interface Violation {
   readonly property: string;
   readonly clause: string;
   readonly events: readonly number[];
-  /** The event during which it was noticed. */
+  /** The event during which the violation was detected. */
   readonly event: number;
 }
 
 /**
- * How much the rolling hash covers. `outside`: every event at the border of a node with its payload. `full`: also every
- * request and indication inside the nodes and the state of a node after each of its steps.
+ * What the run hash covers. `outside`: every input and output of a node, with its payload. `full`: also the requests
+ * and indications between modules, and the node's state after each step.
  */
 export type HashCover = "outside" | "full";
 
-/** A property with its state in this run. */
+/** A property and its state in this run. */
 interface Watcher {
   readonly property: Property;
   readonly state: unknown;
@@ -44,16 +44,16 @@ interface Watcher {
   broken: boolean;
 }
 
-/** A clause of a liveness property that was still pending when the liveness timeout of a run was over. */
+/** A property that a run left unresolved, with the obligation that was pending or the reason why its check gave up. */
 export interface Owed {
   readonly property: string;
   readonly clause: string;
 }
 
-/** With this begins the clause of a property whose check gave up. */
+/** Prefix of the clause of a property whose check gave up. */
 export const tooHard: string = "too hard to decide: ";
 
-/** A property that throws is a fault of its author; it is distinguished from a violation. */
+/** A property's own code threw. This is a bug in the property, not a violation. */
 export class PropertyError extends Error {
   readonly code: string = "PROPERTY_THROWS";
   override readonly name: string = "PropertyError";
@@ -77,26 +77,29 @@ const wordOf = (text: string): number => {
 const deliverWord = wordOf("deliver");
 const sendWord = wordOf("send");
 
-/** For states and calls inside the nodes: it remembers names alone, so that all runs may use it. */
+/** Hashes states and calls between modules. It caches only strings, so all runs can share it. */
 const insideHash = new BodyHash();
 
 /**
- * Everything that looks at a run and does not change it: event numbers, the rolling hash, the trace, the properties,
- * the counts of faults.
+ * Observes a run without influencing it: numbers the events, computes the run hash, keeps the trace, feeds the
+ * properties and counts the faults.
  */
 export class Recorder {
+  /** The violations found so far. */
   readonly violations: Violation[] = [];
   /** Properties whose check gave up on this run. */
   readonly undecided: Owed[] = [];
+  /** How often each fault occurred. */
   readonly struck: Map<string, number> = new Map();
   /** How often each marked path was taken. */
   readonly marks: Map<string, number> = new Map();
+  /** The events so far; null unless a trace was requested. */
   readonly trace: TraceEvent[] | null;
   readonly #full: boolean;
   readonly #names: readonly string[];
   readonly #top: readonly Watcher[];
   readonly #inner = new Map<string, Watcher[]>();
-  /** Who watches a port path, by the path with the keys of its families, as it was asked for before. */
+  /** Caches the monitors of each concrete port path, that is, a path that includes its family keys. */
   readonly #watching = new Map<string, readonly Watcher[]>();
   readonly #watchers: readonly Watcher[];
   readonly #inspecting: readonly Watcher[];
@@ -104,7 +107,7 @@ export class Recorder {
   #hash = 0x9747b28c | 0;
   #events = 0;
   #processed = 0;
-  /** How many events the run had when its record was closed; null while it is open. */
+  /** The event count when `close` was called; null before. */
   #closedAt: number | null = null;
   #current: Watcher | null = null;
   #decision: TraceEvent["decision"];
@@ -138,24 +141,24 @@ export class Recorder {
     };
   }
 
-  /** Events on the record. */
+  /** Number of recorded events. It stops growing at `close`. */
   get events(): number {
     return this.#closedAt ?? this.#events;
   }
 
-  /** Events at the borders of the nodes: the same number whether what is inside them is watched or not. */
+  /** Number of node inputs, node outputs and faults. Tracing and the hash cover do not change it. */
   get processed(): number {
     return this.#processed;
   }
 
-  /** Events since the record was closed. */
+  /** Number of events since `close`. */
   get eventsOffRecord(): number {
     return this.#closedAt === null ? 0 : this.#events - this.#closedAt;
   }
 
   /**
-   * Nothing that happens from now on belongs to the run: it is neither hashed nor kept nor a violation. Properties still
-   * see it, to tell what never comes from what comes late.
+   * Ends the recorded part of the run. Later events are not hashed or traced and cause no violations. Properties still
+   * observe them, so that the caller can distinguish slow progress from no progress.
    */
   close(): void {
     this.#closedAt ??= this.#events;
@@ -171,10 +174,12 @@ export class Recorder {
     return this.trace !== null || this.#full || this.#inner.size > 0;
   }
 
+  /** Whether any property inspects node states. */
   get watchesState(): boolean {
     return this.#inspecting.length > 0;
   }
 
+  /** Whether states and calls between modules are currently hashed. */
   get full(): boolean {
     return this.#full && this.#closedAt === null;
   }
@@ -190,11 +195,10 @@ export class Recorder {
   }
 
   /**
-   * Numbers an event and mixes its fields into the hash. `at` is in microseconds. The caller adds the trace event
-   * by `keep` when `trace` is on.
+   * Hashes an event and returns its id. `at` is in microseconds. If a trace is kept, the caller must also call `keep`.
    */
   event(kind: TraceKind, node: NodeId, at: number, peer: number, name: string, payload: unknown): number {
-    // Notes are recorded only in a trace: they must not count.
+    // Notes are reported only in traced or fully hashed runs, so they must not use up the event budget.
     if (kind !== "note") this.#processed++;
     if (this.#closedAt !== null) return this.#events++;
     let hash = hashWord(this.#hash, wordOf(kind) ^ (node << 8) ^ peer);
@@ -207,7 +211,7 @@ export class Recorder {
     return this.#events++;
   }
 
-  /** Numbers a message that leaves, and mixes it into the hash. */
+  /** Hashes a send and returns its event id. */
   send(from: NodeId, at: number, toChannel: number, keys: readonly number[] | null, body: unknown): number {
     this.#processed++;
     if (this.#closedAt !== null) return this.#events++;
@@ -219,7 +223,10 @@ export class Recorder {
     return this.#events++;
   }
 
-  /** Numbers a delivery. The hash has its payload from the send: which one it was, `order` tells of each link. */
+  /**
+   * Hashes a delivery and returns its event id. The send has hashed the body; `order` identifies the message on its
+   * link.
+   */
   delivery(node: NodeId, at: number, peer: number, order: number): number {
     this.#processed++;
     if (this.#closedAt !== null) return this.#events++;
@@ -229,7 +236,7 @@ export class Recorder {
     return this.#events++;
   }
 
-  /** Numbers and hashes a request or an indication inside a node. */
+  /** Hashes a request or an indication between modules and returns its event id. */
   inside(kind: "request" | "indication", node: NodeId, path: string, name: string, args: readonly unknown[]): number {
     const hash = hashWord(hashWord(this.#hash, wordOf(kind) ^ (node << 8)), wordOf(path));
     const called = wordOf(name);
@@ -237,26 +244,26 @@ export class Recorder {
     return this.#events++;
   }
 
-  /** Numbers an event that only the trace sees. */
+  /** Allocates an id for an event that is not hashed. */
   number(): number {
-    // Off the record only what happens at the border of a node counts: the same with and without a trace.
+    // After `close` these events are not counted, so tracing does not change when the event budget runs out.
     return this.#closedAt === null ? this.#events++ : this.#events;
   }
 
-  /** A decision was taken: it belongs to the next event that is kept, or to the one that `explain` names. */
+  /** Remembers a decision. The next call of `keep` or `explain` attaches it to an event. */
   decided({ name, value, alternatives }: Decision): void {
-    // A fault that might have occurred and did not says nothing.
+    // Skip yes/no decisions that came out as no, such as a message that was not lost.
     if (alternatives > 2 || value !== 0) this.#decision = { name, value, alternatives };
   }
 
-  /** Puts an event into the trace, with the decision that led to it. */
+  /** Appends an event to the trace, with the decision that led to it. */
   keep(event: TraceEvent): void {
     if (this.#closedAt !== null) return;
     this.trace?.push(this.#decision === undefined ? event : { ...event, decision: this.#decision });
     this.#decision = undefined;
   }
 
-  /** Adds to an event that was kept: the decision taken since, or what it changed. */
+  /** Adds the latest decision, and optionally the state changes, to an event in the trace. */
   explain(event: number, more: Pick<TraceEvent, "changes" | "stateHash"> = {}): void {
     const kept = this.trace?.[event];
     if (this.trace === null || kept === undefined) return;
@@ -264,18 +271,20 @@ export class Recorder {
     this.#decision = undefined;
   }
 
-  /** Mixes the state of a module that a step may have changed; with `cover: "full"` only. */
+  /** Hashes the state of a module that a step may have changed. Used with `cover: "full"` only. */
   state(path: string, state: object): void {
     const where = wordOf(path);
     this.#hash = insideHash.mixWhole(hashWord(this.#hash, where), state, where);
   }
 
-  /** Whether any property looks at what happens at a port path. The top is also where boots and crashes are reported. */
+  /**
+   * Whether any property observes a port path. The empty path is the top port, which also reports boots and crashes.
+   */
   watches(path: string): boolean {
     return path === "" ? this.#watchers.length > 0 : this.#watchersOf(path).length > 0;
   }
 
-  /** Something at a port, or in the life of a node, for the properties. */
+  /** Passes an event to the properties of its port. Boots, crashes and recoveries go to all properties. */
   observe(event: PropertyEvent): void {
     if (event.path === "") {
       for (const watcher of this.#top) this.#ask(watcher, event);
@@ -294,7 +303,7 @@ export class Recorder {
     return watchers;
   }
 
-  /** Invariants over local states, after a step. */
+  /** Checks the state invariants after a step. */
   inspect(look: Inspection): void {
     for (const watcher of this.#inspecting) {
       if (watcher.broken) continue;
@@ -309,7 +318,7 @@ export class Recorder {
     }
   }
 
-  /** Whether a liveness property is pending, or lasts to the end whatever happens. */
+  /** Whether the run must continue: a property has a pending obligation or is `lasting`. */
   owes(prospect: Prospect): boolean {
     return this.#watchers.some(
       ({ property, state, broken }) =>
@@ -318,8 +327,8 @@ export class Recorder {
   }
 
   /**
-   * The run is over: properties over the whole history speak. Returns what is still pending after a fair run: whether that
-   * is broken or late is for the caller to find out.
+   * Runs the properties' final checks. If the run was fair, returns the pending obligations; the caller decides whether
+   * they are violations.
    */
   finish(prospect: Prospect, fair: boolean): readonly Owed[] {
     activity.word[0] = activities.judging;
@@ -339,7 +348,9 @@ export class Recorder {
     }
   }
 
-  /** Of what was pending the part that is pending still. Where a property lasts, what is met now may be pending again. */
+  /**
+   * The obligations that are still pending. Those of a `lasting` property are kept until the end, since they can recur.
+   */
   stillOwed(owed: readonly Owed[], prospect: Prospect, atTheEnd: boolean): readonly Owed[] {
     return owed.filter(({ property: id }) => {
       const watcher = this.#watchers.find(({ property }) => property.id === id)!;
@@ -348,7 +359,7 @@ export class Recorder {
     });
   }
 
-  /** What was pending and never came is broken. */
+  /** Records pending obligations as violations. */
   breach(owed: readonly Owed[]): void {
     for (const { property: id, clause } of owed) {
       const watcher = this.#watchers.find(({ property }) => property.id === id)!;
@@ -361,12 +372,12 @@ export class Recorder {
     return new Map(this.#watchers.map(({ property, exercised }) => [property.id, exercised]));
   }
 
-  /** Whether a run is over with what it has violated so far. */
+  /** Whether the violations so far end the run, given the `stopAtViolation` option. */
   stops(at: boolean | string): boolean {
     return at === true || this.violations.some(({ property }) => property === at || property === "protocol");
   }
 
-  /** A violation that no property states: the protocol threw, or never stops. */
+  /** Records a violation that no property reported, such as an exception in a protocol handler. */
   fail(property: string, clause: string): void {
     if (this.#closedAt !== null) return;
     const event = Math.max(0, this.#events - 1);
@@ -383,7 +394,7 @@ export class Recorder {
 
   #ask(watcher: Watcher, event: PropertyEvent): void {
     if (watcher.broken || watcher.property.on === undefined) return;
-    // As `guard` does, without a closure for each event.
+    // Inlines `#withMonitor` to avoid allocating a closure for every event.
     this.#current = watcher;
     try {
       watcher.property.on(watcher.state, event, this.#report);

@@ -3,19 +3,19 @@ import { prepare } from "../scenario/prepare.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import { runOnce } from "./run.ts";
 
-/** The hash of one run, by scenario and seed. */
+/** The hash of one run, with its scenario and seed. */
 export interface RunHash {
   readonly scenario: string;
   readonly seed: number;
   readonly hash: number;
 }
 
-/** Events of one run that a comparison looks at. */
+/** Event budget of each compared run. */
 const eventsMax = 3_000;
 
 /**
- * Hashes of runs that cover every field of every event, payloads and state changes included: what two processes, two
- * versions of Node, or Node and a browser must agree on.
+ * Hashes one run per scenario and seed, covering all events, payloads and state changes. The hashes must be the same in
+ * every process, every version of Node and every browser.
  */
 export const runHashes = (scenarios: readonly AnyScenario[], seeds: readonly number[]): readonly RunHash[] =>
   scenarios.flatMap((scenario) => {
@@ -28,7 +28,7 @@ export const runHashes = (scenarios: readonly AnyScenario[], seeds: readonly num
     }));
   });
 
-/** The same run with its events, to find where two runs part. */
+/** The trace of a run that `runHashes` hashed, for finding where two runs diverge. */
 export const traceOf = (scenario: AnyScenario, seed: number): Trace =>
   runOnce(prepare(scenario), { kind: "seed", seed, edits: [] }, { cover: "full", eventsMax, trace: true }).trace!;
 
@@ -37,7 +37,7 @@ const show = (event: TraceEvent | undefined): string =>
     ? "nothing"
     : `${event.kind} at ${event.at} ms${event.node === undefined ? "" : ` on process ${event.node}`}, ${describe([event.path, event.name, event.data], 200)}`;
 
-/** The first event in which two runs differ, in words; null where they are the same. */
+/** Describes the first event in which two traces differ. Returns null if their events are equal. */
 export const firstDifference = (one: Trace, other: Trace): string | null => {
   const count = Math.max(one.events.length, other.events.length);
   for (let at = 0; at < count; at++) {

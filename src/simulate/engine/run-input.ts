@@ -18,12 +18,12 @@ import type { HashCover, Owed, Violation } from "./recorder.ts";
 import type { Laws } from "./simulated-node.ts";
 
 /**
- * When the liveness timeout is over and a property is pending: `wait` for it off the record, and call the property broken only
- * if it never comes; take it to be `broken`, where the same was waited for before; or leave it `open`, without a verdict.
+ * What to do with a property that is still pending at the liveness timeout. `wait`: extend the run, and report a
+ * violation only if it stays pending. `broken`: report a violation at once. `open`: give no verdict.
  */
 export type WhenOwed = "wait" | "broken" | "open";
 
-/** What one run is made of. */
+/** Everything that determines one run. */
 export interface RunInput {
   readonly scenario: string;
   readonly setup: Setup;
@@ -31,35 +31,38 @@ export interface RunInput {
   readonly parameters: Parameters;
   readonly dials: Dials;
   readonly choices: Choices;
-  /** `timed`: delays decide the order. `ordered`: every order is a choice (exhaustive runs of small scenarios). */
+  /** `timed`: random delays determine the order of events. `ordered`: each next event is a choice (exhaustive runs). */
   readonly schedule: "timed" | "ordered";
-  /** What comes next, where neither delays nor an enumeration say it. */
+  /** A custom event queue, used instead of the one that `schedule` selects. */
   readonly agenda?: Agenda | undefined;
   readonly trace: boolean;
-  /** With a trace: what each step changed in the state of its node, and a hash of that state. Slow. */
+  /** Adds each step's state changes and state hash to the trace. Slow. */
   readonly details?: boolean;
   readonly cover: HashCover;
   readonly laws: Laws;
-  /** Stop at the first violation, of any property or of the one named; a protocol that throws stops every run. */
+  /** `true` stops at the first violation. A property id stops when that property is violated or a handler throws. */
   readonly stopAtViolation: boolean | string;
-  /** The most events that the run may process. */
+  /** Maximum number of events to process. */
   readonly eventsMax: number;
-  /** For the header of the trace. */
+  /** Used only in the trace header, like `code`. */
   readonly seed: number;
   readonly code: string;
-  /** Crashes that an ordered run may choose, besides the plan. */
+  /** Maximum number of crashes that an exhaustive run may add to the fault plan. */
   readonly crashesMax?: number;
-  /** Messages that an ordered run may lose. */
+  /** Maximum number of messages that an exhaustive run may lose, duplicate or forge. */
   readonly lossesMax?: number;
-  /** What is done about a property that is pending when the liveness timeout is over; `wait` when absent. */
+  /** What to do with a property that is still pending at the liveness timeout. Default: `wait`. */
   readonly whenOwed?: ((property: string) => WhenOwed) | undefined;
-  /** Called when the run is over and only what is pending is still waited for: what is drawn from here on is not its own. */
+  /**
+   * Called at the liveness timeout if a property is pending. Later choices belong to the unrecorded extension of the
+   * run.
+   */
   readonly atPatience?: (() => void) | undefined;
-  /** Called after each step of a process, with its event. */
+  /** Called after each step of a process. */
   readonly afterStep?: AfterStep | undefined;
 }
 
-/** What a process knows: its volatile state by module, and what it sees on its disk. Both change with the next step. */
+/** The volatile state of a process by module, and its view of the disk. The next step mutates both. */
 export interface ProcessContents {
   volatile(): unknown;
   readonly disk: DiskImage;
@@ -68,35 +71,39 @@ export interface ProcessContents {
 /** Observes each step of a process. */
 export type AfterStep = (event: EventId, node: NodeId, contents: ProcessContents) => void;
 
-/** How a run went. */
+/** The outcome of one run. */
 export interface RunResult {
   readonly violations: readonly Violation[];
   /**
-   * What was pending when the liveness timeout was over, and is not known never to come: it came later, or that could not be decided. Not a
-   * violation; the property has no verdict from this run.
+   * Properties without a verdict from this run: they completed after the liveness timeout, the extended run was
+   * inconclusive, or their check gave up. These are not violations.
    */
   readonly overdue: readonly Owed[];
   /** Rolling hash over all events. */
   readonly hash: number;
   readonly events: number;
   readonly deliveries: number;
-  /** Writes of each process to its disk; not counted where every order is tried. */
+  /** Number of disk writes by each process. Exhaustive runs do not count them. */
   readonly writes: readonly number[];
   /** Virtual milliseconds. */
   readonly durationMs: number;
-  /** Why the run ended: nothing was left or pending, its time was over, its budget was spent, or it was broken. */
+  /**
+   * Why the run ended. `quiet`: nothing was pending. `patience`: the liveness timeout expired. `budget`: it was cut
+   * short, usually by the event limit. `violated`: a property was violated.
+   */
   readonly ended: "quiet" | "patience" | "budget" | "violated";
-  /** Whether the run was fair to its end, and no more failed than the scenario survives: liveness was put to the test. */
+  /** Whether liveness was checked. That requires a run that was fair to its end, with at most `f` failed processes. */
   readonly judged: boolean;
+  /** How often the premise of each property occurred. */
   readonly exercised: ReadonlyMap<string, number>;
+  /** How often each fault occurred. */
   readonly struck: ReadonlyMap<string, number>;
-  /** How often each marked path was taken by a correct node: see `marksOf`. */
+  /** How often correct processes took each marked code path; see `marksOf`. */
   readonly marks: ReadonlyMap<string, number>;
   readonly trace: Trace | null;
   readonly plan: readonly Fault[];
 }
 
-/** What a trace says of its run before the first event. */
 export const traceHeaderOf = (
   { scenario, model, parameters, seed, code }: RunInput,
   nodes: readonly { readonly id: NodeId; readonly name: string }[],

@@ -5,7 +5,7 @@ import type { RunInput, RunResult } from "./run-input.ts";
 import type { Laws } from "./simulated-node.ts";
 import { Simulation } from "./simulation.ts";
 
-/** Where a run's choices come from: a seed with edits, or the digits of an exhaustive enumeration. */
+/** The source of a run's choices: a seed with edits that override single choices, or a path of an exhaustive search. */
 export type RunSource =
   | { readonly kind: "seed"; readonly seed: number; readonly edits: readonly Edit[] }
   | {
@@ -15,34 +15,34 @@ export type RunSource =
       readonly lossesMax: number;
     };
 
-/** How one run is looked at. */
+/** Options of one run. */
 export interface RunOptions {
   readonly trace?: boolean;
-  /** With a trace: state changes and state hashes. */
+  /** Adds each step's state changes and state hash to the trace. */
   readonly details?: boolean;
   readonly cover?: HashCover;
   readonly laws?: Laws;
   readonly stopAtViolation?: boolean | string;
   readonly eventsMax?: number;
-  /** What comes next, where neither delays nor an enumeration say it. */
+  /** A custom event queue that decides the order of events. */
   readonly agenda?: RunInput["agenda"];
   /** Version of the code, for the trace. */
   readonly code?: string;
-  /** What is done about a property that is pending when the liveness timeout is over; waited for when absent. */
+  /** What to do with a property that is still pending at the liveness timeout. Default: `wait`. */
   readonly whenOwed?: RunInput["whenOwed"];
-  /** Told once, when nothing that is drawn from then on belongs to the run. */
+  /** Called at the liveness timeout if a property is pending. Later choices are not part of the recorded run. */
   readonly atPatience?: RunInput["atPatience"];
   /** Called after each step of a process. */
   readonly afterStep?: RunInput["afterStep"];
 }
 
 /**
- * Messages are values. The simulator does not copy them, as a wire does, so it freezes them: a protocol that changes what
- * it sent, wrote or indicated throws at the faulty line.
+ * Unlike a real network, the simulator does not copy messages. It freezes them instead, so a protocol that mutates a
+ * sent, written or indicated value throws at the faulty line.
  */
 const lawsDefault: Laws = { rebuild: false, freeze: true };
 
-/** Events that one run may process before it is given up: the budget that no protocol can outrun. */
+/** Default maximum number of events in one run. */
 export const eventsMaxDefault = 200_000;
 
 /** Runs a prepared scenario once with the given choices. */

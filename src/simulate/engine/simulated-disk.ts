@@ -1,6 +1,6 @@
 import { applyFrame, copyImage, type DiskImage, type Frame, type Storage } from "../../model/index.ts";
 
-/** So many frames may be durable before they are put into the image. */
+/** Number of synced frames that are collected before they are applied to the durable image. */
 const settledMax = 32;
 
 interface PendingFrame {
@@ -10,46 +10,46 @@ interface PendingFrame {
 }
 
 /**
- * The disk of a simulated node: what the node sees, what would survive a crash, and the frames in between. A sync takes
- * time and covers everything written until it began, as a group commit does.
+ * A simulated disk. It keeps two images: the one that the node reads, and the one that survives a crash. A frame holds
+ * the writes of one step, and stays pending until its sync completes. Frames become durable in order, so a crash loses
+ * a suffix of them.
  */
 export class SimulatedDisk implements Storage {
-  /** What the node sees: every write, durable or not. */
+  /** The image that the node reads. It includes unsynced writes. */
   seen: DiskImage = new Map();
   #durable: DiskImage = new Map();
-  /** Durable frames that the image lacks: only a crash looks at it, and most runs of most nodes see none. */
+  /** Synced frames not yet applied to `#durable`. They are applied lazily, since that image is rarely read. */
   readonly #settled: Frame[] = [];
   #pending: PendingFrame[] = [];
   #lastReadyAt = 0;
   #position = 0;
 
-  /** What the node sees, as hosts call it. */
   get image(): DiskImage {
     return this.seen;
   }
 
-  /** What would survive a crash now, but for what reaches the disk by luck. */
+  /** The contents that are guaranteed to survive a crash. */
   get durable(): DiskImage {
     this.#fold();
     return this.#durable;
   }
 
-  /** Position up to which everything survives. Positions go on over crashes. */
+  /** Position of the last durable frame. It is not reset by a crash. */
   get position(): number {
     return this.#position;
   }
 
-  /** When the last of the syncs under way is done; null where none is. */
+  /** Completion time of the last pending sync; null if none is pending. */
   get syncedAt(): number | null {
     return this.#pending.length === 0 ? null : this.#pending[this.#pending.length - 1]!.readyAt;
   }
 
-  /** Frames that are written and not yet durable. */
+  /** Number of frames that are written but not yet durable. */
   get unsynced(): number {
     return this.#pending.length;
   }
 
-  /** A frame was written; its sync is done at `readyAt`, never before that of an earlier frame. Returns when. */
+  /** Queues a frame and returns when it will be durable: at `readyAt`, but never before an earlier frame. */
   write(frame: Frame, position: number, readyAt: number = this.#lastReadyAt): number {
     const at = Math.max(readyAt, this.#lastReadyAt);
     this.#lastReadyAt = at;
@@ -57,13 +57,13 @@ export class SimulatedDisk implements Storage {
     return at;
   }
 
-  /** The disk is quick again: what is unsynced is durable at this time at the latest. */
+  /** Makes all pending frames durable by `readyAt` at the latest. */
   hasten(readyAt: number): void {
     this.#pending = this.#pending.map((pending) => ({ ...pending, readyAt: Math.min(pending.readyAt, readyAt) }));
     this.#lastReadyAt = Math.min(this.#lastReadyAt, readyAt);
   }
 
-  /** The syncs that are done at this time are done: the new durable position. */
+  /** Completes the syncs that are due at `now` and returns the durable position. */
   sync(now: number): number {
     const pending = this.#pending;
     let done = 0;
@@ -74,8 +74,8 @@ export class SimulatedDisk implements Storage {
   }
 
   /**
-   * The node stopped. Of the unsynced frames the first `kept` had reached the disk by luck; of the next one the first
-   * `torn` writes had, if the disk may tear a step apart. The rest is lost.
+   * Simulates a crash. The first `kept` unsynced frames survive, and so do the first `torn` writes of the next frame.
+   * All other unsynced writes are lost.
    */
   crash(kept: number, torn: number): void {
     for (const pending of this.#pending.slice(0, kept)) this.#settle(pending);
@@ -87,19 +87,19 @@ export class SimulatedDisk implements Storage {
     this.seen = copyImage(this.#durable);
   }
 
-  /** The frame whose turn is next to become durable, for the draw of where it tears. */
+  /** The unsynced frame at `index`, counting from the oldest. */
   frameAt(index: number): Frame | undefined {
     return this.#pending[index]?.frame;
   }
 
-  /** The disk of a stopped node is replaced by an earlier copy. */
+  /** Replaces the contents with an earlier copy. The node must be down. */
   setBack(copy: DiskImage): void {
     this.erase();
     this.#durable = copy;
     this.seen = copyImage(copy);
   }
 
-  /** A disk that lost everything: a replaced machine. */
+  /** Discards all contents. */
   erase(): void {
     this.#durable = new Map();
     this.#settled.length = 0;

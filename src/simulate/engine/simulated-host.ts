@@ -4,7 +4,7 @@ import { microseconds } from "../network/carrier.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import type { World } from "./world.ts";
 
-/** The host that a simulated node sees: virtual time, a disk whose syncs take time, draws, the trace. */
+/** The host of a simulated node: its timers, clocks, disk, randomness and signatures. */
 export const hostOf = (world: World, of: () => SimulatedNode): NodeHost => {
   const { recorder, chronicle, agenda } = world;
   return {
@@ -36,14 +36,14 @@ const write = (world: World, node: SimulatedNode, frame: Frame, position: number
   const { dials, schedule, choices } = world.input;
   chronicle.event("disk", node, "write", frame, cause);
   if (node.diskFull) {
-    // A failed write ends the incarnation: nothing that waited for it leaves.
+    // A failed write crashes the node at the end of the step, and no further output leaves it.
     recorder.strike("failed write");
     node.outputsLeft = 0;
     return;
   }
   const q = schedule === "ordered" ? 0 : choices.below("sync", node.id, node.syncs++, 1024);
   const tookMs = (dials.syncMsMin + ((dials.syncMsMax - dials.syncMsMin) * q) / 1024) * node.diskSlowness;
-  // One sync covers all that was written until it ends, as a group commit does: what ends with an earlier one needs none.
+  // Group commit: if a sync in progress also covers this write, no new one is scheduled.
   const underWayUntil = node.disk.syncedAt;
   const readyAt = node.disk.write(frame, position, agenda.now + Math.floor(tookMs * microseconds));
   const isCovered = schedule === "ordered" ? underWayUntil !== null : underWayUntil === readyAt;
@@ -57,7 +57,7 @@ const arm = (world: World, node: SimulatedNode, box: TimerBox, delay: Delay): vo
   box.event = cause;
   const which = box.identity ^ node.id;
   const count = (node.incarnation << 20) + box.count++;
-  // A process may be slow without bound where timing says so: an edit may let a timer never end.
+  // The shrinker uses this edit to postpone a timer beyond the end of the run.
   if (choices.forced("timer never", which, count) === 1) return;
   const quantile = typeof delay === "number" || schedule === "ordered" ? 0 : choices.below("timer", which, count, 1024);
   const drawnMs = typeof delay === "number" ? delay : delay.from + ((delay.to - delay.from) * quantile) / 1024;

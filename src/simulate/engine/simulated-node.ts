@@ -14,15 +14,14 @@ import type { SettleItem, SyncItem } from "./agenda.ts";
 import type { NodeClock } from "./node-clock.ts";
 import { SimulatedDisk } from "./simulated-disk.ts";
 
-/** How the nodes of a run are checked while they run. */
+/** Checks that protocols obey the rules of the programming model. */
 export interface Laws {
-  /** Throw every node away and make it again from (state, disk) before each of its events: no hidden state. */
+  /** Detects hidden state by rebuilding each node from its state and its disk before every event. */
   readonly rebuild: boolean;
-  /** Freeze what is sent, indicated or written: no aliasing. */
+  /** Detects aliasing by freezing every value that is sent, indicated or written. */
   readonly freeze: boolean;
 }
 
-/** What a simulated node is made of. */
 export interface NodeMakings {
   readonly id: NodeId;
   readonly name: string;
@@ -34,7 +33,7 @@ export interface NodeMakings {
   readonly leave: (output: Output) => void;
 }
 
-/** One node of a simulation: its machine, its disk, and what has been done to it. */
+/** One simulated node: its protocol stack, disk and clock, and the faults that currently affect it. */
 export class SimulatedNode {
   readonly id: NodeId;
   readonly name: string;
@@ -43,16 +42,16 @@ export class SimulatedNode {
   machine: NodeMachine;
   gate: OutputGate;
   up = true;
-  /** It has yet to start for the first time. */
+  /** It joins late and has not booted yet. */
   isToCome = false;
-  /** A crash that nothing mends. */
+  /** It is down and will never recover. */
   stopped = false;
-  /** It left as planned, which is not a fault. */
+  /** It left as planned, which does not count as a failure. */
   left = false;
-  /** Nothing that is said to it arrives any more. */
+  /** It can send but will never receive again. */
   deaf = false;
   everCrashed = false;
-  /** What this incarnation has on the agenda time and again. */
+  /** Agenda items that are reused throughout an incarnation, to avoid allocations. */
   syncItem: SyncItem = { kind: "sync", node: 0, incarnation: 0 };
   settleItem: SettleItem = { kind: "settle", node: 0, incarnation: 0 };
   incarnation = 0;
@@ -60,11 +59,12 @@ export class SimulatedNode {
   slowness = 1;
   diskSlowness = 1;
   diskFull = false;
-  /** The last restore of its disk. */
+  /** The most recent restore of its disk from a copy. */
   setBack: readonly [copiedAtUs: number, restoredAtUs: number] | null = null;
   settleAsked = false;
-  /** How many more outputs may leave before it crashes; -1 when no crash is due. */
+  /** Number of outputs that it may still emit before it crashes; -1 if no crash is pending. */
   outputsLeft = -1;
+  /** How it misbehaves if it is Byzantine; null otherwise. */
   behaviour: Behaviour | null = null;
   syncs = 0;
   readonly draws: Map<string, number> = new Map();
@@ -88,7 +88,7 @@ export class SimulatedNode {
     this.machine = this.#make(this.disk.seen, false);
   }
 
-  /** A new incarnation from what the disk kept. */
+  /** Starts a new incarnation from the contents of the disk. */
   reboot(): void {
     this.incarnation++;
     this.up = true;
@@ -100,7 +100,7 @@ export class SimulatedNode {
     this.machine = this.#make(this.disk.seen, false);
   }
 
-  /** The law of no hidden state: the same node again, from its state and its disk alone. */
+  /** If `laws.rebuild` is on, recreates the stack from its serialized state and disk, which drops any hidden state. */
   rebuild(): void {
     if (!this.#laws.rebuild) return;
     const before = this.machine;

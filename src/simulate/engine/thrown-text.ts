@@ -1,9 +1,11 @@
 import { isError, isTypeError } from "../../model/plain/realm.ts";
 
-/** What engines say when code changes a frozen value; `freeze` says it itself for a Map or a Set. */
+/**
+ * Matches the errors for mutating a frozen value: the engine's, and the one that `freeze` throws for a Map or a Set.
+ */
 const frozenChange = /object is not extensible|read only property|Cannot delete property|Cannot redefine|is frozen:/;
 
-/** One frame of a stack trace: its file and line. */
+/** Captures the file and the line of a stack frame. */
 const frame = /(?:\(|at )((?:file:\/\/)?[^()]+):(\d+):\d+\)?$/;
 
 const placesIn = (trace: string): readonly (readonly [file: string, line: string])[] =>
@@ -12,18 +14,18 @@ const placesIn = (trace: string): readonly (readonly [file: string, line: string
     return file === undefined || number === undefined ? [] : [[file.replace("file://", ""), number] as const];
   });
 
-/** The folders of this package's own code, as stack traces name it; the file itself where everything is in one. */
+/** Path prefixes of this package's code in stack traces. In a single-file bundle, the prefix is that file. */
 const ownCode = (): readonly string[] => {
   const [own = ""] = placesIn(new Error("here").stack ?? "")[0] ?? [];
   const [, root, slash] = /^(.*[\\/])(?:src|dist)([\\/])/.exec(own) ?? [];
-  // Source maps apply only to the modules that are loaded after they are enabled.
+  // Both folders can appear, because source maps apply only to modules loaded after they are enabled.
   if (root !== undefined) return [`${root}src${slash}`, `${root}dist${slash}`];
   return [/^https?:.*\/chunks\//.exec(own)?.[0] ?? own];
 };
 
 let own: readonly string[] | null = null;
 
-/** The innermost line outside this package that a stack trace names, as `file.ts:12`; empty where there is none. */
+/** The innermost stack frame outside this package, as `file.ts:12`; empty if there is none. */
 export const sourceLineOf = (trace: string): string => {
   own ??= ownCode();
   const outside = placesIn(trace).find(
@@ -32,12 +34,12 @@ export const sourceLineOf = (trace: string): string => {
   return outside === undefined ? "" : `${outside[0].replace(/^.*[\\/]/, "")}:${outside[1]}`;
 };
 
-/** Whether a clause made by `thrownText` is about a change of what was sent, written or indicated. */
+/** Whether a text from `thrownText` reports the mutation of a sent, written or indicated value. */
 export const isChangeAfterSending = (clause: string): boolean => clause.endsWith(changeAfterSending);
 
 const changeAfterSending = "what was sent, written or indicated must not change, so change a copy of it";
 
-/** What a handler threw, with the line of the author's code that did it. */
+/** Describes an exception from a handler, with the line of user code that threw it. */
 export const thrownText = (thrown: unknown): string => {
   if (!isError(thrown)) return String(thrown);
   const place = sourceLineOf(thrown.stack ?? "");

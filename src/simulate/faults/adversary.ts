@@ -12,18 +12,18 @@ import { isMap, isSet, isUint8Array } from "../../model/plain/realm.ts";
 import type { Setup } from "../scenario/scenario.ts";
 import type { Behaviour } from "./fault.ts";
 
-/** A symbolic proof that verifies: one byte. A forged one is empty. */
+/** Symbolic proofs: a valid one has one byte, a forged one is empty. */
 const proofValid: Uint8Array = new Uint8Array([1]);
 const proofForged: Uint8Array = new Uint8Array([]);
 
-/** Signs symbolically: the value is its own proof, and only the host hands it out. */
+/** Creates a symbolic signature. It uses no cryptography: the simulator ensures that the adversary cannot forge one. */
 export const signSymbolically = (signer: NodeId, body: unknown): Signed<unknown> => ({
   signer,
   body,
   proof: proofValid,
 });
 
-/** A shape check: what a liar made carries an empty proof. Pure, so that searches may memoise it. */
+/** Checks a symbolic signature; a forged one has an empty proof. The function is pure, so searches may memoize it. */
 export const verifySymbolically = (signed: Signed<unknown>): boolean =>
   typeof signed === "object" &&
   signed !== null &&
@@ -38,14 +38,14 @@ const keyOf = (value: unknown): string => {
   return `${bytes.length}/${toHex(hashPlain(17, value))}/${String.fromCharCode(...bytes.slice(0, 256))}`;
 };
 
-/** One message that some process could say. */
+/** A message without its sender and receiver. */
 export interface Word {
   readonly channel: number;
   readonly keys: readonly number[] | null;
   readonly body: unknown;
 }
 
-/** A scenario's vocabulary; a message without a channel can be said on every one. */
+/** The messages of a scenario's vocabulary. An entry without a channel yields one message for every channel. */
 export const wordsOf = ({ vocabulary = [] }: Setup, channels: ChannelTable): readonly Word[] =>
   vocabulary.flatMap(({ channel, body }) =>
     (channel === undefined ? channels.names : [channel]).map((name) => ({
@@ -56,9 +56,12 @@ export const wordsOf = ({ vocabulary = [] }: Setup, channels: ChannelTable): rea
   );
 
 /**
- * What the liars of a run know: every message that one of them, or the network that is theirs, has seen, and every
- * signature in it (Dolev and Yao 1983: they can repeat and recombine what they saw, and sign as themselves, nothing
- * more). All traitors are in league.
+ * Chooses the messages of Byzantine nodes and of a Byzantine network, which all collude.
+ *
+ * The adversary follows Dolev and Yao (1983). It remembers the messages, field values and signatures that it has
+ * observed. It can replay a message, replace a field with another value seen at the same path, and sign as any
+ * Byzantine node. Before a message is sent, every signature that the adversary could not have obtained is made invalid.
+ * If the scenario has a vocabulary, replayed messages are taken from it instead of from the observed ones.
  */
 export class Adversary {
   readonly #choices: Choices;
@@ -78,7 +81,7 @@ export class Adversary {
     for (const { body } of vocabulary) this.#learnValues(body, "");
   }
 
-  /** A liar sees a message. */
+  /** Learns a message that a Byzantine node or the network observed. */
   sees({ channel, keys, body }: Word): void {
     const key = `${channel}/${keyOf(body)}`;
     if (this.#known.has(key) || this.#words.length > 256) return;
@@ -88,29 +91,29 @@ export class Adversary {
     if (this.#given === 0) this.#words.push({ channel, keys, body });
   }
 
-  /** What a traitor says instead of the messages of one step to one receiver: theirs, nothing, or another word. */
+  /** The messages that a Byzantine node sends to `to` in one step, given those that its protocol produced (`own`). */
   says(traitor: NodeId, behaviour: Behaviour, to: NodeId, own: readonly Word[]): readonly Word[] {
     if (behaviour === "silent") return this.#choose(traitor, 2) === 0 ? own : [];
     if (behaviour === "replay")
       return this.#choose(traitor, 2) === 0 ? own : [...own, ...this.#word(traitor, (word) => word)];
     if (behaviour === "arbitrary") return this.#arbitrary(traitor, own);
-    // Equivocating: half of the receivers are shown another value; forging: now one, now another.
+    // `equivocate` always lies to the same random subset of receivers; `forge` decides anew at each step.
     const lies =
       behaviour === "equivocate" ? this.#choices.below("face", traitor, to, 2) === 1 : this.#choose(traitor, 2) === 1;
     return lies ? own.map((word) => this.#altered(traitor, word)) : own;
   }
 
-  /** What can be said, sealed: the scenario's vocabulary, or what was seen. */
+  /** The messages that the adversary can send: the scenario's vocabulary, or else those it has observed. */
   get words(): readonly Word[] {
     return this.#words.map((word) => ({ ...word, body: this.#seal(clone(word.body)) }));
   }
 
-  /** A word of the network's own: something seen, perhaps altered, in anybody's name. */
+  /** A message forged by the network: a known message, possibly with one field changed. Empty if none is known. */
   forges(link: number): readonly Word[] {
     return this.#word(link, (word) => (this.#choose(link, 2) === 0 ? word : this.#altered(link, word)));
   }
 
-  /** Whether a word has parts that the liars could have made: false leaves a forged proof in it. */
+  /** Copies a value and sets each proof in it: valid if the signer is Byzantine or the signature was observed. */
   #seal(value: unknown): unknown {
     if (typeof value !== "object" || value === null || isUint8Array(value)) return value;
     if (Array.isArray(value)) return value.map((part) => this.#seal(part));
@@ -125,12 +128,13 @@ export class Adversary {
     return { ...sealed, proof: makeable ? proofValid : proofForged };
   }
 
-  /** Each message of its own may stay, go, or become any word; where it has none it may say one word all the same. */
+  /** Keeps, drops or replaces each of the protocol's messages. If there is none, it may send one known message. */
   #arbitrary(traitor: NodeId, own: readonly Word[]): readonly Word[] {
     if (own.length > 0) return own.flatMap((word) => this.#instead(traitor, [word], []));
     return this.#instead(traitor, []);
   }
 
+  /** Chooses either one of the given message lists or a single known message. */
   #instead(traitor: NodeId, ...others: readonly (readonly Word[])[]): readonly Word[] {
     const choice = this.#choose(traitor, others.length + this.#words.length);
     if (choice < others.length) return others[choice]!;
@@ -144,7 +148,7 @@ export class Adversary {
     return [{ ...word, body: this.#seal(clone(word.body)) }];
   }
 
-  /** The same message with one of its values exchanged for another that was seen at the same place. */
+  /** Replaces one field of a message with another value that was observed at the same path. */
   #altered(which: number, word: Word): Word {
     const places: { readonly at: string; readonly others: readonly unknown[] }[] = [];
     walk(word.body, "", (at, value) => {
@@ -184,13 +188,13 @@ export class Adversary {
   }
 }
 
-/** Visits the scalar values of a message; positions in arrays are one place. */
+/** Visits the scalar values of a message with their paths. All elements of an array share one path. */
 const walk = (value: unknown, at: string, visit: (at: string, value: unknown) => void): void => {
   if (typeof value !== "object" || value === null || isUint8Array(value)) visit(at, value);
   else if (Array.isArray(value)) for (const part of value) walk(part, `${at}[]`, visit);
   else if (isMap(value)) for (const part of value.values()) walk(part, `${at}[]`, visit);
   else if (!isSet(value))
-    // The kind of a message says what else is in it: with another one it would be no message of the protocol at all.
+    // Skip `kind`: it determines the other fields, so changing it would only produce a malformed message.
     for (const [key, part] of Object.entries(value))
       if (key !== "proof" && key !== "kind") walk(part, `${at}.${key}`, visit);
 };

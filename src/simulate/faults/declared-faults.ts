@@ -15,7 +15,7 @@ const ofTheNetwork = ({ model, dials }: Prepared): readonly string[] => {
 };
 
 const ofPartitions = (n: number, { forms = formsAll }: FaultBudget): readonly string[] => {
-  // Of two processes neither can be a bridge.
+  // A bridge partition needs at least three processes.
   const drawn = n < 3 ? forms.map((form) => (form === "bridge" ? "full" : form)) : forms;
   return n < 2 ? [] : [...new Set(drawn.map((form) => `${form} partition`)), "partition cut"];
 };
@@ -24,8 +24,8 @@ const ofPlan = ({ plan = [] }: Prepared["setup"]): readonly string[] =>
   plan.map((fault) => (fault.kind === "partition" ? `${fault.form} partition` : fault.kind));
 
 /**
- * Every fault that a scenario declares, by the names under which a campaign counts what occurred: all that its model, its
- * dials and its budget allow. One that occurs in none of its runs is declared in vain.
+ * The faults that a scenario's model, settings and fault budget allow, named as in `CampaignResult.struck`. A campaign
+ * reports those that none of its runs injected.
  */
 export const declaredFaults = (prepared: Prepared): readonly string[] => {
   const { setup, model } = prepared;

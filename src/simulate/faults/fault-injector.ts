@@ -7,17 +7,17 @@ import type { SimulatedNetwork } from "../network/simulated-network.ts";
 import type { Fault } from "./fault.ts";
 import { drawPlan } from "./fault-plan.ts";
 
-/** Virtual milliseconds of faults where the scenario does not say. */
+/** Default length of the fault window, in virtual milliseconds. */
 export const windowMsDefault = 1_000;
 
-/** The plan of a run: what the scenario scripts, and what is drawn within its budget. */
+/** The fault plan of a run: the scenario's scripted faults, plus random ones within its budget. */
 export const planOf = ({ setup, model, choices, schedule }: RunInput): readonly Fault[] => {
   const nodes = setup.processes.map((_, id) => id);
   const scripted = setup.plan ?? [];
   const { f, faults: budget = {}, windowMs = windowMsDefault } = setup;
   if (schedule === "timed") return [...scripted, ...drawPlan(choices, { nodes, model, f, windowMs, budget })];
   if (model.nodes !== "byzantine") return scripted;
-  // Exhaustive runs choose who is the traitor; it may say anything.
+  // An exhaustive run chooses only which nodes are Byzantine. They may send any message.
   const candidates = budget.candidates ?? nodes;
   const chosen: NodeId[] = [];
   for (let count = 0; count < (budget.traitors ?? Math.max(1, f ?? 0)); count++) {
@@ -27,16 +27,19 @@ export const planOf = ({ setup, model, choices, schedule }: RunInput): readonly 
   return [...scripted, ...chosen.map((node): Fault => ({ kind: "byzantine", at: 0, node, behaviour: "arbitrary" }))];
 };
 
-/** Makes faults occur: those of the plan at their times, and in ordered runs crashes as choices. */
+/**
+ * Applies faults to the nodes and the network: planned faults at their times, and chosen crashes in exhaustive runs.
+ */
 export class FaultInjector {
   readonly #world: World;
   readonly #network: SimulatedNetwork;
   readonly #reboot: (node: SimulatedNode) => void;
-  /** Faults of the plan that have yet to begin or to end. */
+  /** Number of planned faults that have not begun or have not ended. */
   #left = 0;
   #crashesLeft: number;
-  /** Who stopped because a write failed. */
+  /** Nodes that crashed while their disk was full. */
   readonly #stoppedFull = new Set<NodeId>();
+  /** The disk copies of the `set-back` faults in progress. */
   readonly #copies = new Map<Fault, readonly DiskImage[]>();
 
   constructor(world: World, network: SimulatedNetwork, reboot: (node: SimulatedNode) => void) {
@@ -46,16 +49,15 @@ export class FaultInjector {
     this.#crashesLeft = world.input.crashesMax ?? 0;
   }
 
-  /** Whether every fault has come and gone. */
+  /** Whether every planned fault has ended. */
   get over(): boolean {
     return this.#left === 0;
   }
 
-  /** Puts a fault on the agenda. */
   plan(fault: Fault): void {
     const { agenda, input } = this.#world;
     this.#left++;
-    // A traitor is one from the start. Where orders are enumerated, when that is said would be an order too.
+    // Byzantine nodes are faulty from the start. Scheduling that as an event would only multiply the schedules.
     if (fault.kind === "byzantine" && input.schedule === "ordered") return this.begin(fault);
     agenda.push(fault.at * microseconds, { kind: "begin", fault });
   }
@@ -72,7 +74,7 @@ export class FaultInjector {
       case "crash":
         return this.#beginCrash(fault, node!);
       case "pause":
-        // Where orders are enumerated, what comes late because of a pause comes late in some order anyway.
+        // Exhaustive runs ignore pauses, because they already try every schedule that a pause could cause.
         if (input.schedule === "timed") node!.pausedUntil = Math.max(node!.pausedUntil, fault.until * microseconds);
         return;
       case "clock-step":
@@ -117,7 +119,7 @@ export class FaultInjector {
     else if (fault.kind === "partition") this.#network.partition(fault, -1);
   }
 
-  /** A node that was down stays down until its own fault ends. */
+  /** Crashes the nodes, restores their disks and restarts them. A node that was already down stays down. */
   #setBack(fault: Extract<Fault, { readonly kind: "set-back" }>): void {
     const nodes = fault.nodes.map((id) => this.#world.nodes[id]!);
     const running = nodes.filter(({ up }) => up);
@@ -130,7 +132,7 @@ export class FaultInjector {
     for (const node of running) this.recover(node);
   }
 
-  /** A sync under way on a disk that stalled ends as soon as one that begins now; otherwise it would stall forever. */
+  /** Speeds up the syncs in progress too; otherwise a stalled sync would never complete. */
   #endSlowDisk(node: SimulatedNode): void {
     const { agenda, input } = this.#world;
     node.diskSlowness = 1;
@@ -140,7 +142,7 @@ export class FaultInjector {
     agenda.push(readyAt, node.syncItem);
   }
 
-  /** There is space again: who stopped for want of it starts again. */
+  /** Restarts the node if it crashed while its disk was full. */
   #endFullDisk(node: SimulatedNode): void {
     node.diskFull = false;
     if (this.#stoppedFull.delete(node.id)) this.recover(node);
@@ -149,13 +151,13 @@ export class FaultInjector {
   #beginCrash(fault: Extract<Fault, { readonly kind: "crash" }>, node: SimulatedNode): void {
     if (!node.up) return;
     if ((fault.outputs ?? 0) === 0) return this.crash(node, fault.recoverAt);
-    // Inside a step to come: so many outputs leave, then it stops.
+    // Crash in the middle of a later step, after this many outputs.
     node.outputsLeft = fault.outputs!;
     if (fault.recoverAt !== undefined)
       this.#world.agenda.push(fault.recoverAt * microseconds, { kind: "recover", node: node.id });
   }
 
-  /** A node stops now. What its disk had not synced is lost, but for what had reached it by luck. */
+  /** Crashes a node now. It loses a random suffix of its unsynced writes. */
   crash(node: SimulatedNode, recoverAt?: number): void {
     const { agenda, input, recorder } = this.#world;
     recorder.strike("crash");
@@ -166,7 +168,7 @@ export class FaultInjector {
     else if (input.schedule === "ordered") this.#mayRecover(node);
   }
 
-  /** A process leaves for good, at a time that the scenario planned. */
+  /** Removes a node permanently, as the scenario planned. */
   leave(node: SimulatedNode): void {
     this.#world.recorder.strike("leave");
     node.left = true;
@@ -185,7 +187,10 @@ export class FaultInjector {
     workload.crashed(node.id);
   }
 
-  /** In ordered runs a node that can recover does so at some time, or stays down as far as the scenario survives that. */
+  /**
+   * In an exhaustive run, a crashed node either recovers at any later point or, if fewer than `f` have failed, stays
+   * down.
+   */
   #mayRecover(node: SimulatedNode): void {
     const { agenda, nodes, input } = this.#world;
     const stopped = nodes.filter((one) => (one.stopped && !one.left) || one.behaviour !== null).length;
@@ -200,7 +205,7 @@ export class FaultInjector {
     this.#reboot(node);
   }
 
-  /** A crash between two steps as a choice of an ordered run: whether, and who. True when one occurred. */
+  /** Lets an exhaustive run choose whether to crash a node between two steps, and which one. Returns true if it did. */
   mayCrash(): boolean {
     if (this.#crashesLeft === 0) return false;
     const { input, nodes, recorder } = this.#world;
@@ -212,7 +217,7 @@ export class FaultInjector {
     return true;
   }
 
-  /** A crash inside a step as a choice of an ordered run: some outputs have left, the others never will. */
+  /** Lets an exhaustive run choose to crash a node between two outputs of one step. The remaining outputs are lost. */
   mayStopShort(node: SimulatedNode): void {
     if (this.#crashesLeft === 0 || node.outputsLeft === 0 || !this.#canCrash(node)) return;
     if (!this.#world.input.choices.chance("stops short", node.id, this.#world.recorder.events, 0.5)) return;
@@ -226,8 +231,8 @@ export class FaultInjector {
   }
 
   /**
-   * Faults are over. Of what is still down as much stays broken forever as the scenario says it survives, the rest
-   * recovers: progress must come from that core alone.
+   * Ends the fault window. Each node that is down either recovers or, up to the limit `f`, stays down forever. The
+   * protocol must then make progress with the remaining nodes.
    */
   heal(): void {
     const { nodes, input } = this.#world;
@@ -245,7 +250,7 @@ export class FaultInjector {
     if (mayStayDown > 0 && input.setup.faults?.deafens === true) this.#mayDeafen();
   }
 
-  /** One of those that are up receives nothing from now on, though it can send. */
+  /** May cut all incoming links of one running node permanently. The node can still send. */
   #mayDeafen(): void {
     const { nodes, input, recorder, agenda, workload } = this.#world;
     const candidates = nodes.filter(({ up, behaviour }) => up && behaviour === null).map(({ id }) => id);
@@ -260,7 +265,7 @@ export class FaultInjector {
     this.#network.partition({ kind: "partition", at, until: at, form: "one-way", left: others, right: [victim] }, 1);
   }
 
-  /** Progress is required only while no more nodes failed for good than the scenario says it survives. */
+  /** Whether at most `f` nodes have failed. Liveness is required only in that case. */
   get survivable(): boolean {
     const { nodes, input } = this.#world;
     const failed = nodes.filter(({ left, up, deaf, behaviour }) => !left && (!up || deaf || behaviour !== null));
@@ -272,7 +277,7 @@ export class FaultInjector {
     this.#world.workload.abandoned(node.id);
   }
 
-  /** Draws how far the disk had come, and returns how many steps' writes are lost. */
+  /** Chooses which unsynced writes survive a crash. Returns the number of frames lost. */
   #loseUnsynced(node: SimulatedNode): number {
     const { input, recorder } = this.#world;
     const { unsynced } = node.disk;

@@ -1,28 +1,35 @@
 import type { Choices, NodeId, SystemModel } from "../../model/index.ts";
 import type { Behaviour, Fault, FaultBudget, PartitionForm } from "./fault.ts";
 
-/** What a plan is drawn from. */
+/*
+ * Draws the fault plan of a run by swarm testing. Each run first picks the kinds of fault that it uses at all, because
+ * a run that mixes every kind can hide a bug that one kind alone would expose. It then draws the number, times and
+ * victims of the faults of each kind. Every fault depends on a separate decision, so the shrinker can remove it with
+ * one edit.
+ */
+
+/** The inputs from which a fault plan is drawn. */
 export interface PlanSite {
   readonly nodes: readonly NodeId[];
   readonly model: SystemModel;
-  /** How many failures the scenario survives, where it says so. */
+  /** Number of failures that the scenario tolerates, if it declares one. */
   readonly f: number | undefined;
   readonly windowMs: number;
   readonly budget: FaultBudget;
 }
 
-/** Processes that stop where a scenario of the crash-stop model does not say how many failures it survives. */
+/** Number of crashes in a crash-stop scenario that does not declare `f`. */
 export const crashesUnsaid = 1;
 
-/** A sync that takes so many times as long never ends within a run: the disk stalls. */
+/** A slowdown factor so large that a sync does not complete while the fault lasts. */
 const stalled = 1_000_000;
 
-/** Every behaviour of a traitor, where the budget names none. */
+/** The default of `FaultBudget.behaviours`. */
 export const behavioursAll: readonly Behaviour[] = ["arbitrary", "silent", "equivocate", "forge", "replay"];
-/** Every form of a partition, where the budget names none. */
+/** The default of `FaultBudget.forms`. */
 export const formsAll: readonly PartitionForm[] = ["full", "one-way", "bridge"];
 
-/** Draws of one concern, numbered as they are asked for. */
+/** The random draws for one fault, numbered consecutively. */
 class PlanDraw {
   readonly #choices: Choices;
   readonly #name: string;
@@ -47,20 +54,21 @@ class PlanDraw {
     return from[this.below(from.length)]!;
   }
 
-  /** A time in tenths of a millisecond within the window. */
+  /** A time within the window, in milliseconds, rounded to 0.1 ms. */
   time(windowMs: number): number {
     return this.below(Math.max(1, Math.floor(windowMs * 10))) / 10;
   }
 }
 
-/** How many of each kind the dials and the budget allow. */
+/** The maximum number of faults of each kind that the model and the budget allow. */
 export const allowances = ({ model, budget, f }: PlanSite): { readonly [K in Fault["kind"]]: number } => {
   const survived = f ?? 0;
   const stops = model.nodes === "crash-stop" ? (f ?? crashesUnsaid) : survived;
   const untimely = model.timing !== "synchronous";
   const stepsTime = budget.clockSteps ?? 0;
   return {
-    // A model that allows traitors, or crashes with recovery, is only met where one occurs, also one that is not borne.
+    // A Byzantine or crash-recovery model gets at least one such fault even if `f` is 0; otherwise it would go
+    // untested.
     byzantine: model.nodes === "byzantine" ? (budget.traitors ?? Math.max(1, survived)) : 0,
     crash: budget.crashes ?? (model.nodes === "crash-recovery" ? Math.max(1, survived) : stops),
     partition: untimely ? (budget.partitions ?? 1) : 0,
@@ -77,7 +85,6 @@ export const allowances = ({ model, budget, f }: PlanSite): { readonly [K in Fau
 
 const drawPartition = (site: PlanSite, draw: PlanDraw, at: number, until: number): Fault => {
   const form = draw.pick(site.budget.forms ?? formsAll);
-  // The bridge stands on both sides: it reaches every process, the others only their half.
   const sides = site.nodes.map((node) => ({ node, left: draw.chance(0.5) }));
   const left = sides.filter(({ left: isLeft }) => isLeft).map(({ node }) => node);
   const right = sides.filter(({ left: isLeft }) => !isLeft).map(({ node }) => node);
@@ -101,14 +108,14 @@ const drawCrash = (site: PlanSite, draw: PlanDraw, at: number, node: NodeId): Fa
   };
 };
 
-/** The possible victims: where nodes only stop, and for traitors, each node once. */
+/** The nodes that a fault of this kind may affect. */
 const victimsOf = (kind: Fault["kind"], site: PlanSite): NodeId[] =>
   [...(site.budget.candidates ?? site.nodes)].filter((node) => kind !== "leap-second" || node === 0);
 
 const drawFault = (kind: Fault["kind"], site: PlanSite, draw: PlanDraw, victims: NodeId[]): Fault => {
   const { windowMs, budget } = site;
   const at = draw.time(windowMs);
-  // After the window progress is required: a fault that went on would break a promise of the model.
+  // Every fault ends within the window, because progress is required after it.
   const until = Math.min(at + 1 + draw.time(windowMs / 2), windowMs);
   const victim = draw.below(victims.length);
   const node = victims[victim]!;
@@ -144,7 +151,7 @@ const drawFault = (kind: Fault["kind"], site: PlanSite, draw: PlanDraw, victims:
   }
 };
 
-/** Order is part of the draws: a new kind goes to the end. */
+/** A kind's index identifies its draws, so add new kinds at the end. */
 export const faultKinds: readonly Fault["kind"][] = [
   "byzantine",
   "crash",
@@ -159,10 +166,7 @@ export const faultKinds: readonly Fault["kind"][] = [
   "set-back",
 ];
 
-/**
- * Draws a plan within the budget: first which kinds occur this run at all (runs that mix everything hide what one fault
- * alone would show), then how often, then when and whom. Each fault is a decision of its own that an edit can take away.
- */
+/** Draws a random fault plan within the budget, sorted by time. */
 export const drawPlan = (choices: Choices, site: PlanSite): Fault[] => {
   const plan: Fault[] = [];
   const allowed = allowances(site);
@@ -179,14 +183,14 @@ export const drawPlan = (choices: Choices, site: PlanSite): Fault[] => {
       if (!choices.chance("fault", number, count, 0.75)) continue;
       const fault = drawFault(kind, site, new PlanDraw(choices, kind, count), victims);
       plan.push(fault);
-      // A traitor counts against the same f as a node that stops for good.
+      // A Byzantine node already counts as failed, so it gets no further faults.
       if (kind === "byzantine" && "node" in fault) gone.push(fault.node);
     }
   });
   return withinBudget(plan, site).sort((a, b) => a.at - b.at);
 };
 
-/** Traitors and crashes for good together are at most f, where the scenario counts them against one f. */
+/** In a Byzantine model, limits Byzantine nodes plus crashes to `f` (at least 1), unless the budget sets `crashes`. */
 const withinBudget = (plan: readonly Fault[], { model, f, budget }: PlanSite): Fault[] => {
   if (model.nodes !== "byzantine" || budget.crashes !== undefined) return [...plan];
   let left = Math.max(1, f ?? 0);

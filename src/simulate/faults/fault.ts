@@ -1,14 +1,20 @@
 import type { NodeId } from "../../model/index.ts";
 
-/** How a Byzantine node misbehaves. `arbitrary` is the searched adversary: every message of the vocabulary is a choice. */
+/** How a Byzantine node misbehaves. With `arbitrary`, it may send any message that the adversary knows. */
 export type Behaviour = "silent" | "equivocate" | "forge" | "replay" | "arbitrary";
 
-/** How a partition cuts: all links between two groups, one direction only, or all but those of one node (the bridge). */
+/**
+ * Which links a partition cuts. `full`: all links between two groups. `one-way`: only those from `left` to `right`.
+ * `bridge`: like `full`, but one node stays connected to both groups.
+ */
 export type PartitionForm = "full" | "one-way" | "bridge";
 
-/** One fault. Times are virtual milliseconds. A plan is a list of them: plain data, kept in the trace. */
+/** One injected fault, as plain data. Times are virtual milliseconds. */
 export type Fault =
-  /** Stops a node; with `outputs` it stops inside its next step, after that many of its outputs have left. */
+  /**
+   * Crashes a node. With `outputs`, the node first emits that many more outputs, so it can crash in the middle of a
+   * step.
+   */
   | {
       readonly kind: "crash";
       readonly at: number;
@@ -32,7 +38,7 @@ export type Fault =
       readonly left: readonly NodeId[];
       readonly right: readonly NodeId[];
     }
-  /** Syncs take `factor` times as long; with a million they stall. */
+  /** Syncs take `factor` times as long. A factor of a million stalls the disk. */
   | {
       readonly kind: "slow-disk";
       readonly at: number;
@@ -40,32 +46,32 @@ export type Fault =
       readonly node: NodeId;
       readonly factor: number;
     }
-  /** Writes fail from then on: the first one ends the incarnation. */
+  /** Writes fail, and the first failed write crashes the node. */
   | { readonly kind: "full-disk"; readonly at: number; readonly until: number; readonly node: NodeId }
   /** The disks of these nodes are copied at `at`. At `until` they all crash, and restart from the copies. */
   | { readonly kind: "set-back"; readonly at: number; readonly until: number; readonly nodes: readonly NodeId[] }
   /** The wall clock jumps by `byMs`; the monotonic clock does not. */
   | { readonly kind: "clock-step"; readonly at: number; readonly node: NodeId; readonly byMs: number }
-  /** Both clocks run fast by so many parts per million from then on. */
+  /** From then on, both clocks of the node run fast by `partsPerMillion` (slow, if it is negative). */
   | { readonly kind: "clock-drift"; readonly at: number; readonly node: NodeId; readonly partsPerMillion: number }
-  /** A positive leap second on every wall clock: the last second of the day is shown twice. */
+  /** A positive leap second: every wall clock repeats one second. */
   | { readonly kind: "leap-second"; readonly at: number }
-  /** A node is a traitor from the start. */
+  /** The node is Byzantine for the whole run. */
   | { readonly kind: "byzantine"; readonly at: number; readonly node: NodeId; readonly behaviour: Behaviour };
 
-/** A fault by its kind. */
+/** The kinds of fault. */
 export type FaultKind = Fault["kind"];
 
 /**
- * How much may go wrong in one run. Every run draws which kinds occur it at all (a swarm), then how often and when.
- * Dials still rule: a crash-stop system recovers no process, a synchronous one pauses no process.
+ * Limits on the faults of one run. Each run picks a random subset of the kinds, then their number and times. The system
+ * model takes precedence: crash-stop processes never recover, and synchronous processes are never paused.
  */
 export interface FaultBudget {
-  /** Crash events in all. Where nodes only stop it is also the number of nodes. Default: `f` of the scenario. */
+  /** Maximum number of crashes. In a crash-stop model, each hits a different node. Default: the scenario's `f`. */
   readonly crashes?: number;
-  /** Milliseconds after which who crashed and can recover has recovered. Default: half of the window of faults. */
+  /** Maximum downtime of a node that recovers, in milliseconds. Default: half of the fault window. */
   readonly downMsMax?: number;
-  /** Who may crash, pause or turn traitor. Default: every node. */
+  /** The nodes that may crash, pause or be Byzantine. Default: all. */
   readonly candidates?: readonly NodeId[];
   readonly partitions?: number;
   readonly forms?: readonly PartitionForm[];
@@ -73,11 +79,11 @@ export interface FaultBudget {
   readonly slowNodes?: number;
   readonly slowDisks?: number;
   readonly fullDisks?: number;
-  /** Restores: the disks of all candidates are set back together, to an earlier moment of the run. */
+  /** Maximum number of restores. A restore resets the disks of all candidates to an earlier moment of the run. */
   readonly setBacks?: number;
   /**
-   * The operator's step in a restore: a request that a process gets at every start after its disk was set back, with the
-   * times of the copy and of the restore in microseconds. Without it, processes cannot tell a restore from a crash.
+   * Models the operator's step in a restore. After its disk was restored, a process receives this request at every
+   * start, with the times of the copy and of the restore in microseconds. Without it, a restore looks like a crash.
    */
   readonly setBackRequest?: string;
   readonly clockSteps?: number;
@@ -85,20 +91,22 @@ export interface FaultBudget {
   readonly clockDrifts?: number;
   readonly driftPartsPerMillionMax?: number;
   readonly leapSeconds?: number;
-  /** Traitors. Default: `f` of the scenario where nodes may be Byzantine. */
+  /** Maximum number of Byzantine nodes. Default in a Byzantine model: the scenario's `f`, at least 1. */
   readonly traitors?: number;
   readonly behaviours?: readonly Behaviour[];
   /**
-   * When an arbitrary traitor says something: at each of its steps (the default), or only instead of messages that its
-   * protocol sends. The latter is enough for protocols of rounds that ignore what does not belong to the round, and lets
-   * an exhaustive search of what traitors say come to an end.
+   * When a Byzantine node with the `arbitrary` behaviour may send: `at every step` (the default), or `in turn`, only in
+   * place of its protocol's messages. `in turn` is enough for round-based protocols that ignore messages from other
+   * rounds, and it makes an exhaustive search finite.
    */
   readonly traitorsSpeak?: "at every step" | "in turn";
   /**
-   * Instead of staying down for good, one of the `f` may stay deaf for good: what it says arrives, and what is said to it
-   * does not. Liveness no longer applies to it.
+   * Allows one of the `f` failures to be a node that can send but never receives again. Liveness does not apply to that
+   * node.
    */
   readonly deafens?: boolean;
-  /** Writes of one step may be torn apart by a crash: the weaker disk. */
+  /**
+   * With `separate`, a crash may keep only some of the writes of one step. Default: `whole`, which makes them atomic.
+   */
   readonly writes?: "whole" | "separate";
 }

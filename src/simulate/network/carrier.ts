@@ -6,29 +6,33 @@ import { fateDecision, fateOf } from "./message-fate.ts";
 /** Microseconds in a millisecond. */
 export const microseconds = 1000;
 
-/** A message that never arrives: lost on the way, or late beyond the end. */
+/** The arrival time of a message that is lost, or delayed beyond the end of the run. */
 export const neverArrives = -1;
 
-/** Why a message was lost; late ones are not. */
+/** Why a link lost a message. */
 export type Loss = "lost" | "severed" | "queue full";
 
 /**
- * Decides loss, duplication and delay of each message by the dials. Every decision is identified by its link and by how
- * many messages that link carried, so that taking one message out of a run leaves the fate of the others.
+ * Models the links of the network: it decides the loss, duplication and delay of each message. Each random decision is
+ * keyed by the link and by the message's sequence number on it, so removing a message from a run does not affect the
+ * messages of other links.
  */
 export class Carrier {
   readonly #choices: Choices;
   readonly #dials: Dials;
-  /** The dials that are read for every message. */
+  /** The settings that are read for every message. */
   readonly #link: Pick<Dials, "bandwidth" | "packetBytes" | "severance" | "duplication" | "loss">;
   readonly #model: SystemModel;
   readonly #n: number;
   readonly #counts: Int32Array;
   readonly #busyUntil: Float64Array;
-  /** For each link with a limited queue, when each message that it holds is through. */
+  /** For each link with a bounded queue: the times at which its queued messages finish transmitting. */
   readonly #through = new Map<number, number[]>();
   readonly #lossy: boolean;
-  /** Drawn when a delay first depends on it: orders that are enumerated have no delays. */
+  /**
+   * The global stabilisation time. It is drawn lazily, so that exhaustive runs, which have no delays, do not branch on
+   * it.
+   */
   #gstUs: number | null = null;
   #boundFactor: number | null = null;
   readonly #spread: Float64Array;
@@ -37,9 +41,11 @@ export class Carrier {
   readonly #spanUs: number;
   readonly #distancesMs: readonly (readonly number[])[] | undefined;
   #healed = false;
-  /** Why the message carried last was lost, or null. Beside `carry`'s result, so that no object is made a message. */
+  /**
+   * Why the last message passed to `carry` was lost, or null. It is a field so that `carry` allocates no result object.
+   */
   lost: Loss | null = null;
-  /** When the second copy of the message carried last arrives, or `neverArrives`. */
+  /** Arrival time of the duplicate of the last message passed to `carry`, or `neverArrives`. */
   copyArrives: number = neverArrives;
 
   constructor(
@@ -50,7 +56,7 @@ export class Carrier {
     distancesMs?: readonly (readonly number[])[],
   ) {
     this.#choices = choices;
-    // A literal has one hidden class in every run, whichever way the dials were put together.
+    // Copy the fields into a literal, which has the same hidden class in every run.
     const { bandwidth, packetBytes, severance, duplication, loss } = dials;
     this.#link = { bandwidth, packetBytes, severance, duplication, loss };
     this.#dials = dials;
@@ -65,17 +71,19 @@ export class Carrier {
     this.#distancesMs = distancesMs;
   }
 
-  /** Faults are over: the network loses nothing more. */
+  /** Ends random loss and duplication. */
   heal(): void {
     this.#healed = true;
   }
 
-  /** How many messages the link from one node to another carried so far: the identity of the next one. */
+  /** Number of messages that a link has carried, which is the sequence number of its next message. */
   countOf(link: number): number {
     return this.#counts[link]!;
   }
 
-  /** When a message that is sent now arrives, in microseconds, or `neverArrives`; see `lost` and `copyArrives`. */
+  /**
+   * Returns the arrival time of a message sent now, in microseconds, or `neverArrives`. Sets `lost` and `copyArrives`.
+   */
   carry(message: Message, now: number): number {
     const { from, to } = message;
     const link = from * this.#n + to;
@@ -93,13 +101,13 @@ export class Carrier {
     return arrives;
   }
 
-  /** What the dials and the choices do with a message. */
+  /** Draws the loss, duplication and delay of a message. */
   #draw(message: Message, link: number, count: number, now: number): number {
     const { from, to } = message;
     const sized = this.#link.bandwidth > 0 || this.#link.packetBytes > 0;
     const bytes = sized ? encode(message.body).length : 0;
     if (this.#link.severance > 0 && this.#isSevered(link)) return this.#loses("severed");
-    // A message that is lost on the way has used the link like any other.
+    // A message that is lost in transit still uses bandwidth.
     const start = this.#transmit(link, bytes, now);
     if (start < 0) return this.#loses("queue full");
     const lossy = this.#lossy && !this.#healed;
@@ -117,7 +125,7 @@ export class Carrier {
     return neverArrives;
   }
 
-  /** An adversary that owns the network need not let a link through, ever. */
+  /** Whether a Byzantine network drops everything on this link. It is decided once per link. */
   #isSevered(link: number): boolean {
     if (this.#model.network !== "arbitrary") return false;
     let severed = this.#severed.get(link);
@@ -138,7 +146,7 @@ export class Carrier {
     return false;
   }
 
-  /** When the last byte is on the link: links send one message after the other. Negative when their queue is full. */
+  /** When the message's last byte is sent; a link sends one message at a time. Negative if the link's queue is full. */
   #transmit(link: number, bytes: number, now: number): number {
     const { bandwidth } = this.#link;
     if (bandwidth === 0) return now;
@@ -148,19 +156,19 @@ export class Carrier {
     return through;
   }
 
-  /** Whether the queue of a link takes one more message, and if so puts it there. A reliable link has room for all. */
+  /** Adds a message to a link's queue, or returns false if the queue is full. Reliable links have unbounded queues. */
   #fits(link: number, now: number, through: number): boolean {
     const { queueMax } = this.#dials;
     if (queueMax === 0 || !this.#lossy) return true;
     const held = (this.#through.get(link) ?? []).filter((end) => end > now);
-    // The first is being sent, the others wait.
+    // The message being transmitted does not count towards the limit.
     const fits = held.length <= queueMax;
     if (fits) held.push(through);
     this.#through.set(link, held);
     return fits;
   }
 
-  /** A copy that was kept somewhere on the way comes long after the message. */
+  /** The extra delay of a duplicate, in microseconds. */
   #lateness(link: number, count: number): number {
     const { copyDelayMsMax } = this.#dials;
     if (copyDelayMsMax === 0) return 0;
@@ -177,11 +185,11 @@ export class Carrier {
     const gstUs = this.#stabilisationUs();
     if (now >= gstUs) return usual;
     const chaos = this.#minUs + Math.floor(this.#dials.chaosDelayMsMax * microseconds * spans);
-    // Whatever was sent before the global stabilisation time arrives at most one bound after it.
+    // A message sent before the global stabilisation time arrives at most one delay bound after it.
     return Math.min(chaos, gstUs - now + this.#minUs + this.#spanUs);
   }
 
-  /** Time from which the network is timely, where that comes in the end. */
+  /** The global stabilisation time, after which an eventually synchronous network is timely. */
   #stabilisationUs(): number {
     this.#gstUs ??= Math.floor(
       (this.#choices.below("gst", 0, 0, delaySteps) / delaySteps) * this.#dials.gstMs * microseconds,
@@ -189,7 +197,7 @@ export class Carrier {
     return this.#gstUs;
   }
 
-  /** How many times the usual longest delay the true bound is, where it is unknown. */
+  /** Under `unknown-bound` timing: the factor by which this run's delay range exceeds the configured one. */
   #boundFactorOf(): number {
     this.#boundFactor ??=
       1 + Math.floor((this.#choices.below("bound", 0, 0, delaySteps) / delaySteps) * (this.#dials.boundFactorMax - 1));

@@ -1,17 +1,17 @@
 import type { Edit, Message } from "../../model/index.ts";
 
-/** What a script decides about one message, instead of the choices of the run. */
+/** Overrides the network's random decisions for one message. */
 export type MessageFate =
   | { readonly kind: "never arrives" }
-  /** It is neither lost nor copied, and arrives so many microseconds after it was sent. */
+  /** It arrives exactly once, `afterUs` microseconds after it was sent. */
   | { readonly kind: "arrives"; readonly afterUs: number }
-  /** The choices of the run decide as usual, and a copy arrives so many microseconds after the message was sent. */
+  /** It is handled as usual, and a duplicate arrives `afterUs` microseconds after it was sent. */
   | { readonly kind: "arrives twice"; readonly afterUs: number };
 
-/** The message that a link carries after `order` others. */
+/** Identifies a message by its link and its sequence number on that link. */
 export type CarriedMessage = Pick<Message, "from" | "to" | "order">;
 
-/** Name of the forced decision. It is in released replay strings, where 1 says that a message never arrives. */
+/** Name of the decision that encodes a fate. Replay strings contain it, so neither it nor the encoding may change. */
 export const fateDecision = "never";
 
 const numberOf = (fate: MessageFate): number => {
@@ -25,14 +25,14 @@ const numberOf = (fate: MessageFate): number => {
   }
 };
 
-/** The fate that the value of an edit means; null if nothing was decided. */
+/** Decodes the value of an edit. Returns null for 0, which overrides nothing. */
 export const fateOf = (value: number): MessageFate | null => {
   if (value === 0) return null;
   if (value === 1) return { kind: "never arrives" };
   return value > 1 ? { kind: "arrives", afterUs: value - 2 } : { kind: "arrives twice", afterUs: -1 - value };
 };
 
-/** The edit that decides the fate of a message in a run with so many processes. */
+/** The edit that imposes a fate on a message. `processes` is the number of processes in the run. */
 export const fateEdit = ({ from, to, order }: CarriedMessage, processes: number, fate: MessageFate): Edit => ({
   name: fateDecision,
   which: from * processes + to,

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../model/index.ts";
 
-/** Which links are cut now. Several partitions may hold at once. */
+/** Tracks which links are cut. Partitions may overlap, so each link counts the partitions that cut it. */
 export class PartitionTable {
   readonly #n: number;
   readonly #cuts: Uint8Array;
@@ -16,12 +16,12 @@ export class PartitionTable {
     return this.#active > 0;
   }
 
-  /** Whether a message from one node to another cannot pass now. */
+  /** Whether the link from one node to another is cut. */
   cuts(from: NodeId, to: NodeId): boolean {
     return this.#active > 0 && this.#cuts[from * this.#n + to]! > 0;
   }
 
-  /** Cuts (by 1) or mends (by -1) the links from left to right, and back unless one-way. A node on both sides is a bridge. */
+  /** Adds (`by` = 1) or removes (-1) a partition between two groups. A node in both groups keeps all its links. */
   change(left: readonly NodeId[], right: readonly NodeId[], oneWay: boolean, by: 1 | -1): void {
     this.#active += by;
     for (const from of left) {

@@ -6,13 +6,15 @@ import type { Fault } from "../faults/fault.ts";
 import { Carrier, microseconds, neverArrives } from "./carrier.ts";
 import { PartitionTable } from "./partition-table.ts";
 
-/** What a traitor meant to send, and to whom. */
 export interface Meant {
   readonly to: NodeId;
   readonly word: Word;
 }
 
-/** The network of a run: what leaves a node is lost, held, copied, delayed, forged, as the dials and the choices say. */
+/**
+ * The network of a run. It records each send, applies partitions, link faults and forgeries, and schedules the
+ * deliveries.
+ */
 export class SimulatedNetwork {
   readonly #world: World;
   readonly #choices: Choices;
@@ -34,7 +36,7 @@ export class SimulatedNetwork {
     this.#lossesLeft = lossesMax ?? 0;
   }
 
-  /** A message leaves a node. */
+  /** Sends a message. */
   transmit(node: SimulatedNode, message: Message): void {
     const { recorder, agenda, chronicle, cause } = this.#world;
     const toChannel = message.to ^ (message.channel << 16);
@@ -47,13 +49,13 @@ export class SimulatedNetwork {
       });
     }
     this.#route(message);
-    // What became of it was decided after it was sent.
+    // Attach the routing decision to the send event, which was recorded before it.
     if (recorder.trace !== null) recorder.explain(message.event);
     if (this.#adversary !== null && this.#world.input.model.network === "arbitrary" && message.from !== message.to)
       this.#mayForge(message);
   }
 
-  /** What a traitor really sends in a step, receiver by receiver. */
+  /** Sends what the adversary chooses for each receiver, in place of the messages of one step of a Byzantine node. */
   lie(node: SimulatedNode, meant: readonly Meant[]): void {
     const { nodes, recorder, input } = this.#world;
     if (this.#adversary === null || node.behaviour === null) return;
@@ -68,12 +70,12 @@ export class SimulatedNetwork {
     }
   }
 
-  /** A liar receives a message. */
+  /** Shows the adversary a message that a Byzantine node received. */
   overheard(message: Message): void {
     this.#adversary?.sees(message);
   }
 
-  /** A message that does not arrive, and why. */
+  /** Records that a message was dropped. */
   drop(message: Message, why: string): void {
     const { recorder, agenda, chronicle } = this.#world;
     recorder.strike(why === "lost" ? "loss" : why);
@@ -92,7 +94,10 @@ export class SimulatedNetwork {
     });
   }
 
-  /** A partition begins (1) or ends (-1). What a reliable network held meanwhile goes on its way. */
+  /**
+   * Starts (`by` = 1) or ends (-1) a partition. At the end, the messages that a reliable network held back are routed
+   * again.
+   */
   partition({ left, right, form }: Extract<Fault, { readonly kind: "partition" }>, by: 1 | -1): void {
     this.#partitions.change(left, right, form === "one-way", by);
     if (by === 1) return;
@@ -101,12 +106,12 @@ export class SimulatedNetwork {
     for (const message of held) this.#route(message);
   }
 
-  /** Faults are over: nothing more is lost. */
+  /** Ends random loss and duplication. */
   heal(): void {
     this.#carrier.heal();
   }
 
-  /** Puts a message on the network: lost, held by a partition, or on its way. */
+  /** Drops a message, holds it until a partition ends, or schedules its delivery. */
   #route(message: Message): void {
     const { agenda, recorder, input, nodes } = this.#world;
     const { from, to } = message;
@@ -121,7 +126,7 @@ export class SimulatedNetwork {
     const arrives = carrier.carry(message, agenda.now);
     if (carrier.lost !== null) return this.drop(message, carrier.lost);
     if (arrives === neverArrives) return;
-    // A slow node takes its input so many times a millisecond late.
+    // A node that is slowed by a factor of k receives its messages k - 1 milliseconds later.
     const late = (nodes[to]!.slowness - 1) * microseconds;
     agenda.push(arrives + late, message);
     if (carrier.copyArrives === neverArrives) return;
@@ -129,7 +134,7 @@ export class SimulatedNetwork {
     agenda.push(carrier.copyArrives + late, message);
   }
 
-  /** Where orders are enumerated delays are not drawn, and so many times the network may do what its model allows. */
+  /** Routing in exhaustive runs: there are no delays, and loss and duplication are choices while `lossesMax` allows. */
   #routeOrdered(message: Message): void {
     const { agenda, input, recorder } = this.#world;
     const { loss, duplication } = input.dials;
@@ -145,7 +150,7 @@ export class SimulatedNetwork {
     agenda.push(agenda.now, message);
   }
 
-  /** The network itself lies: now and then it delivers something that no process sent, in anybody's name. */
+  /** After a send, a Byzantine network may inject a forged message with any sender. */
   #mayForge(message: Message): void {
     const { input, nodes, healed } = this.#world;
     const adversary = this.#adversary!;
@@ -158,7 +163,7 @@ export class SimulatedNetwork {
       this.#forge(this.#choices.below("forged name", link, count, nodes.length), message.to, word);
   }
 
-  /** Every word in every name is a choice, as long as the network may do anything at all. */
+  /** Forgery in exhaustive runs: every known message with every sender is a choice while `lossesMax` allows. */
   #mayForgeOnce({ to }: Message): void {
     const { input, nodes } = this.#world;
     if (this.#lossesLeft === 0 || input.dials.forgery === 0) return;

@@ -4,30 +4,35 @@ import type { RunSource } from "../engine/run.ts";
 import type { Fault } from "../faults/fault.ts";
 import { UsageError } from "../scenario/prepare.ts";
 
-/** All that is needed to show exactly one run again. */
+/*
+ * A replay string is "q1:", then the run's description in the binary codec as unpadded base64url, then a checksum of
+ * four characters. It holds no events: the simulator is deterministic, so the seed and the edits reproduce them.
+ */
+
+/** Everything needed to reproduce one run. */
 export interface Replay {
   /** Scenario id, or `file:` and the hash of a user's file. */
   readonly scenario: string;
-  /** Version of the code that made the run; other code may run otherwise. */
+  /** Version of the code that produced the run. Another version may behave differently. */
   readonly code: string;
   readonly model: SystemModel;
   readonly parameters: Parameters;
   readonly source: RunSource;
-  /** The mutant whose rules were in force, if any. */
+  /** The mutant whose rules were applied, if any. */
   readonly mutant?: string | undefined;
-  /** The property that it violates, if any. */
+  /** The property that the run violates, if any. */
   readonly property?: string | undefined;
-  /** The order of all events, if an adversary chose it. The source then says nothing. */
+  /** The order of events, if an adversary chose it. `source` is then ignored. */
   readonly schedule?: AdversarySchedule | undefined;
-  /** Faults that a user injected, besides those of the scenario. */
+  /** Faults that the user injected, in addition to the scenario's. */
   readonly faults?: readonly Fault[] | undefined;
 }
 
 /** An order of events that an adversary chose. */
 export interface AdversarySchedule {
-  /** Which of the pending events comes next. */
+  /** For each step, the index of the pending event that runs. */
   readonly steps: readonly number[];
-  /** How many steps come before those that repeat forever; null if none do. */
+  /** Index of the first step of a cycle that repeats forever; null if there is no cycle. */
   readonly loopFrom: number | null;
 }
 
@@ -63,23 +68,22 @@ const toBytes = (text: string): Uint8Array => {
   return bytes;
 };
 
-/** Letters of the sum at the end of a string. */
 const sumLetters = 4;
 
-/** Without a sum every third string with one letter wrong would show another run, unnoticed. */
+/** Without a checksum, a string with one wrong character would often replay a different run without any error. */
 const sumOf = (body: string): string => {
   const hash = hashText(0, body);
   return Array.from({ length: sumLetters }, (_, at) => letters[(hash >>> (6 * at)) & 63]!).join("");
 };
 
-/** The letters before the sum. Throws where the sum is wrong. */
+/** Verifies and strips the checksum. Throws UsageError if it does not match. */
 const withoutSum = (text: string): string => {
   const body = text.slice(0, -sumLetters);
   if (sumOf(body) !== text.slice(-sumLetters)) throw new UsageError(damaged);
   return body;
 };
 
-/** Edits by name, so that a name stands once. */
+/** Groups edits by name, so that each name is stored once. */
 const packEdits = (edits: readonly Edit[]): Map<string, number[]> => {
   const packed = new Map<string, number[]>();
   for (const { name, which, count, value } of edits)
@@ -96,14 +100,14 @@ const unpackEdits = (packed: ReadonlyMap<string, readonly number[]>): Edit[] => 
   return edits;
 };
 
-/** The parts that few runs have, without those at the end that are absent. */
+/** The optional trailing fields. Absent ones at the end are omitted. */
 const rareParts = ({ schedule, faults }: Replay): readonly unknown[] => {
   const order = schedule === undefined ? null : [schedule.steps, schedule.loopFrom];
   if (faults !== undefined && faults.length > 0) return [order, faults];
   return order === null ? [] : [order];
 };
 
-/** The string that shows a run again. */
+/** Encodes a run as a replay string. */
 export const replayString = (replay: Replay): string => {
   const { scenario, code, model, parameters, source, property, mutant } = replay;
   const run =
@@ -116,13 +120,13 @@ export const replayString = (replay: Replay): string => {
   return prefix + body + sumOf(body);
 };
 
-/** Reads a replay string. Throws UsageError where it is none. */
+/** Decodes a replay string. Throws UsageError if it is invalid. */
 export const parseReplay = (text: string): Replay => {
   if (!text.startsWith(prefix))
     throw new UsageError(`a replay string starts with "${prefix}"; copy it whole from the output of run`);
   try {
     const coded = text.slice(prefix.length);
-    toBytes(coded); // names a letter that is none, before the sum says no more than that something is wrong
+    toBytes(coded); // Reports an invalid character by name, which a checksum mismatch cannot.
     const [scenario, code, network, nodes, timing, parameters, kind, run, property, mutant, order, faults] = decode(
       toBytes(withoutSum(coded)),
     ) as [

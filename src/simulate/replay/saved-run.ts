@@ -11,21 +11,24 @@ import type { AnyScenario } from "../scenario/scenario.ts";
 import { recordingSteps, type SavedStep } from "./scripted-agenda.ts";
 import { namesOf, type Played, play } from "./scripted-run.ts";
 
-/** A counterexample as steps by name, which outlives changes of the code that a replay string does not. */
+/** A counterexample stored as named steps. Unlike a replay string, it stays valid when the code changes. */
 export interface SavedRun {
   readonly format: "quorate steps 1" | "quorate steps 2";
   readonly scenario: string;
   readonly model: SystemModel;
   readonly parameters: Parameters;
   readonly property: string;
-  /** How it was violated when the run was saved. */
+  /** The description of the violation when the run was saved. */
   readonly clause: string;
   readonly steps: readonly SavedStep[];
-  /** What was drawn, where it matters: coins, and what a disk kept in a crash. */
+  /** The random decisions that the violation needs, such as coin flips and the writes that survived a crash. */
   readonly decisions: readonly Edit[];
 }
 
-/** Leaves out parts of a list, in chunks that halve, as long as the run stays what it is. */
+/**
+ * Delta debugging: tries to remove chunks of halving size. `tryWithout` returns the list to continue with, or null if
+ * the chunk is needed.
+ */
 const shortened = <T>(all: readonly T[], isStill: (fewer: readonly T[]) => readonly T[] | null): readonly T[] => {
   let left = all;
   for (let size = Math.ceil(all.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
@@ -34,7 +37,7 @@ const shortened = <T>(all: readonly T[], isStill: (fewer: readonly T[]) => reado
   return left;
 };
 
-/** The steps and decisions of a run of a seed. */
+/** Records the steps and the non-zero decisions of a seeded run. */
 export const stepsOf = (prepared: Prepared, source: Extract<RunSource, { kind: "seed" }>): Played => {
   const steps: SavedStep[] = [];
   const decisions: Decision[] = [];
@@ -45,8 +48,8 @@ export const stepsOf = (prepared: Prepared, source: Extract<RunSource, { kind: "
 };
 
 /**
- * Saves a run that violates a safety property as the few steps that do it. Throws UsageError where steps cannot tell it:
- * for liveness, which no last step breaks, and for runs of an exhaustive search.
+ * Converts a run that violates a safety property to a minimized list of steps. Throws UsageError for a run from an
+ * exhaustive search, and if the steps do not reproduce the violation, as with liveness properties.
  */
 export const saveRun = (prepared: Prepared, source: RunSource, property: string): SavedRun => {
   if (source.kind !== "seed") throw new UsageError("a run by enumeration cannot be saved as steps: search with seeds");
@@ -71,14 +74,14 @@ export const saveRun = (prepared: Prepared, source: RunSource, property: string)
   return { format: "quorate steps 2", scenario: scenario.id, model, parameters, property, clause, ...saved };
 };
 
-/** The scenario with the names that its processes have in runs of this format. */
+/** Renames the scenario's processes to the names that the given format uses. */
 const named = (prepared: Prepared, format: SavedRun["format"]): Prepared => {
   if (format === "quorate steps 2") return prepared;
   const processes = prepared.setup.processes.map((one) => ({ ...one, name: one.nameInSteps1 ?? one.name }));
   return { ...prepared, setup: { ...prepared.setup, processes } };
 };
 
-/** A saved run as text, a step a line. */
+/** Formats a saved run as JSON, with one step per line. */
 export const writeSavedRun = ({ steps, decisions, ...head }: SavedRun): string => {
   const lines = (all: readonly unknown[]): string =>
     all.map((one) => `\n    ${JSON.stringify(toJson(one, ""))}`).join();
@@ -88,8 +91,8 @@ export const writeSavedRun = ({ steps, decisions, ...head }: SavedRun): string =
 };
 
 /**
- * Runs the steps of a saved run and gives what they violate: nothing once the fault is gone. Throws StepError where the
- * code has no place for a step any more, unless `skips` says to go on without it.
+ * Replays a saved run and returns its safety violations: none once the bug is fixed. If a step is no longer possible,
+ * it throws StepError, or skips the step if `skips` is set.
  */
 export const runSaved = (
   scenario: AnyScenario,
@@ -105,7 +108,7 @@ export const runSaved = (
   const decisions = fromJson(saved.decisions, "decisions") as readonly Edit[];
   const prepared = named(prepare(scenario, saved.parameters, saved.model), saved.format);
   const { violations } = play(prepared, { steps, decisions }, skips).result;
-  // The steps end in the middle of a run: nothing that is pending then is late.
+  // The steps stop in the middle of a run, so pending obligations are not violations.
   const isLiveness = (id: string): boolean =>
     prepared.setup.properties.some((property) => property.id === id && property.kind === "liveness");
   return violations.filter(({ property }) => !isLiveness(property));

@@ -3,10 +3,12 @@ import type { Agenda, Item, TimerItem } from "../engine/agenda.ts";
 import type { Fault } from "../faults/fault.ts";
 import { microseconds } from "../network/carrier.ts";
 
-/** One step of a saved run: what happens at which process, in the words of the scenario. */
+/** One step of a saved run. It refers to processes, timers and channels by name. */
 export type SavedStep = { readonly ms: number } & (
   | { readonly step: "call"; readonly process: string; readonly request: string; readonly args: readonly unknown[] }
-  /** Without a message the oldest one from there. `keys` name the member of a family that receives it. */
+  /**
+   * Delivers a message; without `message`, the oldest one from that sender. `keys` select the receiving family member.
+   */
   | {
       readonly step: "receive";
       readonly process: string;
@@ -20,23 +22,22 @@ export type SavedStep = { readonly ms: number } & (
   | { readonly step: "sync" | "settle" | "recover" | "leave"; readonly process: string }
   | { readonly step: "durable"; readonly process: string; readonly notice: string }
   | { readonly step: "fault" | "fault ends"; readonly fault: Fault }
-  /** Faults are over: processes that may recover do so. */
+  /** Ends the fault window. */
   | { readonly step: "heal" }
 );
 
-/** A step that the code has no place for any more. */
+/** A step of a saved run is not possible with the current code. */
 export class StepError extends Error {
   readonly code: "STEP_IMPOSSIBLE" = "STEP_IMPOSSIBLE";
   override readonly name: string = "StepError";
 }
 
-/** The names of processes and channels, by their numbers. */
+/** The names of processes and channels, indexed by id. */
 export interface StepNames {
   readonly processes: readonly string[];
   readonly channels: readonly string[];
 }
 
-/** The step that an item is. */
 const stepOf = (item: Item, ms: number, names: StepNames): SavedStep => {
   const nameOf = (node: NodeId): string => names.processes[node]!;
   switch (item.kind) {
@@ -74,7 +75,7 @@ const stepOf = (item: Item, ms: number, names: StepNames): SavedStep => {
   }
 };
 
-/** Passes everything on to the agenda of a run and keeps the steps that come of it. */
+/** Wraps an agenda and appends each event that happens to `steps`. */
 export const recordingSteps = (agenda: Agenda, names: StepNames, steps: SavedStep[]): Agenda => {
   const incarnations = new Map<NodeId, number>();
   let last: Item | undefined;
@@ -101,17 +102,17 @@ export const recordingSteps = (agenda: Agenda, names: StepNames, steps: SavedSte
     },
     isDue(timer) {
       const isDue = agenda.isDue(timer);
-      // A timer from before a crash does nothing. As a step it would fire its successor.
+      // Skip a timer from before a crash. It has no effect, but its step would fire the new timer of the same name.
       if (isDue && timer.incarnation === incarnations.get(timer.node)) keep(timer);
       return isDue;
     },
     pop() {
-      // A call that came up while its process was down or paused was not made, and comes up again.
+      // If the previous call was not made because its process was down or paused, remove its step.
       if (last?.kind === "call" && last.running.next === last.next) steps.pop();
       const item = agenda.pop();
       const isRepeated = item?.kind === "call" && item.running.next !== item.next;
       last = isRepeated ? undefined : item;
-      // A timer may come up and be put off again.
+      // Timers are recorded in `isDue`, because a popped timer may have been postponed.
       if (item !== undefined && item.kind !== "timer" && !isRepeated) keep(item);
       return item;
     },
@@ -123,7 +124,7 @@ const withoutTime = ({ ms: _ms, ...step }: SavedStep): object => step;
 const kindOf = (message: unknown): unknown =>
   typeof message === "object" && message !== null && "kind" in message ? message.kind : typeof message;
 
-/** Whether a message is the one meant, though its fields have changed since, or were never said. */
+/** Loose match of two deliveries: same sender, receiver and message kind. It tolerates changed or omitted fields. */
 const isAlike = (one: SavedStep, other: SavedStep): boolean =>
   one.step === "receive" &&
   other.step === "receive" &&
@@ -138,9 +139,13 @@ interface Planned {
 
 const isPunctual = ({ timeUs }: Planned, { ms }: SavedStep): boolean => timeUs / microseconds === ms;
 
-/** Lets come what saved steps say, and nothing else: a message that no step receives is lost. */
+/**
+ * An agenda that follows a list of steps. For each step it picks the pending item that matches best: an equal item at
+ * the same time, else an equal item at any time, else a message of the same kind on the same link. Items that no step
+ * selects never happen, so such messages are lost.
+ */
 export class ScriptedAgenda implements Agenda {
-  /** The steps that came. */
+  /** The steps executed so far. */
   readonly taken: SavedStep[] = [];
   now = 0;
   readonly #steps: readonly SavedStep[];
@@ -149,7 +154,7 @@ export class ScriptedAgenda implements Agenda {
   #items: Planned[] = [];
   #next = 0;
 
-  /** @param skips Leave out steps that are not possible, instead of throwing. */
+  /** @param skips Skip impossible steps instead of throwing. */
   constructor(steps: readonly SavedStep[], names: StepNames, skips: boolean) {
     this.#steps = steps;
     this.#names = names;
@@ -187,7 +192,8 @@ export class ScriptedAgenda implements Agenda {
       const at = this.#find(step);
       if (at >= 0) {
         const planned = this.#items.splice(at, 1)[0]!;
-        // A pause may end at a fraction of a microsecond: a step that is rounded down would find its process paused.
+        // Use the exact time if it matches. A pause may end within a microsecond, and rounding down would land inside
+        // it.
         this.now = Math.max(this.now, isPunctual(planned, step) ? planned.timeUs : Math.round(step.ms * microseconds));
         this.taken.push(step);
         return planned.item;
@@ -200,15 +206,15 @@ export class ScriptedAgenda implements Agenda {
   #find(step: SavedStep): number {
     this.#items = this.#items.filter(({ item }) => item.kind !== "timer" || this.isDue(item));
     const possible = this.#items.map(({ item }) => stepOf(item, 0, this.#names));
-    // What a step does not say may be anything.
+    // If the step omits `keys` or `channel`, any value matches.
     const unsaid = { ...("keys" in step ? {} : { keys: null }), ...("channel" in step ? {} : { channel: null }) };
-    // The order of fields counts for `equal`.
+    // `equal` depends on the order of fields, so put the optional ones first.
     const compared = (one: SavedStep): object => ({ keys: null, channel: null, ...withoutTime(one), ...unsaid });
     const wanted = compared(step);
     const isSame = (other: SavedStep): boolean => equal(compared(other), wanted);
     const punctual = possible.findIndex((other, at) => isPunctual(this.#items[at]!, step) && isSame(other));
     if (punctual >= 0) return punctual;
-    // Of two timers with one name, the earlier one was set before a crash.
+    // If two timers have the same name, take the later one: the earlier was set before a crash.
     const same = step.step === "timer" ? possible.findLastIndex(isSame) : possible.findIndex(isSame);
     return same >= 0 ? same : possible.findIndex((other) => isAlike(other, step));
   }

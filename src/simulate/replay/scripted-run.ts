@@ -5,21 +5,21 @@ import type { Prepared } from "../scenario/prepare.ts";
 import type { Draw, Setup } from "../scenario/scenario.ts";
 import { type SavedStep, ScriptedAgenda, type StepNames } from "./scripted-agenda.ts";
 
-/** The steps of a run, and what was drawn in it where that is not harmless. */
+/** The steps of a run, and its decisions that differ from the benign default. */
 export interface Played {
   readonly steps: readonly SavedStep[];
   readonly decisions: readonly Edit[];
 }
 
-/** The names that steps use. */
+/** The process and channel names of a scenario. */
 export const namesOf = ({ setup }: Prepared): StepNames => {
-  // One table numbers the channels of all processes, as in a run.
+  // Share one table between all processes, so that the channels get the same numbers as in a run.
   const table = new ChannelTable();
   for (const stack of new Set(setup.processes.map((one) => one.stack))) programOf(stack, table);
   return { processes: setup.processes.map(({ name }) => name), channels: table.names };
 };
 
-/** The scenario with the calls and the faults of the steps, and no others. */
+/** Replaces the scenario's workload and fault plan with the calls and faults in `steps`. */
 const scripted = (prepared: Prepared, steps: readonly SavedStep[]): Prepared => {
   const names = prepared.setup.processes.map(({ name }) => name);
   const workload: Setup["workload"] = () =>
@@ -34,7 +34,7 @@ const scripted = (prepared: Prepared, steps: readonly SavedStep[]): Prepared => 
   return { ...prepared, setup: { ...setup, ...drawn, workload, plan } };
 };
 
-/** Runs a scenario by steps alone. With `skips` it leaves out steps that are not possible, else it throws StepError. */
+/** Runs a scenario by following steps. An impossible step throws StepError, or is skipped if `skips` is set. */
 export const play = (
   prepared: Prepared,
   { steps, decisions }: Played,

@@ -6,35 +6,35 @@ import type { AnyScenario } from "../scenario/scenario.ts";
 import type { SavedStep } from "./scripted-agenda.ts";
 import { play } from "./scripted-run.ts";
 
-/** Some steps of a telling run, and what a lecturer says to them. */
+/** A group of steps in a story, with the caption that explains them. */
 export interface Scene {
   readonly caption: string;
   readonly steps: readonly SavedStep[];
 }
 
 /**
- * A short run that shows what a scenario is about, step by step. A message that no step receives is lost. What
- * `quorate run --save-test` writes has the same steps.
+ * A story: a short scripted run that illustrates a scenario. Its steps have the format that `quorate run
+ * --save-test` writes. A message that no step receives is lost.
  */
 export interface TellingRun {
-  /** Names it on the command line, where a scenario has several: `split-vote`. */
+  /** Its name on the command line, if the scenario has several stories: `split-vote`. */
   readonly name?: string;
   readonly title: string;
-  /** Where the story needs another model than the claimed one. */
+  /** Overrides of the scenario's system model. */
   readonly model?: Partial<SystemModel>;
   readonly parameters?: Parameters;
   readonly scenes: readonly Scene[];
-  /** What is drawn in it, such as the lies of a traitor; harmless when absent. */
+  /** Random decisions to override, such as a Byzantine process's messages. All others take their benign value. */
   readonly decisions?: readonly Edit[];
 }
 
-/** A scene with the numbers that its steps have in the diagram; null where none of them is counted. */
+/** A scene's caption and its range of rows in the diagram; `rows` is null if none of its steps has a row. */
 export interface ToldScene {
   readonly caption: string;
   readonly rows: { readonly first: number; readonly last: number } | null;
 }
 
-/** A telling run as it went. */
+/** The result of running a story. */
 export interface ToldRun {
   readonly title: string;
   readonly scenes: readonly ToldScene[];
@@ -43,17 +43,17 @@ export interface ToldRun {
   readonly violated: readonly string[];
 }
 
-/** Diagrams number what comes from outside a process: calls, messages, timeouts, faults. */
+/** Whether a step gets a row number. Diagrams number calls, deliveries, timeouts, faults and recoveries. */
 const isCounted = (step: SavedStep): boolean =>
   step.step === "fault"
     ? step.fault.kind !== "byzantine"
     : step.step === "call" || step.step === "receive" || step.step === "timer" || step.step === "recover";
 
-/** The rows of the steps in the diagram. A message that is lost has a row too, after that of the step that sent it. */
+/** The row number of each numbered step. Lost messages take up rows too, but are not steps. */
 const rowsOfSteps = ({ events }: Trace): readonly number[] => {
   let row = 0;
   return events.flatMap((event) => {
-    // A late start is a `recover` step without a row of its own.
+    // A late join is a `recover` step that has no row.
     if (countedAs(event) === undefined) return event.kind === "boot" && event.at > 0 ? [row + 1] : [];
     row++;
     return event.kind === "drop" ? [] : [row];
@@ -72,7 +72,7 @@ const numbered = (scenes: readonly Scene[], trace: Trace): readonly ToldScene[] 
   });
 };
 
-/** Runs the telling run of a scenario. Throws StepError where the protocol has no place for a step any more. */
+/** Runs a story. Throws StepError if one of its steps is no longer possible. */
 export const tellRun = (
   scenario: AnyScenario,
   { title, model, parameters, scenes, decisions = [] }: TellingRun,
@@ -80,7 +80,7 @@ export const tellRun = (
 ): ToldRun => {
   const steps = scenes.flatMap((scene) => scene.steps);
   const prepared = prepare(scenario, parameters, model);
-  // What the story shows may break a property: it goes on all the same.
+  // A story may demonstrate a violation, so the run must not stop there.
   const { result } = play(prepared, { steps, decisions }, false, { trace: true, code, stopAtViolation: false });
   const trace = result.trace!;
   const violated = result.violations.map(({ property }) => property);

@@ -5,7 +5,7 @@ import { dialDefinitions } from "./dials.ts";
 import type { ParameterDefinition, Setup } from "./scenario.ts";
 import { misshapenIn } from "./setup-shape.ts";
 
-/** Every name of a budget: what a scenario written without a compiler may misspell. */
+/** The fields of a fault budget, for detecting misspellings in files that were not type-checked. */
 const budgetNames: { readonly [K in keyof Required<FaultBudget>]: true } = {
   crashes: true,
   downMsMax: true,
@@ -67,7 +67,7 @@ const inPlan = (plan: readonly Fault[] = []): readonly string[] => [
     .map(({ kind }) => `a planned ${kind} is at a time from 0 and ends after it begins`),
 ];
 
-/** What is wrong with a scenario that was made concrete, a sentence each; a compiler would have said most of it. */
+/** Validates a setup. Returns one message per error. */
 export const faultsOfSetup = (setup: Setup): readonly string[] => {
   const misshapen = misshapenIn(setup);
   if (misshapen.length > 0) return misshapen;

@@ -2,12 +2,12 @@ import type { Choices } from "../../model/index.ts";
 import type { ParameterDefinition } from "./scenario.ts";
 
 /**
- * How delays are spread over the time from `delayMsMin` to `delayMsMax`, or, where timing has no bound, beyond it.
- * `by timing`: evenly where there is a bound, with a heavy tail where there is none.
+ * The distribution of message delays between `delayMsMin` and `delayMsMax`; with unbounded timing, delays may exceed
+ * the maximum. `by timing` is uniform if delays are bounded, and heavy-tailed otherwise.
  */
 export type DelayDistribution = "by timing" | "uniform" | "exponential" | "heavy-tailed";
 
-/** Values of the dials' parameters. */
+/** The simulator's settings for the network, disks and clocks. `dialDefinitions` describes each one. */
 export interface Dials {
   readonly delayMsMin: number;
   readonly delayMsMax: number;
@@ -31,7 +31,9 @@ export interface Dials {
   readonly severance: number;
 }
 
-/** The parameters of the dials: every scenario has them, `--set` changes them. Times are virtual milliseconds. */
+/**
+ * Definitions of the simulator's settings. Every scenario accepts them through `--set`. Times are virtual milliseconds.
+ */
 export const dialDefinitions: {
   readonly [K in keyof Dials]: Dials[K] extends number
     ? Extract<ParameterDefinition, { readonly type: "number" | "integer" }>
@@ -159,7 +161,7 @@ export const dialDefinitions: {
   },
 };
 
-/** The dials' defaults, overridden by what a scenario and then a user says. */
+/** The default settings with overrides applied. A later override takes precedence. */
 export const dialsOf = (...overrides: readonly ({ readonly [name: string]: unknown } | undefined)[]): Dials => {
   const values: { [name: string]: unknown } = {};
   for (const name of dialNames) {
@@ -172,7 +174,7 @@ export const dialsOf = (...overrides: readonly ({ readonly [name: string]: unkno
   return values as unknown as Dials;
 };
 
-/** What a run draws anew where knobs are drawn: quarters of what is set, from none of it to all. */
+/** The settings that `knobs: "drawn"` randomizes, each with the setting that is its lower bound (null means 0). */
 const drawnKnobs = [
   ["loss", null],
   ["duplication", null],
@@ -182,17 +184,20 @@ const drawnKnobs = [
   ["syncMsMax", "syncMsMin"],
 ] as const;
 
-/** The dials of one run: as they are set, or, where knobs are drawn, each knob somewhere up to that. */
+/**
+ * The settings of one run. With `knobs: "drawn"`, each fault rate and maximum delay is scaled to 0, ¼, ½, ¾ or all of
+ * its configured range.
+ */
 export const dialsOfRun = (dials: Dials, choices: Choices): Dials => {
   if (dials.knobs === "as set") return dials;
   const drawn: { [name: string]: number } = {};
   for (const [at, [name, least]] of drawnKnobs.entries()) {
     const from = least === null ? 0 : dials[least];
-    // The harmless alternative is as set: a shorter run with other delays is not simpler.
+    // Choice 0, which the shrinker prefers, keeps the configured value.
     drawn[name] = from + ((dials[name] - from) * (4 - choices.below("knob", at, 0, 5))) / 4;
   }
   return { ...dials, ...drawn };
 };
 
-/** Names of the dials' parameters, in the order in which they are listed. */
+/** The names of the simulator's settings, in display order. */
 export const dialNames: readonly (keyof Dials)[] = Object.keys(dialDefinitions) as (keyof Dials)[];

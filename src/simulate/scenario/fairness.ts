@@ -3,8 +3,9 @@ import type { RunResult } from "../engine/run-input.ts";
 import type { Prepared } from "./prepare.ts";
 
 /**
- * A minimized run puts timers and messages off until after its violation. If it is changed so that it goes on, they
- * never come, which no system model allows. Such a run says nothing about liveness.
+ * Turns the liveness violations of an unfair run into undecided results. The shrinker postpones timers and messages
+ * indefinitely, which is valid up to a safety violation. If the run is then changed so that it continues, those events
+ * never happen, which the system model does not allow.
  */
 export const withoutUnfairVerdicts = (
   { setup, model }: Prepared,

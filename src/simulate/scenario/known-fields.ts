@@ -3,7 +3,8 @@ import type { SystemModel } from "../../model/index.ts";
 import { dialNames } from "./dials.ts";
 import type { ScenarioDefinition, Setup } from "./scenario.ts";
 
-// Users' files are loaded without a type check, and a misspelt field would weaken a search unnoticed.
+// Users' files are loaded without a type check. These lists detect misspelt fields, which would silently weaken a
+// search.
 
 /** The fields of a system model. */
 export const modelFields: KnownOptions<SystemModel> = { network: true, nodes: true, timing: true };
@@ -42,6 +43,6 @@ export const setupFields: KnownOptions<Setup> = {
   adversaryIn: true,
   dials: Object.fromEntries(dialNames.map((name) => [name, true])),
   bounds: { limits: true, dormant: true, settles: true, foreseenMax: true },
-  // An unknown fault is an error: see `faultsOfSetup`.
+  // `setupErrors` rejects unknown fields of the fault budget.
   faults: true,
 };

@@ -7,21 +7,21 @@ import { type Dials, dialDefinitions, dialsOf } from "./dials.ts";
 import { modelFields, scenarioFields, setupFields } from "./known-fields.ts";
 import type { AnyScenario, ParameterDefinition, Scenario, Setup } from "./scenario.ts";
 
-/** Wrong use of a scenario: an unknown parameter, a value out of range, an impossible model. */
+/** A scenario was used incorrectly, for example with an unknown parameter, a value out of range or an invalid model. */
 export class UsageError extends Error {
   readonly code: string = "USAGE";
   override readonly name: string = "UsageError";
 }
 
-/** A scenario with its values settled, ready to run. */
+/** A scenario with its parameters and model resolved, ready to run. */
 export interface Prepared {
   readonly scenario: Scenario;
   readonly model: SystemModel;
-  /** The scenario's parameters and those of the dials that were set. */
+  /** The scenario's parameters, plus the simulator settings that the user set. */
   readonly parameters: Parameters;
   readonly dials: Dials;
   readonly setup: Setup;
-  /** Id of the mutant whose rules are in force, if any. */
+  /** Id of the mutant whose rules are applied, if any. */
   readonly mutant?: string | undefined;
 }
 
@@ -38,7 +38,7 @@ const checkNumber = (name: string, definition: NumericDefinition, value: unknown
   return number;
 };
 
-/** The value of one parameter from what a user gave, which may be text. Throws UsageError. */
+/** Validates a parameter value, converting it from text if necessary. Throws UsageError. */
 export const parseParameter = (
   name: string,
   definition: ParameterDefinition,
@@ -68,8 +68,8 @@ const checkModel = (model: SystemModel): void => {
 };
 
 /**
- * Settles a scenario's parameters and model: defaults, then the dials that the scenario fixes, then what the user set.
- * Throws UsageError, naming what is wrong and what is possible.
+ * Resolves a scenario's parameters, model and simulator settings. The user's values override the scenario's, which
+ * override the defaults. Throws UsageError if a value or the resulting setup is invalid.
  */
 export const prepare = (
   scenario: AnyScenario,

@@ -20,7 +20,7 @@ export interface ParameterDefinitions {
   readonly [name: string]: ParameterDefinition;
 }
 
-/** The values that a set of definitions allows. */
+/** The type of the values for a set of parameter definitions. */
 export type ParameterValues<D extends ParameterDefinitions> = {
   readonly [K in keyof D]: D[K]["type"] extends "integer" | "number"
     ? number
@@ -34,155 +34,162 @@ export interface Process {
   readonly name: string;
   readonly stack: AnyBound;
   /**
-   * When it joins, in virtual milliseconds: until then, what is sent to it is lost, and calls at it wait. 0 when absent. An
-   * exhaustive search lets it join at any time.
+   * When the process joins, in virtual milliseconds. Until then, messages to it are lost and its clients wait. Default:
+   * 0. An exhaustive search lets it join at any time.
    */
   readonly startsAtMs?: number;
   /**
-   * When it leaves for good, in virtual milliseconds. That is not a fault: it does not count towards `f`. It never leaves
-   * when absent. An exhaustive search lets it leave at any time after it joined.
+   * When the process leaves permanently, in virtual milliseconds. Leaving does not count towards `f`. Default: never.
+   * An exhaustive search lets it leave at any time after it joined.
    */
   readonly leavesAtMs?: number;
   /**
-   * The processes that it knows when it starts, which are its `io.nodes`; all when absent. It can send to every process whose
-   * id it learns.
+   * The processes that it knows at the start (its `io.nodes`). Default: all. It can also send to any process whose id
+   * it learns later.
    */
   readonly knows?: readonly NodeId[];
-  /** Its name in saved runs of the format "quorate steps 1", where that is another. */
+  /** Its name in saved runs of the format "quorate steps 1", if that differs from `name`. */
   readonly nameInSteps1?: string;
 }
 
-/** The name of a process that is only one of many: `p0` is the process with the id 0. */
+/** The default names of a process: `p0` has id 0. */
 export const numbered = (node: NodeId): Pick<Process, "name" | "nameInSteps1"> => ({
   name: `p${node}`,
   nameInSteps1: `p${node + 1}`,
 });
 
-/** The processes that a process knows when it starts, itself included, ascending. */
+/** The ids that a process knows at the start, including its own, in ascending order. */
 export const knownTo = (processes: readonly Process[], self: NodeId): readonly NodeId[] => {
   const known = processes[self]!.knows;
   if (known === undefined) return processes.map((_, node) => node);
   return [...new Set([self, ...known])].sort((a, b) => a - b);
 };
 
-/** A request from outside. */
+/** A client's request to the top module of a process. */
 export interface Call {
   readonly request: string;
   readonly args: readonly unknown[];
-  /** Milliseconds to wait before it, after the end of the call before. 0 when absent. */
+  /** Delay after the previous call completes, in milliseconds. Default: 0. */
   readonly afterMs?: number;
   /**
-   * Names of the top indications of the same node that complete it: the script goes on only then. Absent: it is
-   * complete at once.
+   * The indications that complete the call. The client waits until the same process emits one of them. Without this
+   * field, the call completes immediately.
    */
   readonly until?: readonly string[];
 }
 
-/** What one client does at one node, call after call. */
+/** The sequence of calls that one client makes at one node. */
 export interface Script {
   readonly node: NodeId;
   readonly calls: readonly Call[];
-  /** A crash of the node ends an open call with an unknown outcome; the script goes on after the recovery when true. */
+  /** Whether the client continues after its node recovers from a crash. The interrupted call has an unknown outcome. */
   readonly resumes?: boolean;
 }
 
-/** Draws for a workload, each with a name of its own. */
+/** Random draws for a workload. Draws with different names are independent of each other. */
 export interface Draw {
-  /** 0 … alternatives - 1, each as likely. */
+  /** A uniformly distributed integer from 0 to `alternatives - 1`. */
   below(name: string, alternatives: number): number;
-  /** A whole number, both ends included. */
+  /** An integer from `from` to `to`, inclusive. */
   between(name: string, from: number, to: number): number;
-  /** True with this probability, 0 … 1. */
+  /** True with the given probability, from 0 to 1. */
   chance(name: string, probability: number): boolean;
-  /** One of the list, which must not be empty. */
+  /** A random element of a non-empty list. */
   pick<T>(name: string, from: readonly T[]): T;
   /**
-   * A time before a call, 0 … alternatives - 1 ms, for `afterMs` alone. A search over states tries the calls in every order
-   * whatever the times are, so it need not try each time.
+   * A delay from 0 to `alternatives - 1` milliseconds, for use as `afterMs` only. A state-space search does not branch
+   * on it, because it tries the calls in every order anyway.
    */
   pause(name: string, alternatives: number): number;
 }
 
-/** A picture that an exhaustive search is asked for: is such a state reachable, and how? */
+/** A reachability target: an exhaustive search looks for a path to a state that satisfies it. */
 export interface Goal {
-  /** Names it for `--goal` and `--stages`. */
+  /** Its name for `--goal` and `--stages`. */
   readonly id: string;
-  /** The picture in words. */
+  /** A description of the target state. */
   readonly text: string;
-  /** Whether the processes look like it. Asked after every step, so it must be pure. */
+  /** Whether the current state is a target. It is called after every step and must be pure. */
   readonly reached: (look: Inspection) => boolean;
-  /** States that only lead astray: a search for this picture does not go on from them, and says so. */
+  /** States that the search for this goal does not expand. The result mentions this restriction. */
   readonly avoids?: {
     readonly text: string;
-    /** Whether the processes look like it. */
+    /** Whether the current state is one to avoid. */
     readonly states: (look: Inspection) => boolean;
   };
 }
 
 /**
- * How far an exhaustive search goes with each process, where the protocol itself would go on forever: terms, the length
- * of a log. A step that leads a process beyond is not taken. Simulated runs know no limit.
+ * Bounds a value that would otherwise grow forever in an exhaustive search, such as a term or a log length. The search
+ * skips any step that exceeds the limit. Simulated runs ignore limits.
  */
 export interface Limit {
-  /** What is within, for people: `terms up to 2`. */
+  /** A description of the limit, such as `terms up to 2`. */
   readonly text: string;
-  /** Whether a process is within. Only this process may be looked at, after any of its steps; it must be pure. */
+  /** Whether `node` is within the limit after one of its steps. It must be pure and inspect only that node. */
   readonly within: (look: Inspection, node: NodeId) => boolean;
 }
 
-/** What keeps an exhaustive search of a scenario small. Its result says so. */
+/** Restrictions that keep an exhaustive search small. The search's result lists them. */
 export interface SearchBounds {
   readonly limits?: readonly Limit[];
-  /** Timers that never fire, as `path.name`: where order is free some are needed for time alone. */
+  /** Timers that never fire, as `path.name`. Use it for timers that add nothing once every event order is tried. */
   readonly dormant?: readonly string[];
-  /** Whether processes batch input; they may (`later`) when absent. */
+  /**
+   * Whether a process flushes its batches after every input (`at once`) or at any later point (`later`, the default).
+   */
   readonly settles?: "at once" | "later";
-  /** Steps of single processes that are worth foreseeing to leave others out; the search's own default when absent. */
+  /** Maximum number of process steps that partial-order reduction may look ahead. Default: the search's own limit. */
   readonly foreseenMax?: number;
 }
 
-/** A scenario made concrete by its parameters. */
+/** A scenario instantiated with its parameters. */
 export interface Setup {
   readonly processes: readonly Process[];
-  /** What the clients do. Drawn before the first event, so it cannot depend on the run. */
+  /** The clients' scripts. They are drawn before the first event, so they cannot depend on the run. */
   readonly workload: (draw: Draw) => readonly Script[];
   readonly properties: readonly AnyProperty[];
-  /** Pictures worth asking for. */
+  /** States that an exhaustive search can be asked to reach. */
   readonly goals?: readonly Goal[];
-  /** Where an exhaustive search ends. */
+  /** Restrictions on an exhaustive search. */
   readonly bounds?: SearchBounds;
   /**
-   * What each run draws for itself instead: options of the protocol in stacks that use the same modules and ports, faults,
-   * dials that the user did not set. Many unlike small worlds show what one world with everything in it hides. The first
-   * of each list of alternatives should be the plainest, which shrinking prefers. Exhaustive searches take the setup as it
-   * stands, and the faults that it declares are those that stand in it.
+   * Swarm testing: draws a variant of the setup for each run, since many small, different configurations find bugs that
+   * one large configuration hides. Replacement stacks must use the same modules and ports. Settings that the user set
+   * take precedence. Put the simplest alternative first in each draw, because shrinking prefers it. Exhaustive searches
+   * and the list of declared faults ignore `swarm`.
    */
   readonly swarm?: (draw: Draw) => Partial<Pick<Setup, "processes" | "workload" | "faults" | "windowMs" | "dials">>;
-  /** What may go wrong, beyond what the dials allow by themselves. */
+  /** Limits on the randomly injected faults. */
   readonly faults?: FaultBudget;
-  /** Faults at fixed times, besides the drawn ones. */
+  /** Faults at fixed times, in addition to the random ones. */
   readonly plan?: readonly Fault[];
-  /** How many nodes may fail for good while progress is still required: crash or Byzantine. 0 when absent. */
+  /** Number of permanently crashed or Byzantine nodes with which progress is still required. Default: 0. */
   readonly f?: number;
-  /** Every message of the protocol, for a traitor's or the network's forgeries. Structural mutation when absent. */
+  /**
+   * The messages that a Byzantine node or network may forge. Without it, the adversary replays and mutates observed
+   * ones.
+   */
   readonly vocabulary?: readonly { readonly channel?: string; readonly body: unknown }[];
-  /** Milliseconds that the way from one node to another takes at least, by ids: regions. */
+  /** Extra latency in milliseconds, indexed by sender and receiver. Use it to model regions. */
   readonly distancesMs?: readonly (readonly number[])[];
-  /** Virtual milliseconds of faults. 1,000 when absent. */
+  /** Length of the fault window, in virtual milliseconds. Default: 1,000. */
   readonly windowMs?: number;
   /**
-   * Virtual milliseconds after the faults within which what is pending should come; 10,000 when absent. Reckon it from the
-   * parameters where they decide how long that takes. What is late has no verdict, only what is pending after eight times
-   * the liveness timeout is broken.
+   * The liveness timeout: virtual milliseconds after the fault window within which pending obligations should complete.
+   * Default: 10,000. Derive it from the parameters if they affect the duration. An obligation is violated only if it is
+   * still pending after eight times this timeout; one that completes in between gets no verdict.
    */
   readonly patienceMs?: number;
-  /** Values that a scenario fixes for the dials' parameters (delayMsMax, loss …), below what the user sets. */
+  /**
+   * The scenario's values for simulator settings such as `delayMsMax` and `loss`. The user's values take precedence.
+   */
   readonly dials?: { readonly [name: string]: number | string };
-  /** `quorate run` also lets an adversary order the events, besides random schedules. */
+  /** Makes `quorate run` try an adversarial schedule in addition to random ones. */
   readonly adversary?: SchedulingAdversary;
   /**
-   * Where delays have no bound, some schedule keeps this protocol from terminating, because it solves consensus: the id of the
-   * scenario that shows one. Verdicts on random schedules name it.
+   * For a consensus protocol: the id of a scenario in which an adversarial schedule prevents termination under
+   * unbounded delays. Liveness verdicts from random schedules refer to it.
    */
   readonly adversaryIn?: string;
 }
@@ -195,27 +202,27 @@ export interface SchedulingAdversary {
   readonly decides: string;
   /** Id of the liveness property that it attacks. */
   readonly violates: string;
-  /** Steps after which delays are bounded, so that the adversary has no choice left. Absent: they never are. */
+  /** Number of steps after which delays become bounded and the adversary loses control. Default: never. */
   readonly boundedAfter?: number;
 }
 
-/** One change of a scenario under which a property must break: the row's counterexample. */
+/** A change to a scenario that must lead to the violation of a property. */
 export interface ExpectedCounterexample<R extends object = object> {
-  /** Names it on the command line, in lower case with hyphens: `volatile-replicas`. */
+  /** Its name on the command line, in lower case with hyphens: `volatile-replicas`. */
   readonly name?: string;
-  /** What is changed: one step outside the model, or a rule, or a parameter. */
+  /** A description of the change: a weaker model, another rule or another parameter. */
   readonly change: string;
   readonly model?: Partial<SystemModel>;
   readonly parameters?: Parameters;
-  /** Rules that are changed. */
+  /** The rules to override. */
   readonly rules?: Partial<R>;
   /** The property that must be violated. */
   readonly violates: string;
-  /** The most events that its shrunk run may have. */
+  /** Maximum number of events in the shrunk counterexample. */
   readonly eventsMax?: number;
-  /** How many seeds to try, or exhaustively. */
+  /** Whether to search with random seeds or exhaustively. */
   readonly search?: "seeds" | "exhaustive";
-  /** A seed that shows it, if few do: its command begins there. */
+  /** A seed that exposes the violation, if few do. The suggested command starts at this seed. */
   readonly seed?: number;
 }
 
@@ -228,33 +235,34 @@ export interface NotClaimed {
 }
 
 /**
- * How a scenario is searched state by state for a bug: small parameters, few faults, and where that is not enough pictures
- * to reach on the way. The same for the correct protocol and for each of its mutants.
+ * The configuration of a state-space search for bugs: small parameters, few faults and, if necessary, intermediate
+ * goals. The correct protocol and its mutants use the same configuration.
  */
 export interface StateSearch {
-  /** Another scenario of the same protocol, with the same rules and the same ids of properties, made for such a search. */
+  /** A scenario to search instead of this one. It must have the same protocol, rules and property ids. */
   readonly within?: AnyScenario;
-  /** Look at one state of each orbit of interchangeable processes. */
+  /** Enables symmetry reduction over interchangeable processes. */
   readonly symmetry?: boolean;
-  /** States to look at, at most. */
+  /** Maximum number of states to visit. */
   readonly statesMax?: number;
   readonly parameters?: Parameters;
-  /** Goals of the scenario to reach one after the other; the violation is looked for from the last of them. */
+  /** Ids of goals to reach in sequence. The search for the violation starts from the last one. */
   readonly stages?: readonly string[];
-  /** Arrivals at each of them to go on from. */
+  /** Number of states from which the search continues at each stage. */
   readonly arrivals?: number;
-  /** Crashes in one run, and timers that fire in it; the scenario's, and any number, when absent. */
+  /** Maximum number of crashes in one run. Default: the scenario's. */
   readonly crashes?: number;
+  /** Maximum number of timers that fire in one run. Default: unlimited. */
   readonly timeouts?: number;
-  /** When writes are durable. */
+  /** When writes become durable. */
   readonly sync?: "at once" | "later";
-  /** In which order; breadth first when absent. */
+  /** The search order. Default: breadth-first. */
   readonly order?: "breadth-first" | "depth-first" | "few interruptions first";
-  /** Look for runs that stay pending forever, else for those that break something at once. */
+  /** Searches for liveness violations instead of safety violations. */
   readonly liveness?: boolean;
-  /** Words that traitors say in one run; any number when absent. */
+  /** Maximum number of messages that Byzantine processes forge in one run. Default: unlimited. */
   readonly lies?: number;
-  /** How messages are carried. */
+  /** How the network stores messages in transit. */
   readonly carries?: "set" | "multiset" | "ordered";
 }
 
@@ -262,81 +270,81 @@ export interface StateSearch {
 export interface ScenarioDefinition<D extends ParameterDefinitions = ParameterDefinitions, R extends object = object> {
   /** `family/name`. */
   readonly id: string;
-  /** Numbers of the course's topics, by which a test sees that the lab covers each. New scenarios need none. */
+  /** Numbers of the course topics that the scenario covers. New scenarios need none. */
   readonly rows?: readonly number[];
   readonly title: string;
-  /** A paragraph: what to see here, and why. */
+  /** A paragraph that explains what the scenario demonstrates. */
   readonly about?: string;
-  /** The weakest model that is claimed. */
+  /** The weakest system model in which the properties are claimed to hold. */
   readonly model: SystemModel;
-  /** Further weakest models, where there is no single one: neither form of partial synchrony contains the other. */
+  /** Other weakest models that are incomparable with `model`, such as the other form of partial synchrony. */
   readonly alsoModels?: readonly SystemModel[];
-  /** What the protocol does not promise, said where its properties are listed: breaking it is not a bug. */
+  /** Properties that the protocol does not guarantee. They are listed next to those that it does. */
   readonly notClaimed?: readonly NotClaimed[];
   readonly parameters: D;
-  /** `rules` overrides named rules of the protocol: empty for the correct one, one rule for a mutant. */
+  /** Builds the setup. `rules` overrides named rules of the protocol: none for the correct one, one for a mutant. */
   setup(parameters: ParameterValues<D>, model: SystemModel, rules: Partial<R>): Setup;
-  /** How it is searched state by state for known bugs, where that takes other parameters and bounds than it has. */
+  /** State-space searches for known bugs, if they need other parameters or bounds than the scenario's. */
   readonly stateSearches?: readonly StateSearch[];
-  /** The run that a lecture would tell. */
+  /** A story: a short scripted run that illustrates the protocol. `quorate run --story` shows it. */
   readonly tellingRun?: TellingRun;
-  /** Further ones, each with a name. */
+  /** Further stories, each with a name. */
   readonly moreTellingRuns?: readonly TellingRun[];
-  /** Runs outside the claim that must break it. */
+  /** Changes to the model, parameters or rules that must violate a property. */
   readonly counterexamples?: readonly ExpectedCounterexample<NoInfer<R>>[];
 }
 
-/** One readable lesson: processes, model, workload, faults, properties. */
+/** A protocol with its system model, workload, faults and properties. */
 export interface Scenario<D extends ParameterDefinitions = ParameterDefinitions, R extends object = object>
   extends ScenarioDefinition<D, R> {
   readonly rows: readonly number[];
 }
 
-/** A scenario whose parameters are hidden. */
+/** A scenario with its parameter and rule types erased. */
 export type AnyScenario = Scenario<never, never>;
 
-/** States a scenario with the types of its parameters inferred. */
+/** Defines a scenario and infers the types of its parameters. */
 export const scenario = <const D extends ParameterDefinitions, R extends object = object>(
   definition: ScenarioDefinition<D, R>,
 ): AnyScenario => ({ rows: [], ...definition }) as unknown as AnyScenario;
 
 /**
- * A known bug: one rule of a correct protocol, changed. It is looked for with the scenario, the seeds and the budgets of
+ * A known bug: a correct protocol with one rule changed. The search for it uses the same scenario, seeds and budgets as
  * the correct protocol.
  */
 export interface Mutant {
-  /** `family/name`, as the list of mutants has it (`paxos/P1`, `broadcast/causal-without-wait`). */
+  /** `family/name`, such as `paxos/P1` or `broadcast/causal-without-wait`. */
   readonly id: string;
   /** Id of the scenario that must find it. */
   readonly scenario: string;
-  /** What was changed, in one sentence, and where such a bug was seen. */
+  /** One sentence on what was changed, and where such a bug has occurred. */
   readonly change: string;
   readonly rules: object;
-  /** The model in which it shows, where that is not the claimed one (a promise that is not durable needs recoveries). */
+  /** The model that exposes the bug, if not the scenario's. For example, a missing disk write needs crash-recovery. */
   readonly model?: Partial<SystemModel>;
   readonly parameters?: Parameters;
-  /** Ids of the properties of which one must break; for an equivalent mutant none may. */
+  /** Ids of properties, at least one of which must be violated. An equivalent mutant must violate none. */
   readonly violates: readonly string[];
-  /** Why it cannot be told from the correct protocol: a search that reports it is wrong. */
+  /** Why the mutant is equivalent to the correct protocol. A violation reported for it is a false positive. */
   readonly equivalent?: string;
-  /** Seeds to try; 2,000 when absent. */
+  /** Number of seeds to try. Default: 2,000. */
   readonly seedsMax?: number;
 }
 
-/** A whole-number parameter. */
+/** Defines an integer parameter. */
 export const integer = (
   text: string,
   value: number,
   min: number,
   max: number,
 ): ParameterDefinition & { type: "integer" } => ({ type: "integer", text, default: value, min, max });
-/** A choice among names. */
+/** Defines a parameter whose value is one of `options`. */
 export const choice = (
   text: string,
   options: readonly string[],
   value: string = options[0]!,
 ): ParameterDefinition & { type: "choice" } => ({ type: "choice", text, default: value, options });
-/** A switch. */
+/** Defines a boolean parameter. */
 export const toggle = (text: string, value: boolean): ParameterDefinition & { type: "boolean" } => ({
   type: "boolean",
   text,

@@ -1,8 +1,8 @@
 import type { Script, Setup } from "./scenario.ts";
 
 /*
- * What a compiler says of a scenario, for files that were written without one: everything that a run would otherwise
- * stumble over, as a sentence that names the field.
+ * Run-time type checks for scenarios from files that were not type-checked. Each error message names the field, which
+ * is more useful than an exception in the middle of a run.
  */
 
 const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
@@ -48,7 +48,7 @@ const inDistances = ({ distancesMs, processes }: { readonly [name: string]: unkn
   return when(!square, `\`distancesMs\` of its setup must have ${count} rows of ${count} numbers from 0`);
 };
 
-/** What of a setup has not the shape that its type says, a sentence each. */
+/** Checks the types of a setup's fields. Returns one message per error. */
 export const misshapenIn = (setup: Setup | undefined): readonly string[] => {
   const made: unknown = setup;
   if (!isRecord(made) || made instanceof Promise)
@@ -69,7 +69,7 @@ export const misshapenIn = (setup: Setup | undefined): readonly string[] => {
   return parts.length > 0 ? parts : inDistances(made);
 };
 
-/** What is wrong with the clients that a workload gave, a sentence each. */
+/** Checks the client scripts that a workload returned. Returns one message per error. */
 export const misshapenClients = (scripts: readonly Script[], processes: number): readonly string[] => {
   if (!Array.isArray(scripts)) return ["a workload must give a list of { node, calls }"];
   return (scripts as readonly Partial<Script>[]).flatMap(({ node, calls }, at) => [

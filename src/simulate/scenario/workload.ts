@@ -1,7 +1,7 @@
 import { type Choices, editDistance, type NodeId } from "../../model/index.ts";
 import type { Call, Draw, Script } from "./scenario.ts";
 
-/** Draws of a workload, or of another concern, numbered by name as they are asked for. */
+/** Creates a `Draw` whose decisions are named `concern/name` and counted separately for each name. */
 export const drawFrom = (choices: Choices, concern = "workload"): Draw => {
   const counts = new Map<string, number>();
   const next = (name: string): number => {
@@ -20,21 +20,24 @@ export const drawFrom = (choices: Choices, concern = "workload"): Draw => {
   };
 };
 
-/** So many letters may be wrong in a name for it to count as misspelt. */
+/** Maximum edit distance at which a name counts as a misspelling of another. */
 const misspeltBy = 2;
 
-/** Where a script stands. */
+/** A client's progress through its script. */
 export interface Running {
   readonly number: number;
   readonly node: NodeId;
   readonly script: Script;
+  /** Index of the next call. */
   next: number;
-  /** Names that complete the open call, or null. */
+  /** The indications that complete the outstanding call; null if no call is outstanding. */
   waits: readonly string[] | null;
   over: boolean;
 }
 
-/** The calls that are left, at about their old times: what waited for an omitted call waits as long without it. */
+/**
+ * Removes the omitted calls. Their delays are added to the next remaining call, which keeps roughly its original time.
+ */
 const withoutOmitted = (calls: readonly Call[], isOmitted: (at: number) => boolean): readonly Call[] => {
   const left: Call[] = [];
   let waitedMs = 0;
@@ -47,7 +50,7 @@ const withoutOmitted = (calls: readonly Call[], isOmitted: (at: number) => boole
   return left;
 };
 
-/** The clients of a run: each goes through its calls, one open call at a time. */
+/** The clients of a run. Each works through its script, with at most one outstanding call. */
 export class Workload {
   readonly #running: Running[];
   readonly #heard = new Set<string>();
@@ -56,7 +59,7 @@ export class Workload {
     this.#running = scripts.map((script, number) => ({
       number,
       node: script.node,
-      // Leaving a call out is a choice that no seed makes: it is there for shrinking.
+      // Only the shrinker omits calls; a seed never does.
       script: { ...script, calls: withoutOmitted(script.calls, (at) => choices.forced("omit-call", number, at) !== 0) },
       next: 0,
       waits: null,
@@ -68,17 +71,17 @@ export class Workload {
     return this.#running;
   }
 
-  /** Whether every client is through. */
+  /** Whether every client has finished. */
   get done(): boolean {
     return this.#running.every(({ over }) => over);
   }
 
-  /** The next call of a client; undefined when it has none or has one open. */
+  /** A client's next call; undefined if it has finished or is waiting for a response. */
   peek(running: Running): Call | undefined {
     return running.over || running.waits !== null ? undefined : running.script.calls[running.next];
   }
 
-  /** The client makes its next call. */
+  /** Advances a client past its next call and returns that call. */
   made(running: Running): Call {
     const call = running.script.calls[running.next++]!;
     running.waits = call.until ?? null;
@@ -86,7 +89,7 @@ export class Workload {
     return call;
   }
 
-  /** An indication left the top of a node: the clients there whose call it completes. */
+  /** Completes the calls that wait for this indication at this node, and returns their clients. */
   answered(node: NodeId, name: string): readonly Running[] {
     this.#heard.add(name);
     return this.#running.filter((running) => {
@@ -98,8 +101,8 @@ export class Workload {
   }
 
   /**
-   * What is wrong where a client waits for an indication that no process ever made, and one of almost the same name came
-   * for which no client waits. Indications are types alone, so that only a run can tell.
+   * Returns an error message if a call's `until` looks misspelt: its indication never occurred, but one with a similar
+   * name did and no call waits for that. Only a run can detect this, because indications are declared only as types.
    */
   misspelt(): string | undefined {
     const awaited = new Set(this.#running.flatMap(({ script }) => script.calls.flatMap(({ until = [] }) => until)));
@@ -114,12 +117,12 @@ export class Workload {
     return undefined;
   }
 
-  /** A node stopped for good: so did its clients. */
+  /** Ends the clients of a node that has failed permanently. */
   abandoned(node: NodeId): void {
     for (const running of this.#running) if (running.node === node) running.over = true;
   }
 
-  /** A node stopped: its clients' open calls have an unknown outcome. Those that go on do so after the recovery. */
+  /** Aborts the outstanding calls at a crashed node. Only clients with `resumes` continue after the recovery. */
   crashed(node: NodeId): void {
     for (const running of this.#running) {
       if (running.node !== node) continue;
