@@ -5,7 +5,8 @@
  * meets every run that loops or throws, and reports it as a single worker would.
  */
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import { type CampaignOptions, runAhead } from "../../simulate/campaign/campaign.ts";
+import { runAhead } from "../../simulate/campaign/campaign.ts";
+import type { CampaignOptions } from "../../simulate/campaign/campaign-options.ts";
 import type { Prepared, RunResult } from "../../simulate/index.ts";
 import { type AheadTask, pulseRuns, type Team } from "../workers/search-task.ts";
 

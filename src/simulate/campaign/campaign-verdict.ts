@@ -2,10 +2,10 @@ import type { AnyProperty, Strength, Verdict } from "../../check/index.ts";
 import { tooHard } from "../engine/recorder.ts";
 import { replayString } from "../replay/replay-string.ts";
 import type { Prepared } from "../scenario/prepare.ts";
+import type { Tally } from "./campaign-totals.ts";
 import type { Enumeration } from "./exhaustive-runs.ts";
 import { runsToCover } from "./fault-coverage.ts";
 import type { Counterexample } from "./shrink.ts";
-import type { Tally } from "./tally.ts";
 import { untriedFaults } from "./untried-faults.ts";
 
 /** The implicit property that no handler throws. It is listed only if it was violated. */

@@ -4,7 +4,8 @@ import { type AnyProperty, property, TooHardError } from "../../check/index.ts";
 import { type Links, type Module, network, type Port, type SystemModel, stack } from "../../model/index.ts";
 import { runOnce } from "../engine/run.ts";
 import { parseReplay, replayString } from "../replay/replay-string.ts";
-import { prepare, UsageError } from "../scenario/prepare.ts";
+import { prepare } from "../scenario/prepare.ts";
+import { UsageError } from "../scenario/usage-error.ts";
 import { runCampaign } from "./campaign.ts";
 
 const fairLoss: SystemModel = { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" };

@@ -1,42 +1,15 @@
 import type { AnyProperty, Parameters, Verdict } from "../../check/index.ts";
-import { type KnownOptions, warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
+import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../../model/index.ts";
-import { eventsMaxDefault, type RunOptions, type RunSource, runOnce } from "../engine/run.ts";
+import { type RunSource, runOnce } from "../engine/run.ts";
 import type { RunResult } from "../engine/run-input.ts";
 import type { Prepared } from "../scenario/prepare.ts";
+import { type CampaignOptions, knownOptions } from "./campaign-options.ts";
+import { startsMax, Tally } from "./campaign-totals.ts";
 import { throwing, verdictOn } from "./campaign-verdict.ts";
 import { runEveryChoice } from "./exhaustive-runs.ts";
 import { coveringEdits, runsToCover } from "./fault-coverage.ts";
 import { type Counterexample, shrink } from "./shrink.ts";
-import { startsMax, Tally, type ViolatingRun } from "./tally.ts";
-
-/** Options of a campaign. The inherited options apply to each of its runs. */
-export interface CampaignOptions extends RunOptions {
-  readonly seed?: number;
-  readonly runs?: number;
-  /** Enumerate every choice instead of drawing seeds. */
-  readonly exhaustive?: boolean;
-  readonly crashesMax?: number;
-  readonly lossesMax?: number;
-  /** Returns true when the time budget is used up. The simulator has no access to a real clock. */
-  readonly expired?: () => boolean;
-  /** Like `expired`, but for the shrinking that follows the runs. Default: `expired`. */
-  readonly shrinkExpired?: () => boolean;
-  /**
-   * Called after each run with the number of runs, the number of violated properties, and the violating runs by
-   * property.
-   */
-  readonly progress?: (runs: number, violated: number, broken: ReadonlyMap<string, readonly ViolatingRun[]>) => void;
-  /** Maximum number of runs for shrinking one counterexample; 0 disables shrinking. */
-  readonly shrinkRunsMax?: number;
-  /**
-   * Id of a property to search for. The campaign ends soon after it is violated. By default, it ends early only when
-   * every property is violated.
-   */
-  readonly first?: string;
-  /** The result of run number `at`, from 0, if another thread has computed it already. */
-  readonly computed?: (at: number) => RunResult | undefined;
-}
 
 /** What a campaign found. */
 export interface CampaignResult {
@@ -102,31 +75,6 @@ const done = ({ setup }: Prepared, { first }: CampaignOptions, tally: Tally): bo
     ? tally.found.size > 0 && setup.properties.every(({ id }) => tally.found.has(id))
     : (tally.found.get(first)?.length ?? 0) >= startsMax ||
       (tally.found.has(first) && tally.runs >= tally.firstViolation + runsAfterFirst);
-
-const knownOptions: KnownOptions<CampaignOptions> = {
-  seed: true,
-  runs: true,
-  exhaustive: true,
-  crashesMax: true,
-  lossesMax: true,
-  expired: true,
-  shrinkExpired: true,
-  progress: true,
-  shrinkRunsMax: true,
-  first: true,
-  computed: true,
-  trace: true,
-  details: true,
-  cover: true,
-  laws: true,
-  stopAtViolation: true,
-  eventsMax: true,
-  agenda: true,
-  code: true,
-  whenOwed: true,
-  atPatience: true,
-  afterStep: true,
-};
 
 /**
  * Runs a scenario with many seeds, or exhaustively, and returns a verdict on each property. A verdict states how strong
@@ -201,5 +149,3 @@ const shortest = (
   const [best] = reached.sort((a, b) => a.events - b.events);
   return best === undefined ? undefined : (attempt(best.source, 0.5) ?? best);
 };
-
-export { eventsMaxDefault };

@@ -3,8 +3,8 @@ import { type RunSource, runWith } from "../engine/run.ts";
 import type { RunResult } from "../engine/run-input.ts";
 import { crashesUnsaid } from "../faults/fault-plan.ts";
 import type { Prepared } from "../scenario/prepare.ts";
-import type { CampaignOptions } from "./campaign.ts";
-import type { Tally } from "./tally.ts";
+import type { CampaignOptions } from "./campaign-options.ts";
+import type { Tally } from "./campaign-totals.ts";
 
 /*
  * Stateless exhaustive search. A run is a sequence of choices, and an odometer enumerates all such sequences, running

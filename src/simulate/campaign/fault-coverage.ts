@@ -1,9 +1,8 @@
 import type { Edit } from "../../model/index.ts";
 import type { Behaviour, PartitionForm } from "../faults/fault.ts";
-import { windowMsDefault } from "../faults/fault-injector.ts";
-import { behavioursAll, faultKinds, formsAll } from "../faults/fault-plan.ts";
+import { behavioursAll, faultKinds, formsAll, windowMsDefault } from "../faults/fault-plan.ts";
 import type { Prepared } from "../scenario/prepare.ts";
-import type { Tally } from "./tally.ts";
+import type { Tally } from "./campaign-totals.ts";
 import { untriedFaults } from "./untried-faults.ts";
 
 /*

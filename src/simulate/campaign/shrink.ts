@@ -3,7 +3,7 @@ import type { Violation } from "../engine/recorder.ts";
 import { type RunOptions, type RunSource, runWith } from "../engine/run.ts";
 import type { RunResult, WhenOwed } from "../engine/run-input.ts";
 import type { Prepared } from "../scenario/prepare.ts";
-import { countEvents, sliceOf } from "./counted-events.ts";
+import { countEvents, sliceOf } from "./causal-slice.ts";
 
 /*
  * Shrinks a violating run by editing its choices. Each pass proposes one kind of simplification: omit client calls,

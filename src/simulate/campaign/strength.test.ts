@@ -4,7 +4,8 @@ import { type AnyProperty, property, type Verdict } from "../../check/index.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { prepare } from "../scenario/prepare.ts";
 import type { Setup } from "../scenario/scenario.ts";
-import { type CampaignOptions, runCampaign } from "./campaign.ts";
+import { runCampaign } from "./campaign.ts";
+import type { CampaignOptions } from "./campaign-options.ts";
 
 const asynchronous: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" };
 const fairLoss: SystemModel = { ...asynchronous, network: "fair-loss" };

@@ -1,6 +1,6 @@
 import { declaredFaults } from "../faults/declared-faults.ts";
 import type { Prepared } from "../scenario/prepare.ts";
-import type { Tally } from "./tally.ts";
+import type { Tally } from "./campaign-totals.ts";
 
 /** Faults that cannot occur unless a message is sent. */
 const ofMessages: ReadonlySet<string> = new Set([

@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { type Choices, harmless, type Message, type SystemModel, type TimerBox } from "../../model/index.ts";
-import { type Agenda, type Item, OrderedAgenda, TimedAgenda, type TimerItem } from "./agenda.ts";
+import type { Agenda, Item, TimerItem } from "./agenda.ts";
+import { OrderedAgenda } from "./ordered-agenda.ts";
+import { TimedAgenda } from "./timed-agenda.ts";
 
 const model = (timing: SystemModel["timing"]): SystemModel => ({ network: "reliable", nodes: "crash-stop", timing });
 

@@ -1,5 +1,5 @@
 import type { Choices, ClockKind, NodeId } from "../../model/index.ts";
-import type { Dials } from "../scenario/dials.ts";
+import type { Dials } from "../scenario/settings.ts";
 
 /** Unix time at which every run starts. It is a realistic date, so that wall clocks show plausible values. */
 export const epochMs = 1_800_000_000_000;

@@ -11,8 +11,8 @@ import {
   traceVersion,
 } from "../../model/index.ts";
 import type { Fault } from "../faults/fault.ts";
-import type { Dials } from "../scenario/dials.ts";
 import type { Setup } from "../scenario/scenario.ts";
+import type { Dials } from "../scenario/settings.ts";
 import type { Agenda } from "./agenda.ts";
 import type { HashCover, Owed, Violation } from "./recorder.ts";
 import type { Laws } from "./simulated-node.ts";

@@ -1,12 +1,12 @@
 import { type Delay, type Frame, markName, type NodeHost, type TimerBox } from "../../model/index.ts";
 import { signSymbolically, verifySymbolically } from "../faults/adversary.ts";
-import { microseconds } from "../network/carrier.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
+import { microseconds } from "./virtual-time.ts";
 import type { World } from "./world.ts";
 
 /** The host of a simulated node: its timers, clocks, disk, randomness and signatures. */
 export const hostOf = (world: World, of: () => SimulatedNode): NodeHost => {
-  const { recorder, chronicle, agenda } = world;
+  const { recorder, reporter, agenda } = world;
   return {
     write: (frame, position) => write(world, of(), frame, position),
     arm: (box, delay) => arm(world, of(), box, delay),
@@ -24,17 +24,17 @@ export const hostOf = (world: World, of: () => SimulatedNode): NodeHost => {
     note:
       recorder.trace === null && !recorder.full
         ? undefined
-        : (path, text, detail) => chronicle.note(of(), path, text, detail),
+        : (path, text, detail) => reporter.note(of(), world.cause, path, text, detail),
     observe: recorder.watchesInside
-      ? (kind, path, what, args) => chronicle.inside(of(), kind, path, what, args)
+      ? (kind, path, what, args) => reporter.portEvent(kind, of(), world.cause, path, what, args)
       : undefined,
   };
 };
 
 const write = (world: World, node: SimulatedNode, frame: Frame, position: number): void => {
-  const { agenda, chronicle, recorder, cause } = world;
+  const { agenda, reporter, recorder, cause } = world;
   const { dials, schedule, choices } = world.input;
-  chronicle.event("disk", node, "write", frame, cause);
+  reporter.event("disk", node, "write", frame, cause);
   if (node.diskFull) {
     // A failed write crashes the node at the end of the step, and no further output leaves it.
     recorder.strike("failed write");

@@ -1,22 +1,54 @@
-import type { ChannelTable } from "../../model/index.ts";
-import type { Workload } from "../scenario/workload.ts";
+import { ChannelTable } from "../../model/index.ts";
+import { misshapenClients } from "../scenario/setup-shape.ts";
+import { UsageError } from "../scenario/usage-error.ts";
+import { drawFrom, Workload } from "../scenario/workload.ts";
 import type { Agenda } from "./agenda.ts";
-import type { Chronicle } from "./chronicle.ts";
-import type { Recorder } from "./recorder.ts";
+import { agendaOf } from "./create-agenda.ts";
+import { EventReporter } from "./event-reporter.ts";
+import { Recorder } from "./recorder.ts";
 import type { RunInput } from "./run-input.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 
-/** What the parts of one run share. */
+/** The state that the components of one run share. */
 export interface World {
   readonly input: RunInput;
   readonly agenda: Agenda;
   readonly nodes: readonly SimulatedNode[];
   readonly recorder: Recorder;
-  readonly chronicle: Chronicle;
+  readonly reporter: EventReporter;
   readonly workload: Workload;
   readonly channels: ChannelTable;
-  /** The event that is being handled: what is sent now has it as its cause. */
+  /** Id of the event being handled. It is the cause of everything that a node emits now. */
   cause: number;
-  /** Faults are over; from here on progress is required. */
+  /** Whether the fault window has ended, after which progress is required. Exhaustive runs have no such window. */
   healed: boolean;
 }
+
+/**
+ * Draws the workload and creates the shared state. The caller fills `nodes` afterwards, because each node's host needs
+ * the world. Throws UsageError if the workload is invalid.
+ */
+export const createWorld = (input: RunInput, nodes: readonly SimulatedNode[]): World => {
+  const { setup, model, parameters, choices } = input;
+  const scripts = setup.workload(drawFrom(choices));
+  const [error] = misshapenClients(scripts, setup.processes.length);
+  if (error !== undefined) throw new UsageError(error);
+  const agenda = input.agenda ?? agendaOf(input);
+  const recorder = new Recorder(
+    setup.properties,
+    { nodes: setup.processes.map((_, id) => id), model, parameters },
+    { trace: input.trace, cover: input.cover, names: setup.processes.map(({ name }) => name) },
+  );
+  const channels = new ChannelTable();
+  return {
+    input,
+    agenda,
+    nodes,
+    recorder,
+    reporter: new EventReporter(recorder, agenda, channels),
+    workload: new Workload(scripts, choices),
+    channels,
+    cause: 0,
+    healed: input.schedule === "ordered",
+  };
+};

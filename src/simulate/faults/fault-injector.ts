@@ -1,31 +1,9 @@
 import { copyImage, type DiskImage, type NodeId } from "../../model/index.ts";
-import type { RunInput } from "../engine/run-input.ts";
 import type { SimulatedNode } from "../engine/simulated-node.ts";
+import { microseconds } from "../engine/virtual-time.ts";
 import type { World } from "../engine/world.ts";
-import { microseconds } from "../network/carrier.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
 import type { Fault } from "./fault.ts";
-import { drawPlan } from "./fault-plan.ts";
-
-/** Default length of the fault window, in virtual milliseconds. */
-export const windowMsDefault = 1_000;
-
-/** The fault plan of a run: the scenario's scripted faults, plus random ones within its budget. */
-export const planOf = ({ setup, model, choices, schedule }: RunInput): readonly Fault[] => {
-  const nodes = setup.processes.map((_, id) => id);
-  const scripted = setup.plan ?? [];
-  const { f, faults: budget = {}, windowMs = windowMsDefault } = setup;
-  if (schedule === "timed") return [...scripted, ...drawPlan(choices, { nodes, model, f, windowMs, budget })];
-  if (model.nodes !== "byzantine") return scripted;
-  // An exhaustive run chooses only which nodes are Byzantine. They may send any message.
-  const candidates = budget.candidates ?? nodes;
-  const chosen: NodeId[] = [];
-  for (let count = 0; count < (budget.traitors ?? Math.max(1, f ?? 0)); count++) {
-    const rest = candidates.filter((node) => !chosen.includes(node));
-    if (rest.length > 0) chosen.push(rest[choices.below("traitor", 0, count, rest.length)]!);
-  }
-  return [...scripted, ...chosen.map((node): Fault => ({ kind: "byzantine", at: 0, node, behaviour: "arbitrary" }))];
-};
 
 /**
  * Applies faults to the nodes and the network: planned faults at their times, and chosen crashes in exhaustive runs.
@@ -63,12 +41,12 @@ export class FaultInjector {
   }
 
   begin(fault: Fault): void {
-    const { agenda, nodes, recorder, chronicle, input } = this.#world;
+    const { agenda, nodes, recorder, reporter, input } = this.#world;
     this.#left--;
     const node = "node" in fault ? nodes[fault.node] : undefined;
     if (fault.kind !== "crash") {
       recorder.strike(fault.kind === "partition" ? `${fault.form} partition` : fault.kind);
-      chronicle.fault(fault, "begin");
+      reporter.fault(fault, "begin");
     }
     switch (fault.kind) {
       case "crash":
@@ -109,9 +87,9 @@ export class FaultInjector {
   }
 
   end(fault: Fault): void {
-    const { nodes, chronicle } = this.#world;
+    const { nodes, reporter } = this.#world;
     this.#left--;
-    chronicle.fault(fault, "end");
+    reporter.fault(fault, "end");
     if (fault.kind === "slow") nodes[fault.node]!.slowness = 1;
     else if (fault.kind === "slow-disk") this.#endSlowDisk(nodes[fault.node]!);
     else if (fault.kind === "full-disk") this.#endFullDisk(nodes[fault.node]!);
@@ -177,13 +155,13 @@ export class FaultInjector {
   }
 
   #halt(node: SimulatedNode, name: string): void {
-    const { chronicle, workload } = this.#world;
+    const { reporter, workload } = this.#world;
     node.outputsLeft = -1;
     node.up = false;
     node.everCrashed = true;
     const lost = this.#loseUnsynced(node);
-    const event = chronicle.event("crash", node, name, lost);
-    chronicle.observe("crash", event, node, "", "", []);
+    const event = reporter.event("crash", node, name, lost);
+    reporter.observe("crash", event, node, "", "", []);
     workload.crashed(node.id);
   }
 

@@ -1,4 +1,5 @@
 import type { Choices, NodeId, SystemModel } from "../../model/index.ts";
+import type { RunInput } from "../engine/run-input.ts";
 import type { Behaviour, Fault, FaultBudget, PartitionForm } from "./fault.ts";
 
 /*
@@ -195,4 +196,24 @@ const withinBudget = (plan: readonly Fault[], { model, f, budget }: PlanSite): F
   if (model.nodes !== "byzantine" || budget.crashes !== undefined) return [...plan];
   let left = Math.max(1, f ?? 0);
   return plan.filter((fault) => (fault.kind !== "byzantine" && fault.kind !== "crash") || left-- > 0);
+};
+
+/** Default length of the fault window, in virtual milliseconds. */
+export const windowMsDefault = 1_000;
+
+/** The fault plan of a run: the scenario's scripted faults, plus random ones within its budget. */
+export const planOf = ({ setup, model, choices, schedule }: RunInput): readonly Fault[] => {
+  const nodes = setup.processes.map((_, id) => id);
+  const scripted = setup.plan ?? [];
+  const { f, faults: budget = {}, windowMs = windowMsDefault } = setup;
+  if (schedule === "timed") return [...scripted, ...drawPlan(choices, { nodes, model, f, windowMs, budget })];
+  if (model.nodes !== "byzantine") return scripted;
+  // An exhaustive run chooses only which nodes are Byzantine. They may send any message.
+  const candidates = budget.candidates ?? nodes;
+  const chosen: NodeId[] = [];
+  for (let count = 0; count < (budget.traitors ?? Math.max(1, f ?? 0)); count++) {
+    const rest = candidates.filter((node) => !chosen.includes(node));
+    if (rest.length > 0) chosen.push(rest[choices.below("traitor", 0, count, rest.length)]!);
+  }
+  return [...scripted, ...chosen.map((node): Fault => ({ kind: "byzantine", at: 0, node, behaviour: "arbitrary" }))];
 };

@@ -1,15 +1,11 @@
 import type { Choices, Message, NodeId } from "../../model/index.ts";
 import type { SimulatedNode } from "../engine/simulated-node.ts";
+import { microseconds } from "../engine/virtual-time.ts";
 import type { World } from "../engine/world.ts";
 import type { Adversary, Word } from "../faults/adversary.ts";
 import type { Fault } from "../faults/fault.ts";
-import { Carrier, microseconds, neverArrives } from "./carrier.ts";
+import { Carrier, neverArrives } from "./link-model.ts";
 import { PartitionTable } from "./partition-table.ts";
-
-export interface Meant {
-  readonly to: NodeId;
-  readonly word: Word;
-}
 
 /**
  * The network of a run. It records each send, applies partitions, link faults and forgeries, and schedules the
@@ -38,13 +34,13 @@ export class SimulatedNetwork {
 
   /** Sends a message. */
   transmit(node: SimulatedNode, message: Message): void {
-    const { recorder, agenda, chronicle, cause } = this.#world;
+    const { recorder, agenda, reporter, cause } = this.#world;
     const toChannel = message.to ^ (message.channel << 16);
     message.event = recorder.send(message.from, agenda.now, toChannel, message.keys, message.body);
     if (recorder.trace !== null) {
-      chronicle.keep("send", message.event, node, cause, {
+      reporter.trace("send", message.event, node, cause, {
         peer: message.to,
-        path: chronicle.pathOf(message),
+        path: reporter.pathOf(message),
         data: message.body,
       });
     }
@@ -56,12 +52,12 @@ export class SimulatedNetwork {
   }
 
   /** Sends what the adversary chooses for each receiver, in place of the messages of one step of a Byzantine node. */
-  lie(node: SimulatedNode, meant: readonly Meant[]): void {
+  sendByzantine(node: SimulatedNode, intended: readonly Message[]): void {
     const { nodes, recorder, input } = this.#world;
     if (this.#adversary === null || node.behaviour === null) return;
     const outOfTurn = node.behaviour === "arbitrary" && input.setup.faults?.traitorsSpeak !== "in turn";
     for (const { id: to } of nodes) {
-      const own = meant.filter((message) => message.to === to).map(({ word }) => word);
+      const own = intended.filter((message) => message.to === to);
       if (to === node.id || (own.length === 0 && !outOfTurn)) continue;
       const said = this.#adversary.says(node.id, node.behaviour, to, own);
       if (said.length !== own.length || said.some((word, at) => word !== own[at]))
@@ -75,9 +71,26 @@ export class SimulatedNetwork {
     this.#adversary?.sees(message);
   }
 
-  /** Records that a message was dropped. */
-  drop(message: Message, why: string): void {
-    const { recorder, agenda, chronicle } = this.#world;
+  /** Drops an arriving message if its receiver is down or it is lost with its sender. Returns whether it did. */
+  dropsOnArrival(message: Message): boolean {
+    if (!this.#world.nodes[message.to]!.up) this.#drop(message, "node is down");
+    else if (this.#isLostWithSender(message)) this.#drop(message, "lost with its sender");
+    else return false;
+    return true;
+  }
+
+  /**
+   * A perfect link guarantees delivery only if the sender is correct (PL1). So even a reliable network may lose the
+   * messages in transit from a node that has failed permanently.
+   */
+  #isLostWithSender({ from, to, order }: Message): boolean {
+    const { input, nodes } = this.#world;
+    if (from === to || input.model.network !== "reliable" || !nodes[from]!.stopped) return false;
+    return this.#choices.chance("lost with its sender", from * nodes.length + to, order, 0.25);
+  }
+
+  #drop(message: Message, why: string): void {
+    const { recorder, agenda, reporter } = this.#world;
     recorder.strike(why === "lost" ? "loss" : why);
     const id = recorder.event("drop", message.to, agenda.now, message.from, why, undefined);
     if (recorder.trace === null) return;
@@ -88,7 +101,7 @@ export class SimulatedNetwork {
       at: agenda.now / microseconds,
       cause: message.event,
       peer: message.from,
-      path: chronicle.pathOf(message),
+      path: reporter.pathOf(message),
       name: why,
       data: message.body,
     });
@@ -118,13 +131,13 @@ export class SimulatedNetwork {
     if (from !== to && this.#partitions.cuts(from, to)) {
       recorder.strike("partition cut");
       if (input.model.network === "reliable") this.#held.push(message);
-      else this.drop(message, "cut off");
+      else this.#drop(message, "cut off");
       return;
     }
     if (input.schedule === "ordered") return this.#routeOrdered(message);
     const carrier = this.#carrier;
     const arrives = carrier.carry(message, agenda.now);
-    if (carrier.lost !== null) return this.drop(message, carrier.lost);
+    if (carrier.lost !== null) return this.#drop(message, carrier.lost);
     if (arrives === neverArrives) return;
     // A node that is slowed by a factor of k receives its messages k - 1 milliseconds later.
     const late = (nodes[to]!.slowness - 1) * microseconds;
@@ -143,7 +156,7 @@ export class SimulatedNetwork {
     const fates = ["arrives", ...(lossy && loss > 0 ? ["lost"] : []), ...(lossy && duplication > 0 ? ["twice"] : [])];
     const fate = fates.length === 1 ? "arrives" : fates[this.#choices.below("loss", 0, this.#sent++, fates.length)];
     if (fate !== "arrives") this.#lossesLeft--;
-    if (fate === "lost") return this.drop(message, "lost");
+    if (fate === "lost") return this.#drop(message, "lost");
     agenda.push(agenda.now, message);
     if (fate !== "twice") return;
     recorder.strike("duplicate");
@@ -175,7 +188,7 @@ export class SimulatedNetwork {
   }
 
   #forge(from: NodeId, to: NodeId, word: Word): void {
-    const { recorder, agenda, chronicle, cause } = this.#world;
+    const { recorder, agenda, reporter, cause } = this.#world;
     const forged = messageOf(from, to, word);
     recorder.strike("forgery");
     forged.event = recorder.event("fault", to, agenda.now, from ^ (word.channel << 16), "forged", word.body);
@@ -187,7 +200,7 @@ export class SimulatedNetwork {
         at: agenda.now / microseconds,
         cause,
         peer: to,
-        path: chronicle.pathOf(forged),
+        path: reporter.pathOf(forged),
         name: "forged",
         data: word.body,
       });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { UsageError } from "../scenario/prepare.ts";
+import { UsageError } from "../scenario/usage-error.ts";
 import { parseReplay, type Replay, replayString } from "./replay-string.ts";
 
 const model = { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" } as const;

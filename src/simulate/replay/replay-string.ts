@@ -2,7 +2,7 @@ import type { Parameters } from "../../check/index.ts";
 import { decode, type Edit, encode, hashText, type SystemModel } from "../../model/index.ts";
 import type { RunSource } from "../engine/run.ts";
 import type { Fault } from "../faults/fault.ts";
-import { UsageError } from "../scenario/prepare.ts";
+import { UsageError } from "../scenario/usage-error.ts";
 
 /*
  * A replay string is "q1:", then the run's description in the binary codec as unpadded base64url, then a checksum of

@@ -2,13 +2,15 @@ import type { Parameters } from "../../check/index.ts";
 import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import { type Decision, type Edit, edited, recording, type SystemModel, seeded } from "../../model/index.ts";
 import { fromJson, toJson } from "../../trace/index.ts";
-import { TimedAgenda } from "../engine/agenda.ts";
 import type { Violation } from "../engine/recorder.ts";
 import { type RunSource, runWith } from "../engine/run.ts";
 import type { RunResult } from "../engine/run-input.ts";
-import { type Prepared, prepare, UsageError } from "../scenario/prepare.ts";
+import { TimedAgenda } from "../engine/timed-agenda.ts";
+import { type Prepared, prepare } from "../scenario/prepare.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
-import { recordingSteps, type SavedStep } from "./scripted-agenda.ts";
+import { UsageError } from "../scenario/usage-error.ts";
+import type { SavedStep } from "./saved-step.ts";
+import { recordingSteps } from "./scripted-agenda.ts";
 import { namesOf, type Played, play } from "./scripted-run.ts";
 
 /** A counterexample stored as named steps. Unlike a replay string, it stays valid when the code changes. */

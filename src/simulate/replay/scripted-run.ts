@@ -3,7 +3,8 @@ import { type RunOptions, type RunSource, runWith } from "../engine/run.ts";
 import type { RunResult } from "../engine/run-input.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { Draw, Setup } from "../scenario/scenario.ts";
-import { type SavedStep, ScriptedAgenda, type StepNames } from "./scripted-agenda.ts";
+import type { SavedStep } from "./saved-step.ts";
+import { ScriptedAgenda, type StepNames } from "./scripted-agenda.ts";
 
 /** The steps of a run, and its decisions that differ from the benign default. */
 export interface Played {

@@ -1,8 +1,8 @@
 import type { NodeId } from "../../model/index.ts";
 import type { Fault, FaultBudget } from "../faults/fault.ts";
 import { behavioursAll, faultKinds, formsAll } from "../faults/fault-plan.ts";
-import { dialDefinitions } from "./dials.ts";
 import type { ParameterDefinition, Setup } from "./scenario.ts";
+import { dialDefinitions } from "./settings.ts";
 import { misshapenIn } from "./setup-shape.ts";
 
 /** The fields of a fault budget, for detecting misspellings in files that were not type-checked. */

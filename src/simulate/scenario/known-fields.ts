@@ -1,7 +1,7 @@
 import type { KnownOptions } from "../../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../../model/index.ts";
-import { dialNames } from "./dials.ts";
 import type { ScenarioDefinition, Setup } from "./scenario.ts";
+import { dialNames } from "./settings.ts";
 
 // Users' files are loaded without a type check. These lists detect misspelt fields, which would silently weaken a
 // search.

@@ -3,15 +3,10 @@ import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../model/index.ts";
 import { faultsOfSetup } from "./check-setup.ts";
-import { type Dials, dialDefinitions, dialsOf } from "./dials.ts";
 import { modelFields, scenarioFields, setupFields } from "./known-fields.ts";
 import type { AnyScenario, ParameterDefinition, Scenario, Setup } from "./scenario.ts";
-
-/** A scenario was used incorrectly, for example with an unknown parameter, a value out of range or an invalid model. */
-export class UsageError extends Error {
-  readonly code: string = "USAGE";
-  override readonly name: string = "UsageError";
-}
+import { type Dials, dialDefinitions, dialsOf } from "./settings.ts";
+import { UsageError } from "./usage-error.ts";
 
 /** A scenario with its parameters and model resolved, ready to run. */
 export interface Prepared {

@@ -1,7 +1,7 @@
 import type { AnyProperty, Inspection, Parameters } from "../../check/index.ts";
 import type { AnyBound, NodeId, SystemModel } from "../../model/index.ts";
 import type { Fault, FaultBudget } from "../faults/fault.ts";
-import type { TellingRun } from "../replay/telling-run.ts";
+import type { TellingRun } from "./story.ts";
 
 /** A parameter that a user may set by `--set name=value`. */
 export type ParameterDefinition =

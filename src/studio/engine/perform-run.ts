@@ -1,6 +1,6 @@
 import type { AnyProperty } from "../../check/index.ts";
 import type { EventId, Trace } from "../../model/index.ts";
-import { countEvents, sliceOf } from "../../simulate/campaign/counted-events.ts";
+import { countEvents, sliceOf } from "../../simulate/campaign/causal-slice.ts";
 import {
   type AfterStep,
   declaredFaults,

@@ -1,4 +1,4 @@
-import type { DelayDistribution } from "../scenario/dials.ts";
+import type { DelayDistribution } from "../scenario/settings.ts";
 
 /*
  * Delays are sampled by inverse transform: a run draws one of `delaySteps` equally likely integers and looks it up in a

@@ -1,6 +1,7 @@
-import { faultsOfSetup } from "../scenario/check-setup.ts";
-import { type Prepared, UsageError } from "../scenario/prepare.ts";
-import type { Fault } from "./fault.ts";
+import type { Fault } from "../faults/fault.ts";
+import { faultsOfSetup } from "./check-setup.ts";
+import type { Prepared } from "./prepare.ts";
+import { UsageError } from "./usage-error.ts";
 
 /** Adds faults at fixed times to a scenario. Throws UsageError if one of them is invalid. */
 export const withFaults = (prepared: Prepared, faults: readonly Fault[]): Prepared => {

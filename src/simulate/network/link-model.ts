@@ -1,10 +1,8 @@
 import { type Choices, encode, type Message, type SystemModel } from "../../model/index.ts";
-import type { Dials } from "../scenario/dials.ts";
-import { delaySpread, delaySteps } from "./delay-spread.ts";
+import { microseconds } from "../engine/virtual-time.ts";
+import type { Dials } from "../scenario/settings.ts";
+import { delaySpread, delaySteps } from "./delay-distribution.ts";
 import { fateDecision, fateOf } from "./message-fate.ts";
-
-/** Microseconds in a millisecond. */
-export const microseconds = 1000;
 
 /** The arrival time of a message that is lost, or delayed beyond the end of the run. */
 export const neverArrives = -1;

@@ -3,9 +3,9 @@ import { talking } from "../../../test/support/talk.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { runOnce } from "../engine/run.ts";
 import type { FaultBudget } from "../faults/fault.ts";
-import type { DelayDistribution } from "../scenario/dials.ts";
 import { prepare } from "../scenario/prepare.ts";
-import { delaySpread, delaySteps } from "./delay-spread.ts";
+import type { DelayDistribution } from "../scenario/settings.ts";
+import { delaySpread, delaySteps } from "./delay-distribution.ts";
 
 const reliable: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
 const quiet: FaultBudget = { partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0, crashes: 0 };

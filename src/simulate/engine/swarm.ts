@@ -1,21 +1,20 @@
-import { dialNames, dialsOf, dialsOfRun } from "../scenario/dials.ts";
+import { dialNames, dialsOf, dialsOfRun } from "../scenario/settings.ts";
 import { drawFrom } from "../scenario/workload.ts";
 import type { RunInput } from "./run-input.ts";
 
-/** What the user set of the dials: it counts more than what a run draws. */
-const dialsSet = ({ parameters }: RunInput): { readonly [name: string]: unknown } =>
+const userSettings = ({ parameters }: RunInput): { readonly [name: string]: unknown } =>
   Object.fromEntries(dialNames.flatMap((name) => (name in parameters ? [[name, parameters[name]]] : [])));
 
 /**
- * The input of one run, where the scenario draws part of its setup anew in each: options of the protocol, faults, dials.
- * Runs whose order is enumerated take the setup as it stands.
+ * Swarm testing: draws this run's variant of the setup (`Setup.swarm`) and of the simulator settings (`knobs`).
+ * Settings that the user set override those from `swarm`. An exhaustive run keeps its input unchanged.
  */
-export const inputOfRun = (input: RunInput): RunInput => {
+export const drawSwarmVariant = (input: RunInput): RunInput => {
   const { setup, choices, schedule } = input;
   if (schedule !== "timed") return input;
   const drawn = setup.swarm?.(drawFrom(choices, "swarm"));
   if (drawn === undefined) return { ...input, dials: dialsOfRun(input.dials, choices) };
-  const dials = dialsOf(input.dials as never, drawn.dials, dialsSet(input));
+  const dials = dialsOf(input.dials as never, drawn.dials, userSettings(input));
   return {
     ...input,
     setup: { ...setup, ...drawn, faults: { ...setup.faults, ...drawn.faults } },

@@ -1,32 +1,10 @@
-import type { Parameters } from "../../check/index.ts";
-import type { Edit, SystemModel, Trace } from "../../model/index.ts";
+import type { Trace } from "../../model/index.ts";
 import { countedAs, countedEvents } from "../../trace/index.ts";
 import { prepare } from "../scenario/prepare.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
-import type { SavedStep } from "./scripted-agenda.ts";
+import type { Scene, TellingRun } from "../scenario/story.ts";
+import type { SavedStep } from "./saved-step.ts";
 import { play } from "./scripted-run.ts";
-
-/** A group of steps in a story, with the caption that explains them. */
-export interface Scene {
-  readonly caption: string;
-  readonly steps: readonly SavedStep[];
-}
-
-/**
- * A story: a short scripted run that illustrates a scenario. Its steps have the format that `quorate run
- * --save-test` writes. A message that no step receives is lost.
- */
-export interface TellingRun {
-  /** Its name on the command line, if the scenario has several stories: `split-vote`. */
-  readonly name?: string;
-  readonly title: string;
-  /** Overrides of the scenario's system model. */
-  readonly model?: Partial<SystemModel>;
-  readonly parameters?: Parameters;
-  readonly scenes: readonly Scene[];
-  /** Random decisions to override, such as a Byzantine process's messages. All others take their benign value. */
-  readonly decisions?: readonly Edit[];
-}
 
 /** A scene's caption and its range of rows in the diagram; `rows` is null if none of its steps has a row. */
 export interface ToldScene {

@@ -1,0 +1,48 @@
+import type { NodeId } from "../../model/index.ts";
+import type { Call } from "../scenario/scenario.ts";
+import type { Running, Workload } from "../scenario/workload.ts";
+import type { Agenda } from "./agenda.ts";
+import { microseconds } from "./virtual-time.ts";
+
+/** Puts each client's next call on the agenda when its previous call completes or its node restarts. */
+export class CallScheduler {
+  /** Time of the most recent call by any client. */
+  lastCallAtUs = 0;
+  readonly #workload: Workload;
+  readonly #agenda: Agenda;
+
+  constructor(workload: Workload, agenda: Agenda) {
+    this.#workload = workload;
+    this.#agenda = agenda;
+  }
+
+  start(): void {
+    for (const client of this.#workload.scripts) this.scheduleNext(client);
+  }
+
+  /** Whether a scheduled call should still be made. A restart can schedule it twice, and a crash can end the client. */
+  isDue(client: Running, index: number): boolean {
+    return client.next === index && this.#workload.peek(client) !== undefined;
+  }
+
+  /** Starts a client's next call. */
+  take(client: Running): Call {
+    this.lastCallAtUs = this.#agenda.now;
+    return this.#workload.made(client);
+  }
+
+  onIndication(node: NodeId, name: string): void {
+    for (const client of this.#workload.answered(node, name)) this.scheduleNext(client);
+  }
+
+  onRestart(node: NodeId): void {
+    for (const client of this.#workload.scripts) if (client.node === node) this.scheduleNext(client);
+  }
+
+  scheduleNext(client: Running): void {
+    const call = this.#workload.peek(client);
+    if (call === undefined) return;
+    const atUs = this.#agenda.now + (call.afterMs ?? 0) * microseconds;
+    this.#agenda.push(atUs, { kind: "call", running: client, next: client.next });
+  }
+}

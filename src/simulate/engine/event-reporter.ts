@@ -1,0 +1,141 @@
+import type { PropertyEvent } from "../../check/index.ts";
+import type { ChannelTable, Message, NodeId, TraceKind } from "../../model/index.ts";
+import type { Fault } from "../faults/fault.ts";
+import type { Agenda } from "./agenda.ts";
+import type { Recorder } from "./recorder.ts";
+import type { SimulatedNode } from "./simulated-node.ts";
+import { microseconds } from "./virtual-time.ts";
+
+/** The fields of a trace event that depend on its kind. */
+interface Details {
+  readonly peer?: NodeId;
+  readonly path?: string;
+  readonly name?: string;
+  readonly data?: unknown;
+}
+
+/** Reports the events of simulated nodes to the recorder, adding the virtual time and the node's clock readings. */
+export class EventReporter {
+  readonly #recorder: Recorder;
+  readonly #agenda: Agenda;
+  readonly #channels: ChannelTable;
+
+  constructor(recorder: Recorder, agenda: Agenda, channels: ChannelTable) {
+    this.#recorder = recorder;
+    this.#agenda = agenda;
+    this.#channels = channels;
+  }
+
+  /** Callers check this before they build an event's details, which cost more than the event itself. */
+  get isTracing(): boolean {
+    return this.#recorder.trace !== null;
+  }
+
+  /** Hashes and traces an event of a node, and returns its id. */
+  event(
+    kind: TraceKind,
+    node: SimulatedNode,
+    name: string,
+    payload: unknown,
+    cause?: number,
+    details?: Details,
+  ): number {
+    const recorder = this.#recorder;
+    const id = recorder.event(kind, node.id, this.#agenda.now, 0, name, payload);
+    if (recorder.trace !== null) this.trace(kind, id, node, cause, { name, data: payload, ...details });
+    return id;
+  }
+
+  /** Appends an event that already has an id to the trace. */
+  trace(kind: TraceKind, id: number, node: SimulatedNode, cause: number | undefined, details: Details): void {
+    const { now } = this.#agenda;
+    this.#recorder.keep({
+      id,
+      kind,
+      node: node.id,
+      incarnation: node.incarnation,
+      at: now / microseconds,
+      monotonic: node.clock.read("monotonic", now),
+      wall: node.clock.read("wall", now),
+      cause,
+      ...details,
+    });
+  }
+
+  /** Hashes and traces the beginning or the end of a fault. */
+  fault(fault: Fault, phase: "begin" | "end"): void {
+    const recorder = this.#recorder;
+    const { now } = this.#agenda;
+    const name = `${fault.kind} ${phase}`;
+    const id = recorder.event("fault", "node" in fault ? fault.node : 0, now, 0, name, fault);
+    if (recorder.trace === null) return;
+    const kind = fault.kind === "pause" ? "pause" : "fault";
+    recorder.keep({
+      id,
+      kind,
+      at: now / microseconds,
+      name,
+      data: fault,
+      ...("node" in fault ? { node: fault.node } : {}),
+    });
+  }
+
+  /** Reports a request or an indication between modules. The top port is skipped: it has `call` and `answer` events. */
+  portEvent(
+    kind: "request" | "indication",
+    node: SimulatedNode,
+    cause: number,
+    path: string,
+    name: string,
+    args: readonly unknown[],
+  ): void {
+    if (path === "") return;
+    const recorder = this.#recorder;
+    const id = recorder.full ? recorder.inside(kind, node.id, path, name, args) : recorder.number();
+    if (recorder.trace !== null) this.trace(kind, id, node, cause, { path, name, data: args });
+    this.observe(kind, id, node, path, name, args);
+  }
+
+  /** Reports a module's `io.note`. */
+  note(node: SimulatedNode, cause: number, path: string, text: string, detail: readonly unknown[]): void {
+    const recorder = this.#recorder;
+    const id = recorder.full ? recorder.event("note", node.id, this.#agenda.now, 0, text, detail) : recorder.number();
+    if (recorder.trace !== null)
+      this.trace("note", id, node, cause, { path, name: text, data: detail.length === 0 ? undefined : detail });
+  }
+
+  /** Passes an event to the properties, unless the node is Byzantine. */
+  observe(
+    kind: PropertyEvent["kind"],
+    event: number,
+    node: SimulatedNode,
+    path: string,
+    name: string,
+    args: readonly unknown[],
+  ): void {
+    if (node.behaviour !== null || !this.#recorder.watches(path)) return;
+    const { now } = this.#agenda;
+    this.#recorder.observe({
+      kind,
+      event,
+      node: node.id,
+      incarnation: node.incarnation,
+      at: now / microseconds,
+      monotonic: node.clock.read("monotonic", now),
+      wall: node.clock.read("wall", now),
+      path,
+      name,
+      args,
+    });
+  }
+
+  /** The name of a message's channel, with the family keys filled in: `slots[3].link`. */
+  pathOf({ channel, keys }: Message): string {
+    const name = this.#channels.nameOf(channel);
+    let at = 0;
+    if (keys === null) return name;
+    const keyed = name.replace(/\[\]/g, () => `[${keys[at++] ?? ""}]`);
+    // An explicitly named channel has no `[]` placeholders, so append the keys that are left.
+    return keys.slice(at).reduce((path, key) => `${path}[${key}]`, keyed);
+  }
+}
