@@ -1,5 +1,5 @@
-/** What a trace can be exported to. */
+/** The formats to which a trace can be exported. */
 export type ExportFormat = "json" | "shiviz" | "mermaid" | "perfetto" | "svg" | "text";
 
-/** Every format, in the order in which help lists them. */
+/** All export formats, in display order. */
 export const exportFormats: readonly ExportFormat[] = ["json", "shiviz", "mermaid", "perfetto", "svg", "text"];

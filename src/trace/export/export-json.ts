@@ -2,10 +2,10 @@ import type { Trace } from "../../model/index.ts";
 import { toEventRecord, toHeaderRecord } from "../file/trace-record.ts";
 
 /**
- * A trace as one JSON document `{"header": …, "events": […]}`, one event a line, for programs that read no JSON lines.
- * What JSON lacks is tagged as in a trace file.
+ * Exports a trace as one JSON document, `{"header": …, "events": […]}`, for programs that cannot read JSON Lines.
+ * Values that JSON cannot represent are tagged as in a trace file.
  *
- * @throws TraceError when data in it is not plain.
+ * @throws TraceError if the trace contains a value that is not plain data.
  */
 export const exportJson = ({ header, events }: Trace): string => {
   const lines = events.map((event) => JSON.stringify(toEventRecord(event)));

@@ -1,6 +1,6 @@
 /*
- * A trace as a sequence diagram of Mermaid. Its arrows are horizontal, so a message that was under way while its sender
- * did something else is a note and a dotted arrow with one label.
+ * Exports a trace as a Mermaid sequence diagram. Mermaid draws only horizontal arrows. So if a sender takes other steps
+ * while its message is in transit, the send becomes a note and the delivery a dotted arrow with the same label.
  */
 import type { Trace } from "../../model/index.ts";
 import { originOf } from "../text/diagram.ts";
@@ -10,13 +10,13 @@ import { type ArrowRow, type DiagramRow, diagramRows } from "../view/diagram-row
 import { eventText, oneLine } from "../view/event-text.ts";
 import { type TraceView, viewOf } from "../view/trace-view.ts";
 
-/** Mermaid refuses more than 50,000 characters unless its page says otherwise. */
+/** By default, Mermaid rejects sources of more than 50,000 characters. */
 const LENGTH_MAX = 49_000;
 const TEXT_LENGTH_MAX = 70;
 
 /**
- * What may stand in Mermaid's text as it is. Anything else is written as a character reference: `#` and `;` end a text,
- * `<` and `&` are HTML, `%` may start a directive, `$` a formula, and a colon right before a word may be a keyword.
+ * Matches the characters that must be escaped: all but a safe set. In Mermaid, `#` and `;` end a text, `<` and `&` are
+ * HTML, `%` may start a directive, `$` starts a formula, and a colon without a following space may form a keyword.
  */
 const RESERVED = /[^\p{L}\p{N}\p{M} .,(){}[\]"'=/|!?+*_:…✕-]|:(?! )/gu;
 
@@ -33,7 +33,6 @@ const arrowLine = (row: ArrowRow, number: string, text: string): string => {
   return `${participant(row.from)}-${dotted}${head}${participant(row.to)}: ${escaped(`${number}${label}${how}${text}`)}`;
 };
 
-/** One statement for a row. */
 const rowLine = (row: DiagramRow, view: TraceView): string => {
   const number = row.number === undefined ? "" : `(${row.number}) `;
   const text = eventText(row.event, view, TEXT_LENGTH_MAX);
@@ -61,8 +60,8 @@ const headLines = ({ header }: TraceView): readonly string[] => [
 ];
 
 /**
- * A trace as Mermaid source, of at most 50,000 characters: the last line says how many rows did not fit. It shows what
- * a text diagram shows by default, with the same numbers.
+ * Exports a trace as Mermaid source of at most 50,000 characters; a final note counts the rows that did not fit. The
+ * rows and their numbers are those of the default text diagram.
  */
 export const exportMermaid = (trace: Trace): string => {
   const view = viewOf(trace);

@@ -1,7 +1,7 @@
 /*
- * The JSON trace event format of Chrome, which ui.perfetto.dev and chrome://tracing open. A process is a node, a slice
- * a step of it, and an arrow a message. A step takes no time in the trace; here it takes a microsecond for each event
- * in it, so that it can be seen and its events keep their order, and what it sends arrives later than it.
+ * Exports a trace in Chrome's JSON trace event format, for ui.perfetto.dev and chrome://tracing. Each node becomes a
+ * process, each step a slice, and each message a flow arrow. Steps take no virtual time, so the export gives each event
+ * one microsecond. That makes steps visible and keeps their events in order.
  */
 import type { NodeId, Trace, TraceEvent, TraceKind } from "../../model/index.ts";
 import type { Json } from "../file/plain-json.ts";
@@ -10,12 +10,12 @@ import { type TraceView, viewOf } from "../view/trace-view.ts";
 
 const VALUE_LENGTH_MAX = 200;
 
-/** Whole microseconds: times at which two nodes act together stay equal. */
+/** Rounds to whole microseconds, so that simultaneous events at different nodes keep equal timestamps. */
 const microseconds = (milliseconds: number): number => Math.round(milliseconds * 1_000);
 const STEPS_THREAD = 1;
 const DOWN_THREAD = 2;
 
-/** What starts a step; the other events of a node happen within one. */
+/** The kinds of event that start a step. A node's other events happen inside a step. */
 const stepKinds: ReadonlySet<TraceKind> = new Set([
   "boot",
   "call",
@@ -26,7 +26,7 @@ const stepKinds: ReadonlySet<TraceKind> = new Set([
   "recover",
 ]);
 
-/** A step under way: what started it, when, and what happened in it so far. */
+/** An unfinished step: its triggering event, its start time and its events so far. */
 interface Slice {
   readonly event: TraceEvent;
   readonly start: number;
@@ -35,7 +35,7 @@ interface Slice {
 
 const processOf = (node: NodeId): number => node + 1;
 
-/** Collects the records of the export, node by node in the order of the trace. */
+/** Builds the export's records from events in trace order. */
 class Timeline {
   readonly records: Json[] = [];
   readonly #view: TraceView;
@@ -75,7 +75,7 @@ class Timeline {
     );
   }
 
-  /** A step starts at its time, but after the node's last step and after its message was sent. */
+  /** Starts a slice at the event's time, but after the node's previous step and after the event's send. */
   #startStep(event: TraceEvent, node: NodeId): void {
     const sent = this.#sentAt.get(event.cause ?? -1);
     const start = Math.max(microseconds(event.at), this.#close(node), sent === undefined ? 0 : sent + 1);
@@ -85,7 +85,7 @@ class Timeline {
     this.#addFlow("f", event, node, start);
   }
 
-  /** What happens outside any step, as in a trace that begins in the middle, is a step of its own. */
+  /** Adds an event to the node's current step. If there is none, as in a partial trace, the event starts one. */
   #addInside(event: TraceEvent, node: NodeId): void {
     const slice = this.#open.get(node);
     if (slice === undefined) this.#startStep(event, node);
@@ -94,7 +94,7 @@ class Timeline {
     if (event.kind === "send") this.#sentAt.set(event.id, start + inside.length);
   }
 
-  /** Ends the open step of a node and says when its next may start. */
+  /** Ends a node's current step and returns the earliest start of its next one. */
   #close(node: NodeId): number {
     const slice = this.#open.get(node);
     if (slice === undefined) return 0;
@@ -145,7 +145,7 @@ class Timeline {
   }
 }
 
-/** A trace for ui.perfetto.dev, one record a line; times are in microseconds. */
+/** Exports a trace for ui.perfetto.dev, with one record per line. Times are microseconds. */
 export const exportPerfetto = (trace: Trace): string => {
   const timeline = new Timeline(viewOf(trace));
   for (const event of trace.events) timeline.add(event);

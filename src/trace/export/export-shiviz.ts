@@ -1,20 +1,20 @@
 /*
- * The log format of ShiViz (Beschastnikh and others 2020, Visualizing Distributed System Executions): for its default
- * regular expression `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})` an event is a line of text, then a line with its host
- * and its vector clock. The own entry of a host counts its events from 1, without a gap, and every entry names a host
- * of the log. What happens outside the nodes is assigned to a separate host, which never sends.
+ * Exports a trace as a ShiViz log (Beschastnikh and others 2020, Visualizing Distributed System Executions). The log
+ * matches the default pattern `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`: a line of text, then a line with the host
+ * and its vector clock. ShiViz requires that a host's own entry counts 1, 2, 3 without gaps, and that every entry names
+ * a host in the log. Drops and faults belong to an extra host, "network", which never sends.
  */
 import type { EventId, NodeId, Trace, TraceEvent, TraceKind } from "../../model/index.ts";
 import { eventText, oneLine } from "../view/event-text.ts";
 import { causalityOf, isStep } from "../view/stamps.ts";
 import { type TraceView, viewOf } from "../view/trace-view.ts";
 
-/** Characters of each value in the text of an event. */
+/** Maximum characters per value in an event's text. */
 const VALUE_LENGTH_MAX = 200;
 
 /**
- * Hosts by node: their names without white space, each once. ShiViz keeps hosts in objects of JavaScript, where
- * `constructor` is always taken.
+ * Assigns each node a unique host name without whitespace. ShiViz uses host names as object keys, so names such as
+ * `constructor` are avoided too.
  */
 const hostsOf = (view: TraceView): { readonly of: ReadonlyMap<NodeId, string>; readonly outside: string } => {
   const taken = new Set<string>();
@@ -33,7 +33,7 @@ const peerText = ({ kind, peer }: TraceEvent, view: TraceView): string => {
   return ` ${kind === "send" ? "to" : "from"} ${oneLine(view.nameOf(peer))}`;
 };
 
-/** Kinds whose text does not say by itself what happened. */
+/** Kinds whose text does not reveal the kind, and so gets it as a prefix. */
 const kindsNamed: ReadonlySet<TraceKind> = new Set([
   "send",
   "deliver",
@@ -44,17 +44,17 @@ const kindsNamed: ReadonlySet<TraceKind> = new Set([
   "note",
 ]);
 
-/** The text of an event, never of the form `word {…`: the regular expression would take it for a host and its clock. */
+/** The text of an event. It must not start with `word {`, which ShiViz would parse as a host and a clock. */
 const lineOf = (event: TraceEvent, view: TraceView): string => {
   const what = kindsNamed.has(event.kind) ? `${event.kind}${peerText(event, view)}: ` : "";
   return `${what}${eventText(event, view, VALUE_LENGTH_MAX)}`.replace(/^(\S*) \{/, "$1 = {");
 };
 
 /**
- * A trace as a log for ShiViz. It begins with two empty lines: a file given to ShiViz holds its regular expression and
- * its delimiter there, and empty ones stand for the defaults; text pasted into it is trimmed.
+ * Exports a trace as a ShiViz log. It starts with two empty lines, which select ShiViz's default pattern and delimiter
+ * when the file is uploaded. ShiViz ignores them in pasted text.
  *
- * @throws TraceError when events × nodes exceed the limit of vector stamps.
+ * @throws TraceError if events × nodes exceeds `VECTOR_ENTRIES_MAX`.
  */
 export const exportShiviz = (trace: Trace): string => {
   const view = viewOf(trace);

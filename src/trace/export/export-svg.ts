@@ -1,6 +1,6 @@
 /*
- * A trace as a space-time diagram for slides and notes: lanes from left to right, arrows that lean with the delay of
- * their messages, real text. It is one file without scripts, fonts or references.
+ * Exports a trace as an SVG space-time diagram, with one horizontal lane per node and time running to the right. The
+ * file is self-contained: it has no scripts, embedded fonts or external references.
  */
 import type { Trace, TraceEvent } from "../../model/index.ts";
 import { eventShape, eventWords } from "../svg/svg-events.ts";
@@ -14,12 +14,12 @@ import { oneLine } from "../view/event-text.ts";
 import { pictureOf } from "../view/picture.ts";
 import { sentenceOf } from "../view/violation-focus.ts";
 
-/** Room for the legend, however short the run. */
+/** Wide enough for the legend. */
 const WIDTH_MIN = 700;
 const TITLE_LINES_MAX = 4;
 const TITLE_LINE = 23;
 const TITLE_CHARACTER = 9.8;
-/** What the layout leaves free above the words of the first lane. */
+/** Height that the layout leaves free above the first lane's labels. */
 const HEAD_HEIGHT = 24;
 
 const laneNames = ({ view, layout }: Scene): string =>
@@ -38,13 +38,13 @@ const laneLines = ({ view, layout }: Scene): string =>
     })
     .join("\n");
 
-/** From an event that begins something to the one that ends it, or to the end of the picture. */
+/** The x coordinate of the node's next event that satisfies `ends`, or the right edge if there is none. */
 const until = (start: TraceEvent, ends: (event: TraceEvent) => boolean, { drawn, layout }: Scene): number => {
   const end = drawn.find((event) => event.id > start.id && event.node === start.node && ends(event));
   return end === undefined ? layout.end : layout.x(end);
 };
 
-/** Hatched while a node is down, tinted while it pauses, a band over all lanes while a partition lasts. */
+/** Shades the interval that an event starts: a lane's downtime or pause, or a partition across all lanes. */
 const band = (event: TraceEvent, scene: Scene): string => {
   const { layout } = scene;
   const { kind, name = "", node } = event;
@@ -79,7 +79,7 @@ const axis = ({ layout }: Scene): string => {
 const legend =
   "● delivered · ◆ timeout · ■ request · □ indication · ✕ lost, or crashed until ▲ · ‖ paused · gaps in time not to scale";
 
-/** From back to front: bands, lanes, arrows, shapes; all patches before all words, so that no patch hides a word. */
+/** The elements from back to front. All label backgrounds precede all label texts, so no background hides a text. */
 const layersOf = (scene: Scene): readonly string[] => {
   const { drawn, landed } = scene;
   const arrows = drawn
@@ -100,7 +100,7 @@ const layersOf = (scene: Scene): readonly string[] => {
   ];
 };
 
-/** The moments before which no words stand that a cut would part. */
+/** The x coordinates of the ticks at which the diagram can be split without cutting through a label. */
 const momentsBetweenWords = ({ drawn, layout }: Scene): readonly number[] => {
   const words = drawn.flatMap((event) => {
     const label = layout.labels.get(event.id);
@@ -112,7 +112,7 @@ const momentsBetweenWords = ({ drawn, layout }: Scene): readonly number[] => {
     .filter((x) => words.every(({ from, to }) => x - BEFORE_MOMENT < from || x - BEFORE_MOMENT > to));
 };
 
-/** The title, on as many lines as it needs, and what there is to say of the picture; and how tall they are. */
+/** The wrapped title and the subtitle, with their total height. */
 const headings = (
   title: string,
   subtitle: string,
@@ -127,7 +127,7 @@ const headings = (
   return { parts: [...titles, below].join("\n"), height: bottom + (subtitle === "" ? -TITLE_LINE : 0) };
 };
 
-/** The whole run or the part that was asked for, else what a picture of it needs. */
+/** Selects the events to draw: those that the options request, or the run's summary if no option is set. */
 const chosen = (
   trace: Trace,
   options: SvgOptions,
@@ -148,8 +148,8 @@ const chosen = (
 };
 
 /**
- * A trace as one SVG document, with the sentence of its verdict as the title. It follows the reader's preference for light
- * or dark where the viewer tells it, and is light elsewhere.
+ * Exports a trace as an SVG document. If the trace has a violation, its description is the title. The colours follow
+ * the viewer's light or dark preference, and default to light.
  */
 export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => {
   const { scene, title, subtitle, isPicture = false } = chosen(trace, options);
@@ -162,7 +162,7 @@ export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => {
     : { ...whole, parts: content };
   const width = Math.ceil(Math.max(strips.width, WIDTH_MIN));
   const head = headings(title, [subtitle, left].filter((part) => part !== "").join(" · "), width);
-  // The lanes begin at a fixed height, so the headings stand above it.
+  // The lanes have fixed coordinates, so extend the view box upwards to fit the headings.
   const top = head.height - HEAD_HEIGHT;
   const height = strips.height + top;
   const size = `viewBox="0 ${-top} ${width} ${height}" width="${width}" height="${height}"`;

@@ -3,7 +3,7 @@ import { drawDiagram } from "../text/diagram.ts";
 import { oneLine } from "../view/event-text.ts";
 import { pictureOf } from "../view/picture.ts";
 
-/** A trace as a diagram of 80 columns under its title: what led to its violation or to its first answers, or all of it. */
+/** Exports a trace as an 80-column text diagram: a titled summary of the run, or every event if `all` is set. */
 export const exportText = (whole: Trace, { all = false }: { readonly all?: boolean | undefined } = {}): string => {
   if (all) return drawDiagram(whole, { marked: new Set(whole.header.violation?.events), rowsMax: whole.events.length });
   const { trace, marked, title, subtitle } = pictureOf(whole);

@@ -8,12 +8,12 @@ import { exportShiviz } from "./export-shiviz.ts";
 import { exportSvg } from "./export-svg.ts";
 import { exportText } from "./export-text.ts";
 
-/** Events in one export: its text must fit into one string. */
+/** Maximum number of events in an export, which must fit into one string. */
 export const EXPORT_EVENTS_MAX: number = 1_000_000;
 
-/** What of a run a picture shows. The formats for other programs always have all of it. */
+/** Options for the `svg` and `text` formats. The other formats ignore them. */
 export interface ExportOptions {
-  /** The whole run, not only what led to its violation or to its first answers. */
+  /** Draws the whole run, not only the events that led to the violation or to the first responses. */
   readonly all?: boolean | undefined;
 }
 
@@ -27,9 +27,9 @@ const exporters: { readonly [Format in ExportFormat]: (trace: Trace, options: Ex
 };
 
 /**
- * A trace as a text for another program.
+ * Exports a trace in the given format.
  *
- * @throws TraceError for an unknown format, for more than `EXPORT_EVENTS_MAX` events, and for data that is not plain.
+ * @throws TraceError for an unknown format, more than `EXPORT_EVENTS_MAX` events, or a value that is not plain data.
  */
 export const exportTrace = (trace: Trace, format: ExportFormat, options: ExportOptions = {}): string => {
   const exporter = Object.hasOwn(exporters, format) ? exporters[format] : undefined;

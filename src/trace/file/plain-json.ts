@@ -1,26 +1,27 @@
 /*
- * Plain data as JSON, each value with one spelling. What JSON lacks is an object with one key that begins with `#`:
+ * A lossless JSON encoding of plain data. A value that JSON cannot represent becomes an object with a single key, its
+ * tag, which starts with `#`:
  *
- *   bytes              {"#bytes": "00ff"}           two hexadecimal digits a byte
+ *   bytes              {"#bytes": "00ff"}           two hexadecimal digits per byte
  *   bigint             {"#bigint": "-12"}
  *   undefined          {"#undefined": true}
- *   NaN, ±∞, -0        {"#number": "NaN"}           "Infinity", "-Infinity", "-0": not plain data, yet a faulty
- *                                                   protocol may compute them, and its trace must show them
- *   Map                {"#map": [[key, value], …]}  in order of insertion
- *   Set                {"#set": [item, …]}          in order of insertion
+ *   NaN, ±∞, -0        {"#number": "NaN"}           also "Infinity", "-Infinity" and "-0". These are not plain data,
+ *                                                   but a buggy protocol may compute them, and its trace must show them.
+ *   Map                {"#map": [[key, value], …]}  in insertion order
+ *   Set                {"#set": [item, …]}          in insertion order
  *
- * In objects, a key of the data's own that begins with `#` is written with one `#` more.
+ * An ordinary object key that starts with `#` is escaped with a second `#`.
  */
 import { isMap, isSet, isUint8Array, prototypeOf } from "../../model/plain/realm.ts";
 import { TraceError } from "./trace-error.ts";
 
-/** What `JSON.stringify` writes and `JSON.parse` reads without loss. */
+/** A value that survives `JSON.stringify` and `JSON.parse` unchanged. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** Containers inside one another. Plain data has at most 100; each Map among them takes two levels of JSON. */
+/** Maximum nesting depth. Plain data nests at most 100 deep, and a Map takes two levels of JSON. */
 export const JSON_DEPTH_MAX: number = 210;
 
-/** Characters of one bigint's decimal digits: 64 KiB of magnitude, the limit of plain data. */
+/** Decimal digits of a 64 KiB bigint, the largest that plain data allows. */
 const BIGINT_DIGITS_MAX = 157_828;
 
 const oddNumbers: ReadonlyMap<string, number> = new Map([
@@ -85,7 +86,7 @@ const valueToJson = (value: unknown, path: string, depth: number): Json => {
 };
 
 /**
- * The JSON of a plain value; `path` names it in errors.
+ * Encodes plain data as JSON. `path` names the value in error messages.
  *
  * @throws TraceError for a function, a symbol, a class instance, a cycle, or a key `__proto__`.
  */
@@ -167,7 +168,7 @@ const jsonToValue = (json: unknown, path: string, depth: number): unknown => {
 };
 
 /**
- * The plain value that `toJson` wrote, out of what `JSON.parse` returned.
+ * Decodes the output of `toJson`, given as parsed JSON.
  *
  * @throws TraceError for an unknown or misused tag, a key `__proto__`, or more than 210 levels.
  */

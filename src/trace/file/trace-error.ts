@@ -1,12 +1,12 @@
 /**
- * A trace that cannot be read or written: malformed, of a newer version, or beyond a limit. The message names the line
- * (where there is one), what was expected, what was found, and the remedy.
+ * A trace cannot be read or written, because it is malformed, has a newer version or exceeds a limit. The message
+ * states the line, if there is one, the problem and the remedy.
  */
 export class TraceError extends Error {
   override readonly name: string = "TraceError";
-  /** Tells this class from others where `instanceof` cannot, as across workers. */
+  /** Identifies the error where `instanceof` does not work, such as across worker threads. */
   readonly code: "TRACE_FORMAT" = "TRACE_FORMAT";
-  /** The line of the file, 1 is the header; undefined where the trace did not come from a file. */
+  /** The line number, where 1 is the header; undefined if the trace did not come from a file. */
   readonly line: number | undefined;
 
   constructor(message: string, line?: number) {

@@ -1,23 +1,23 @@
 /*
- * A trace as a file: JSON lines. The first is the header `{format, version, scenario, model, parameters, seed, code,
- * nodes}`, each further one an event in the order of its id; the last line ends like the others. What JSON lacks is
- * tagged as plain-json.ts says.
+ * The trace file format is JSON Lines. The first line is the header, `{format, version, scenario, model, parameters,
+ * seed, code, nodes}`. Each further line is one event, in ascending order of id. Every line ends with a newline. Values
+ * that JSON cannot represent are tagged as described in plain-json.ts.
  */
 import { assert, type Trace, type TraceEvent, type TraceHeader, traceFormat, traceVersion } from "../../model/index.ts";
 import { TraceError } from "./trace-error.ts";
 import { type Migration, migrationFor, noTraceFile, notATrace } from "./trace-migration.ts";
 import { eventReader, malformed, type RawRecord, readHeader, toEventRecord, toHeaderRecord } from "./trace-record.ts";
 
-/** Characters in one line. A state too large for it belongs in a replay, not in a trace. */
+/** Maximum number of characters in a line of a trace file. */
 export const TRACE_LINE_LENGTH_MAX: number = 16_777_216;
 
-/** Events in one file. */
+/** Maximum number of events in a trace file. */
 export const TRACE_EVENTS_MAX: number = 10_000_000;
 
 /**
  * The first line of a trace file, without its newline.
  *
- * @throws TraceError when a parameter or an edit is not plain data.
+ * @throws TraceError if a parameter or an edit is not plain data.
  */
 export const headerLine = (header: TraceHeader): string => {
   assert(header.format === traceFormat && header.version === traceVersion, "a trace is written in the current version");
@@ -27,7 +27,7 @@ export const headerLine = (header: TraceHeader): string => {
 /**
  * The line of one event, without its newline.
  *
- * @throws TraceError when its data is not plain, or too large for one line.
+ * @throws TraceError if its data is not plain, or the line is too long.
  */
 export const eventLine = (event: TraceEvent): string => {
   const line = JSON.stringify(toEventRecord(event));
@@ -37,16 +37,16 @@ export const eventLine = (event: TraceEvent): string => {
   );
 };
 
-/** The lines of a trace file, each without its newline: for files too large for one string. */
+/** The lines of a trace file, without newlines. Use it for files that are too large for one string. */
 export function* traceLines(trace: Trace): Generator<string> {
   yield headerLine(trace.header);
   for (const event of trace.events) yield eventLine(event);
 }
 
 /**
- * A trace as the text of its file.
+ * Serializes a trace as the contents of a trace file.
  *
- * @throws TraceError when data in it is not plain.
+ * @throws TraceError if the trace contains a value that is not plain data.
  */
 export const writeTrace = (trace: Trace): string => {
   let text = "";
@@ -63,10 +63,10 @@ const brokenLine = (line: string): TraceError =>
           "the line breaks off in the middle, as when its writer was killed; remove it, the lines before it are whole",
         );
 
-/** What every trace file of every version begins with. */
+/** The prefix of every trace file, in all versions. */
 const beginning = `{"format":"${traceFormat}"`;
 
-/** The first line. If it is not a header, this is not a damaged trace but another file. */
+/** Parses the first line. If it does not look like a header, the error reports a wrong file type rather than damage. */
 const parseFirst = (line: string): RawRecord => {
   try {
     return parse(line);
@@ -90,7 +90,7 @@ const parse = (line: string): RawRecord => {
   }
 };
 
-/** Reads a trace file line by line, as the lines arrive. */
+/** An incremental parser for trace files. */
 export class TraceReader {
   readonly #events: TraceEvent[] = [];
   #header: TraceHeader | undefined;
@@ -100,9 +100,9 @@ export class TraceReader {
   #blank = 0;
 
   /**
-   * Takes the next line, with or without the end of line.
+   * Parses the next line, with or without its line ending.
    *
-   * @throws TraceError naming the line, what was expected, and the remedy.
+   * @throws TraceError if the line is invalid.
    */
   push(line: string): void {
     this.#line++;
@@ -114,9 +114,9 @@ export class TraceReader {
   }
 
   /**
-   * The trace that the lines so far make.
+   * Returns the trace read so far.
    *
-   * @throws TraceError when there was no header yet.
+   * @throws TraceError if no header has been read.
    */
   end(): Trace {
     if (this.#header !== undefined) return { header: this.#header, events: this.#events };
@@ -159,9 +159,9 @@ function* linesOf(text: string): Generator<string> {
 }
 
 /**
- * Reads a trace of this or an older version, from the text of its file or from its lines.
+ * Reads a trace of the current or an older version, from a file's text or its lines.
  *
- * @throws TraceError when it is malformed, newer than this program, or larger than the limits.
+ * @throws TraceError if the trace is malformed, has a newer version or exceeds a limit.
  */
 export const readTrace = (source: string | Iterable<string>): Trace => {
   const reader = new TraceReader();

@@ -2,29 +2,29 @@ import { describe, traceFormat, traceVersion } from "../../model/index.ts";
 import { TraceError } from "./trace-error.ts";
 import type { RawRecord } from "./trace-record.ts";
 
-/** How the lines of one version become lines of the next. Only what changed between the two is touched. */
+/** Converts the lines of one format version to the next version. */
 export interface Migration {
   readonly header: (raw: RawRecord) => RawRecord;
   readonly event: (raw: RawRecord) => RawRecord;
 }
 
 /**
- * The migrations from each older version to the next, by the older one. When `traceVersion` grows, an entry for the
- * version before it is added here and a file of that version stays in test/corpus/traces.
+ * The migrations, keyed by the version that they convert from. When you increase `traceVersion`, add an entry here and
+ * keep a file of the old version in test/corpus/traces.
  */
 export const migrations: ReadonlyMap<number, Migration> = new Map();
 
-/** The error for a document of `exportJson` where a trace file is expected. */
+/** The error for a file that `exportJson` wrote, where a trace file is expected. */
 export const notATrace = (): TraceError =>
   new TraceError("this is an export for other programs, not a trace; give the file it was exported from");
 
-/** The error for a file that does not begin as a trace does. */
+/** The error for a file that does not start with a trace header. */
 export const noTraceFile = (line: string): TraceError =>
   new TraceError(
     `this is not a trace file: one begins with {"format":"${traceFormat}","version":${traceVersion},…}, this one with ${JSON.stringify(line.slice(0, 40))}; give a file that --trace FILE wrote`,
   );
 
-/** A file of another program, or of a version that this one cannot read, gets the remedy for exactly that. */
+/** Reads the format version from the first line. Throws TraceError if the line is not a trace header. */
 const versionOf = (raw: RawRecord): number => {
   const { format, version, header } = raw as { readonly [field: string]: unknown };
   if (format === undefined && header !== undefined) throw notATrace();
@@ -36,7 +36,8 @@ const versionOf = (raw: RawRecord): number => {
 };
 
 /**
- * Migrates the lines of a file with this first line to version `current`.
+ * The combined migration from the version in `firstLine` to version `current`.
+ *
  * @throws TraceError if the line is not a header, or its version is newer than `current`.
  */
 export const migrationFor = (

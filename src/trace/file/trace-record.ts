@@ -1,6 +1,6 @@
 /*
- * The lines of a trace file as objects: the header, and the events. A field that this version does not know is passed
- * over, since fields may be added without a new version; a kind that it does not know cannot be drawn and is refused.
+ * Validates and converts the records of a trace file: the header and the events. Unknown fields are ignored, so fields
+ * can be added without a new format version. Unknown event kinds are rejected, because they cannot be drawn.
  */
 import {
   assert,
@@ -18,7 +18,7 @@ import {
 import { fromJson, type Json, toJson } from "./plain-json.ts";
 import { TraceError } from "./trace-error.ts";
 
-/** A JSON object as read, before anything is known of its fields. */
+/** A parsed JSON object that has not been validated. */
 export interface RawRecord {
   readonly [field: string]: unknown;
 }
@@ -48,7 +48,7 @@ export const traceKinds: readonly TraceKind[] = Object.keys(kindsKnown) as Trace
 
 const remedy = "restore this line, or write the trace again (--trace FILE)";
 
-/** The error for a line that is not as `toHeaderRecord` and `toEventRecord` write it. */
+/** The error for a line with invalid contents. */
 export const malformed = (what: string): TraceError => new TraceError(`${what}; ${remedy}`);
 
 const unexpected = (path: string, expected: string, found: unknown): TraceError =>
@@ -66,7 +66,7 @@ const finite: Read<number> = (found, path) => {
   return found;
 };
 
-/** JSON has no way to write other numbers, but `1e999` is read as infinite. */
+/** JSON has no literal for infinity, but `1e999` parses as one. */
 const milliseconds: Read<number> = (found, path) => {
   if (!Number.isFinite(finite(found, path))) throw unexpected(path, "a time in milliseconds", found);
   return found as number;
@@ -151,9 +151,9 @@ const violation: Read<NonNullable<TraceHeader["violation"]>> = (found, path) => 
 };
 
 /**
- * A header of the current version.
+ * Validates a header of the current version.
  *
- * @throws TraceError naming the first field that is not as expected.
+ * @throws TraceError naming the first invalid field.
  */
 export const readHeader = (raw: RawRecord): TraceHeader => {
   const header: TraceHeader = {
@@ -219,7 +219,7 @@ const readersOf = (nodeIds: ReadonlySet<NodeId>): Readers => {
 
 const fieldsRequired: readonly (keyof TraceEvent)[] = ["id", "kind", "at"];
 
-/** Reads the events of one file, in order, and checks that ids ascend and that no event is caused by a later one. */
+/** Creates a validator for the events of one file. It also checks that ids ascend and that causes precede effects. */
 export const eventReader = (header: TraceHeader): ((raw: RawRecord) => TraceEvent) => {
   const readers = Object.entries(readersOf(new Set(header.nodes.map(({ id }) => id))));
   let idLast = -1;
@@ -237,12 +237,11 @@ export const eventReader = (header: TraceHeader): ((raw: RawRecord) => TraceEven
   };
 };
 
-/** A record to be written: `JSON.stringify` leaves out the fields without a value. */
+/** A record to write. `JSON.stringify` omits its undefined fields. */
 export interface JsonRecord {
   readonly [field: string]: Json | undefined;
 }
 
-/** The header as JSON. */
 export const toHeaderRecord = (header: TraceHeader): JsonRecord => ({
   format: header.format,
   version: header.version,
@@ -257,9 +256,9 @@ export const toHeaderRecord = (header: TraceHeader): JsonRecord => ({
 });
 
 /**
- * An event as JSON. `undefined` as data and no data are the same.
+ * Converts an event to JSON. If `data` is undefined, the field is omitted.
  *
- * @throws TraceError when the data is not plain.
+ * @throws TraceError if the data is not plain.
  */
 export const toEventRecord = (event: TraceEvent): JsonRecord => {
   const place = `event ${event.id}`;

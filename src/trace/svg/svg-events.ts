@@ -8,7 +8,7 @@ import { cross, type Ink, line, type Point, patched, path, px, text, type Words,
 const polygon = (at: Point, corners: string, ink: Ink, hollow = false): string =>
   path(at, `${corners}z`, hollow ? `class="f-paper s-${ink}" stroke-width="1.8"` : `class="f-${ink}"`);
 
-/** The shape of an event on its lane; the number of what counts stands in it or beside it. */
+/** The marker of an event on its lane, with its step number, if any, inside or beside it. */
 const shape = (event: TraceEvent, scene: Scene): string => {
   const at = placeOf(event, scene);
   const beside = numberBeside(event, { x: at.x + 9, y: at.y + 15 }, scene);
@@ -48,7 +48,7 @@ const shape = (event: TraceEvent, scene: Scene): string => {
   }
 };
 
-/** What is written beside an event. */
+/** The label next to an event. */
 export const eventWords = (event: TraceEvent, scene: Scene): Words => {
   const label = isLandedForgery(event, scene) ? undefined : scene.layout.labels.get(event.id);
   if (label === undefined) return { patch: "", text: "" };
@@ -62,7 +62,7 @@ export const eventWords = (event: TraceEvent, scene: Scene): Words => {
   return patched({ x: x - 6, y }, label.text, 11, inkOf(event), "start");
 };
 
-/** Drawn as the message that arrives: no process sent it. */
+/** A forged message that arrives is drawn only as an arrow, since the apparent sender took no step. */
 const isLandedForgery = (event: TraceEvent, { landed }: Scene): boolean => isForgery(event) && landed.has(event.id);
 
 const titleOf = (event: TraceEvent, { view }: Scene): string => {
@@ -71,7 +71,7 @@ const titleOf = (event: TraceEvent, { view }: Scene): string => {
   return `<title>${xml(where + what)}</title>`;
 };
 
-/** The shape of an event, ringed when it is at fault, with its whole text where a pointer rests. */
+/** The marker of an event, with a tooltip, and with a ring if the event is marked. */
 export const eventShape = (event: TraceEvent, scene: Scene): string => {
   const { layout, marked } = scene;
   if (isLandedForgery(event, scene)) return "";

@@ -1,45 +1,46 @@
 /*
- * Where the events of a trace stand in a space-time diagram: time to the right, a lane for each node. Time is not to
- * scale, since most of a run is waiting: a gap is drawn as long as it is, within limits, and events of one moment stand
- * beside one another in the order of their causes. So an arrow still leans the more the longer its message took.
+ * Lays out a space-time diagram: one lane per node, with time running to the right. Time is not to scale, because a run
+ * is mostly idle. The gap between two instants is proportional to their distance, but clamped to a range. Events are
+ * placed in trace order, each as far left as possible: after its cause, after the previous event on its lane, and where
+ * its label does not overlap an earlier one.
  */
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
 import { cutTo, displayWidth } from "../text/text-line.ts";
 import { eventText } from "../view/event-text.ts";
 import type { TraceView } from "../view/trace-view.ts";
 
-/** Pixels of the user space. */
+/** All lengths are in pixels. */
 export const LANE_GAP: number = 124;
 export const MARGIN_TOP: number = 76;
 const GAP_MIN = 30;
 const GAP_MAX = 160;
-/** How far an arrow leans at least, in all and for each lane that it goes: its words need the length. */
+/** Minimum horizontal extent of an arrow, which leaves room for its label: a base plus an amount per lane crossed. */
 const LEAN_MIN = 46;
 const LEAN_OF_LANE = 40;
 const STEP_GAP = 30;
 export const CHARACTER_WIDTH = 6.2;
-/** Baselines of the words above and below a lane, from the lane. */
+/** Offsets from a lane to the baselines of its upper and lower labels. */
 export const LABEL_ABOVE = -20;
 export const LABEL_BELOW = 30;
 const LABEL_CHARACTERS_MAX = 40;
-/** Of what concerns all lanes. */
+/** Maximum label length of an event that spans all lanes. */
 const BAND_CHARACTERS_MAX = 90;
-/** Width that all gaps would have together, were they to scale. */
+/** Total width of the gaps between instants before they are clamped. */
 const SCALE_WIDTH = 900;
 
-/** A short text beside its event, on one of two levels, so that neighbours do not overlap. */
+/** The text next to an event. Labels go above or below the lane, so that neighbours do not overlap. */
 export interface Label {
   readonly text: string;
   readonly level: "above" | "below";
 }
 
-/** Events of one moment begin at this place of the time axis. */
+/** The x coordinate at which the events of the instant `at` start. */
 export interface Tick {
   readonly at: number;
   readonly x: number;
 }
 
-/** The whole picture, before it is drawn. */
+/** The coordinates of all lanes, events and labels. */
 export interface SvgLayout {
   readonly x: (event: TraceEvent) => number;
   readonly y: (node: NodeId) => number;
@@ -50,10 +51,10 @@ export interface SvgLayout {
   readonly height: number;
 }
 
-/** What is said in words at the lane; messages say it along their arrows. */
+/** Whether an event has a label at its lane. Messages are labelled along their arrows instead. */
 const isLabelled = ({ kind }: TraceEvent): boolean => kind !== "send" && kind !== "deliver" && kind !== "drop";
 
-/** Puts events one after the other on the time axis. */
+/** Assigns x coordinates to events, in trace order. */
 class Placing {
   readonly places = new Map<EventId, number>();
   readonly labels = new Map<EventId, Label>();
@@ -86,7 +87,7 @@ class Placing {
     const last = node === undefined ? undefined : this.#lastOnLane.get(node);
     const cause = event.cause === undefined ? undefined : this.places.get(event.cause);
     let x = Math.max(this.#start, cause === undefined ? 0 : cause + this.#leanOf(event));
-    // What one node sends at one moment leaves from one point.
+    // Messages that a node sends at the same instant start from one point.
     const isFan = last?.event.kind === "send" && event.kind === "send" && last.event.at === event.at;
     if (last !== undefined) x = Math.max(x, isFan ? last.x : last.x + STEP_GAP);
     if (isLabelled(event)) x = this.#addLabel(event, x);
@@ -95,7 +96,7 @@ class Placing {
     this.#furthest = Math.max(this.#furthest, x);
   }
 
-  /** How far right of its cause an event stands at least. */
+  /** Minimum horizontal distance between an event and its cause. */
   #leanOf({ kind, node, peer }: TraceEvent): number {
     if ((kind !== "deliver" && kind !== "drop") || node === peer) return STEP_GAP / 2;
     const lanes = this.#view.header.nodes.map(({ id }) => id);
@@ -110,10 +111,12 @@ class Placing {
     this.ticks.push({ at, x: this.#start });
   }
 
-  /** Finds room for a label above or below the lane, further right if need be, and says where its event stands. */
+  /**
+   * Places a label above or below the lane. Returns the event's x coordinate, which moves right if both sides are
+   * taken.
+   */
   #addLabel(event: TraceEvent, x: number): number {
     const most = event.node === undefined ? BAND_CHARACTERS_MAX : LABEL_CHARACTERS_MAX;
-    // The shape of a call or an answer says which it is.
     const text = cutTo(eventText(event, this.#view, most).replace(/^(?:call|answer) /, ""), most);
     const endOf = (level: Label["level"]): number => this.#labelEnds.get(`${event.node ?? ""} ${level}`) ?? 0;
     const level =
@@ -125,7 +128,7 @@ class Placing {
   }
 }
 
-/** Places the drawn events, which are in the order of the trace. */
+/** Lays out the given events, which must be in trace order. */
 export const layoutSvg = (view: TraceView, drawn: readonly TraceEvent[]): SvgLayout => {
   const names = view.header.nodes.map(({ name }) => Math.min(LABEL_CHARACTERS_MAX, displayWidth(name)));
   const marginLeft = 36 + 8 * Math.max(2, ...names);

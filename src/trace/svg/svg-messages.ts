@@ -3,7 +3,7 @@ import { eventText } from "../view/event-text.ts";
 import { numberBeside, placeOf, RADIUS, type Scene, TEXT_LENGTH_MAX } from "./svg-scene.ts";
 import { alongArrow, arrowHead, before, cross, line, type Point, path, px, type Words } from "./svg-shapes.ts";
 
-/** The arrow of a message, and what is written along it. */
+/** The SVG of a message's arrow and its label. */
 export interface Arrow {
   readonly lines: string;
   readonly words: Words;
@@ -11,7 +11,7 @@ export interface Arrow {
 
 const nothing: Words = { patch: "", text: "" };
 
-/** A shallow arc below the lane, out of the way of words. */
+/** A message from a node to itself: a shallow arc below the lane, clear of the labels. */
 const selfArrow = (from: Point, to: Point): string =>
   path(
     from,
@@ -19,7 +19,7 @@ const selfArrow = (from: Point, to: Point): string =>
     `class="s-message" fill="none" stroke-width="1.4"`,
   );
 
-/** A lost message ends on the way, not at the door of its receiver. */
+/** The arrow of a lost message ends with a cross, partway to the receiver. */
 const lostArrow = (event: TraceEvent, from: Point, to: Point, scene: Scene): Arrow => {
   const end = { x: from.x + 0.6 * (to.x - from.x), y: from.y + 0.6 * (to.y - from.y) };
   const number = numberBeside(event, { x: end.x + 10, y: end.y + 4 }, scene);
@@ -29,7 +29,7 @@ const lostArrow = (event: TraceEvent, from: Point, to: Point, scene: Scene): Arr
   };
 };
 
-/** Dashed when its sender did not send it, double when it is a copy. */
+/** The arrow is dashed if the message is forged or its send is unknown, and double if it is a duplicate. */
 const arrowLines = (from: Point, to: Point, isSent: boolean, isCopy: boolean): string => {
   const tip = before(from, to, RADIUS + 1);
   const back = before(from, to, RADIUS + 8);
@@ -38,7 +38,7 @@ const arrowLines = (from: Point, to: Point, isSent: boolean, isCopy: boolean): s
   return outer + (isCopy ? line(from, back, "paper", ' stroke-width="1.5"') : "") + arrowHead(from, tip, "message");
 };
 
-/** The arrow of a delivery or a drop, as far as the trace says where it came from. */
+/** The arrow of a delivery or a drop. It is empty if the trace does not name the sender. */
 export const messageArrow = (event: TraceEvent, scene: Scene): Arrow => {
   const { view, layout, copies } = scene;
   const send = view.sendOf(event);
@@ -55,7 +55,7 @@ export const messageArrow = (event: TraceEvent, scene: Scene): Arrow => {
   return { lines: arrowLines(from, to, isSent, isCopy), words: alongArrow(from, to, words, "message", scene.room) };
 };
 
-/** A message that lands nowhere in the picture: a dashed beginning. */
+/** A short dashed stub for a message whose delivery or loss is not in the diagram. */
 export const unlandedArrow = (event: TraceEvent, scene: Scene): string => {
   if (event.node === undefined || event.peer === undefined || event.node === event.peer) return "";
   const from = placeOf(event, scene);

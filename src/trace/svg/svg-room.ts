@@ -1,11 +1,11 @@
 import type { Point } from "./svg-shapes.ts";
 
-/** Two texts this near overlap. */
+/** Points closer than this, in pixels, count as overlapping. */
 const CLEARANCE = 12;
-/** Pixels of a cell of the grid in which neighbours are looked up. */
+/** A cell is as large as the clearance, so any overlapping point lies in the same or an adjacent cell. */
 const CELL = CLEARANCE;
 
-/** Points along a text, so close that no other text fits between them. */
+/** Samples a text's centre line densely enough that no other text can cross it undetected. */
 export const alongText = (from: Point, to: Point): readonly Point[] => {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const steps = Math.max(1, Math.ceil(Math.sqrt(dx * dx + dy * dy) / (CLEARANCE / 2)));
@@ -15,11 +15,11 @@ export const alongText = (from: Point, to: Point): readonly Point[] => {
   }));
 };
 
-/** Where in a picture there is text or a shape already. */
+/** A spatial hash of the points that labels and markers occupy, for collision checks. */
 export class Room {
   readonly #taken = new Map<string, Point[]>();
 
-  /** Whether all of these points are clear of what was taken. */
+  /** Whether none of the points overlaps an occupied one. */
   isFree(points: readonly Point[]): boolean {
     return points.every((point) => this.#near(point).every((other) => distance(point, other) >= CLEARANCE));
   }

@@ -8,41 +8,45 @@ import { CHARACTER_WIDTH, LABEL_ABOVE, LABEL_BELOW, layoutSvg, type SvgLayout } 
 import { alongText, Room } from "./svg-room.ts";
 import { type Ink, type Point, text } from "./svg-shapes.ts";
 
-/** Events beyond this many are left out, and the caption says so: a larger picture shows nothing. */
+/** Maximum number of events in an SVG diagram. Later events are omitted, and the subtitle says so. */
 export const SVG_EVENTS_MAX = 2_000;
 
 /** Which events to draw. */
 export interface SvgOptions {
-  /** Only these events (a causal slice, say). */
+  /** Draws only these events, such as a causal slice. */
   readonly only?: ReadonlySet<EventId> | undefined;
-  /** The events at fault: always drawn, and ringed. */
+  /** Events to highlight with a ring, such as those of a violation. They are always drawn. */
   readonly marked?: ReadonlySet<EventId> | undefined;
-  /** Only events of these kinds; `kindsDrawn` unless given. */
+  /** Draws only events of these kinds. Default: `kindsDrawn`. */
   readonly kinds?: ReadonlySet<TraceKind> | undefined;
-  /** The whole run. Unless this or one of the others is given, what led to its violation, or to its first answers. */
+  /**
+   * Draws the whole run. If no option is set, only the events that led to the violation or to the first responses are
+   * drawn.
+   */
   readonly all?: boolean | undefined;
 }
 
-/** What the parts of the picture share. */
+/** The selected events and their layout, shared by all drawing functions. */
 export interface Scene {
   readonly view: TraceView;
   readonly drawn: readonly TraceEvent[];
   readonly layout: SvgLayout;
   readonly marked: ReadonlySet<EventId>;
   readonly numbers: ReadonlyMap<EventId, number>;
-  /** Sends that land in the picture. */
+  /** The sends whose delivery or loss is drawn. */
   readonly landed: ReadonlySet<EventId>;
-  /** Deliveries of messages that had been delivered before. */
+  /** The deliveries of duplicates. */
   readonly copies: ReadonlySet<EventId>;
+  /** Number of selected events, including those beyond `SVG_EVENTS_MAX`. */
   readonly count: number;
-  /** Where words along arrows may stand: clear of shapes, of words at lanes, and of one another. */
+  /** The space that markers and labels occupy. Arrow labels must avoid it. */
   readonly room: Room;
 }
 
-/** Characters of each value in the words of an event. */
+/** Maximum characters per value in an event's text. */
 export const TEXT_LENGTH_MAX: number = 200;
 
-/** Radius of a delivery. */
+/** Radius of the marker of a delivery. */
 export const RADIUS: number = 8;
 
 const copiesAmong = (drawn: readonly TraceEvent[]): ReadonlySet<EventId> => {
@@ -70,12 +74,12 @@ const roomOf = (drawn: readonly TraceEvent[], layout: SvgLayout): Room => {
   return room;
 };
 
-/** Selects what is drawn, and places and numbers it. */
+/** Selects, lays out and numbers the events to draw. */
 export const sceneOf = (trace: Trace, { only, marked = new Set(), kinds = kindsDrawn }: SvgOptions): Scene => {
   const view = viewOf(trace);
   const chosen = selectedEvents(view, { kinds, only, marked });
   const landing = new Set(chosen.flatMap((event) => view.sendOf(event)?.id ?? []));
-  // In a picture of a part of a run, a message that lands nowhere says nothing.
+  // A partial diagram omits the sends whose delivery or loss it does not show.
   const idle = ({ id, kind }: TraceEvent): boolean => kind === "send" && !landing.has(id) && !marked.has(id);
   const selected = only === undefined ? chosen : chosen.filter((event) => !idle(event));
   const drawn = selected.slice(0, SVG_EVENTS_MAX);
@@ -94,7 +98,7 @@ export const sceneOf = (trace: Trace, { only, marked = new Set(), kinds = kindsD
   };
 };
 
-/** The colour that goes with the kind of an event. */
+/** The colour of an event. */
 export const inkOf = ({ kind }: TraceEvent): Ink => {
   switch (kind) {
     case "deliver":
@@ -115,13 +119,13 @@ export const inkOf = ({ kind }: TraceEvent): Ink => {
   }
 };
 
-/** Where an event stands. */
+/** The position of an event's marker. */
 export const placeOf = (event: TraceEvent, { layout }: Scene): Point => ({
   x: layout.x(event),
   y: layout.y(event.node ?? 0),
 });
 
-/** The number of an event that counts, for shapes without room for it. */
+/** An event's step number as text, for markers that are too small to contain it. Empty if it has no number. */
 export const numberBeside = (event: TraceEvent, at: Point, { numbers }: Scene): string => {
   const number = numbers.get(event.id);
   return number === undefined ? "" : text(at, `${number}`, "faint", ' font-size="10"');

@@ -1,15 +1,14 @@
 /*
- * The shapes of a space-time diagram. Each kind of event has a shape and a word of its own; colour repeats them. The
- * style holds two sets of colours, each with its own background, so that text has contrast wherever the picture is put.
+ * SVG primitives and colours. Each kind of event has its own marker shape, so colour is never the only cue. The light
+ * and the dark palette each include a background, so that text has enough contrast on any page.
  */
 
 import { cutTo, displayWidth } from "../text/text-line.ts";
 import { alongText, type Room } from "./svg-room.ts";
 
-/** The classes that shapes are given, by what they mean. */
+/** The colour roles. Each has a CSS class for fills (`f-`) and one for strokes (`s-`). */
 export type Ink = "paper" | "lane" | "text" | "faint" | "message" | "loss" | "timer" | "return" | "fault" | "call";
 
-/** The colours on light paper. */
 export const light: { readonly [Name in Ink]: string } = {
   paper: "#ffffff",
   lane: "#8c95a3",
@@ -23,7 +22,6 @@ export const light: { readonly [Name in Ink]: string } = {
   call: "#1b2430",
 };
 
-/** The colours on dark paper. */
 export const dark: typeof light = {
   paper: "#14181f",
   lane: "#7d8899",
@@ -42,10 +40,10 @@ const rules = (colours: typeof light): string =>
     .map(([ink, colour]) => `.quorate .f-${ink}{fill:${colour}}.quorate .s-${ink}{stroke:${colour}}`)
     .join("");
 
-/** The style of a diagram; it applies to nothing outside it. */
+/** The style sheet. Its rules are scoped to the diagram, so that they do not affect a page that embeds it. */
 export const style: string = `<style>${rules(light)}@media (prefers-color-scheme:dark){${rules(dark)}}</style>`;
 
-/** Text or an attribute of XML. What XML cannot hold was written out by `oneLine`, but for two code points. */
+/** Escapes text for XML. `oneLine` has already escaped the characters that XML forbids, except U+FFFE and U+FFFF. */
 export const xml = (text: string): string =>
   text
     .replace(/[\ufffe\uffff]/g, "\ufffd")
@@ -54,28 +52,26 @@ export const xml = (text: string): string =>
     .replaceAll(">", "&gt;")
     .replaceAll('"', "&quot;");
 
-/** A coordinate with one decimal: less text, and the same on every platform. */
+/** Formats a coordinate with one decimal, which keeps the output small and identical across platforms. */
 export const px = (value: number): string => `${Math.round(value * 10) / 10}`;
 
-/** A place in the picture. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** Words at a point. */
+/** A text element. `attributes` must be empty or start with a space. */
 export const text = (at: Point, words: string, ink: Ink, more = ""): string =>
   `<text x="${px(at.x)}" y="${px(at.y)}" class="f-${ink}"${more}>${xml(words)}</text>`;
 
-/** A path from a point on, by steps relative to it. */
+/** A path that starts at a point and continues with the SVG path commands in `steps`. */
 export const path = (at: Point, steps: string, more: string): string =>
   `<path d="M${px(at.x)} ${px(at.y)}${steps}" ${more}/>`;
 
-/** A straight line. */
 export const line = (from: Point, to: Point, ink: Ink, more = ""): string =>
   `<line x1="${px(from.x)}" y1="${px(from.y)}" x2="${px(to.x)}" y2="${px(to.y)}" class="s-${ink}"${more}/>`;
 
-/** What is lost, or stops. */
+/** The marker of a lost message or a crash. */
 export const cross = (at: Point, size: number, ink: Ink): string =>
   path(
     at,
@@ -83,20 +79,20 @@ export const cross = (at: Point, size: number, ink: Ink): string =>
     `class="s-${ink}" stroke-width="3" fill="none"`,
   );
 
-/** Diagonal strokes over a box: readable without colour, and in print. */
+/** A hatched box, which stays recognizable without colour. */
 export const hatch = (x: number, y: number, width: number, height: number, ink: Ink): string => {
   let strokes = "";
   for (let at = 0; at + height <= width; at += 9) strokes += `M${px(x + at)} ${px(y + height)}l${height} ${-height}`;
   return `<rect x="${px(x)}" y="${px(y)}" width="${px(width)}" height="${height}" class="f-${ink}" fill-opacity="0.13"/><path d="${strokes}" class="s-${ink}" stroke-width="1" stroke-opacity="0.75"/>`;
 };
 
-/** The unit vector from one point to another. */
+/** The unit vector from one point to another, and their distance. */
 const direction = (from: Point, to: Point): { readonly cos: number; readonly sin: number; readonly length: number } => {
   const length = Math.max(1, Math.sqrt((to.x - from.x) * (to.x - from.x) + (to.y - from.y) * (to.y - from.y)));
   return { cos: (to.x - from.x) / length, sin: (to.y - from.y) / length, length };
 };
 
-/** The point so far before `to` on the way from `from`. */
+/** The point on the line from `from` to `to` that lies `distance` before `to`. */
 export const before = (from: Point, to: Point, distance: number): Point => {
   const { cos, sin } = direction(from, to);
   return { x: to.x - distance * cos, y: to.y - distance * sin };
@@ -110,13 +106,13 @@ export const arrowHead = (from: Point, to: Point, ink: Ink): string => {
   return `<path d="M${px(to.x)} ${px(to.y)}${side(4.5)}${side(-4.5)}Z" class="f-${ink}"/>`;
 };
 
-/** Words, and a patch of paper to lie under them, so that no line runs through them. */
+/** A label's text and its background, which hides the lines behind it. They are drawn in separate layers. */
 export interface Words {
   readonly patch: string;
   readonly text: string;
 }
 
-/** Words whose baseline starts, or has its middle, at a point. */
+/** A label whose baseline starts at, or is centred on, a point. */
 export const patched = (at: Point, words: string, size: number, ink: Ink, anchor: "start" | "middle"): Words => {
   const width = displayWidth(words) * size * 0.54;
   const left = anchor === "start" ? at.x : at.x - width / 2;
@@ -129,10 +125,10 @@ export const patched = (at: Point, words: string, size: number, ink: Ink, anchor
 
 const countOf = (text: string, characters: RegExp): number => text.match(characters)?.length ?? 0;
 
-/** Whether a text ends between two fields, not inside the value of one. */
+/** Whether a prefix of a message's text has balanced brackets, that is, ends outside any nested value. */
 const isWholeFields = (head: string): boolean => countOf(head, /[[{]/g) === countOf(head, /[\]}]/g);
 
-/** What may be written of a message, from all of it to its name: `accept(ballot 4, value "a")`, `accept(ballot 4, …)`, `accept`. */
+/** Ever shorter forms of a message's text: `accept(ballot 4, value "a")`, `accept(ballot 4, …)`, `accept`. */
 export const shorterTexts = (words: string): readonly string[] => {
   const open = words.indexOf("(");
   const heads = [...words.matchAll(/, /g)]
@@ -146,18 +142,21 @@ export const shorterTexts = (words: string): readonly string[] => {
 
 const SHORTER_MAX = 8;
 const SHORTEST = 12;
-/** Of the words along an arrow. */
+/** Font size and average character width of arrow labels. */
 const ARROW_FONT = 11;
 const ARROW_CHARACTER = 5.9;
-/** How far words stand above their arrow, and below it. */
+/** Baseline offsets of a label above and below its arrow. */
 const SIDES = [-5, 13];
-/** Where along an arrow its words may have their middle, the best places first. */
+/** Candidate positions of a label's centre, as fractions of the arrow's length, best first. */
 const PLACES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78];
 
-/** Words along an arrow, where there is room for them: as many as fit without touching others. */
+/**
+ * Places a label along an arrow, greedily. It tries the forms of the text from longest to shortest, each at several
+ * positions on both sides, and takes the first that overlaps nothing. If none fits, the arrow gets no label.
+ */
 export const alongArrow = (from: Point, to: Point, words: string, ink: Ink, room: Room): Words => {
   const { cos, sin, length } = direction(from, to);
-  // Text runs from left to right, whichever way the arrow points.
+  // Keep the text running left to right, whichever way the arrow points.
   const turn = cos < 0 ? -1 : 1;
   const [right, down] = [cos * turn, sin * turn];
   for (const shown of shorterTexts(words)) {
@@ -185,5 +184,5 @@ export const alongArrow = (from: Point, to: Point, words: string, ink: Ink, room
   return { patch: "", text: "" };
 };
 
-/** Words keep this far from both ends of their arrow. */
+/** Minimum distance between a label and the ends of its arrow. */
 const RADIUS_CLEAR = 10;

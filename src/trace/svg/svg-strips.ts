@@ -1,22 +1,22 @@
 /*
- * A long picture as strips one below the other, like the lines of a page, so that it fits a slide. Each strip is a window
- * on the whole picture: what crosses its edge goes on in the next one.
+ * Wraps a wide diagram into stacked strips, like lines of text, so that it fits a slide. Each strip is a viewport onto
+ * the whole diagram, so an arrow that leaves one strip continues in the next.
  */
 import { px } from "./svg-shapes.ts";
 
-/** Pixels; a slide of this width has text that can be read. */
+/** Target width of a strip in pixels. At this width, the text is still readable on a slide. */
 const STRIP_WIDTH = 1_900;
-/** How far before a moment a strip ends. */
+/** Distance in pixels between a cut and the next tick. */
 export const BEFORE_MOMENT = 14;
 
-/** The size of the whole, and its parts. */
+/** The SVG of each strip, and their combined size. */
 export interface Strips {
   readonly width: number;
   readonly height: number;
   readonly parts: readonly string[];
 }
 
-/** Where a picture may be cut, and where its lanes begin: left of that are their names, which each strip repeats. */
+/** A diagram's size, the width of its lane names (`margin`), and the x coordinates at which it may be cut. */
 export interface Cutting {
   readonly width: number;
   readonly height: number;
@@ -24,7 +24,7 @@ export interface Cutting {
   readonly moments: readonly number[];
 }
 
-/** Cuts a picture of one height between its moments. */
+/** Splits a diagram into strips of roughly equal width, and repeats the lane names in each. */
 export const inStrips = (content: string, names: string, { width, height, margin, moments }: Cutting): Strips => {
   const count = Math.ceil((width - margin) / (STRIP_WIDTH - margin));
   if (count <= 1) return { width, height, parts: [content] };

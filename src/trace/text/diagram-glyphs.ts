@@ -1,7 +1,7 @@
 import type { TraceKind } from "../../model/index.ts";
 import type { ArrowRow } from "../view/diagram-rows.ts";
 
-/** The characters that a diagram is made of. Each takes one column. */
+/** The characters with which a text diagram is drawn. */
 export interface Glyphs {
   readonly lane: string;
   readonly dead: string;
@@ -17,11 +17,11 @@ export interface Glyphs {
   readonly mark: string;
   readonly band: readonly [string, string];
   readonly ellipsis: string;
-  /** Text of the trace, in characters that may stand beside these. */
+  /** Converts text from the trace to this character set. */
   readonly spell: (text: string) => string;
 }
 
-/** Box drawing and arrows. */
+/** Unicode box-drawing characters and arrows. */
 export const drawnGlyphs: Glyphs = {
   lane: "│",
   dead: "╳",
@@ -40,7 +40,7 @@ export const drawnGlyphs: Glyphs = {
   spell: (text) => text,
 };
 
-/** For terminals and logs that have nothing else. */
+/** For terminals and logs that support only ASCII. */
 export const asciiGlyphs: Glyphs = {
   lane: "|",
   dead: "#",

@@ -1,6 +1,6 @@
 /*
- * A trace as a space-time diagram for a terminal: a lane for each node, time flowing down, a row for each event, and
- * what happened in words at the right.
+ * Draws a trace as a space-time diagram for a terminal. Each node has a vertical lane, time runs downwards, and each
+ * event is a row with its description on the right.
  */
 import type { EventId, NodeId, Trace, TraceKind } from "../../model/index.ts";
 import { condense } from "../view/condense.ts";
@@ -11,36 +11,36 @@ import { type TraceView, viewOf } from "../view/trace-view.ts";
 import { asciiGlyphs, drawnGlyphs, type Glyphs } from "./diagram-glyphs.ts";
 import { cutTo, displayWidth, TextLine, type Tint, wrap } from "./text-line.ts";
 
-/** How to draw. */
+/** Options of `drawDiagram`. */
 export interface DiagramOptions {
-  /** Columns of the terminal; 80 unless given, at least 40. */
+  /** Width in columns, at least 40. Default: 80. */
   readonly width?: number | undefined;
-  /** Only characters that every terminal and every log has. */
+  /** Uses only ASCII characters. */
   readonly ascii?: boolean | undefined;
-  /** With the colours of a terminal. Every meaning has a shape or a word too. */
+  /** Uses terminal colours. The diagram is equally readable without them. */
   readonly colour?: boolean | undefined;
-  /** Only these events (a causal slice, say). */
+  /** Draws only these events, such as a causal slice. */
   readonly only?: ReadonlySet<EventId> | undefined;
-  /** The events at fault: always drawn, and pointed out with `!`. */
+  /** Events to highlight with `!`, such as those of a violation. They are always drawn. */
   readonly marked?: ReadonlySet<EventId> | undefined;
-  /** Only events of these kinds; `kindsDrawn` unless given. */
+  /** Draws only events of these kinds. Default: `kindsDrawn`. */
   readonly kinds?: ReadonlySet<TraceKind> | undefined;
-  /** Rows before the rest is only counted; 400 unless given. */
+  /** Maximum number of rows; the others are replaced by a count. Default: 400. */
   readonly rowsMax?: number | undefined;
-  /** How many of them are the last ones of the run, where not all are shown; 0 unless given. */
+  /** How many of the `rowsMax` rows come from the end of the run. Default: 0. */
   readonly rowsLast?: number | undefined;
-  /** Leave out messages of a process to itself, and fold what is repeated; says how much. */
+  /** Omits messages from a process to itself and timeouts without effect, and collapses repetitions. */
   readonly brief?: boolean | undefined;
 }
 
-/** Columns of a lane; more than the larger one only parts what belongs together. */
+/** Range of the distance between lanes, in columns. Only long node names exceed the maximum. */
 const PITCH_MIN = 6;
 const PITCH_MAX = 10;
 const NAME_WIDTH_MAX = 11;
-/** A name of several words may stand on so many lines. */
+/** Maximum number of lines over which a node's name is wrapped. */
 const NAME_LINES_MAX = 2;
 const SHORT_NAME_WIDTH = 9;
-/** Columns for words: with fewer at the end of a row, a list says more than lanes. */
+/** Minimum width of the descriptions. If the lanes leave less, the diagram becomes a list. */
 const TEXT_WIDTH_MIN = 24;
 const TEXT_WIDTH_WANTED = 46;
 const TEXT_LINES_MAX = 3;
@@ -49,7 +49,7 @@ const TIME_WIDTH_MAX = 7;
 const WIDTH_MIN = 40;
 const ROWS_MAX_DEFAULT = 400;
 
-/** Times in milliseconds as they are printed; from the first event on when the numbers themselves are too long. */
+/** The time column, in milliseconds. If absolute times are too wide, it shows times relative to the first row. */
 interface Times {
   readonly head: string;
   readonly width: number;
@@ -65,7 +65,7 @@ const timesOf = (rows: readonly DiagramRow[]): Times => {
   return { head: "+ms", width: Math.max(3, widest(zero)), format: (at) => printed(at - zero) };
 };
 
-/** Where everything stands. Lanes are undefined when they do not fit. */
+/** The columns of a diagram. `lanes` is undefined if the lanes do not fit. */
 interface Layout {
   readonly view: TraceView;
   readonly glyphs: Glyphs;
@@ -86,13 +86,13 @@ const nodesOf = (row: DiagramRow): readonly NodeId[] => {
   return row.kind === "mark" ? [row.node] : [];
 };
 
-/** Columns that a name needs on its lines: those of its longest word, if it has several. */
+/** The width that a node's name needs. A long name is wrapped, so its longest word decides. */
 const nameWidth = (name: string): number => {
   const width = displayWidth(name);
   return width <= SHORT_NAME_WIDTH ? width : Math.max(...name.split(" ").map(displayWidth));
 };
 
-/** Lanes for all nodes when they fit, else for those to which something happens, else none. */
+/** Chooses the lanes: all nodes if they fit, otherwise the nodes that appear in a row, otherwise none. */
 const lanesOf = (
   view: TraceView,
   rows: readonly DiagramRow[],
@@ -165,10 +165,10 @@ const sendsWords = (row: SendsRow, text: string, layout: Layout): string => {
   return row.label === undefined ? `in flight to ${names}: ${text}` : `${row.label} to ${names}: ${text}`;
 };
 
-/** What is known of a message that its sender did not send: the network made it up, or the trace does not say. */
+/** Describes a delivery that has no send: the message was forged, or the trace does not record its origin. */
 export const originOf = (row: ArrowRow): string => (row.event.cause === undefined ? "of unknown origin" : "forged");
 
-/** What a row says in words, on as many lines as it may take. */
+/** A row's description, wrapped to at most `linesMax` lines. */
 const wordsOf = (row: DiagramRow, layout: Layout, linesMax: number): readonly string[] => {
   const { view, textWidth, glyphs } = layout;
   const text = glyphs.spell(eventText(row.event, view, linesMax * textWidth));
@@ -177,11 +177,11 @@ const wordsOf = (row: DiagramRow, layout: Layout, linesMax: number): readonly st
   if (row.kind !== "arrow") return lines(text, linesMax);
   if (row.line === "unsent") return lines(`${originOf(row)}: ${text}`, linesMax);
   const how = `${row.line === "again" ? "again: " : ""}${row.from === row.to ? `${row.label ?? ""} to itself: `.trimStart() : ""}`;
-  // What is repeated from the row of the label needs no second line.
+  // A late or duplicate message was described on an earlier row, so one line is enough.
   return lines(how + text, row.line === "direct" ? linesMax : 1);
 };
 
-/** What each lane looks like between events; crashes, pauses and recoveries change it. */
+/** Tracks the state of each lane while the rows are drawn: running, crashed or paused. */
 class Lanes {
   readonly #layout: Layout;
   readonly #columns: ReadonlyMap<NodeId, number>;
@@ -196,7 +196,7 @@ class Lanes {
     return this.#columns.get(node) ?? 0;
   }
 
-  /** The lanes in the order of their columns. */
+  /** The column of each lane, from left to right. */
   columns(): readonly number[] {
     return [...this.#columns.values()];
   }
@@ -213,7 +213,7 @@ class Lanes {
     }
   }
 
-  /** Takes note of what this row does to its node. */
+  /** Updates the state of the row's node. */
   pass(row: DiagramRow): void {
     const { kind, node, name } = row.event;
     if (node === undefined || kind === "drop" || kind === "fault") return;
@@ -229,7 +229,7 @@ const drawGutter = (line: TextLine, row: DiagramRow, { marked, numberWidth, time
   line.put(1 + numberWidth + 2, times.format(row.event.at).padStart(times.width), "faint");
 };
 
-/** The line from beside one lane to beside another, over the lanes between them. */
+/** Draws an arrow's shaft from the sender's lane to column `end`, crossing the lanes in between. */
 const drawLine = (line: TextLine, row: ArrowRow, lanes: Lanes, { glyphs }: Layout, end: number): void => {
   const start = lanes.column(row.from);
   const tint = tintOf(row);
@@ -298,7 +298,7 @@ const headLines = (layout: Layout, columns: ReadonlyMap<NodeId, number>): readon
   return Array.from({ length: height }, (_, at) => {
     const line = new TextLine();
     for (const { column, lines } of names) {
-      // Names stand right above their lanes.
+      // Align wrapped names at the bottom, directly above their lanes.
       const name = lines[at - height + lines.length] ?? "";
       line.put(column - (displayWidth(name) >> 1), name, "bold");
     }
@@ -326,7 +326,7 @@ const rowLines = (row: DiagramRow, lanes: Lanes, layout: Layout): readonly TextL
   });
 };
 
-/** The lines of each row. Rows that are not shown are needed too: a node that crashed in one is down in the next. */
+/** Renders all rows, even those that will be omitted, because a crash in one changes the lanes of later rows. */
 const laneLines = (
   rows: readonly DiagramRow[],
   layout: Layout,
@@ -336,7 +336,7 @@ const laneLines = (
   return rows.map((row) => rowLines(row, lanes, layout));
 };
 
-/** `n1 ─▸ n2` where lanes do not fit. */
+/** A row's participants in the list layout: `n1 ─▸ n2`. */
 const actorsOf = (row: DiagramRow, layout: Layout): string => {
   const { glyphs } = layout;
   const name = (node: NodeId): string => cutTo(namesOf(layout, [node]), 2 * NAME_WIDTH_MAX, glyphs.ellipsis);
@@ -363,7 +363,7 @@ const listLines = (rows: readonly DiagramRow[], layout: Layout): TextLine[][] =>
   });
 };
 
-/** A line of words that belongs to no row. */
+/** A remark on its own line, without lanes. */
 const aside = (text: string, { gutter }: Layout): TextLine => {
   const line = new TextLine();
   line.put(gutter + 1, text, "faint");
@@ -373,7 +373,10 @@ const aside = (text: string, { gutter }: Layout): TextLine => {
 const gapLine = (count: number, layout: Layout): TextLine =>
   aside(`${layout.glyphs.ellipsis} and ${count} ${count === 1 ? "row" : "rows"} more`, layout);
 
-/** The rows in parts that are shown or only counted: of too many the first and the last ones, and all that are marked. */
+/**
+ * Splits the rows into ranges `[from, to, isShown]`. If there are too many rows, only the first, the last and the
+ * marked ones are shown.
+ */
 const partsOf = (
   rows: readonly DiagramRow[],
   marked: ReadonlySet<EventId>,
@@ -389,9 +392,10 @@ const partsOf = (
 };
 
 /**
- * Draws a trace for a terminal, as lines that end in a newline. Events that count as the length of a counterexample are
- * numbered; a message is one row where nothing is lost by that, else its arrival names the row of its sending. With
- * more lanes than fit into the width it is a list, one line an event.
+ * Draws a trace as a text diagram whose lines end with newlines. The events that count towards the length of a
+ * counterexample are numbered. A message takes one row if that preserves the order of events; otherwise its send and
+ * its delivery get separate rows with a shared label. If the lanes do not fit the width, the result is a list with one
+ * line per event.
  */
 export const drawDiagram = (whole: Trace, options: DiagramOptions = {}): string => {
   const { marked = new Set<EventId>(), kinds = kindsDrawn, rowsMax = ROWS_MAX_DEFAULT, rowsLast = 0 } = options;

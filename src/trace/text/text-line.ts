@@ -1,22 +1,25 @@
 /*
- * Lines of text for a terminal: how wide text is there, where it breaks, and what colour its parts have.
+ * Measures, wraps and colours text for a terminal.
  */
 
-/** Characters that take two columns, by blocks: close enough for the text of messages, which ends its line. */
+/**
+ * Double-width characters, approximated by Unicode blocks. Small errors are harmless, since descriptions end their
+ * line.
+ */
 const WIDE =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|\p{Emoji_Presentation}|[\u{20000}-\u{3fffd}]/u;
 const COMBINING = /\p{M}/u;
 
 const characterWidth = (character: string): number => (WIDE.test(character) ? 2 : COMBINING.test(character) ? 0 : 1);
 
-/** Columns that text without control characters takes. */
+/** The width of a text in terminal columns. The text must contain no control characters. */
 export const displayWidth = (text: string): number => {
   let width = 0;
   for (const character of text) width += characterWidth(character);
   return width;
 };
 
-/** The longest beginning of `text` that takes at most `width` columns. */
+/** The longest prefix of `text` that fits into `width` columns. */
 const headOf = (text: string, width: number): string => {
   let taken = 0;
   let end = 0;
@@ -28,11 +31,13 @@ const headOf = (text: string, width: number): string => {
   return text.slice(0, end);
 };
 
-/** Text in at most `width` columns; what does not fit ends in `…`. */
+/** Truncates a text to `width` columns, with an ellipsis if it was too long. */
 export const cutTo = (text: string, width: number, ellipsis = "…"): string =>
   displayWidth(text) <= width ? text : headOf(text, Math.max(0, width - ellipsis.length)) + ellipsis;
 
-/** Breaks text after spaces into at most `linesMax` lines of `width` columns (at least 2); the last may be cut. */
+/**
+ * Wraps a text at spaces into at most `linesMax` lines of `width` columns (at least 2). The last line may be truncated.
+ */
 export const wrap = (text: string, width: number, linesMax: number, ellipsis = "…"): readonly string[] => {
   const lines: string[] = [];
   let rest = text;
@@ -46,7 +51,7 @@ export const wrap = (text: string, width: number, linesMax: number, ellipsis = "
   return [...lines, cutTo(rest, width, ellipsis)];
 };
 
-/** What a part of a line is for. Colour only repeats what its shape or its words say. */
+/** The colour roles of terminal output. */
 export type Tint = "plain" | "faint" | "bold" | "loss" | "timer" | "return" | "fault" | "message";
 
 const codes: { readonly [Name in Tint]: string } = {
@@ -60,18 +65,18 @@ const codes: { readonly [Name in Tint]: string } = {
   message: "36",
 };
 
-/** One line that is filled cell by cell and then read off. */
+/** A line of character cells that can be written in any order. */
 export class TextLine {
   readonly #cells: { text: string; tint: Tint }[] = [];
 
-  /** Puts each character of `text` in a cell of its own, from column `column` on. */
+  /** Writes `text` from `column` on, one character per cell. */
   put(column: number, text: string, tint: Tint): void {
     while (this.#cells.length < column) this.#cells.push({ text: " ", tint: "plain" });
     let at = column;
     for (const character of text) this.#cells[at++] = { text: character, tint };
   }
 
-  /** The line without spaces at its end, with colours by the select-graphic-rendition codes of terminals if asked. */
+  /** The line without trailing spaces, with ANSI colour codes if `colour` is set. */
   toText(colour: boolean): string {
     const end = this.#cells.findLastIndex(({ text }) => text !== " ") + 1;
     let line = "";

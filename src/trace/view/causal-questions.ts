@@ -1,19 +1,22 @@
-// Questions about the causal order of a trace. A trace of a real process may lack the sendings of messages, so the answer can
-// be unknown.
+// Queries on the happened-before order of a trace. A trace of real processes may not link every delivery to its send,
+// so an answer can be "unknown".
 import type { EventId, TraceEvent } from "../../model/index.ts";
 import { type Causality, isStep } from "./stamps.ts";
 import type { TraceView } from "./trace-view.ts";
 
-/** How one event relates to another. */
+/** The causal relation of one event to another. */
 export type Relation = "before" | "after" | "concurrent" | "same" | "unknown";
 
-/** Deliveries that do not name their sending, although it may be in the trace. */
+/** Deliveries from other nodes that have no link to their send. */
 const unlinkedDeliveries = ({ events }: TraceView): readonly TraceEvent[] =>
   events.filter(({ kind, cause, node, peer }) => kind === "deliver" && cause === undefined && peer !== node);
 
-/** Relates pairs of events. They are concurrent only if no unlinked delivery could hide a chain between them. */
+/**
+ * Returns a function that relates two events. It reports "concurrent" only if no unlinked delivery could hide a causal
+ * chain.
+ */
 export const relationsIn = (view: TraceView, { happensBefore }: Causality): ((a: EventId, b: EventId) => Relation) => {
-  // If an event knows of any unlinked delivery of a process, it knows of the first.
+  // Keep only each process's first unlinked delivery: it happens before all the later ones.
   const firsts = [
     ...new Map(
       unlinkedDeliveries(view)
@@ -30,13 +33,13 @@ export const relationsIn = (view: TraceView, { happensBefore }: Causality): ((a:
   };
 };
 
-/** A message by its two events. `receipt` is null if it never arrives in the trace. */
+/** The send and the delivery of a message. `receipt` is null if the trace has no delivery. */
 export interface CrossingMessage {
   readonly send: EventId;
   readonly receipt: EventId | null;
 }
 
-/** The verdict on a cut, with the messages that cross it. */
+/** Whether a cut is consistent, and the messages that cross it. */
 export interface CutVerdict {
   readonly cut: "consistent" | "inconsistent" | "unknown";
   /** Received in the cut, but sent after it. */
@@ -45,7 +48,7 @@ export interface CutVerdict {
   readonly inTransit: readonly CrossingMessage[];
 }
 
-/** Judges the cut that ends with these events, at most one of each process. */
+/** Checks the cut whose last events are `frontier`, at most one per process. A consistent cut has no orphan message. */
 export const judgeCut = (view: TraceView, frontier: readonly TraceEvent[]): CutVerdict => {
   const last = new Map(frontier.map(({ node, id }) => [node, id]));
   const isInside = ({ node, id }: TraceEvent): boolean => id <= (last.get(node) ?? -1);

@@ -1,6 +1,8 @@
 /*
- * A run with only what a picture of it needs: of each stretch that repeats what happened before, one line that says so,
- * and no messages of a process to itself. The result is a trace too, so that every drawing can show it.
+ * Shortens a trace for display. It omits messages from a process to itself and timeouts without effect, and collapses
+ * repetitions such as heartbeats. Two events count as the same if they have the same kind, nodes and text, ignoring
+ * numbers. A long enough stretch of repeated events becomes one note that counts them. The result is again a trace, so
+ * every renderer can draw it.
  */
 import type { EventId, Trace, TraceEvent } from "../../model/index.ts";
 import { countedAs } from "./counted-events.ts";
@@ -9,30 +11,31 @@ import { selectedEvents } from "./diagram-rows.ts";
 import { eventText } from "./event-text.ts";
 import { type TraceView, viewOf } from "./trace-view.ts";
 
-/** What to draw of a run. */
+/** The part of a trace to show. */
 export interface Focus {
-  /** Only these events (a causal slice, say); all unless given. */
+  /** Shows only these events, such as a causal slice. Default: all. */
   readonly only?: ReadonlySet<EventId> | undefined;
-  /** The events at fault: never left out. */
+  /** Events that are never omitted. */
   readonly marked?: ReadonlySet<EventId> | undefined;
 }
 
-/** A shorter run, and in words what of the longer one is neither in it nor in one of its folded stretches. */
+/** The shortened trace, and a description of the events that were omitted without a note. */
 export interface Condensed {
   readonly trace: Trace;
   readonly omitted: string;
 }
 
-/** A run with at most so many events that count is short enough as it is. */
+/** A trace with at most this many counted events is not shortened. */
 const SHORT_MAX = 12;
-/** What happens this often is a repetition from its second time on, … */
+/** If an event occurs at least this often, every occurrence after the first is a repetition. */
 const TIMES_MIN = 4;
-/** … and so many repetitions one after the other become one line. */
+/** Minimum number of consecutive repetitions that are collapsed into a note. */
 const STRETCH_MIN = 6;
-/** The last events before one at fault are shown, whatever they repeat. */
+/** Number of events before a marked one that are never collapsed. */
 const BEFORE_FAULT = 6;
-/** Characters of a message that decide whether it repeats another, and kinds of event that its line names. */
+/** Characters per value that are compared to detect a repetition. */
 const TEXT_COMPARED = 60;
+/** Maximum number of event names in a note. */
 const NAMED_MAX = 3;
 
 const isToItself = (event: TraceEvent, view: TraceView): boolean => {
@@ -41,13 +44,13 @@ const isToItself = (event: TraceEvent, view: TraceView): boolean => {
   return (kind === "deliver" || kind === "drop") && node === (view.sendOf(event)?.node ?? peer);
 };
 
-/** What happens, without the numbers in it: a heartbeat is the same whatever it counts. */
+/** A key for an event that ignores numbers, so that heartbeats with different counters match. */
 const patternOf = (event: TraceEvent, view: TraceView): string => {
   const { kind, node, peer } = event;
   return `${kind} ${node} ${peer} ${eventText(event, view, TEXT_COMPARED).replace(/\d+(?:\.\d+)?/g, "0")}`;
 };
 
-/** `heartbeat`, `timeout tick`, `lost heartbeat`: what happens, without its values. */
+/** An event's name without its arguments: `heartbeat`, `timeout tick`, `lost heartbeat`. */
 const briefly = (event: TraceEvent, view: TraceView): string => {
   const { kind } = event;
   const text = eventText(kind === "drop" ? (view.sendOf(event) ?? event) : event, view, TEXT_COMPARED);
@@ -67,7 +70,7 @@ const repetitionText = (stretch: readonly TraceEvent[], view: TraceView): string
   return `repeated: ${[...parts, ...(others > 0 ? [`${others} others`] : [])].join(", ")}`;
 };
 
-/** The places of events that only repeat earlier ones. */
+/** For each event, whether it is a repetition that may be collapsed. */
 const repetitionsIn = (
   steps: readonly TraceEvent[],
   marked: ReadonlySet<EventId>,
@@ -87,7 +90,7 @@ const repetitionsIn = (
   return repeats;
 };
 
-/** Puts one note in the place of each stretch of repetitions. */
+/** Replaces each long stretch of repetitions with one note. */
 const folded = (steps: readonly TraceEvent[], marked: ReadonlySet<EventId>, view: TraceView): readonly TraceEvent[] => {
   const repeats = repetitionsIn(steps, marked, view);
   const kept: TraceEvent[] = [];
@@ -115,7 +118,6 @@ const omissionText = (toItself: number, idle: number): string => {
   return parts.length === 0 ? "" : `not shown: ${parts.join(", ")}`;
 };
 
-/** Shortens a run for a picture. */
 export const condense = (trace: Trace, { only, marked = new Set() }: Focus = {}): Condensed => {
   const view = viewOf(trace);
   const selected = selectedEvents(view, { kinds: kindsDrawn, only, marked });

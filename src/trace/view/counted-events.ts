@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../../model/index.ts";
 
-/** The kinds of step by which the length of a counterexample is measured. */
+/** The categories of events that count towards the length of a counterexample. */
 export type CountedKind =
   | "deliveries"
   | "losses"
@@ -11,18 +11,15 @@ export type CountedKind =
   | "other faults"
   | "client calls";
 
-/**
- * These do not count as steps: the end of a fault, a node that becomes Byzantine before anything happens, and sends.
- */
+/** The end of a fault, the designation of a Byzantine node and the sending of a forged message do not count. */
 const faultAs = (name: string): CountedKind | undefined => {
   if (name.endsWith(" end") || name.startsWith("byzantine") || name === "forged") return undefined;
   return name.includes("partition") ? "partitions" : "other faults";
 };
 
 /**
- * What an event counts as: deliveries, losses, timeouts, crashes, recoveries, partitions and client calls, and so that
- * no counterexample looks shorter than it is, pauses and all other faults. Undefined for sends and local steps, which
- * are drawn but not counted: they follow from the step that set them off.
+ * The category in which an event counts towards the length of a counterexample. Returns undefined for sends and local
+ * events, which are only consequences of a counted event.
  */
 export const countedAs = ({ kind, name }: TraceEvent): CountedKind | undefined => {
   switch (kind) {
@@ -46,6 +43,6 @@ export const countedAs = ({ kind, name }: TraceEvent): CountedKind | undefined =
   }
 };
 
-/** The length of a counterexample: how many of its events count. */
+/** The length of a counterexample: the number of events that `countedAs` counts. */
 export const countedEvents = (events: readonly TraceEvent[]): number =>
   events.reduce((count, event) => (countedAs(event) === undefined ? count : count + 1), 0);

@@ -1,25 +1,30 @@
 /*
- * A trace as the rows of a text diagram. A message is one row, on which it is sent and arrives, wherever drawing it so
- * tells no lie: its sender must do nothing in between but send messages that arrive later still. Else its sending is a
- * row of its own, with a label by which its arrival refers to it.
+ * Converts a trace to the rows of a text diagram, in which arrows are horizontal. A send is normally folded into the
+ * row of its delivery. That moves the send later, so it is allowed only if it keeps the order of the sender's events:
+ * until the delivery, the sender may only send other messages that arrive even later. Otherwise the send gets its own
+ * row with a label, such as `m1`, which the delivery's row repeats.
  */
 import type { EventId, NodeId, TraceEvent, TraceKind } from "../../model/index.ts";
 import { countedAs } from "./counted-events.ts";
 import { eventText } from "./event-text.ts";
 import { isForgery, type TraceView } from "./trace-view.ts";
 
-/** A message that arrives or is lost. `late`: sent on an earlier row. `again`: it had arrived before. `unsent`: its sending is unknown, as when it was forged. */
+/** The delivery or loss of a message. */
 export interface ArrowRow {
   readonly kind: "arrow";
   readonly event: TraceEvent;
   readonly number: number | undefined;
   readonly from: NodeId;
   readonly to: NodeId;
+  /**
+   * `direct`: the send is folded into this row. `late`: it was sent on an earlier row. `again`: it is a duplicate.
+   * `unsent`: it is forged, or its send is unknown.
+   */
   readonly line: "direct" | "late" | "again" | "unsent";
   readonly label: string | undefined;
 }
 
-/** Messages with one content, sent at one moment, some of which land on later rows; without a label none does. */
+/** The sends of one broadcast. It has a label if a later row shows the delivery or loss of one of them. */
 export interface SendsRow {
   readonly kind: "sends";
   readonly event: TraceEvent;
@@ -29,7 +34,7 @@ export interface SendsRow {
   readonly label: string | undefined;
 }
 
-/** Something else at one node. */
+/** Any other event at one node. */
 export interface MarkRow {
   readonly kind: "mark";
   readonly event: TraceEvent;
@@ -37,7 +42,7 @@ export interface MarkRow {
   readonly node: NodeId;
 }
 
-/** Something that concerns all nodes. */
+/** An event that spans all lanes, such as a partition. */
 export interface BandRow {
   readonly kind: "band";
   readonly event: TraceEvent;
@@ -54,12 +59,12 @@ export interface Selection {
   readonly marked: ReadonlySet<EventId>;
 }
 
-/** Characters by which the content of two messages is compared. */
+/** Characters per value that are compared to decide whether two messages are equal. */
 const TEXT_COMPARED = 200;
 
 const isLanding = ({ kind }: TraceEvent): boolean => kind === "deliver" || kind === "drop";
 
-/** The events to draw. A message that lands is never drawn without its sending. */
+/** The events to draw. Selecting a delivery or a loss also selects its send. */
 export const selectedEvents = (view: TraceView, { kinds, only, marked }: Selection): readonly TraceEvent[] => {
   const chosen = new Set<TraceEvent>();
   for (const event of view.events) {
@@ -71,13 +76,13 @@ export const selectedEvents = (view: TraceView, { kinds, only, marked }: Selecti
   return [...chosen].sort((a, b) => a.id - b.id);
 };
 
-/** What becomes of the messages that are drawn, by their sends. */
+/** The outcomes of the drawn messages, keyed by the id of the send. */
 interface Fates {
-  /** The place of the first arrival or loss. */
+  /** Index of the message's first delivery or loss among the drawn events. */
   readonly first: ReadonlyMap<EventId, number>;
-  /** Those that arrive, at once or later. */
+  /** Messages that are delivered. */
   readonly arrive: ReadonlySet<EventId>;
-  /** Those that arrive or are lost more than once. */
+  /** Messages that are delivered or lost more than once. */
   readonly repeated: ReadonlySet<EventId>;
 }
 
@@ -94,14 +99,14 @@ const fatesOf = (drawn: readonly TraceEvent[]): Fates => {
   return { first, arrive, repeated };
 };
 
-/** Whether two sends are of one broadcast: by one node, of one content. */
+/** Whether two events are sends of the same content by the same node. */
 const isSameBroadcast = (a: TraceEvent, b: TraceEvent, view: TraceView): boolean =>
   a.kind === "send" && b.kind === "send" && a.node === b.node && sameText(a, b, view);
 
 const sameText = (a: TraceEvent, b: TraceEvent, view: TraceView): boolean =>
   a.data === b.data || eventText(a, view, TEXT_COMPARED) === eventText(b, view, TEXT_COMPARED);
 
-/** The events cut into runs: each broadcast is one, any other event is one of its own. */
+/** Groups consecutive sends of one broadcast. Every other event forms its own group. */
 const broadcastsOf = (drawn: readonly TraceEvent[], view: TraceView): readonly (readonly TraceEvent[])[] => {
   const runs: TraceEvent[][] = [];
   for (const event of drawn) {
@@ -113,9 +118,9 @@ const broadcastsOf = (drawn: readonly TraceEvent[], view: TraceView): readonly (
 };
 
 /**
- * The sends that are drawn on the row of their arrival. Walking back in time, this keeps for each node where its next
- * step is, and the earliest row on which one of its later messages leaves: no message may seem to leave before an
- * earlier one, except those that never arrive. A broadcast stays together.
+ * Finds the sends that can be folded into the rows of their deliveries. It walks the trace backwards and keeps a bound
+ * for each node: the earliest row at which one of the node's later steps or delivered sends is drawn. A broadcast is
+ * folded, as a whole, if its messages land in order and by that bound.
  */
 const foldedSends = (
   runs: readonly (readonly TraceEvent[])[],
@@ -135,7 +140,7 @@ const foldedSends = (
     const arriving = run.filter(({ id }) => arrive.has(id));
     const landed = run.flatMap(({ id }) => first.get(id) ?? []);
     const bound = bounds.get(node) ?? Number.POSITIVE_INFINITY;
-    // Within the run, too, what was sent first must land first.
+    // The messages of a broadcast must also arrive in the order in which they were sent.
     const inOrder = arriving.every(({ id }, at) => at === 0 || first.get(arriving[at - 1]!.id)! < first.get(id)!);
     const folds = inOrder && landed.every((landing) => landing <= bound);
     if (folds) for (const { id } of run) if (first.has(id)) folded.add(id);
@@ -146,7 +151,7 @@ const foldedSends = (
   return folded;
 };
 
-/** Builds the rows in order, numbering what counts and labelling the messages that need it. */
+/** Builds the rows in order. It numbers the counted events and labels the messages that appear on several rows. */
 class RowPlan {
   readonly rows: DiagramRow[] = [];
   readonly #view: TraceView;
@@ -171,7 +176,7 @@ class RowPlan {
     this.#folded = foldedSends(runs, this.#fates, (event) => places.get(event) ?? 0);
   }
 
-  /** Adds the sends of a broadcast, or any other event. */
+  /** Adds one group: the sends of a broadcast, or a single other event. */
   add(run: readonly TraceEvent[]): void {
     for (const event of run) {
       if (event.kind !== "send" || event.node === undefined || event.peer === undefined) this.#addEvent(event);
@@ -183,7 +188,7 @@ class RowPlan {
     if (shown.length > 0) this.#addSends(shown, folded ? undefined : this.#nextLabel());
   }
 
-  /** In a picture of a part of a run, a message that lands nowhere says nothing. */
+  /** Whether to draw a send whose delivery or loss is not shown. A partial diagram does so only if it is marked. */
   #showsUnlanded(send: TraceEvent): boolean {
     return this.#selection.only === undefined || this.#selection.marked.has(send.id);
   }
@@ -196,7 +201,7 @@ class RowPlan {
   }
 
   #addEvent(event: TraceEvent): void {
-    // A forged message is drawn where it arrives: no process sent it.
+    // A forged message is drawn only where it arrives, since the apparent sender took no step.
     if (isForgery(event) && this.#fates.first.has(event.id)) return;
     const number = countedAs(event) === undefined ? undefined : ++this.#number;
     const send = this.#view.sendOf(event);

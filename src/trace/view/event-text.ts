@@ -2,14 +2,14 @@ import { describe, type TraceEvent } from "../../model/index.ts";
 import { messageText } from "./message-text.ts";
 import { isForgery, type TraceView } from "./trace-view.ts";
 
-/** Controls, formats that turn the direction of text, line separators, and halves of surrogate pairs. */
+/** Control and format characters (including bidirectional overrides), line separators and lone surrogates. */
 const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
-/** Text on one line that cannot move a terminal's cursor: white space becomes a space, a control its `\u{…}`. */
+/** Makes a text safe to print on one terminal line: newlines and tabs become spaces, and control characters `\u{…}`. */
 export const oneLine = (text: string): string =>
   text.replace(/[\n\r\t]+/g, " ").replace(UNPRINTABLE, (found) => `\\u{${found.codePointAt(0)?.toString(16)}}`);
 
-/** Characters of each argument after the first, which says most. */
+/** Maximum characters for each argument after the first, which is usually the most informative. */
 const laterArgumentMax = 48;
 
 const listed = (values: readonly unknown[], limit: number): string =>
@@ -19,13 +19,13 @@ const listed = (values: readonly unknown[], limit: number): string =>
 const callText = ({ name = "", data }: TraceEvent, limit: number): string =>
   `${name}(${Array.isArray(data) ? listed(data, limit) : data === undefined ? "" : describe(data, limit)})`;
 
-/** A timer that is called "timeout" needs no other word. */
+/** `timeout retry(3)`. The prefix is omitted if the timer itself is named "timeout". */
 const timeoutText = (event: TraceEvent, limit: number): string => {
   const text = callText(event, limit).replace(/\(\)$/, "");
   return event.name === "timeout" ? text : `timeout ${text}`;
 };
 
-/** A name, and the details where there are any. */
+/** A name, followed by its data if there is any. */
 const factText = (name: string, data: unknown, limit: number): string => {
   if (data === undefined || (Array.isArray(data) && data.length === 0)) return name;
   return `${name} ${Array.isArray(data) ? listed(data, limit) : describe(data, limit)}`.trimStart();
@@ -36,7 +36,7 @@ const groupText = (nodes: unknown, view: TraceView): string | undefined => {
   return Array.isArray(nodes) && nodes.every(isNode) ? nodes.map(view.nameOf).join(" ") : undefined;
 };
 
-/** `n1 | n2 n3 (one-way)` for two groups of nodes, as a partition has them. */
+/** The two sides of a partition: `n1 | n2 n3 (full)`. Undefined if the fields are not lists of nodes. */
 const groupsText = (
   { left, right, form }: { readonly [field: string]: unknown },
   view: TraceView,
@@ -46,7 +46,7 @@ const groupsText = (
   return `${one} ${form === "one-way" ? ">" : "|"} ${other}${typeof form === "string" ? ` (${form})` : ""}`;
 };
 
-/** The usual details of faults, in words. */
+/** Phrases for the common fields of faults. */
 const phrases: { readonly [detail: string]: (value: string) => string } = {
   until: (ms) => `until ${ms} ms`,
   byMs: (ms) => `by ${ms} ms`,
@@ -62,7 +62,7 @@ const detailsText = (details: { readonly [field: string]: unknown }, limit: numb
   return parts.includes(undefined) ? describe(details, limit) : parts.join(", ");
 };
 
-/** A fault with its details, but for those that its place in the trace says already. */
+/** Describes a fault, omitting the kind, time and node fields, which the diagram already shows. */
 const faultText = ({ name = "fault", data }: TraceEvent, view: TraceView, limit: number): string => {
   if (name.endsWith(" end")) return name.replace(/ end$/, " ends");
   const said = name.replace(/ begin$/, "");
@@ -79,10 +79,10 @@ const crashText = (lost: unknown): string =>
 const incarnationText = ({ incarnation }: TraceEvent): string =>
   incarnation === undefined ? "" : ` as incarnation ${incarnation}`;
 
-/** The name of a channel that a stack names: `paxos/accepted/callee`. */
+/** Captures the call's name from a channel path such as `paxos/accepted/callee`. */
 const channelName = /([^/]+)\/call(?:er|ee)$/;
 
-/** What an event's message says. A message that does not say what it is has the name of its channel. */
+/** Describes an event's message. If the message has no `kind`, the name from its channel is used. */
 const messageOf = (event: TraceEvent, view: TraceView, limit: number): string => {
   const { data, path = "" } = event.data === undefined ? (view.sendOf(event) ?? event) : event;
   const [, kind] = channelName.exec(path) ?? [];
@@ -128,6 +128,9 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
   }
 };
 
-/** What happened, in one line of printable text without the names of nodes; each value in it has `limit` units. */
+/**
+ * Describes an event in one printable line, without the name of its node. Each value is truncated to `limit`
+ * characters.
+ */
 export const eventText = (event: TraceEvent, view: TraceView, limit: number): string =>
   oneLine(textOf(event, view, limit));

@@ -1,6 +1,7 @@
 /*
- * What a message says, as people would say it: `prepare(3)`, `vote yes`, `"m1"`. The layers of a stack put each message
- * into one of their own, with tags and counters by which they find it again; these envelopes are left out.
+ * Formats a message for people: `prepare(3)`, `vote yes`, `"m1"`. Each layer of a stack wraps the message from the
+ * layer above in an envelope with its own sequence numbers and ids. Envelopes are recognized by their field names and
+ * stripped, so that the protocol's own message remains.
  */
 
 import { describe } from "../../model/index.ts";
@@ -10,21 +11,22 @@ interface Fields {
   readonly [field: string]: unknown;
 }
 
-/** Fields in which a layer carries the message of the layer above it. */
+/** Fields in which an envelope holds the message of the layer above. */
 const carried: readonly string[] = ["message", "body", "relayed", "numbered", "invocation", "question", "answer"];
 
-/** What a layer writes beside the message that it carries. Alone they are all that the message says, and stay. */
+/** Bookkeeping fields of envelopes. They are hidden only in an object that also has a payload field. */
 const counters: ReadonlySet<string> = new Set([
   ..."origin sequence session life incarnation binding call id doneBelow deadline signer proof to".split(" "),
 ]);
 
-/** Kinds that only say that a message is carried, and those that do where it has a kind of its own. */
+/** Kinds that always denote an envelope. */
 const carriers: ReadonlySet<unknown> = new Set([undefined, "data", "message"]);
+/** Kinds that denote an envelope only if the payload has its own kind. */
 const carriersOfKinds: ReadonlySet<unknown> = new Set(["request", "reply"]);
 
 const DEPTH_MAX = 8;
 const ITEMS_MAX = 20;
-/** So many first letters say that a field is named like its message: `vote {vote: "yes"}`, `decide {decision: "commit"}`. */
+/** A field is named like its message if this many first letters match: `decide {decision: "commit"}`. */
 const STEM_LENGTH = 4;
 
 const fieldsOf = (value: unknown): Fields | undefined => {
@@ -35,13 +37,13 @@ const fieldsOf = (value: unknown): Fields | undefined => {
 
 const carriedIn = (fields: Fields): string | undefined => carried.find((name) => fields[name] !== undefined);
 
-/** The fields of a message that carries another, without the counters. */
+/** The fields of an envelope other than its payload, kind and bookkeeping. */
 const saidBeside = (fields: Fields, name: string): Fields =>
   Object.fromEntries(
     Object.entries(fields).filter(([field]) => field !== name && field !== "kind" && !counters.has(field)),
   );
 
-/** Takes a value out of its envelopes, at every depth. What an envelope says beside its content stays, after it. */
+/** Strips envelopes recursively. Any other fields of an envelope are appended to its payload. */
 const unwrapped = (value: unknown, depth = 0): unknown => {
   if (depth === DEPTH_MAX) return value;
   if (Array.isArray(value)) {
@@ -66,7 +68,7 @@ const unwrapped = (value: unknown, depth = 0): unknown => {
 const isNamedAlike = (kind: string, field: string): boolean =>
   kind.slice(0, STEM_LENGTH).toLowerCase() === field.slice(0, STEM_LENGTH).toLowerCase();
 
-/** `ballot 3, value "a"`; a text that is carried needs no name. */
+/** Lists fields: `ballot 3, value "a"`. A string payload is shown without its field name. */
 const listed = (fields: Fields, limit: number): string =>
   Object.entries(fields)
     .map(([name, value]) =>
@@ -76,7 +78,7 @@ const listed = (fields: Fields, limit: number): string =>
     )
     .join(", ");
 
-/** What a message of a kind says: the fields of its only field, if that has some, and the value of a single one. */
+/** Formats the fields of a message. A single field is shown without its name, and flattened if it is an object. */
 const argumentsText = (kind: string, fields: Fields, limit: number): string => {
   const entries = Object.entries(fields);
   const [only] = entries;
@@ -92,7 +94,7 @@ const argumentsText = (kind: string, fields: Fields, limit: number): string => {
       : `(${listed(inner, limit)})`;
 };
 
-/** A message in words, with each value of it in at most `limit` characters. */
+/** Formats a message, truncating each value to `limit` characters. */
 export const messageText = (body: unknown, limit: number): string => {
   const content = unwrapped(body);
   const fields = fieldsOf(content);

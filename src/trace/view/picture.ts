@@ -1,13 +1,13 @@
 /*
- * What a picture of a whole run shows unless told otherwise: what led to its violation, or to its first answers, so that it
- * fits a slide.
+ * Chooses the default excerpt of a run for an exported diagram, small enough for a slide: the events that led to the
+ * violation or, if there is none, to the first responses.
  */
 import type { EventId, Trace } from "../../model/index.ts";
 import { condense } from "./condense.ts";
 import { causalSlice } from "./stamps.ts";
 import { focusOn, sentenceOf } from "./violation-focus.ts";
 
-/** A part of a run, with the words that go above it. */
+/** An excerpt of a run, with its headings. */
 export interface Picture {
   readonly trace: Trace;
   readonly marked: ReadonlySet<EventId>;
@@ -15,7 +15,7 @@ export interface Picture {
   readonly subtitle: string;
 }
 
-/** Events beside sends that a slide has room for. */
+/** Number of events, not counting sends, that fit on a slide. */
 const EVENTS_OF_SLIDE = 40;
 
 const runOf = ({ header }: Trace): string => `${header.scenario}, seed ${header.seed}`;
@@ -24,7 +24,7 @@ const joined = (...parts: readonly string[]): string => parts.filter((part) => p
 
 const lengthOf = ({ events }: Trace): number => events.filter(({ kind }) => kind !== "send").length;
 
-/** What led to the first answers: to as many as fit, and to one at least. */
+/** The causal past of the first responses. Their number is halved until the excerpt fits or only one is left. */
 const pictureOfAnswers = (trace: Trace): Picture => {
   const answers = trace.events.flatMap(({ id, kind }) => (kind === "answer" ? [id] : []));
   for (let count = answers.length; ; count = Math.ceil(count / 2)) {
@@ -36,7 +36,6 @@ const pictureOfAnswers = (trace: Trace): Picture => {
   }
 };
 
-/** Chooses what to show of a run. */
 export const pictureOf = (whole: Trace): Picture => {
   const { violation } = whole.header;
   if (violation === undefined) return pictureOfAnswers(whole);

@@ -1,48 +1,51 @@
 /*
- * Causality of a trace, derived from the program order of each node and from its message edges (Lamport 1978, Time,
- * Clocks, and the Ordering of Events; vectors as in Mattern 1989 and Fidge 1988).
+ * The happened-before relation of a trace (Lamport 1978, Time, Clocks, and the Ordering of Events). Each event has at
+ * most two direct predecessors: its cause, and the previous step of its node. One pass over the trace computes Lamport
+ * clocks and vector clocks (Mattern 1989; Fidge 1988) from them. Comparing two steps is then a single lookup.
  *
- * A drop, a fault, and whatever has no node happen in the environment: they know what caused them, but no process
- * learns of them, so nothing is caused by them unless an event says so. A crash is the last thing its node does, and
- * its recovery follows it.
+ * Drops, faults and events without a node belong to the environment. They have a cause, but no process observes them,
+ * so they precede only the events that name them as their cause. Crashes and recoveries are steps of their node.
  */
 import { assert, type EventId, type NodeId, type Trace, type TraceEvent } from "../../model/index.ts";
 import { TraceError } from "../file/trace-error.ts";
 import { type TraceView, viewOf } from "./trace-view.ts";
 
-/** Vector entries of one trace: events × nodes. 512 MiB; a longer trace is cut into windows. */
+/** Maximum of events × nodes for which vector clocks are computed. That many entries take 512 MiB. */
 export const VECTOR_ENTRIES_MAX: number = 134_217_728;
 
-/** One step of a causal chain: a later event of the same process, what became of a message, or another effect. */
+/**
+ * One edge of a causal chain: to a later event of the same process, from a send to its delivery or loss, or to another
+ * effect.
+ */
 export interface ChainLink {
   readonly from: EventId;
   readonly to: EventId;
   readonly by: "process" | "message" | "cause";
 }
 
-/** Who could have known of what. All of it is over ids of events in the trace. */
+/** Queries on the happened-before relation. Every id must belong to an event in the trace. */
 export interface Causality {
-  /** Lamport's clock: one more than the largest that the event knows of; the first events have 1. */
+  /** The event's Lamport clock: one more than the largest clock among its predecessors, starting at 1. */
   lamport(id: EventId): number;
-  /** For each node, in the order of the header, how many of its events the event knows of, itself among them. */
+  /** The event's vector clock: for each node, in header order, the number of its steps in the event's causal past. */
   vector(id: EventId): readonly number[];
   /** Whether `a` could have influenced `b`. No event happens before itself. */
   happensBefore(a: EventId, b: EventId): boolean;
   /** Whether neither of two different events could have influenced the other. */
   concurrent(a: EventId, b: EventId): boolean;
-  /** How `a` reaches `b` with the fewest messages; undefined when it does not happen before it. */
+  /** A causal chain from `a` to `b` with the fewest messages; undefined unless `a` happens before `b`. */
   chain(a: EventId, b: EventId): readonly ChainLink[] | undefined;
   /** The events that could have influenced `id`, and `id` itself. */
   causalPast(id: EventId): ReadonlySet<EventId>;
 }
 
-/** Whether the event is a step of its node, and so ordered among the node's other events. */
+/** Whether an event is a step of a node, and therefore part of that node's program order. */
 export const isStep = ({ kind, node }: TraceEvent): boolean =>
   node !== undefined && kind !== "drop" && kind !== "fault";
 
 const NONE = -1;
 
-/** By place in the trace: the two events just before one, its stamps, and the lane of its node. */
+/** Arrays indexed by position in the trace: each event's node index (lane), two predecessors and clocks. */
 interface Columns {
   readonly laneCount: number;
   readonly lanes: Int32Array;
@@ -68,7 +71,7 @@ const emptyColumns = (count: number, laneCount: number): Columns => {
   };
 };
 
-/** Takes over what the event at `from` knows. */
+/** Merges the clocks of the event at `from` into those of the event at `at`. */
 const learn = ({ vectors, lamports, laneCount }: Columns, at: number, from: number): void => {
   if (from === NONE) return;
   lamports[at] = Math.max(lamports[at]!, lamports[from]!);
@@ -99,7 +102,7 @@ const fill = (view: TraceView, columns: Columns): void => {
   }
 };
 
-/** The places from which `at` is reached in one step. */
+/** The positions of an event's direct predecessors. They may include NONE. */
 const parentsOf = ({ before, causes }: Columns, at: number): readonly number[] =>
   before[at] === causes[at] || causes[at] === NONE ? [before[at]!] : [causes[at]!, before[at]!];
 
@@ -113,7 +116,7 @@ const reaches = (columns: Columns, from: number, to: number): boolean => {
   const { lanes, laneCount, vectors } = columns;
   if (from >= to) return false;
   const lane = lanes[from]!;
-  // What happens outside the processes has no entry in any vector; few events follow from it.
+  // Environment events have no vector entry, so search the graph instead.
   if (lane === NONE) return pastOf(columns, to).has(from);
   return vectors[to * laneCount + lane]! >= vectors[from * laneCount + lane]!;
 };
@@ -123,7 +126,10 @@ const linkBy = ({ lanes }: Columns, events: readonly TraceEvent[], from: number,
   return events[from]!.kind === "send" ? "message" : "cause";
 };
 
-/** Walks back from `to`, one message further each round, and gives each place on the way the one that follows it. */
+/**
+ * A 0-1 breadth-first search backwards from `to`, in which only edges between processes have a cost. Maps each visited
+ * position to its successor on a cheapest path to `to`.
+ */
 const nextTowards = (
   { events }: TraceView,
   columns: Columns,
@@ -164,9 +170,9 @@ const chainBetween = (view: TraceView, columns: Columns, from: number, to: numbe
 };
 
 /**
- * Derives the stamps of every event, once; each question after that is cheap.
+ * Computes the clocks of all events and returns queries on their causal order.
  *
- * @throws TraceError when events × nodes exceed `VECTOR_ENTRIES_MAX`.
+ * @throws TraceError if events × nodes exceeds `VECTOR_ENTRIES_MAX`.
  */
 export const causalityOf = (trace: Trace): Causality => {
   const view = viewOf(trace);
@@ -191,8 +197,8 @@ export const causalityOf = (trace: Trace): Causality => {
 };
 
 /**
- * A chain as one line, `e3 ⇒ m7 ⇒ e12`: `e` an event, `m` a message by the event that sent it. Steps of one process
- * between a delivery and the next message are left out.
+ * Formats a chain as `e3 ⇒ m7 ⇒ e12`, where `e3` is event 3 and `m7` is the message sent in event 7. Intermediate steps
+ * within a process are omitted.
  */
 export const chainText = (chain: readonly ChainLink[]): string => {
   const words: string[] = [];
@@ -208,8 +214,8 @@ export const chainText = (chain: readonly ChainLink[]): string => {
 };
 
 /**
- * What explains some events: their causal past, and of the environment the faults so far, and the drops of messages
- * that were sent in that past. For the option `only` of a diagram.
+ * The events that explain `witnesses`: their causal past, all earlier faults, and the losses of messages sent in that
+ * past. Pass the result as a diagram's `only` option.
  */
 export const causalSlice = (trace: Trace, witnesses: readonly EventId[]): ReadonlySet<EventId> => {
   const causality = causalityOf(trace);

@@ -1,22 +1,22 @@
 import type { EventId, NodeId, Trace, TraceEvent, TraceHeader } from "../../model/index.ts";
 
-/** A trace with what every drawing and every export looks up in it. */
+/** A trace with the lookups that diagrams and exports need. */
 export interface TraceView {
   readonly header: TraceHeader;
   readonly events: readonly TraceEvent[];
-  /** The place of an event in `events`; -1 when the trace does not hold it (a slice, a window of a longer run). */
+  /** The index of an event in `events`; -1 if it is absent, as in a partial trace. */
   readonly indexOf: (id: EventId) => number;
-  /** The send or the forgery of what is delivered or dropped; undefined when it is not in this trace. */
+  /** The send or forgery that a delivery or drop refers to; undefined if it is not in the trace. */
   readonly sendOf: (event: TraceEvent) => TraceEvent | undefined;
-  /** The name of a node; of an id that the header does not name, a stand-in. */
+  /** The name of a node, or `node N` if the header does not list it. */
   readonly nameOf: (node: NodeId) => string;
 }
 
-/** A message that the network made up: the node of the event is the one in whose name it comes. */
+/** Whether an event is the forgery of a message by the network. Its `node` is the apparent sender. */
 export const isForgery = ({ kind, name, peer }: TraceEvent): boolean =>
   kind === "fault" && name === "forged" && peer !== undefined;
 
-/** Ids ascend and are mostly dense, so the id itself is the first guess. */
+/** Binary search by id, after trying the id as an index, which works for a complete trace. */
 const indexIn = (events: readonly TraceEvent[], id: EventId): number => {
   if (events[id]?.id === id) return id;
   let low = 0;
@@ -29,7 +29,7 @@ const indexIn = (events: readonly TraceEvent[], id: EventId): number => {
   return events[low]?.id === id ? low : -1;
 };
 
-/** Looks into a trace without copying it. */
+/** Creates a view of a trace without copying its events. */
 export const viewOf = ({ header, events }: Trace): TraceView => {
   const names = new Map(header.nodes.map(({ id, name }) => [id, name]));
   const indexOf = (id: EventId): number => indexIn(events, id);

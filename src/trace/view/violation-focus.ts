@@ -1,27 +1,26 @@
 /*
- * What a picture of a violation shows: the events that its sentence names are pointed out, the part that a run repeats
- * forever says so, and the rest is what led there.
+ * Annotates a trace for the diagram of a violation: it marks the events involved, and adds notes at the events that the
+ * violation's text mentions and at the start of an infinite cycle.
  */
 import type { EventId, Trace, TraceEvent, TraceViolation } from "../../model/index.ts";
 
-/** A violation as a picture needs it. */
+/** The fields of a violation that a diagram needs. */
 export type ViolationToDraw = Pick<TraceViolation, "clause" | "events" | "loop"> & Partial<TraceViolation>;
 
-/** A trace with notes for its picture, and the events to point out. */
+/** An annotated trace, the events to highlight and the ids of the added notes. */
 export interface ViolationFocus {
   readonly trace: Trace;
   readonly marked: ReadonlySet<EventId>;
   readonly notes: readonly EventId[];
 }
 
-/** `in event 12`: the numbers by which a sentence names events. */
+/** The event ids that a violation's text mentions, as in "in event 12". */
 const eventsNamedIn = (clause: string): readonly EventId[] =>
   [...clause.matchAll(/\bevent (\d+)\b/g)].map(([, id]) => Number(id));
 
-/** Notes stand just before an event; the ids of a trace are whole numbers. */
+/** Event ids are integers, so this id sorts a note directly before its event. */
 const justBefore = (id: EventId): EventId => id - 0.5;
 
-/** Points out what a violation is about. */
 export const focusOn = (trace: Trace, { clause, kind, events, loop }: ViolationToDraw): ViolationFocus => {
   const named = eventsNamedIn(clause);
   const notes: TraceEvent[] = [];
@@ -37,14 +36,14 @@ export const focusOn = (trace: Trace, { clause, kind, events, loop }: ViolationT
   };
 };
 
-/** A word of two letters or more. What else a clause begins with, such as `p0` or `x`, is a name or a value. */
+/** Matches the first letter of a text that starts with an ordinary word. Names such as `p0` or `x` keep their case. */
 const firstWord = /^(?=(?:a|[a-z]{2,})(?:[ ,]|$))[a-z]/;
 
-/** A clause as a sentence. */
+/** Capitalizes a clause and ends it with a full stop. */
 export const sentenceOf = (clause: string): string =>
   clause.replace(firstWord, (first) => first.toUpperCase()).replace(/([^.!?])$/, "$1.");
 
-/** A trace that says what it is saved for. */
+/** A copy of the trace with the violation in its header. */
 export const withViolation = (trace: Trace, violation: TraceViolation): Trace => ({
   ...trace,
   header: { ...trace.header, violation },
