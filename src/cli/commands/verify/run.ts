@@ -16,7 +16,7 @@ import { type Shard, seedsOf } from "../../../search/shards/shard.ts";
 import { storyNamed } from "../../../search/story.ts";
 import { wrapText } from "../../../search/text/terminal-text.ts";
 import { runsToCover } from "../../../simulate/campaign/fault-coverage.ts";
-import { dialDefinitions, dialNames } from "../../../simulate/scenario/dials.ts";
+import { dialDefinitions, dialNames } from "../../../simulate/scenario/settings.ts";
 import {
   exitCodes,
   type Finish,
