@@ -1,7 +1,7 @@
 import { type KnownOptions, warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
 import { clone, type NodeId, PlainDataError, refusalOf } from "../model/index.ts";
 import { addressOf, memberMax } from "../wire/configuration-fields.ts";
-import type { CallOptions, CloseOptions } from "./connection/service-connection.ts";
+import type { CallOptions, CloseOptions } from "./client-options.ts";
 import { ArgumentError } from "./service-errors.ts";
 
 const textShownMax = 40;

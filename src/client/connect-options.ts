@@ -16,7 +16,7 @@ import {
 } from "../model/arguments/check-argument.ts";
 import type { KnownOptions } from "../model/arguments/unknown-options.ts";
 import { warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
-import type { ConnectMachineOptions } from "./connection/service-connection.ts";
+import type { ConnectMachineOptions } from "./client-options.ts";
 
 /** The options of a client. */
 const connectOptions: KnownOptions<ConnectMachineOptions<unknown>> = {

@@ -1,7 +1,8 @@
 import { checkMachine } from "../replication/check-machine.ts";
 import type { StateMachine } from "../replication/index.ts";
+import type { ConnectOptions } from "./client-options.ts";
 import { checkConnectOptions } from "./connect-options.ts";
-import { type ConnectOptions, ServiceConnection } from "./connection/service-connection.ts";
+import { ServiceConnection } from "./connection/service-connection.ts";
 import { KeyValueClient } from "./kv/key-value-client.ts";
 
 /** Opens a client of the key-value store. @throws ConfigurationError, CertificateError, ArgumentError. */

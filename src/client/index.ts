@@ -1,3 +1,9 @@
+export type {
+  CallOptions,
+  CloseOptions,
+  ConnectMachineOptions,
+  ConnectOptions,
+} from "./client-options.ts";
 export * from "./connect.ts";
 export * from "./connection/service-connection.ts";
 export type { Leader, Leadership } from "./coordination/election.ts";

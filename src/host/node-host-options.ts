@@ -1,6 +1,6 @@
 import type { KeyObject } from "node:crypto";
 import type { AnyBound, NodeHost as MachineHost, NodeId, Port, Signed } from "../model/index.ts";
-import type { Address } from "./bare/peer-links.ts";
+import type { Address } from "./address.ts";
 import type { HandshakeError } from "./errors.ts";
 import type { Files } from "./files/files.ts";
 

@@ -11,7 +11,7 @@ import {
   traceVersion,
 } from "../model/index.ts";
 import { isError } from "../model/plain/realm.ts";
-import type { Address } from "./bare/peer-links.ts";
+import type { Address } from "./address.ts";
 import { checkHostOptions } from "./check-host-options.ts";
 import { type DirectoryIdentity, identify } from "./directory/directory-identity.ts";
 import { DirectoryLock } from "./directory/directory-lock.ts";

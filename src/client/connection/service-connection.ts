@@ -28,6 +28,7 @@ import {
   plainCopy,
   signalOf,
 } from "../argument-checks.ts";
+import type { CallOptions, CloseOptions, ConnectMachineOptions } from "../client-options.ts";
 import { checkConnectOptions } from "../connect-options.ts";
 import type { PbftClientParts } from "../pbft/client-stack.ts";
 import { ClientClosedError, CommandError, QueryError } from "../service-errors.ts";
@@ -39,35 +40,6 @@ import { dialerOf } from "./dialer.ts";
 import { ResultStreams } from "./result-streams.ts";
 
 export { leaderIn } from "./connected-cluster.ts";
-
-/** Options of a client. */
-export interface ConnectOptions {
-  /** The cluster file, or its content. */
-  readonly cluster: string | ClusterFile;
-  /** Milliseconds after which a command or query without a response fails; 10 s by default. */
-  readonly timeoutMs?: number;
-  /** Closes the client: pending calls fail, and the error says whether they may have happened. */
-  readonly signal?: AbortSignal;
-  /** A module of the client took a rare path that it declares, such as switching to another replica. */
-  readonly onMark?: (module: string, name: string) => void;
-}
-
-/** Options of a client for a state machine that returns long results in parts. */
-export interface ConnectMachineOptions<Result> extends ConnectOptions {
-  /** Joins the parts of a result: `parts.join` of the state machine, if it has one. */
-  readonly join?: (parts: readonly Result[]) => Result;
-  /** @deprecated Has no effect. Every command and query is validated, and fails on its own if it is not plain data. */
-  readonly commandsArePlain?: boolean;
-}
-
-/** Options of one call. */
-export interface CallOptions {
-  /**
-   * Cancels the call when aborted. It then fails with `why` "cancelled". A command that was already sent may still take
-   * effect, see `happened`.
-   */
-  readonly signal?: AbortSignal;
-}
 
 /** Wraps a user's callback, so that an exception in it does not crash the client. */
 const outside =
@@ -89,12 +61,6 @@ class Parts {
   constructor(parts: readonly unknown[]) {
     this.parts = parts;
   }
-}
-
-/** Options of `close`. */
-export interface CloseOptions {
-  /** Milliseconds for pending commands and queries to complete, while new ones are rejected; 0 by default. */
-  readonly drainMs?: number;
 }
 
 /** A change of membership, by ids. Members that are not named keep their role. */

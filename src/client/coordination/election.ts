@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { holderRequest } from "../../store/coordinator/locks.ts";
 import { prefixKeys } from "../../store/kv/prefix-keys.ts";
 import { signalOf } from "../argument-checks.ts";
-import type { CallOptions } from "../connection/service-connection.ts";
+import type { CallOptions } from "../client-options.ts";
 import { type BytesLike, entryOf, toBytes } from "../kv/entries.ts";
 import type { StoreCalls } from "../kv/store-calls.ts";
 import { CompactedError, replyOf } from "../kv/store-errors.ts";

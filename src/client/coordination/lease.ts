@@ -1,7 +1,7 @@
 import type { KnownOptions } from "../../model/arguments/unknown-options.ts";
 import { coordinationLimits } from "../../store/index.ts";
 import { check, signalOf } from "../argument-checks.ts";
-import type { CallOptions } from "../connection/service-connection.ts";
+import type { CallOptions } from "../client-options.ts";
 import { arrayOf } from "../kv/latin1-bytes.ts";
 import { leaseIdOf } from "../kv/operations.ts";
 import type { StoreCalls } from "../kv/store-calls.ts";

@@ -2,7 +2,7 @@ import type { Grant, LockRequest } from "../../store/coordinator/coordinator-por
 import { fenceOf } from "../../store/coordinator/locks.ts";
 import type { Bytes, KeyValueOperation } from "../../store/index.ts";
 import { check, signalOf } from "../argument-checks.ts";
-import type { CallOptions } from "../connection/service-connection.ts";
+import type { CallOptions } from "../client-options.ts";
 import { type BytesLike, toBytes } from "../kv/entries.ts";
 import { arrayOf } from "../kv/latin1-bytes.ts";
 import { type PutOptions, putCallOptions, putOf } from "../kv/operations.ts";

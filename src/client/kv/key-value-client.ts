@@ -18,14 +18,10 @@ import {
   drainMsOf,
   signalOf,
 } from "../argument-checks.ts";
+import type { CallOptions, CloseOptions, ConnectOptions } from "../client-options.ts";
 import { checkConnectOptions } from "../connect-options.ts";
 import { checkedCalls } from "../connection/checked-calls.ts";
-import {
-  type CallOptions,
-  type CloseOptions,
-  type ConnectOptions,
-  ServiceConnection,
-} from "../connection/service-connection.ts";
+import { ServiceConnection } from "../connection/service-connection.ts";
 import { CoordinatorHost } from "../coordination/coordinator-host.ts";
 import { campaign, type Leader, type Leadership, observeLeader, readLeader } from "../coordination/election.ts";
 import { type Lease, type LeaseOptions, type ManualLeases, manualLeases, takeLease } from "../coordination/lease.ts";

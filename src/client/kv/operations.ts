@@ -8,7 +8,7 @@ import type {
   SortTarget,
 } from "../../store/index.ts";
 import { check, checkFlag, checkOptions, checkWholeNumber } from "../argument-checks.ts";
-import type { CallOptions } from "../connection/service-connection.ts";
+import type { CallOptions } from "../client-options.ts";
 import { type BytesLike, type Entry, entryOf, type KeySelector, toBytes, toKeys, toValue } from "./entries.ts";
 
 /** Options of a put. */

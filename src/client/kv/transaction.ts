@@ -1,6 +1,6 @@
 import type { KeyValueCompare } from "../../store/index.ts";
 import { signalOf } from "../argument-checks.ts";
-import type { CallOptions } from "../connection/service-connection.ts";
+import type { CallOptions } from "../client-options.ts";
 import { type Branch, type BranchResults, op, type StoreOperation } from "./operations.ts";
 import type { Perform } from "./store-calls.ts";
 

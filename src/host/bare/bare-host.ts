@@ -18,9 +18,10 @@ import {
   type TimerBox,
 } from "../../model/index.ts";
 import { isUint8Array } from "../../model/plain/realm.ts";
+import type { Address } from "../address.ts";
 import { callAfter } from "../timers/timer-limit.ts";
 import { FrameLog } from "./frame-log.ts";
-import { type Address, PeerLinks } from "./peer-links.ts";
+import { PeerLinks } from "./peer-links.ts";
 
 /** A message with other keys is malformed and dropped. */
 const areKeys = (keys: unknown): boolean =>

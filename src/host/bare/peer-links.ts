@@ -2,18 +2,13 @@ import { once } from "node:events";
 import { createServer, type Server, Socket } from "node:net";
 import { decode, encode, type NodeId, PlainDataError } from "../../model/index.ts";
 import { isRangeError } from "../../model/plain/realm.ts";
+import type { Address } from "../address.ts";
 
 /** A larger frame ends the connection. */
 const frameBytesMax = 16 * 1024 * 1024;
 /** Limit of the send buffer of a peer. Messages beyond it are lost, as on any fair-loss link. */
 const waitingBytesMax = 64 * 1024 * 1024;
 const reconnectMs = 100;
-
-/** An address to listen on or to connect to. */
-export interface Address {
-  readonly host: string;
-  readonly port: number;
-}
 
 /** Splits a stream into frames, each preceded by its length in four bytes. */
 const framesOf = (onFrame: (frame: Uint8Array) => void): ((chunk: Buffer) => void) => {

@@ -1,4 +1,4 @@
-import type { Address } from "../bare/peer-links.ts";
+import type { Address } from "../address.ts";
 import { ListenError } from "../errors.ts";
 
 /** The reason and remedy for a system error on listening. */

@@ -1,6 +1,6 @@
 import { connect, type Socket } from "node:net";
 import { onAbort } from "../abort-actions.ts";
-import type { Address } from "../bare/peer-links.ts";
+import type { Address } from "../address.ts";
 
 /**
  * Delay before another attempt starts in parallel. The kernel retransmits a lost SYN after 1, 3, 7 s and so on, so a

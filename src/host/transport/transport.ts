@@ -3,7 +3,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, TLSSocket, type Server as TlsServer } from "node:tls";
 import type { NodeId } from "../../model/index.ts";
 import { onAbort } from "../abort-actions.ts";
-import type { Address } from "../bare/peer-links.ts";
+import type { Address } from "../address.ts";
 import { FrameError, HandshakeError, type RefusalReason } from "../errors.ts";
 import type { AddressOptions, HostEvent, TransportLimits } from "../node-host-options.ts";
 import { timerMs } from "../timers/timer-limit.ts";

@@ -1,0 +1,36 @@
+import type { ClusterFile } from "../wire/cluster-file.ts";
+
+/** Options of a client. */
+export interface ConnectOptions {
+  /** The cluster file, or its content. */
+  readonly cluster: string | ClusterFile;
+  /** Milliseconds after which a command or query without a response fails; 10 s by default. */
+  readonly timeoutMs?: number;
+  /** Closes the client: pending calls fail, and the error says whether they may have happened. */
+  readonly signal?: AbortSignal;
+  /** A module of the client took a rare path that it declares, such as switching to another replica. */
+  readonly onMark?: (module: string, name: string) => void;
+}
+
+/** Options of a client for a state machine that returns long results in parts. */
+export interface ConnectMachineOptions<Result> extends ConnectOptions {
+  /** Joins the parts of a result: `parts.join` of the state machine, if it has one. */
+  readonly join?: (parts: readonly Result[]) => Result;
+  /** @deprecated Has no effect. Every command and query is validated, and fails on its own if it is not plain data. */
+  readonly commandsArePlain?: boolean;
+}
+
+/** Options of one call. */
+export interface CallOptions {
+  /**
+   * Cancels the call when aborted. It then fails with `why` "cancelled". A command that was already sent may still take
+   * effect, see `happened`.
+   */
+  readonly signal?: AbortSignal;
+}
+
+/** Options of `close`. */
+export interface CloseOptions {
+  /** Milliseconds for pending commands and queries to complete, while new ones are rejected; 0 by default. */
+  readonly drainMs?: number;
+}
