@@ -11,7 +11,7 @@ export * from "./plain/plain.ts";
 export * from "./runtime/activity.ts";
 export * from "./runtime/disk-image.ts";
 export type { Instance, TimerBox } from "./runtime/instance.ts";
-export { timerBox } from "./runtime/instance-io.ts";
+export { timerBox } from "./runtime/instance-timers.ts";
 export * from "./runtime/node-host.ts";
 export * from "./runtime/node-machine.ts";
 export type { NodeOptions } from "./runtime/node-options.ts";

@@ -2,19 +2,19 @@ import { assert } from "../assert.ts";
 import type { LogIO, RecordIO } from "../contract/module.ts";
 import { type Append, entryAt, type LogImage, logImage, moduleImage } from "./disk-image.ts";
 import type { Instance } from "./instance.ts";
-import type { NodeMachine } from "./node-machine.ts";
+import type { MachineContext } from "./machine-context.ts";
 
 // Classes, because V8 gives each object with its own getter a separate hidden class. Hidden classes keep everything
 // they refer to alive until a full collection, and a search creates a node for each new step.
 
 /** A record of one instance on disk. */
 class DiskRecord implements RecordIO<unknown> {
-  readonly #machine: NodeMachine;
+  readonly #machine: MachineContext;
   readonly #instance: Instance;
   readonly #name: string;
   readonly #initial: unknown;
 
-  constructor(machine: NodeMachine, instance: Instance, name: string, initial: unknown) {
+  constructor(machine: MachineContext, instance: Instance, name: string, initial: unknown) {
     this.#machine = machine;
     this.#instance = instance;
     this.#name = name;
@@ -33,12 +33,12 @@ class DiskRecord implements RecordIO<unknown> {
 
 /** A log of one instance on disk. */
 class DiskLog implements LogIO<unknown> {
-  readonly #machine: NodeMachine;
+  readonly #machine: MachineContext;
   readonly #instance: Instance;
   readonly #name: string;
   #kept: LogImage | null = null;
 
-  constructor(machine: NodeMachine, instance: Instance, name: string) {
+  constructor(machine: MachineContext, instance: Instance, name: string) {
     this.#machine = machine;
     this.#instance = instance;
     this.#name = name;
@@ -87,7 +87,7 @@ class DiskLog implements LogIO<unknown> {
 }
 
 /** The declared records and logs of an instance, by name. */
-export const makeDisk = (machine: NodeMachine, instance: Instance): object => {
+export const makeDisk = (machine: MachineContext, instance: Instance): object => {
   const declared = instance.module.disk;
   if (declared === undefined) return {};
   return Object.fromEntries(

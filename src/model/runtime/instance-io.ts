@@ -1,15 +1,20 @@
 import { AssertionError, assert } from "../assert.ts";
-import type { ClockKind, Delay, Signed } from "../contract/module.ts";
-import { freeze, hashText } from "../plain/plain.ts";
-import type { Instance, TimerBox, User } from "./instance.ts";
+import type { ClockKind, Signed } from "../contract/module.ts";
+import { freeze } from "../plain/plain.ts";
+import type { Instance, User } from "./instance.ts";
 import { makeDisk } from "./instance-disk.ts";
-import type { NodeMachine } from "./node-machine.ts";
+import { makeTimers } from "./instance-timers.ts";
+import type { MachineContext } from "./machine-context.ts";
 import type { Handler } from "./step-queue.ts";
 
 type Call = (a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown) => void;
 
 /** Creates `instance.requests` (called by the layer above) and `instance.io` (used by the module's own handlers). */
-export const makeIO = (machine: NodeMachine, instance: Instance, ports: { readonly [port: string]: unknown }): void => {
+export const makeIO = (
+  machine: MachineContext,
+  instance: Instance,
+  ports: { readonly [port: string]: unknown },
+): void => {
   instance.requests =
     instance.module.passesOn === undefined
       ? makeRequests(machine, instance)
@@ -65,7 +70,7 @@ const passRequests = (names: readonly string[], ports: { readonly [port: string]
   return Object.fromEntries(names.map((name) => [name, (key, ...args) => each(key)[name]!(...args)]));
 };
 
-const makeRequests = (machine: NodeMachine, instance: Instance): Instance["requests"] => {
+const makeRequests = (machine: MachineContext, instance: Instance): Instance["requests"] => {
   const { queue, host, freeze: freezing } = machine;
   const { observe } = host;
   const batches = instance.module.settled !== undefined;
@@ -92,7 +97,7 @@ const makeRequests = (machine: NodeMachine, instance: Instance): Instance["reque
 };
 
 const deliverTo = (
-  machine: NodeMachine,
+  machine: MachineContext,
   { instance: user, port, key }: User,
   name: string,
   args: readonly unknown[],
@@ -110,7 +115,7 @@ const deliverTo = (
 };
 
 /** One indication of an instance, by the fastest path that its users allow. */
-const makeIndication = (machine: NodeMachine, instance: Instance, name: string): Call => {
+const makeIndication = (machine: MachineContext, instance: Instance, name: string): Call => {
   const { queue, host, freeze: freezing } = machine;
   const { users, path } = instance;
   const general = (...args: readonly unknown[]): void => {
@@ -144,7 +149,7 @@ const makeIndication = (machine: NodeMachine, instance: Instance, name: string):
 const origin: unique symbol = Symbol("origin");
 
 interface Indications {
-  readonly [origin]: { readonly machine: NodeMachine; readonly instance: Instance };
+  readonly [origin]: { readonly machine: MachineContext; readonly instance: Instance };
 }
 
 /**
@@ -168,103 +173,13 @@ const madeAtFirstUse: object = new Proxy(
  * Indications by name, each created on first use, because only the layer above knows the names, and it is built later.
  * After that it is a plain property: the proxy sits behind it in the prototype chain.
  */
-const makeIndications = (machine: NodeMachine, instance: Instance): object =>
+const makeIndications = (machine: MachineContext, instance: Instance): object =>
   Object.defineProperty(Object.create(madeAtFirstUse) as object, origin, { value: { machine, instance } });
 
-const makeNotices = (machine: NodeMachine, instance: Instance): object =>
+const makeNotices = (machine: MachineContext, instance: Instance): object =>
   Object.fromEntries(
     Object.keys(instance.module.upon["durable"] ?? {}).map((name) => [
       name,
       (...args: readonly unknown[]) => machine.notify(instance, name, args),
     ]),
   );
-
-const timerKey = (args: readonly unknown[]): string =>
-  args.map((arg) => `${typeof arg}:${JSON.stringify(arg)}`).join(",");
-
-/** Maximum number of running timers per module. A replica has one for each watch, a client three for each lease. */
-const timersMax = 400_000;
-/** From this number on, and whenever it has doubled, timers that aren't running are discarded. */
-const timersRemembered = 1_024;
-/** The size at which a table of timers is swept next. A fixed size would be reached again with each new timer. */
-const nextSweeps = new WeakMap<Instance["timers"], number>();
-
-const forgetIdleTimers = ({ timers }: Instance): void => {
-  if (timers.size < timersRemembered || timers.size < (nextSweeps.get(timers) ?? 0)) return;
-  for (const [key, { armed, args }] of timers) if (!armed && args.length > 0) timers.delete(key);
-  nextSweeps.set(timers, Math.min(timersMax, 2 * timers.size));
-};
-
-/** The box of a timer of this instance, created if absent. A host that rebuilds a node finds its boxes by it. */
-export const timerBox = (instance: Instance, name: string, args: readonly unknown[]): TimerBox => {
-  const key = args.length === 0 ? name : `${name}(${timerKey(args)})`;
-  let box = instance.timers.get(key);
-  if (box === undefined) {
-    forgetIdleTimers(instance);
-    assert(instance.timers.size < timersMax, `${instance.module.name} has ${timersMax} timers running`);
-    const path = `${instance.path}/${key}`;
-    box = {
-      instance,
-      name,
-      args,
-      key: path,
-      identity: hashText(17, path),
-      due: 0,
-      armed: false,
-      generation: 0,
-      comesUp: -1,
-      order: 0,
-      count: 0,
-      event: 0,
-    };
-    instance.timers.set(key, box);
-  }
-  return box;
-};
-
-const refuseDelay = ({ module }: Instance, name: string, delay: Delay): never => {
-  throw new Error(
-    `${module.name} sets its timer ${name} to ${describeDelay(delay)}: a delay must be a finite number of milliseconds, or a range`,
-  );
-};
-
-const describeDelay = (delay: Delay): string =>
-  typeof delay === "number" ? String(delay) : `${delay.from} … ${delay.to}`;
-
-/**
- * The arguments of a timer, at most five. They are separate parameters, so that a call without arguments allocates no
- * array.
- */
-const untilLast = (args: unknown[]): readonly unknown[] => {
-  while (args[args.length - 1] === undefined) args.pop();
-  return args;
-};
-
-const makeTimers = (machine: NodeMachine, instance: Instance): object => {
-  const { host } = machine;
-  return Object.fromEntries(
-    Object.keys(instance.module.upon["timer"] ?? {}).map((name) => {
-      // A timer without arguments has a single box for the lifetime of its instance.
-      let only: TimerBox | null = null;
-      const boxOf = (a: unknown, b: unknown, c: unknown, d: unknown, e: unknown): TimerBox => {
-        if (a !== undefined || b !== undefined || c !== undefined || d !== undefined || e !== undefined)
-          return timerBox(instance, name, untilLast([a, b, c, d, e]));
-        only ??= timerBox(instance, name, []);
-        return only;
-      };
-      return [
-        name,
-        {
-          set: (delay: Delay, a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown): void => {
-            const milliseconds = typeof delay === "number" ? delay : delay.from + delay.to;
-            // NaN would break the ordering of all pending timers.
-            if (!Number.isFinite(milliseconds)) refuseDelay(instance, name, delay);
-            host.arm(boxOf(a, b, c, d, e), delay);
-          },
-          cancel: (a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown): void =>
-            host.disarm(boxOf(a, b, c, d, e)),
-        },
-      ];
-    }),
-  );
-};
