@@ -1,38 +1,20 @@
-import {
-  assert,
-  type DiskImage,
-  type EncodeTarget,
-  entryAt,
-  type Frame,
-  PlainDataError,
-  type Storage,
-  type Write,
-} from "../../model/index.ts";
+import { type DiskImage, type Frame, PlainDataError, type Storage } from "../../model/index.ts";
 import { isRangeError } from "../../model/plain/realm.ts";
-import { DiskFullError, LogCorruptError } from "../errors.ts";
-import type { LogFile } from "../files/files.ts";
+import { LogCorruptError } from "../errors.ts";
 import { storageError } from "../files/node-files.ts";
+import { BatchBuilder, type SealedBatch } from "./batch-builder.ts";
+import { Compactor } from "./compactor.ts";
 import { Eviction } from "./eviction.ts";
-import { putAppend, putCutBefore, putCutFrom, putDefine, putForget, putSet, putTrim } from "./frame-codec.ts";
 import { FullDiskWait } from "./full-disk-wait.ts";
-import { type LiveIndex, type LiveItem, runIn } from "./live-index.ts";
-import { aligned, batchHeaderBytes, padded, sealBatch, seedOf } from "./log-format.ts";
+import type { LiveIndex } from "./live-index.ts";
+import { seedOf } from "./log-format.ts";
 import type { WriteAheadLogOptions } from "./log-options.ts";
 import { Replay } from "./replay.ts";
 import { type OpenSegment, Segments } from "./segments.ts";
+import { type LogTail, reserveBytesFor, SpaceReserver } from "./space-reserver.ts";
 
-/** Space reserved ahead of the end, so that writing a batch does not change the metadata of its file. */
-const reserveBytesMax = 4 * 1024 * 1024;
-/** Delay before reserving space is retried. */
-const retryMs = 1_000;
-/** Larger batch buffers are not reused. */
-const bufferBytesKeptMax = 8 * 1024 * 1024;
-/** Compaction rewrites at most this much live data in one batch, so that other writes do not wait long. */
-const compactionBytesMax = 256 * 1024;
 /** After this time without a write, an empty batch marks all earlier ones as synced. */
 const idleMarkMs = 100;
-
-const freshBuffer = (): EncodeTarget => ({ bytes: new Uint8Array(64 * 1024), at: batchHeaderBytes });
 
 /** @throws LogCorruptError if an entry of a log is missing although all batches are intact. */
 const imageOf = (replay: Replay, { path, end }: OpenSegment): DiskImage => {
@@ -47,47 +29,37 @@ const imageOf = (replay: Replay, { path, end }: OpenSegment): DiskImage => {
 /**
  * The disk of one node. `write` encodes frames into a buffer. `flush` writes the buffer as one batch, with one write
  * and one sync, off the event loop. Only one batch is written at a time, so frames that arrive during a sync share the
- * next one. Compaction: live records of the oldest segment are rewritten to the tail, then the segment is deleted.
+ * next one. After each batch, the log reserves space for later ones and compacts old segments.
  */
 export class WriteAheadLog implements Storage {
   /** The state that the log adds up to. The caller keeps it up to date when it writes frames. */
   readonly image: DiskImage;
   readonly #options: WriteAheadLogOptions;
   readonly #segments: Segments;
-  readonly #sizes: Map<number, number>;
   readonly #live: LiveIndex;
   readonly #eviction: Eviction;
+  readonly #batch: BatchBuilder;
+  readonly #space: SpaceReserver;
+  readonly #compactor: Compactor;
+  readonly #fullDisk = new FullDiskWait((error) => this.#space.reportSpaceLow(error));
   #segment: OpenSegment;
   #seed: number;
   #end: number;
   #chain: number;
-  #reserved: number;
-  #reserving: Promise<void> | null = null;
-  #firstNeeded: number;
-  #buffer: EncodeTarget = freshBuffer();
-  /** The buffer of the last batch, for reuse. */
-  #spare: EncodeTarget | null = null;
+  /** Number of frames in the batch that is being built. */
   #waiting = 0;
+  /** The position of the last frame from `write`. */
   #position = 0;
   /** The next batch starts a new segment. */
   #rotating = false;
   #writing: Promise<void> | null = null;
   #writingSince = 0;
   #idle: NodeJS.Timeout | null = null;
+  /** Whether the last batch was empty, which marks all earlier ones as synced. */
   #marked = true;
   #over = false;
   #failure: Error | null = null;
-  #prepared: Promise<LogFile> | null = null;
-  /** Set while there is no space to reserve: the timer for the next attempt. */
-  #spaceLow: NodeJS.Timeout | null = null;
-  #isLow = false;
-  readonly #fullDisk = new FullDiskWait((error) => this.#reportSpaceLow(error));
   #removing: Promise<void> | null = null;
-  /** Segments before this one are deleted once the batch that records this is durable. */
-  #trimming = 0;
-  /** Number of paths and names defined in the current segment. */
-  #defined: number;
-  readonly #reserveBytes: number;
   #frames = 0;
   #syncs = 0;
   #syncMsMax = 0;
@@ -102,19 +74,25 @@ export class WriteAheadLog implements Storage {
   ) {
     this.#options = options;
     this.#segments = segments;
-    this.#sizes = sizes;
     this.#segment = segment;
     this.#seed = seedOf(segment.header.salt);
     this.#end = segment.end;
     this.#chain = segment.chain;
-    this.#reserveBytes = Math.min(reserveBytesMax, options.segmentBytes);
-    this.#reserved = Math.max(segment.end, sizes.get(segment.header.sequence) ?? 0);
-    sizes.delete(segment.header.sequence);
     this.#live = replay.live;
-    this.#defined = replay.defined;
-    this.#firstNeeded = replay.firstNeeded;
     this.image = image;
     this.#eviction = new Eviction(image, options.files, options.residentBytesMax);
+    this.#batch = new BatchBuilder(replay.live, this.#eviction, replay.defined);
+    this.#space = new SpaceReserver({
+      ...options,
+      segments,
+      reserved: Math.max(segment.end, sizes.get(segment.header.sequence) ?? 0),
+      tail: () => (this.#over ? null : this.#tail()),
+      onFailure: (error) => this.#fail(error),
+    });
+    sizes.delete(segment.header.sequence);
+    const { live, firstNeeded } = replay;
+    const { segmentBytes } = options;
+    this.#compactor = new Compactor({ segments, segmentBytes, live, image, batch: this.#batch, sizes, firstNeeded });
     if (segment.end >= options.segmentBytes) this.#rotateSoon();
   }
 
@@ -130,14 +108,14 @@ export class WriteAheadLog implements Storage {
       options.onTornTail?.(last.path, torn);
     }
     const first = { sequence: 1, base: 0, firstNeeded: 1, chain: 0, previousEnd: 0 };
-    const reserve = Math.min(reserveBytesMax, options.segmentBytes);
+    const reserve = reserveBytesFor(options.segmentBytes);
     const segment = last ?? (await segments.begin(first, await segments.prepare(1, reserve)));
     if (last === null) {
       replay.segment(1);
       sizes.set(1, segment.end + reserve);
     }
     const log = new WriteAheadLog(options, segments, sizes, segment, replay, imageOf(replay, segment));
-    await log.#removeBefore(replay.firstNeeded);
+    await log.#compactor.removeBefore(replay.firstNeeded);
     return log;
   }
 
@@ -153,9 +131,8 @@ export class WriteAheadLog implements Storage {
 
   /** Bytes of all segments, bytes of live data in them, and the number of segments. */
   get size(): { readonly bytes: number; readonly live: number; readonly segments: number } {
-    let bytes = 0;
-    for (const size of this.#sizes.values()) bytes += size;
-    return { bytes: bytes + this.#end, live: this.#live.bytes, segments: this.#sizes.size + 1 };
+    const { bytes, segments } = this.#compactor.size;
+    return { bytes: bytes + this.#end, live: this.#live.bytes, segments: segments + 1 };
   }
 
   /** Age of the pending write in milliseconds; 0 if there is none. */
@@ -166,7 +143,7 @@ export class WriteAheadLog implements Storage {
   /** Buffers all writes of one step. They are durable once `onDurable` reports `position` or a later one. */
   write(frame: Frame, position: number): void {
     if (this.#over) return;
-    for (const write of frame) this.#put(write);
+    for (const write of frame) this.#batch.put(write);
     this.#waiting++;
     this.#frames++;
     this.#position = position;
@@ -180,7 +157,7 @@ export class WriteAheadLog implements Storage {
 
   /** Writes a frame outside of any step. Resolves when it is durable. @throws the error with which the log failed. */
   async writeDurably(frame: Frame): Promise<void> {
-    for (const write of frame) this.#put(write);
+    for (const write of frame) this.#batch.put(write);
     this.#waiting++;
     await this.drained();
     if (this.#failure !== null) throw this.#failure;
@@ -204,15 +181,15 @@ export class WriteAheadLog implements Storage {
   /** Closes the files after the pending write, like a crash. */
   async abandon(): Promise<void> {
     if (this.#idle !== null) clearTimeout(this.#idle);
-    if (this.#spaceLow !== null) clearTimeout(this.#spaceLow);
+    this.#space.cancelRetry();
     this.#over = true;
     this.#fullDisk.set(false);
     await this.#writing;
-    await this.#reserving;
+    await this.#space.pending;
     // The next process to open the directory must not see files disappear.
     await this.#removing?.catch(() => undefined);
-    const files = [this.#segment.file, await this.#prepared?.catch(() => null)];
-    for (const file of files) await file?.close().catch(() => undefined);
+    await this.#segment.file.close().catch(() => undefined);
+    await this.#space.close();
   }
 
   /** Writes the buffer. Resolves when it is durable, or the log has failed. */
@@ -221,47 +198,6 @@ export class WriteAheadLog implements Storage {
       this.flush();
       await this.#writing;
     }
-  }
-
-  #put(write: Write): void {
-    const live = this.#live;
-    if (write.kind === "forget") {
-      const any = live.anyAt(write.path);
-      if (any === undefined) return;
-      putForget(this.#buffer, this.#slot(any));
-      live.forget(write.path);
-      return;
-    }
-    const item = live.item(write.path, write.name);
-    // The log starts at a higher index already.
-    if (write.kind === "cut-before" && write.index <= item.cut) return;
-    const slot = this.#slot(item);
-    if (write.kind === "set") live.set(item, putSet(this.#buffer, slot, write.value));
-    else if (write.kind === "append") {
-      const last = item.runs.at(-1);
-      // An empty log continues where it was truncated.
-      const index = last === undefined ? item.cut : last.from + last.count;
-      this.#append(item, index, write.value);
-    } else if (write.kind === "cut-from") {
-      putCutFrom(this.#buffer, slot, write.index);
-      live.cutFrom(item, write.index);
-    } else {
-      putCutBefore(this.#buffer, slot, write.index);
-      live.cutBefore(item, write.index);
-    }
-  }
-
-  #append(item: LiveItem, index: number, value: unknown): void {
-    const size = putAppend(this.#buffer, item.slot, index, value);
-    this.#live.put(item, index, size);
-    this.#eviction.add(item, index, value, this.#buffer, size);
-  }
-
-  #slot(item: LiveItem): number {
-    if (item.era === this.#live.era) return item.slot;
-    putDefine(this.#buffer, item.path, item.name);
-    this.#live.number(item, this.#defined++);
-    return item.slot;
   }
 
   #begin(): void {
@@ -278,148 +214,78 @@ export class WriteAheadLog implements Storage {
       // More frames may arrive in the meantime. They go into this batch too, and may have needs of their own.
       for (let due = this.#options.before?.(); due; due = this.#options.before?.()) await due;
     });
-    const { target, bytes, start, position, trim } = this.#seal();
+    const start = this.#end;
+    const position = this.#position;
+    const trim = this.#compactor.trimming;
+    const batch = this.#seal();
     const entries = this.#eviction.seal();
-    if (this.#end > this.#reserved) {
+    if (!this.#space.covers(this.#end)) {
       // Wait until the zeros for this range are written, since they would overwrite the batch.
-      await this.#reserving;
-      this.#reserved = Math.max(this.#reserved, this.#end);
+      await this.#space.pending;
+      this.#space.extendTo(this.#end);
     }
-    await this.#fullDisk.write(this.#segment.path, () => this.#segment.file.writeDurably(bytes, start));
+    await this.#fullDisk.write(this.#segment.path, () => this.#segment.file.writeDurably(batch.bytes, start));
     this.#syncs++;
     this.#syncMsMax = Math.max(this.#syncMsMax, performance.now() - this.#writingSince);
     this.#writing = null;
-    if (target.bytes.length <= bufferBytesKeptMax) this.#spare = target;
+    this.#batch.recycle(batch);
     if (this.#over) return;
     this.#eviction.durable(entries, this.#segment, start);
     this.#options.onDurable(position);
-    if (trim > this.#firstNeeded) {
-      this.#removing = this.#removeBefore(trim);
+    if (trim > this.#compactor.firstNeeded) {
+      this.#removing = this.#compactor.removeBefore(trim);
       await this.#removing;
     }
-    this.#reserveAhead();
-    this.#reclaim();
+    this.#space.reserveAhead(this.#tail());
+    if (this.#compactor.reclaim(this.#end)) {
+      this.#waiting++;
+      this.flush();
+    }
     this.#markWhenIdle();
   }
 
   /** Seals the buffer as a batch. Later frames go into the next one. */
-  #seal(): { target: EncodeTarget; bytes: Uint8Array; start: number; position: number; trim: number } {
-    const target = this.#buffer;
-    const start = this.#end;
-    const length = aligned(target.at);
-    if (length > target.bytes.length) target.bytes = padded(target.bytes, length);
-    target.bytes.fill(0, target.at, length);
-    const { base } = this.#segment.header;
-    this.#chain = sealBatch(
-      target.bytes.subarray(0, target.at),
-      // Only one batch is written at a time, so everything before this one is synced.
-      { frames: this.#waiting, chain: this.#chain, position: base + start, synced: base + start },
-      this.#seed,
-    );
-    const sealed = {
-      target,
-      bytes: target.bytes.subarray(0, length),
-      start,
-      position: this.#position,
-      trim: this.#trimming,
-    };
-    target.at = batchHeaderBytes;
+  #seal(): SealedBatch {
+    const position = this.#segment.header.base + this.#end;
+    // Only one batch is written at a time, so everything before this one is synced.
+    const header = { frames: this.#waiting, chain: this.#chain, position, synced: position };
+    const batch = this.#batch.seal(header, this.#seed);
+    this.#chain = batch.chain;
     this.#marked = this.#waiting === 0;
     this.#waiting = 0;
-    this.#buffer = this.#spare ?? freshBuffer();
-    this.#spare = null;
-    this.#end = start + length;
+    this.#end += batch.bytes.length;
     if (this.#end >= this.#options.segmentBytes) this.#rotateSoon();
-    return sealed;
+    return batch;
   }
 
   /** From now on, frames are encoded for the next segment, with its numbering. */
   #rotateSoon(): void {
     this.#rotating = true;
-    this.#live.segment = this.#segment.header.sequence + 1;
-    this.#live.era++;
-    this.#defined = 0;
+    this.#batch.startSegment(this.#segment.header.sequence + 1);
   }
 
   async #rotate(): Promise<void> {
-    await this.#reserving;
+    await this.#space.pending;
     const old = this.#segment;
     const { sequence, base } = old.header;
     const header = {
       sequence: sequence + 1,
       base: base + this.#end,
-      firstNeeded: this.#firstNeeded,
+      firstNeeded: this.#compactor.firstNeeded,
       chain: this.#chain,
       previousEnd: this.#end,
     };
-    const prepared = this.#prepared ?? this.#segments.prepare(sequence + 1, this.#reserveBytes);
-    this.#prepared = null;
-    this.#segment = await this.#segments.begin(header, await prepared);
+    this.#segment = await this.#segments.begin(header, await this.#space.takeFile(sequence + 1));
     await old.file.close();
-    this.#sizes.set(sequence, this.#end);
+    this.#compactor.add(sequence, this.#end);
     this.#seed = seedOf(this.#segment.header.salt);
     this.#end = this.#segment.end;
-    this.#reserved = this.#end + this.#reserveBytes;
+    this.#space.rotated(this.#segment);
     this.#rotating = false;
   }
 
-  /** Reserves space ahead of the end, and prepares the next segment when this one is nearly full. */
-  #reserveAhead(): void {
-    if (this.#reserving !== null || this.#spaceLow !== null) return;
-    // The next batch prepares its segment itself. But while space is low, writes are refused, so none may come.
-    if (this.#rotating && (!this.#isLow || this.#writing !== null)) return;
-    // A batch may have waited for space although nothing is left to reserve, as on a copy-on-write file system.
-    if (this.#reserved - this.#end > this.#reserveBytes / 2 || this.#prepared !== null) return this.#reportSpaceBack();
-    const { segmentBytes } = this.#options;
-    if (this.#reserved < segmentBytes) {
-      const from = this.#reserved;
-      const length = Math.min(this.#reserveBytes, segmentBytes - from);
-      this.#reserving = this.#ahead(
-        this.#segment.file.reserve(from, length).then(() => {
-          this.#reserved = Math.max(this.#reserved, from + length);
-        }),
-      );
-    } else {
-      const prepared = this.#segments.prepare(this.#segment.header.sequence + 1, this.#reserveBytes);
-      this.#prepared = prepared;
-      this.#reserving = this.#ahead(prepared.then(() => undefined));
-    }
-  }
-
-  /** A full disk is noticed here first, while writes still fit into the reserved space. */
-  #ahead(work: Promise<void>): Promise<void> {
-    return work.then(
-      () => {
-        this.#reserving = null;
-        this.#reportSpaceBack();
-      },
-      (error: Error) => {
-        this.#reserving = null;
-        this.#prepared = null;
-        if (!(error instanceof DiskFullError)) return this.#fail(error);
-        // Retry after a delay, since each attempt uses up some of the remaining space. Don't rely on the next write to
-        // retry: there may be none.
-        this.#spaceLow = setTimeout(() => this.#retryReserve(), retryMs).unref();
-        this.#reportSpaceLow(error);
-      },
-    );
-  }
-
-  #reportSpaceLow(error: DiskFullError): void {
-    if (this.#isLow) return;
-    this.#isLow = true;
-    this.#options.onSpaceLow?.(error);
-  }
-
-  #reportSpaceBack(): void {
-    if (!this.#isLow) return;
-    this.#isLow = false;
-    this.#options.onSpaceBack?.();
-  }
-
-  #retryReserve(): void {
-    this.#spaceLow = null;
-    if (!this.#over) this.#reserveAhead();
+  #tail(): LogTail {
+    return { segment: this.#segment, end: this.#end, isRotating: this.#rotating, isWriting: this.#writing !== null };
   }
 
   #fail(cause: unknown): void {
@@ -427,58 +293,6 @@ export class WriteAheadLog implements Storage {
     this.#over = true;
     this.#failure = storageError("write to", this.#segment.path, cause);
     this.#options.onFailure(this.#failure);
-  }
-
-  /** Deletes the oldest segment if it has no live data. Compacts it if it or the whole log is mostly dead. */
-  #reclaim(): void {
-    const oldest = this.#sizes.keys().next().value;
-    if (oldest === undefined || this.#trimming > oldest) return;
-    const { bytes, live } = this.size;
-    const { segmentBytes } = this.#options;
-    // A few records would keep a whole segment, which each start reads.
-    const isSparse = this.#live.bytesIn(oldest) < segmentBytes / 32;
-    if (isSparse || bytes > 2 * (live + segmentBytes)) this.#compact(oldest);
-    else if (this.#live.holder(oldest) !== undefined) return;
-    if (this.#live.holder(oldest) === undefined) {
-      this.#trimming = oldest + 1;
-      putTrim(this.#buffer, this.#trimming);
-    }
-    this.#waiting++;
-    this.flush();
-  }
-
-  /** Rewrites some live data of a segment to the tail. */
-  #compact(segment: number): void {
-    const start = this.#buffer.at;
-    const isFull = (): boolean => this.#buffer.at - start >= compactionBytesMax;
-    for (let item = this.#live.holder(segment); item !== undefined && !isFull(); item = this.#live.holder(segment)) {
-      const module = this.image.get(item.path);
-      if (item.recordSegment === segment)
-        this.#put({ kind: "set", path: item.path, name: item.name, value: module?.records.get(item.name) });
-      const log = module?.logs.get(item.name);
-      const slot = this.#slot(item);
-      if (item.cutSegment === segment) {
-        putCutBefore(this.#buffer, slot, item.cut);
-        this.#live.cutBefore(item, item.cut);
-      }
-      for (let run = runIn(item, segment); run !== undefined && !isFull(); run = runIn(item, segment)) {
-        const index = run.from;
-        assert(log !== undefined && index >= log.first, `${item.path}.${item.name} has no entry ${index} to keep`);
-        // Back in memory until the new copy is durable.
-        log.entries[index - log.first] = entryAt(log, index);
-        this.#append(item, index, log.entries[index - log.first]);
-      }
-    }
-  }
-
-  async #removeBefore(sequence: number): Promise<void> {
-    this.#firstNeeded = sequence;
-    for (const old of [...this.#sizes.keys()]) {
-      if (old >= sequence) continue;
-      this.#sizes.delete(old);
-      this.#live.drop(old);
-      await this.#segments.remove(old);
-    }
   }
 
   /**

@@ -1,0 +1,112 @@
+import { assert, type DiskImage, entryAt } from "../../model/index.ts";
+import type { BatchBuilder } from "./batch-builder.ts";
+import { type LiveIndex, runIn } from "./live-index.ts";
+import type { Segments } from "./segments.ts";
+
+/** Compaction rewrites at most this much live data in one batch, so that other writes do not wait long. */
+const compactionBytesMax = 256 * 1024;
+
+export interface CompactorOptions {
+  readonly segments: Segments;
+  readonly segmentBytes: number;
+  readonly live: LiveIndex;
+  readonly image: DiskImage;
+  readonly batch: BatchBuilder;
+  /** Sizes of all segments but the current one, by sequence, oldest first. */
+  readonly sizes: Map<number, number>;
+  readonly firstNeeded: number;
+}
+
+/**
+ * Frees old segments, oldest first. The live data of a segment is rewritten to the tail of the log, a slice per batch.
+ * When none is left, a batch records that the segment is no longer needed. The file is deleted only after that batch is
+ * durable, so that recovery can tell a freed segment from a lost one.
+ */
+export class Compactor {
+  readonly #options: CompactorOptions;
+  readonly #sizes: Map<number, number>;
+  #firstNeeded: number;
+  #trimming = 0;
+
+  constructor(options: CompactorOptions) {
+    this.#options = options;
+    this.#sizes = options.sizes;
+    this.#firstNeeded = options.firstNeeded;
+  }
+
+  /** The oldest segment that recovery needs, according to what is durable. */
+  get firstNeeded(): number {
+    return this.#firstNeeded;
+  }
+
+  /** Segments before this one can be deleted once the batch that is being built is durable. */
+  get trimming(): number {
+    return this.#trimming;
+  }
+
+  /** Bytes and number of all segments but the current one. */
+  get size(): { readonly bytes: number; readonly segments: number } {
+    let bytes = 0;
+    for (const size of this.#sizes.values()) bytes += size;
+    return { bytes, segments: this.#sizes.size };
+  }
+
+  /** Takes over a segment that is full. */
+  add(sequence: number, bytes: number): void {
+    this.#sizes.set(sequence, bytes);
+  }
+
+  /**
+   * Trims the oldest segment if it has no live data. Compacts it if it or the whole log is mostly dead. Returns whether
+   * the batch has to be written.
+   */
+  reclaim(currentSegmentBytes: number): boolean {
+    const { live, batch, segmentBytes } = this.#options;
+    const oldest = this.#sizes.keys().next().value;
+    if (oldest === undefined || this.#trimming > oldest) return false;
+    const bytes = this.size.bytes + currentSegmentBytes;
+    // A few records would keep a whole segment, which each start reads.
+    const isSparse = live.bytesIn(oldest) < segmentBytes / 32;
+    if (isSparse || bytes > 2 * (live.bytes + segmentBytes)) this.#compact(oldest);
+    else if (live.holder(oldest) !== undefined) return false;
+    if (live.holder(oldest) === undefined) {
+      this.#trimming = oldest + 1;
+      batch.trim(this.#trimming);
+    }
+    return true;
+  }
+
+  /** Deletes the segments before `sequence`. */
+  async removeBefore(sequence: number): Promise<void> {
+    const { live, segments } = this.#options;
+    this.#firstNeeded = sequence;
+    for (const old of [...this.#sizes.keys()]) {
+      if (old >= sequence) continue;
+      this.#sizes.delete(old);
+      live.drop(old);
+      await segments.remove(old);
+    }
+  }
+
+  /** Rewrites some live data of a segment to the tail. */
+  #compact(segment: number): void {
+    const { live, batch, image } = this.#options;
+    const start = batch.bytes;
+    const isFull = (): boolean => batch.bytes - start >= compactionBytesMax;
+    for (let item = live.holder(segment); item !== undefined && !isFull(); item = live.holder(segment)) {
+      const module = image.get(item.path);
+      if (item.recordSegment === segment)
+        batch.put({ kind: "set", path: item.path, name: item.name, value: module?.records.get(item.name) });
+      const log = module?.logs.get(item.name);
+      batch.define(item);
+      if (item.cutSegment === segment) batch.repeatCut(item);
+      for (let run = runIn(item, segment); run !== undefined && !isFull(); run = runIn(item, segment)) {
+        const index = run.from;
+        assert(log !== undefined && index >= log.first, `${item.path}.${item.name} has no entry ${index} to keep`);
+        // Back in memory until the new copy is durable.
+        log.entries[index - log.first] = entryAt(log, index);
+        batch.append(item, index, log.entries[index - log.first]);
+      }
+    }
+  }
+}
