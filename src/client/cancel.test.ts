@@ -24,7 +24,7 @@ const client = () => {
     },
   });
   const open = async (): Promise<void> => {
-    host.news({ kind: "opened", peer: 0, session: 1 });
+    host.sessionChanged({ kind: "opened", peer: 0, session: 1 });
     await turn();
     const { token } = sent.find(({ kind }) => kind === "open")!;
     host.deliver(0, { kind: "opened", token, session: 5, commandsMax: 16 });

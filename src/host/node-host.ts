@@ -144,7 +144,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
       options,
       {
         write: (frame, position) => {
-          parts.needed.look(frame);
+          parts.needed.inspect(frame);
           log.write(frame, position);
         },
         send: (to, channel, keys, body) => this.#transport.send(to, channel, keys, body),
@@ -241,7 +241,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
   /** Changes the addresses. New members are connected and visible to modules; sessions with removed ones end. */
   setAddresses(addresses: ReadonlyMap<NodeId, Address>, options: AddressOptions = {}): void {
     this.#addresses = addresses;
-    this.#steps.meet(addresses.keys());
+    this.#steps.addMembers(addresses.keys());
     if (this.#state === "running") this.#transport.setAddresses(addresses, options);
   }
 

@@ -33,7 +33,7 @@ type Pending =
   | { readonly kind: "request"; readonly name: string; readonly args: readonly unknown[] };
 
 /** What steps need from sockets and disks. */
-export interface StepSurroundings {
+export interface StepIO {
   readonly write: (frame: Frame, position: number) => void;
   readonly send: (to: NodeId, channel: number, keys: readonly number[] | null, body: unknown) => void;
   /** The turn is over: send the messages and write the batch. */
@@ -64,7 +64,7 @@ export class NodeSteps {
   count = 0;
   readonly #options: NodeHostOptions;
   readonly #indicate: (name: string, args: readonly unknown[]) => void;
-  readonly #around: StepSurroundings;
+  readonly #io: StepIO;
   readonly #timers: TimerQueue;
   /** The ids that modules see as `io.nodes`. Ids are never removed. */
   readonly #nodes: NodeId[];
@@ -78,13 +78,13 @@ export class NodeSteps {
   #wall = 0;
   #stopped = false;
 
-  constructor(options: NodeHostOptions, around: StepSurroundings, disk: DiskImage, incarnation: Incarnation) {
+  constructor(options: NodeHostOptions, io: StepIO, disk: DiskImage, incarnation: Incarnation) {
     const { stack, self, addresses, traceEventsMax, nodes } = options;
     this.#options = options;
     this.#indicate = listenerOf(options.on ?? {}, options.onIndication);
-    this.#around = around;
+    this.#io = io;
     this.ring = new TraceRing(traceEventsMax ?? traceEventsByDefault);
-    this.gate = new OutputGate((output) => this.#leave(output));
+    this.gate = new OutputGate((output) => this.#release(output));
     this.#timers = new TimerQueue(
       (box) => this.#event("timer", -1, box.instance.path, box.name, () => this.machine.fire(box)),
       options.holdsTimers,
@@ -104,7 +104,7 @@ export class NodeSteps {
   }
 
   /** Makes new members visible to modules. Former members stay, since a module may still refer to them. */
-  meet(members: Iterable<NodeId>): void {
+  addMembers(members: Iterable<NodeId>): void {
     for (const member of members) {
       if (this.#nodes.includes(member)) continue;
       this.#nodes.push(member);
@@ -150,7 +150,7 @@ export class NodeSteps {
     }
     this.#turnDue = false;
     if (this.#stopped) return;
-    this.#around.flush();
+    this.#io.flush();
     if (this.#settleWanted || this.#pending.length > 0) this.#endTurnSoon();
   }
 
@@ -170,7 +170,7 @@ export class NodeSteps {
     const { onInside, onMark, signing, self } = this.#options;
     const traced = this.#options.traceEventsMax !== 0;
     return {
-      write: (frame, position) => this.#around.write(frame, position),
+      write: (frame, position) => this.#io.write(frame, position),
       arm: (box, delay) => this.#timers.arm(box, delay),
       disarm: (box) => this.#timers.disarm(box),
       wantSettled: () => {
@@ -204,7 +204,7 @@ export class NodeSteps {
     try {
       step();
     } catch (error) {
-      this.#around.failed(error);
+      this.#io.failed(error);
     }
   }
 
@@ -246,12 +246,12 @@ export class NodeSteps {
     try {
       this.#indicate(name, args);
     } catch (error) {
-      this.#around.failed(error);
+      this.#io.failed(error);
     }
   }
 
   /** Releases an output. Only queues internal events, since a step is still running. */
-  #leave(output: Output): void {
+  #release(output: Output): void {
     if (this.#stopped) return;
     if (output.kind !== "message") {
       if (output.kind === "answer") this.#record("answer", -1, "", output.name);
@@ -263,7 +263,7 @@ export class NodeSteps {
     // Copied, as a message from another node would be, so that it shares nothing with the sender's state.
     if (to === this.#options.self)
       this.#pending.push({ kind: "message", message: messageOf(to, to, channel, keys, clone(body)) });
-    else this.#around.send(to, channel, keys, body);
+    else this.#io.send(to, channel, keys, body);
   }
 
   #endTurnSoon(): void {

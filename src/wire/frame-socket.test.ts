@@ -52,7 +52,7 @@ const connection = () => {
   ) as [FrameSocket, FrameSocket];
   const [client, replica] = sockets;
   const tend = (times: number): void => {
-    for (let time = 0; time < times; time++) for (const socket of sockets) socket.tend();
+    for (let time = 0; time < times; time++) for (const socket of sockets) socket.checkLiveness();
   };
   return { wires, ends, values, client, replica, tend };
 };
@@ -60,8 +60,8 @@ const connection = () => {
 describe("a connection between client and replica", () => {
   it("stays open without requests, because both ends send signs of life", () => {
     const { ends, values, client, replica, tend } = connection();
-    replica.allowSigns();
-    client.exchangeSigns();
+    replica.allowHeartbeats();
+    client.startHeartbeats();
     tend(100);
     expect(ends).toEqual([[], []]);
     expect(values).toEqual([[], []]);
@@ -69,8 +69,8 @@ describe("a connection between client and replica", () => {
 
   it.each([0, 1])("ends at both ends when only the direction from end %i is cut", (from) => {
     const { wires, ends, client, replica, tend } = connection();
-    replica.allowSigns();
-    client.exchangeSigns();
+    replica.allowHeartbeats();
+    client.startHeartbeats();
     tend(2);
     wires[from]!.isCut = true;
     tend(4);
@@ -81,8 +81,8 @@ describe("a connection between client and replica", () => {
 
   it("stays open while one end reads nothing, because it waits for its user", () => {
     const { ends, client, replica, tend } = connection();
-    replica.allowSigns();
-    client.exchangeSigns();
+    replica.allowHeartbeats();
+    client.startHeartbeats();
     client.pause();
     tend(100);
     client.resume();
@@ -92,7 +92,7 @@ describe("a connection between client and replica", () => {
 
   it("sends no signs to a client that sends none, which would end the connection; the kernel watches it", () => {
     const { wires, ends, replica, tend } = connection();
-    replica.allowSigns();
+    replica.allowHeartbeats();
     tend(100);
     expect(wires[1].written).toBe(0);
     expect(wires[1].keepAliveMs).toEqual([10_000]);

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import { FrameError } from "../host/index.ts";
-import { FrameCutter, frameLengthBytes } from "../host/transport/frame-cutter.ts";
-import { signOfLife } from "../host/transport/wire.ts";
+import { FrameSplitter, frameLengthBytes } from "../host/transport/frame-splitter.ts";
+import { heartbeatFrame } from "../host/transport/wire.ts";
 import { decodeWithin, type EncodeOptions, type EncodeTarget, encodeInto } from "../model/index.ts";
 
 const compact: EncodeOptions = { compact: true };
@@ -16,9 +16,9 @@ const bufferBytesKeptMax = 1024 * 1024;
 const buffersKeptMax = 4;
 
 /** Interval between two calls of `tend`: the longest time without sending a frame. */
-export const tendMs: number = 2_000;
+export const livenessCheckMs: number = 2_000;
 /** After this many intervals without data from the peer, the connection ends. */
-const silentTimesMax = 3;
+const silentChecksMax = 3;
 /**
  * Time without traffic after which the kernel probes the peer, once a second and up to ten times. Needed for releases
  * without heartbeats.
@@ -55,23 +55,23 @@ export class FrameSocket {
   #out: EncodeTarget = { bytes: new Uint8Array(firstBytes), at: 0 };
   /** Buffers for reuse. */
   readonly #free: EncodeTarget[] = [];
-  readonly #cutter: FrameCutter;
+  readonly #splitter: FrameSplitter;
   #flushing = false;
   #ended = false;
   /** Whether heartbeats are used: not at all, if the peer sends the first one, or already by both sides. */
-  #signs: "none" | "allowed" | "exchanged" = "none";
+  #heartbeats: "none" | "allowed" | "exchanged" = "none";
   #closing = false;
   #isPaused = false;
-  #spoke = false;
-  #heard = false;
-  #silentTimes = 0;
+  #hasSent = false;
+  #hasReceived = false;
+  #silentChecks = 0;
 
   /** `trusts`: everything sent is created by this package, not by users, and need not be validated. */
   constructor(socket: Socket, limits: FrameLimits, listener: FrameListener, trusts = false) {
     this.#trusts = trusts;
     this.#socket = socket;
     this.#limits = limits;
-    this.#cutter = new FrameCutter(limits.frameBytesMax);
+    this.#splitter = new FrameSplitter(limits.frameBytesMax);
     this.#listener = listener;
     socket.setNoDelay(true);
     socket.setKeepAlive(true, keepAliveMs);
@@ -84,7 +84,7 @@ export class FrameSocket {
   /** Sets new limits, once the peer is identified. */
   set limits(limits: FrameLimits) {
     this.#limits = limits;
-    this.#cutter.frameBytesMax = limits.frameBytesMax;
+    this.#splitter.frameBytesMax = limits.frameBytesMax;
   }
 
   /** Number of bytes waiting to be sent. */
@@ -105,28 +105,28 @@ export class FrameSocket {
   }
 
   /** Lets the peer start heartbeats, which are empty frames. After the first one, both sides send them. */
-  allowSigns(): void {
-    this.#signs = "allowed";
+  allowHeartbeats(): void {
+    this.#heartbeats = "allowed";
   }
 
   /** Starts heartbeats, if the peer allows them. */
-  exchangeSigns(): void {
-    this.#signs = "exchanged";
-    this.#write(signOfLife);
+  startHeartbeats(): void {
+    this.#heartbeats = "exchanged";
+    this.#write(heartbeatFrame);
   }
 
   /** Sends a heartbeat on a quiet connection, or ends it after too long a silence. Must be called every `tendMs`. */
-  tend(): void {
-    if (this.#signs !== "exchanged" || this.#ended || this.#closing) return;
+  checkLiveness(): void {
+    if (this.#heartbeats !== "exchanged" || this.#ended || this.#closing) return;
     // Counts calls, not milliseconds: after a pause, a process must first read what has arrived in the meantime.
-    this.#silentTimes = this.#heard || this.#isPaused ? 0 : this.#silentTimes + 1;
-    this.#heard = false;
-    if (this.#silentTimes >= silentTimesMax) {
-      const error = new Error(`no data for ${(silentTimesMax * tendMs) / 1_000} s`);
+    this.#silentChecks = this.#hasReceived || this.#isPaused ? 0 : this.#silentChecks + 1;
+    this.#hasReceived = false;
+    if (this.#silentChecks >= silentChecksMax) {
+      const error = new Error(`no data for ${(silentChecksMax * livenessCheckMs) / 1_000} s`);
       return this.#end(Object.assign(error, { code: "ETIMEDOUT" }));
     }
-    if (!this.#spoke) this.#write(signOfLife);
-    this.#spoke = false;
+    if (!this.#hasSent) this.#write(heartbeatFrame);
+    this.#hasSent = false;
   }
 
   /** Sends the first value, in the encoding that every version can read. */
@@ -176,7 +176,7 @@ export class FrameSocket {
   }
 
   #write(bytes: Uint8Array, done?: () => void): void {
-    this.#spoke = true;
+    this.#hasSent = true;
     this.#socket.write(bytes, done);
   }
 
@@ -199,10 +199,10 @@ export class FrameSocket {
   }
 
   #read(bytes: Buffer): void {
-    this.#heard = true;
+    this.#hasReceived = true;
     try {
-      this.#cutter.push(bytes, (frames, from, to) => {
-        if (from === to && this.#signs !== "none") this.#signs = "exchanged";
+      this.#splitter.push(bytes, (frames, from, to) => {
+        if (from === to && this.#heartbeats !== "none") this.#heartbeats = "exchanged";
         else this.#listener.onValue(this.#valueOf(frames, from, to));
       });
     } catch (error) {
@@ -221,7 +221,7 @@ export class FrameSocket {
   #end(error: Error | null): void {
     if (this.#ended) return;
     this.#ended = true;
-    this.#cutter.stop();
+    this.#splitter.stop();
     this.#socket.destroy();
     this.#listener.onEnd(error);
   }

@@ -73,7 +73,7 @@ export class ClientHost<Stack extends AnyBound> {
       nodes: [...options.servers, options.self],
       incarnation: 0,
       disk: new Map(),
-      gate: new OutputGate((output) => this.#leave(output)),
+      gate: new OutputGate((output) => this.#release(output)),
       freeze: false,
     });
     this.requests = requestsOf<PortOf<Stack>>(this.#machine.requestNames, (name, args) =>
@@ -102,8 +102,8 @@ export class ClientHost<Stack extends AnyBound> {
   }
 
   /** Reports that a session with a replica started or ended, as a message from the client to itself. */
-  news(news: SessionNews): void {
-    this.deliver(this.#options.self, news);
+  sessionChanged(sessionChanged: SessionNews): void {
+    this.deliver(this.#options.self, sessionChanged);
   }
 
   /** Stops all timers and messages. */
@@ -131,7 +131,7 @@ export class ClientHost<Stack extends AnyBound> {
     };
   }
 
-  #leave(output: Output): void {
+  #release(output: Output): void {
     if (output.kind === "answer") this.#indicate(output.name, output.args);
     else if (output.kind === "message") {
       this.#options.carrier.send(output.to, output.body);

@@ -49,7 +49,7 @@ interface Pending {
 
 /** Receives the events of the replicas. */
 export interface ClusterListener {
-  readonly onNews: (news: SessionNews) => void;
+  readonly onSession: (news: SessionNews) => void;
   readonly onMessage: (from: NodeId, message: unknown) => void;
 }
 
@@ -61,7 +61,7 @@ export const leaderIn = (reports: readonly (ReplicaReport | null)[]): ReplicaRep
 };
 
 /** Whether to retry after a refusal. The change that is in progress may be an earlier copy of this request. */
-const isPassing = (why: string, happened: Happened): boolean =>
+const isTransient = (why: string, happened: Happened): boolean =>
   why === "not leader" || why === "too early" || (why === "busy" && happened === "maybe");
 
 /** A client's view of the cluster: its members, their addresses, and operator requests. */
@@ -75,8 +75,8 @@ export class ConnectedCluster {
   readonly #reported = new Map<NodeId, readonly Address[]>();
   /** Log index of the latest known member list. */
   #membersAt = 0;
-  readonly #learning: NodeJS.Timeout;
-  #isLearning = false;
+  readonly #refreshTimer: NodeJS.Timeout;
+  #isRefreshing = false;
   /** The leader that cannot be reached, and since when. */
   #missing: { readonly leader: NodeId; readonly sinceMs: number } | null = null;
   readonly #pending = new Map<number, Pending>();
@@ -86,15 +86,15 @@ export class ConnectedCluster {
   /** Set when the client is closed. */
   #closed: ClientClosedError | null = null;
 
-  constructor({ cluster, members, consensus }: ClusterFile, dial: Dial, { onNews, onMessage }: ClusterListener) {
+  constructor({ cluster, members, consensus }: ClusterFile, dial: Dial, { onSession, onMessage }: ClusterListener) {
     // One of the replicas may lie about the others.
     this.#isFixed = consensus === "pbft";
     this.#own = new Map(members.map(({ id, client }) => [id, client]));
     this.members = [...this.#own.keys()].sort((one, other) => one - other);
     this.connections = new ServerConnections(cluster, this.#addresses(this.members), dial, {
-      onNews: (news) => {
-        onNews(news);
-        if (news.kind === "opened") this.#learn(news.peer);
+      onSession: (news) => {
+        onSession(news);
+        if (news.kind === "opened") this.#refreshMembers(news.peer);
       },
       onMessage: (from, message) => {
         onMessage(from, message);
@@ -103,9 +103,9 @@ export class ConnectedCluster {
       },
       onOperatorAnswer: (_from, answer) => this.#pending.get(answer.id)?.resolve(answer),
     });
-    this.#learning = setInterval(() => {
+    this.#refreshTimer = setInterval(() => {
       const [member] = this.connections.open;
-      if (member !== undefined) this.#learn(member);
+      if (member !== undefined) this.#refreshMembers(member);
       // A restore may have brought members back that were removed.
       else this.#setMembers([...this.members, ...this.#own.keys(), ...this.#reported.keys()]);
     }, refreshMs).unref();
@@ -137,7 +137,7 @@ export class ConnectedCluster {
         const answer = await this.#askLeader(leader, request, until);
         if (answer === null) happened = "maybe";
         else if (answer.kind === "done") return;
-        else if (answer.kind === "failed" && !isPassing(answer.why, happened))
+        else if (answer.kind === "failed" && !isTransient(answer.why, happened))
           throw new OperatorError(answer.why, `the leader rejected the request: ${refusalText(answer.why)}`, happened);
       }
       if (this.#closed !== null) throw new ClientClosedError(happened);
@@ -160,7 +160,7 @@ export class ConnectedCluster {
   /** Rejects pending requests, then closes the connections. */
   async close(failure: Error | undefined): Promise<void> {
     this.#closed = new ClientClosedError("no", failure);
-    clearInterval(this.#learning);
+    clearInterval(this.#refreshTimer);
     for (const { reject } of this.#pending.values()) reject(new ClientClosedError("maybe", failure));
     this.#pending.clear();
     await this.connections.close();
@@ -223,12 +223,12 @@ export class ConnectedCluster {
   }
 
   /** Asks a replica for the member list. Only one request is pending at a time. */
-  #learn(member: NodeId): void {
+  #refreshMembers(member: NodeId): void {
     // A replica may accept a connection after the client was closed. A request would then keep the process alive.
-    if (this.#isLearning || this.#isFixed || this.#closed !== null) return;
-    this.#isLearning = true;
+    if (this.#isRefreshing || this.#isFixed || this.#closed !== null) return;
+    this.#isRefreshing = true;
     void this.#reportOf(member).finally(() => {
-      this.#isLearning = false;
+      this.#isRefreshing = false;
     });
   }
 
@@ -239,7 +239,7 @@ export class ConnectedCluster {
     if (this.#missing?.leader !== leader) this.#missing = { leader, sinceMs: nowMs };
     if (this.members.includes(leader) && nowMs < this.#missing.sinceMs + missingMs) return;
     this.#missing = null;
-    this.#learn(from);
+    this.#refreshMembers(from);
   }
 
   /** Updates members and addresses from a status report. */

@@ -1,18 +1,18 @@
 import type { Socket } from "node:net";
 import type { Address, SessionNews } from "../../host/index.ts";
-import { featureNames, signsOfLife } from "../../host/transport/features.ts";
+import { featureNames, heartbeatsFeature } from "../../host/transport/features.ts";
 import { handshakeFailureText } from "../../host/transport/handshake-failure.ts";
 import type { NodeId } from "../../model/index.ts";
 import { clientProtocol, type OperatorAnswer, type ReplicaHello } from "../../wire/client-protocol.ts";
 import { addressText } from "../../wire/configuration-fields.ts";
-import { FrameSocket, tendMs } from "../../wire/frame-socket.ts";
+import { FrameSocket, livenessCheckMs } from "../../wire/frame-socket.ts";
 
 /** Opens an authenticated connection to a replica. Rejects if that fails, or `signal` is aborted. */
 export type Dial = (member: NodeId, address: Address, signal: AbortSignal, timeoutMs?: number) => Promise<Socket>;
 
 /** Receives the events of the connections. */
 export interface ConnectionListener {
-  readonly onNews: (news: SessionNews) => void;
+  readonly onSession: (news: SessionNews) => void;
   readonly onMessage: (from: NodeId, message: unknown) => void;
   readonly onOperatorAnswer: (from: NodeId, answer: OperatorAnswer) => void;
 }
@@ -79,7 +79,7 @@ export class ServerConnections {
   readonly #closing = new AbortController();
   /** Called when a connection ends while all of them are closing. */
   #onEnded: () => void = () => undefined;
-  readonly #tending: NodeJS.Timeout;
+  readonly #livenessTimer: NodeJS.Timeout;
 
   constructor(
     cluster: string,
@@ -90,15 +90,15 @@ export class ServerConnections {
     this.#cluster = cluster;
     this.#dial = dial;
     this.#listener = listener;
-    for (const [member, places] of addresses) this.#servers.set(member, serverAt(member, places));
-    this.#tending = setInterval(() => {
-      for (const { socket } of this.#servers.values()) socket?.tend();
-    }, tendMs).unref();
+    for (const [member, candidates] of addresses) this.#servers.set(member, serverAt(member, candidates));
+    this.#livenessTimer = setInterval(() => {
+      for (const { socket } of this.#servers.values()) socket?.checkLiveness();
+    }, livenessCheckMs).unref();
   }
 
   /** Connects to every replica. */
   start(): void {
-    for (const server of this.#servers.values()) this.#call(server);
+    for (const server of this.#servers.values()) this.#connect(server);
   }
 
   /** Updates the set of replicas. Connects to new ones, and disconnects from removed ones. */
@@ -109,15 +109,15 @@ export class ServerConnections {
       this.#servers.delete(member);
       socket?.close();
     }
-    for (const [member, places] of addresses) {
+    for (const [member, candidates] of addresses) {
       const known = this.#servers.get(member);
       if (known !== undefined) {
-        known.addresses = places;
+        known.addresses = candidates;
         continue;
       }
-      const server = serverAt(member, places);
+      const server = serverAt(member, candidates);
       this.#servers.set(member, server);
-      this.#call(server);
+      this.#connect(server);
     }
   }
 
@@ -192,7 +192,7 @@ export class ServerConnections {
   /** Closes all connections after sending what is buffered. Takes at most `closeMsMax`. */
   close(): Promise<void> {
     this.#closing.abort();
-    clearInterval(this.#tending);
+    clearInterval(this.#livenessTimer);
     for (const { timer, socket } of this.#servers.values()) {
       clearTimeout(timer);
       socket?.close();
@@ -215,7 +215,7 @@ export class ServerConnections {
     return this.#closing.signal.aborted;
   }
 
-  #call(server: Server): void {
+  #connect(server: Server): void {
     const { member, address, addresses } = server;
     this.#dial(member, address, this.#closing.signal, addresses.length > 1 ? dialMsOfSeveral : undefined).then(
       (socket) => (this.#isOver(server) ? socket.destroy() : this.#greet(server, socket)),
@@ -232,7 +232,8 @@ export class ServerConnections {
       socket,
       limits,
       {
-        onValue: (value) => (server.isOpen ? this.#hear(server, value) : this.#welcome(server, value as ReplicaHello)),
+        onValue: (value) =>
+          server.isOpen ? this.#onMessage(server, value) : this.#welcome(server, value as ReplicaHello),
         onEnd: (error) => this.#ended(server, error),
       },
       true,
@@ -252,14 +253,14 @@ export class ServerConnections {
       throw new Error(`${addressText(server.address)} is replica ${hello.member}, not ${server.member}`);
     server.isOpen = true;
     server.features = hello.features ?? [];
-    if (server.features.includes(signsOfLife)) server.socket?.exchangeSigns();
+    if (server.features.includes(heartbeatsFeature)) server.socket?.startHeartbeats();
     server.backOffMs = backOffMsMin;
     server.failingSinceMs = null;
     server.lastFailure = null;
-    this.#listener.onNews({ kind: "opened", peer: server.member, session: ++server.session });
+    this.#listener.onSession({ kind: "opened", peer: server.member, session: ++server.session });
   }
 
-  #hear(server: Server, value: unknown): void {
+  #onMessage(server: Server, value: unknown): void {
     const { kind } = value as { readonly kind?: unknown };
     if (kind === "report" || kind === "done" || kind === "failed")
       this.#listener.onOperatorAnswer(server.member, value as OperatorAnswer);
@@ -271,7 +272,7 @@ export class ServerConnections {
     const wasOpen = server.isOpen;
     server.isOpen = false;
     if (wasOpen && !this.#closed)
-      this.#listener.onNews({ kind: "ended", peer: server.member, session: server.session });
+      this.#listener.onSession({ kind: "ended", peer: server.member, session: server.session });
     const wasLost = wasOpen && error !== null;
     this.#failed(
       server,
@@ -291,7 +292,7 @@ export class ServerConnections {
     if (nowMs > server.failingSinceMs + restartMs)
       server.address = addresses[(addresses.indexOf(address) + 1) % addresses.length]!;
     // Random delay of up to twice the back-off, so that many clients do not reconnect at the same time.
-    server.timer = setTimeout(() => this.#call(server), server.backOffMs * (1 + Math.random()));
+    server.timer = setTimeout(() => this.#connect(server), server.backOffMs * (1 + Math.random()));
     server.backOffMs = Math.min(2 * server.backOffMs, backOffMsMost);
   }
 }

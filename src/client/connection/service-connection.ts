@@ -143,7 +143,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       stopped: this.#stopped.signal,
     });
     this.#cluster = new ConnectedCluster(file, dial, {
-      onNews: (news) => this.#host.news(news),
+      onSession: (news) => this.#host.sessionChanged(news),
       onMessage: (from, message) => this.#onMessage(from, message as ServiceMessage<Answer, Query, Result>),
     });
     const { members, connections } = this.#cluster;

@@ -123,7 +123,7 @@ export class CoordinatorHost {
     if (this.#closed !== null) throw this.#closed;
     if (this.#host === null) {
       this.#host = this.#start();
-      this.#host.news({ kind: "opened", peer: connection, session: 1 });
+      this.#host.sessionChanged({ kind: "opened", peer: connection, session: 1 });
     }
     this.#listeners.set(++this.#last, listener);
     return this.#last;

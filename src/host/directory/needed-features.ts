@@ -32,7 +32,7 @@ export class NeededFeatures {
   }
 
   /** Checks values that are about to be written. */
-  look(frame: Frame): void {
+  inspect(frame: Frame): void {
     const featureOf = this.#featureOf;
     if (featureOf === undefined) return;
     for (const write of frame) {

@@ -2,8 +2,8 @@ import type { NodeId } from "../../model/index.ts";
 import type { HostRecords } from "../directory/host-records.ts";
 import { DirectoryRefusedError, type RefusalReason } from "../errors.ts";
 import type { FoundingOptions, HostEvent } from "../node-host-options.ts";
-import type { DirectoryNews } from "../transport/directory-news.ts";
-import { RepeatedTexts } from "../transport/repeated-texts.ts";
+import type { DirectoryInfo } from "../transport/directory-info.ts";
+import { RepeatLimiter } from "../transport/repeat-limiter.ts";
 import type { DirectoryGate } from "../transport/transport.ts";
 import type { Hello, Refusal } from "../transport/wire.ts";
 import { admitsLateVoter, type FoundingRecord, nextFoundingStep, type ReachedVoter } from "./founding.ts";
@@ -17,7 +17,7 @@ const refusalMs = 2_000;
 const reportAfterMs = 30_000;
 
 /** Options of a `FoundingGate`. */
-export interface FoundingGateMakings {
+export interface FoundingGateOptions {
   readonly self: NodeId;
   /** The path, for messages. */
   readonly path: string;
@@ -48,9 +48,9 @@ const newDirectoryText = (self: NodeId, path: string, peer: NodeId): string =>
  * is founded. A node whose directory is not the one that the others know is stopped.
  */
 export class FoundingGate implements DirectoryGate {
-  readonly #options: FoundingGateMakings;
+  readonly #options: FoundingGateOptions;
   readonly #reached = new Map<NodeId, ReachedVoter & { readonly since: number }>();
-  readonly #texts = new RepeatedTexts();
+  readonly #texts = new RepeatLimiter();
   #record: FoundingRecord | null;
   #missing: readonly NodeId[] | null = null;
   #watch: NodeJS.Timeout | null = null;
@@ -58,7 +58,7 @@ export class FoundingGate implements DirectoryGate {
   #isStoring = false;
   #isOver = false;
 
-  constructor(options: FoundingGateMakings) {
+  constructor(options: FoundingGateOptions) {
     const { records, self, directory, founding } = options;
     this.#options = options;
     this.#record = records.founding(self, directory);
@@ -97,7 +97,7 @@ export class FoundingGate implements DirectoryGate {
     if (this.#watch !== null) clearInterval(this.#watch);
   }
 
-  news(): DirectoryNews {
+  info(): DirectoryInfo {
     const { records, founding } = this.#options;
     const { boots } = records;
     if (this.#missing !== null) return { boots, state: { kind: "new", founds: founding?.founds === true } };
@@ -120,7 +120,7 @@ export class FoundingGate implements DirectoryGate {
     };
   }
 
-  met({ from, directory, boots, state }: Hello): void {
+  sessionOpened({ from, directory, boots, state }: Hello): void {
     if (this.#missing !== null) {
       this.#reached.set(from, { directory, state: state ?? { kind: "silent" }, since: performance.now() });
       void this.#step();

@@ -9,7 +9,7 @@ export interface Feature {
 }
 
 /** The feature with which client connections detect a dead peer. */
-export const signsOfLife = "signs of life";
+export const heartbeatsFeature = "signs of life";
 
 /**
  * All features of this release. A replica announces them in its greetings, and uses a new message, log entry or
@@ -18,7 +18,7 @@ export const signsOfLife = "signs of life";
 export const features: readonly Feature[] = [
   { name: "features", allows: "The replica announces its features. Releases before 0.2.0 do not.", since: "0.2.0" },
   {
-    name: signsOfLife,
+    name: heartbeatsFeature,
     allows: "Clients may send empty frames. The replica then sends them too.",
     since: "0.2.0",
   },

@@ -1,8 +1,16 @@
 import type { Socket } from "node:net";
 import type { EncodeTarget, NodeId } from "../../model/index.ts";
 import type { TransportLimits } from "../node-host-options.ts";
-import type { FrameCutter } from "./frame-cutter.ts";
-import { lateRefusalIn, lateRefusalOf, putMessage, type Refusal, readMessage, refusedBy, signOfLife } from "./wire.ts";
+import type { FrameSplitter } from "./frame-splitter.ts";
+import {
+  heartbeatFrame,
+  lateRefusalIn,
+  lateRefusalOf,
+  putMessage,
+  type Refusal,
+  readMessage,
+  refusedBy,
+} from "./wire.ts";
 
 /** Counters for all sessions of a node. */
 export interface TransportCounts {
@@ -41,9 +49,9 @@ export class PeerSession {
   readonly peer: NodeId;
   readonly number: number;
   isOver = false;
-  lastHeard: number;
+  lastReceivedMs: number;
   readonly #socket: Socket;
-  readonly #cutter: FrameCutter;
+  readonly #splitter: FrameSplitter;
   readonly #listener: SessionListener;
   readonly #limits: TransportLimits;
   readonly #counts: TransportCounts;
@@ -58,7 +66,7 @@ export class PeerSession {
       readonly peer: NodeId;
       readonly number: number;
       readonly socket: Socket;
-      readonly cutter: FrameCutter;
+      readonly splitter: FrameSplitter;
       readonly channels: readonly number[];
     },
     listener: SessionListener,
@@ -68,13 +76,13 @@ export class PeerSession {
     this.peer = parts.peer;
     this.number = parts.number;
     this.#socket = parts.socket;
-    this.#cutter = parts.cutter;
+    this.#splitter = parts.splitter;
     this.#channels = parts.channels;
     this.#listener = listener;
     this.#limits = limits;
     this.#counts = counts;
-    this.lastHeard = performance.now();
-    parts.cutter.frameBytesMax = limits.frameBytesMax;
+    this.lastReceivedMs = performance.now();
+    parts.splitter.frameBytesMax = limits.frameBytesMax;
   }
 
   /** Buffers a message. Returns true if it is the first one, so that a flush is needed. */
@@ -108,9 +116,9 @@ export class PeerSession {
   }
 
   /** Sends a heartbeat on a quiet session, or ends it after too long a silence. */
-  tend(now: number): void {
-    if (now - this.lastHeard > this.#limits.silenceMsMax) return this.end();
-    if (!this.#hasSent) this.#write(signOfLife);
+  checkLiveness(now: number): void {
+    if (now - this.lastReceivedMs > this.#limits.silenceMsMax) return this.end();
+    if (!this.#hasSent) this.#write(heartbeatFrame);
     this.#hasSent = false;
   }
 
@@ -165,7 +173,7 @@ export class PeerSession {
 
   #over(): void {
     this.isOver = true;
-    this.#cutter.stop();
+    this.#splitter.stop();
     this.#counts.sessionsEnded++;
     this.#listener.ended(this);
   }

@@ -5,7 +5,7 @@ import type { Credentials } from "../tls/credentials.ts";
 import { nameIn } from "../tls/member-name.ts";
 
 /** Adds TLS to an outgoing connection, unless the cluster has no certificates. */
-export const securedCall = (socket: Socket, credentials: Credentials | null): Socket =>
+export const withTls = (socket: Socket, credentials: Credentials | null): Socket =>
   credentials === null
     ? socket
     : connect({

@@ -1,10 +1,10 @@
 import type { NodeId } from "../../model/index.ts";
 import type { HandshakeError } from "../errors.ts";
-import { NowAndThen } from "./now-and-then.ts";
-import { RepeatedTexts } from "./repeated-texts.ts";
+import { RateLimiter } from "../rate-limiter.ts";
+import { RepeatLimiter } from "./repeat-limiter.ts";
 
 /** Maximum number of refused connections reported per second. */
-export const refusalsToldMax = 20;
+export const refusalsPerSecondMax = 20;
 
 /** Reasons that persist until an operator intervenes. */
 const lastingReasons: ReadonlySet<string> = new Set([
@@ -19,8 +19,8 @@ const lastingReasons: ReadonlySet<string> = new Set([
 /** Keeps the latest refusals, and limits which ones are reported to the operator. */
 export class RefusalLog {
   readonly #report: (error: HandshakeError) => void;
-  readonly #limit = new NowAndThen(refusalsToldMax);
-  readonly #repeated = new RepeatedTexts();
+  readonly #limit = new RateLimiter(refusalsPerSecondMax);
+  readonly #repeated = new RepeatLimiter();
   readonly #latest = new Map<NodeId, string>();
 
   constructor(report: (error: HandshakeError) => void) {

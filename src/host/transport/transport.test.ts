@@ -49,12 +49,12 @@ const makeTransport = (
     limits,
     credentials: null,
     directories: {
-      news: () => ({}),
+      info: () => ({}),
       refusalOf: ({ from, directory }) => {
         const known = seen.directories.get(from);
         return known === undefined || known === directory ? null : anotherDisk;
       },
-      met: ({ from, directory }) => void seen.directories.set(from, directory),
+      sessionOpened: ({ from, directory }) => void seen.directories.set(from, directory),
       refusedBy: () => undefined,
     },
     onMessage: (from, channel, _keys, body) => seen.messages.push([from, channel, body]),

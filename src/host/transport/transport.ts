@@ -8,16 +8,16 @@ import { FrameError, HandshakeError, type RefusalReason } from "../errors.ts";
 import type { AddressOptions, HostEvent, TransportLimits } from "../node-host-options.ts";
 import { timerMs } from "../timers/timer-limit.ts";
 import type { Credentials } from "../tls/credentials.ts";
-import type { DirectoryNews } from "./directory-news.ts";
+import type { DirectoryInfo } from "./directory-info.ts";
 import { channelsAnnouncing, featureNames, featuresAmong } from "./features.ts";
-import { FrameCutter } from "./frame-cutter.ts";
+import { FrameSplitter } from "./frame-splitter.ts";
 import { handshakeFailureText, isUnreachable } from "./handshake-failure.ts";
 import { listenErrorOf } from "./listen-error.ts";
 import { openSocket } from "./open-socket.ts";
 import { PeerSession, type TransportCounts } from "./peer-session.ts";
-import { certificateFault, securedCall } from "./peer-tls.ts";
+import { certificateFault, withTls } from "./peer-tls.ts";
+import { PendingConnections } from "./pending-connections.ts";
 import { RefusalLog } from "./refusal-log.ts";
-import { Strangers } from "./strangers.ts";
 import {
   greetingOf,
   type Hello,
@@ -26,12 +26,12 @@ import {
   type Refusal,
   readGreeting,
   refusedBy,
-  speaks,
+  supportsProtocol,
   wireProtocol,
 } from "./wire.ts";
 
 /** Options of a `Transport`. */
-export interface TransportMakings {
+export interface TransportOptions {
   readonly cluster: string;
   readonly self: NodeId;
   readonly directory: string;
@@ -54,11 +54,11 @@ export interface TransportMakings {
 /** Decides by the data directories of both nodes whether a connection becomes a session. */
 export interface DirectoryGate {
   /** The information about this node's directory, for each greeting. */
-  readonly news: () => DirectoryNews;
+  readonly info: () => DirectoryInfo;
   /** Why a member is refused because of its directory; null if it is not. */
   readonly refusalOf: (hello: Hello) => Pick<Refusal, "reason" | "message"> | null;
   /** A session starts. */
-  readonly met: (hello: Hello) => void;
+  readonly sessionOpened: (hello: Hello) => void;
   /** A member refused this node. */
   readonly refusedBy: (peer: NodeId, reason: RefusalReason) => void;
 }
@@ -106,14 +106,14 @@ export class Transport {
     sessionsEnded: 0,
     connectionsRefused: 0,
   };
-  readonly #options: TransportMakings;
+  readonly #options: TransportOptions;
   readonly #server: Server;
   readonly #sessions = new Map<NodeId, PeerSession>();
   readonly #last = new Map<NodeId, number>();
   readonly #callees = new Map<NodeId, Callee>();
   /** The features that each member announced last, kept while it is disconnected. */
   readonly #features = new Map<NodeId, readonly string[]>();
-  readonly #strangers: Strangers;
+  readonly #pending: PendingConnections;
   readonly #unflushed: PeerSession[] = [];
   readonly #heartbeat: NodeJS.Timeout;
   #addresses: ReadonlyMap<NodeId, Address> = new Map();
@@ -123,10 +123,10 @@ export class Transport {
   readonly #refusals: RefusalLog;
   #closed = false;
 
-  constructor(options: TransportMakings) {
+  constructor(options: TransportOptions) {
     this.#options = options;
     this.#credentials = options.credentials;
-    this.#strangers = new Strangers(options.limits, (error) => this.#refused(error));
+    this.#pending = new PendingConnections(options.limits, (error) => this.#refused(error));
     this.#refusals = new RefusalLog((error) => options.onEvent({ kind: "connection refused", error }));
     this.#server = this.#makeServer();
     const { silenceMsMax } = options.limits;
@@ -239,7 +239,7 @@ export class Transport {
     this.#closed = true;
     clearInterval(this.#heartbeat);
     for (const [peer, callee] of [...this.#callees]) this.#forget(peer, callee);
-    this.#strangers.close();
+    this.#pending.close();
     const listening = this.#server.listening ? once(this.#server.close(), "close") : null;
     await Promise.all(
       [...this.#sessions.values()].map((session) => (graceful ? session.finish(closeMsMax) : session.end())),
@@ -266,54 +266,54 @@ export class Transport {
       this.#refused(new HandshakeError("certificate", text));
     });
     // A connection counts even before its TLS handshake.
-    server.on("connection", (socket: Socket) => this.#strangers.admit(socket));
+    server.on("connection", (socket: Socket) => this.#pending.admit(socket));
     return server;
   }
 
   #accept(socket: Socket): void {
-    if (!(socket instanceof TLSSocket) && !this.#strangers.admit(socket)) return;
+    if (!(socket instanceof TLSSocket) && !this.#pending.admit(socket)) return;
     socket.on("error", () => undefined);
-    this.#read(socket, null, (hello, cutter) => {
+    this.#read(socket, null, (hello, splitter) => {
       const refusal = this.#refusalOf(hello, socket, null);
       if (refusal !== null) {
         socket.end(greetingOf({ kind: "refused", reason: refusal.reason, message: refusal.message }));
         throw refusal;
       }
-      this.#strangers.known(socket);
+      this.#pending.identified(socket);
       socket.write(greetingOf(this.#hello(hello.from, hello.session)));
-      return this.#open(socket, cutter, hello);
+      return this.#open(socket, splitter, hello);
     });
   }
 
   #hello(to: NodeId, session: number): Hello {
     const { cluster, self, directory, directories, features = featureNames } = this.#options;
     const channels = channelsAnnouncing(this.#options.channels, features);
-    const news = directories.news();
-    return { kind: "hello", protocol: wireProtocol, cluster, from: self, to, directory, session, channels, ...news };
+    const info = directories.info();
+    return { kind: "hello", protocol: wireProtocol, cluster, from: self, to, directory, session, channels, ...info };
   }
 
   /** Reads a greeting, then messages. `callee` is the member that this node connected to, or null. */
-  #read(socket: Socket, callee: NodeId | null, greeted: (hello: Hello, cutter: FrameCutter) => PeerSession): void {
-    const cutter = new FrameCutter(helloBytesMax);
+  #read(socket: Socket, callee: NodeId | null, greeted: (hello: Hello, splitter: FrameSplitter) => PeerSession): void {
+    const splitter = new FrameSplitter(helloBytesMax);
     let session: PeerSession | null = null;
     const onFrame = (bytes: Uint8Array, from: number, to: number): void => {
       if (session !== null) return session.take(bytes, from, to);
       const greeting = readGreeting(bytes, from, to);
       if (greeting.kind === "refused") throw refusedBy(callee, greeting);
-      session = greeted(greeting, cutter);
+      session = greeted(greeting, splitter);
     };
     const over = (): void => {
-      cutter.stop();
+      splitter.stop();
       if (session !== null) session.end();
       else socket.destroy();
     };
     socket.on("data", (chunk: Buffer) => {
       this.counts.bytesReceived += chunk.length;
-      if (session !== null) session.lastHeard = performance.now();
+      if (session !== null) session.lastReceivedMs = performance.now();
       try {
-        cutter.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length), onFrame);
+        splitter.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length), onFrame);
       } catch (error) {
-        cutter.stop();
+        splitter.stop();
         if (error instanceof HandshakeError) this.#refused(error);
         else if (error instanceof FrameError) this.#refused(new HandshakeError("protocol", error.message));
         else throw error;
@@ -347,7 +347,7 @@ export class Transport {
     const { from } = hello;
     const refuse = (reason: RefusalReason, message: string): HandshakeError =>
       new HandshakeError(reason, message, from);
-    if (!speaks(wireProtocol, hello))
+    if (!supportsProtocol(wireProtocol, hello))
       return refuse("protocol", `the peer uses protocol ${hello.protocol}, this node ${wireProtocol}`);
     if (hello.cluster !== cluster) return refuse("cluster", `this is not cluster ${JSON.stringify(hello.cluster)}`);
     if (hello.to !== self) return refuse("member", `this is member ${self}, not ${hello.to}`);
@@ -370,7 +370,7 @@ export class Transport {
     return null;
   }
 
-  #open(socket: Socket, cutter: FrameCutter, hello: Hello): PeerSession {
+  #open(socket: Socket, splitter: FrameSplitter, hello: Hello): PeerSession {
     const { onMessage, onSession, onEvent, directories, limits, channels } = this.#options;
     const { from, session: number } = hello;
     this.#refusals.forget(from);
@@ -381,7 +381,7 @@ export class Transport {
     this.#features.set(from, features);
     const own = new Map(channels.map((name, channel) => [name, channel]));
     const session = new PeerSession(
-      { peer: from, number, socket, cutter, channels: hello.channels.map((name) => own.get(name) ?? -1) },
+      { peer: from, number, socket, splitter, channels: hello.channels.map((name) => own.get(name) ?? -1) },
       {
         message: onMessage,
         ended: (ended) => {
@@ -397,7 +397,7 @@ export class Transport {
     this.#sessions.set(from, session);
     onEvent({ kind: "session opened", peer: from, session: number, features });
     onSession("opened", from, number);
-    directories.met(hello);
+    directories.sessionOpened(hello);
     return session;
   }
 
@@ -420,7 +420,7 @@ export class Transport {
       const opened = await openSocket(address, signal, openMs).catch(() => null);
       if (opened === null) return false;
       opened.setNoDelay(true);
-      return await this.#greet(peer, callee, call, securedCall(opened, this.#credentials), () => clearTimeout(late));
+      return await this.#greet(peer, callee, call, withTls(opened, this.#credentials), () => clearTimeout(late));
     } finally {
       clearTimeout(late);
     }
@@ -438,7 +438,7 @@ export class Transport {
         );
     });
     const number = this.#options.incarnation * sessionsPerBoot + this.#calls++;
-    this.#read(socket, peer, (hello, cutter) => {
+    this.#read(socket, peer, (hello, splitter) => {
       isGreeted = true;
       const refusal = this.#refusalOf(hello, socket, peer);
       if (refusal !== null) {
@@ -450,7 +450,7 @@ export class Transport {
         throw new HandshakeError("protocol", "the peer responded for another session", peer);
       isLinked();
       callee.attempts = 0;
-      return this.#open(socket, cutter, hello);
+      return this.#open(socket, splitter, hello);
     });
     const greet = (): void => {
       call.hasGreeted = true;
@@ -488,7 +488,7 @@ export class Transport {
 
   #sendHeartbeats(): void {
     const now = performance.now();
-    for (const session of [...this.#sessions.values()]) session.tend(now);
+    for (const session of [...this.#sessions.values()]) session.checkLiveness(now);
   }
 }
 

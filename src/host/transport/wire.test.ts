@@ -3,8 +3,16 @@ import { damaged, drawing } from "../../../test/support/drawing.ts";
 import { withoutStackTraces } from "../../../test/support/without-stack-traces.ts";
 import { type EncodeTarget, encode } from "../../model/index.ts";
 import { FrameError } from "../errors.ts";
-import { FrameCutter } from "./frame-cutter.ts";
-import { greetingOf, type Hello, helloBytesMax, putMessage, readGreeting, readMessage, signOfLife } from "./wire.ts";
+import { FrameSplitter } from "./frame-splitter.ts";
+import {
+  greetingOf,
+  type Hello,
+  heartbeatFrame,
+  helloBytesMax,
+  putMessage,
+  readGreeting,
+  readMessage,
+} from "./wire.ts";
 
 const mutations = 100_000;
 
@@ -46,10 +54,10 @@ const framesOf = (): Uint8Array => {
 
 describe("frames on the wire", () => {
   it("are the same however the stream is cut", () => {
-    const stream = new Uint8Array([...framesOf(), ...signOfLife, ...framesOf()]);
+    const stream = new Uint8Array([...framesOf(), ...heartbeatFrame, ...framesOf()]);
     const draw = drawing(3);
     for (let round = 0; round < 2_000; round++) {
-      const cutter = new FrameCutter(1_000);
+      const cutter = new FrameSplitter(1_000);
       const heard: unknown[] = [];
       for (let at = 0; at < stream.length; ) {
         const size = 1 + draw(round % 7 === 0 ? 3 : 200);
@@ -63,15 +71,15 @@ describe("frames on the wire", () => {
   });
 
   it("are refused by their length alone when they are too long, before their bytes are there", () => {
-    const cutter = new FrameCutter(100);
+    const cutter = new FrameSplitter(100);
     expect(() => cutter.push(new Uint8Array([101, 0, 0, 0]), () => undefined)).toThrow(FrameError);
-    const bytewise = new FrameCutter(100);
+    const bytewise = new FrameSplitter(100);
     bytewise.push(new Uint8Array([0, 0]), () => undefined);
     expect(() => bytewise.push(new Uint8Array([255, 255]), () => undefined)).toThrow("at most 100");
   });
 
   it("hand out nothing more once they are stopped", () => {
-    const cutter = new FrameCutter(1_000);
+    const cutter = new FrameSplitter(1_000);
     let count = 0;
     cutter.push(framesOf(), () => {
       count++;
@@ -87,7 +95,7 @@ describe("frames on the wire", () => {
     let refused = 0;
     let read = 0;
     for (let round = 0; round < mutations; round++) {
-      const cutter = new FrameCutter(4_096);
+      const cutter = new FrameSplitter(4_096);
       const bytes = damaged(stream, draw);
       try {
         cutter.push(bytes, (frame, from, to) => {
@@ -111,7 +119,7 @@ describe("frames on the wire", () => {
     const draw = drawing(5);
     const seen = { hello: 0, refused: 0, error: 0 };
     for (let round = 0; round < mutations; round++) {
-      const cutter = new FrameCutter(helloBytesMax);
+      const cutter = new FrameSplitter(helloBytesMax);
       try {
         cutter.push(damaged(frames[round % 2]!, draw), (frame, from, to) => {
           const greeting = readGreeting(frame, from, to);

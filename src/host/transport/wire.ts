@@ -1,7 +1,7 @@
 import { decodeWithin, type EncodeTarget, encodeInto, type NodeId, PlainDataError } from "../../model/index.ts";
 import { FrameError, HandshakeError, type RefusalReason } from "../errors.ts";
-import { type DirectoryNews, isDirectoryNews } from "./directory-news.ts";
-import { frameLengthBytes } from "./frame-cutter.ts";
+import { type DirectoryInfo, isDirectoryInfo } from "./directory-info.ts";
+import { frameLengthBytes } from "./frame-splitter.ts";
 
 /*
  * Each frame is preceded by its length in four bytes, little-endian. The first frame in each direction is a hello or a
@@ -27,7 +27,7 @@ const varintBytesMax = 8;
 const compact = { compact: true } as const;
 
 /** The first frame of a connection. */
-export interface Hello extends DirectoryNews {
+export interface Hello extends DirectoryInfo {
   readonly kind: "hello";
   readonly protocol: number;
   /** The oldest version that the sender also supports; equal to `protocol` if absent. */
@@ -42,7 +42,7 @@ export interface Hello extends DirectoryNews {
 }
 
 /** Whether the sender of a greeting supports a version. */
-export const speaks = (
+export const supportsProtocol = (
   version: number,
   { protocol, protocolMin = protocol }: { readonly protocol: number; readonly protocolMin?: number },
 ): boolean => protocolMin <= version && version <= protocol;
@@ -115,7 +115,7 @@ export const putMessage = (
   });
 
 /** An empty frame, sent as a heartbeat. */
-export const signOfLife: Uint8Array = new Uint8Array(frameLengthBytes);
+export const heartbeatFrame: Uint8Array = new Uint8Array(frameLengthBytes);
 
 /** Encodes a hello or a refusal as a frame. */
 export const greetingOf = (greeting: Hello | Refusal): Uint8Array => {
@@ -199,7 +199,7 @@ const isHello = (value: { readonly [field: string]: unknown }): boolean =>
   Array.isArray(value["channels"]) &&
   value["channels"].length <= channelsMax &&
   value["channels"].every(isName) &&
-  isDirectoryNews(value);
+  isDirectoryInfo(value);
 
 const refusalIn = (value: unknown): Refusal | null => {
   if (typeof value !== "object" || value === null) return null;

@@ -8,8 +8,8 @@ import type { ConsensusOptions } from "../replica/raft-stack.ts";
 import { type StoreMachine, storeApplication } from "./application.ts";
 import type { ClientTrust } from "./client-trust.ts";
 import type { PbftBuild } from "./lying-build.ts";
+import { pbftAdapter } from "./replica-adapter.ts";
 import { ReplicaAuthenticator } from "./replica-authenticator.ts";
-import { replicaDesk } from "./replica-desk.ts";
 
 /** Requests without progress for this long make a backup suspect the primary. */
 const requestTimeoutMs = 1_000;
@@ -59,7 +59,7 @@ export const pbftHostOptions = (
   const links = network<ReplicaMessage<Uint8Array>>("pbft");
   const honest = stack(replica, { replicas: build?.peers?.(links) ?? links });
   return {
-    stack: stack(replicaDesk(machine, replicas), { replica: build?.replica?.(honest) ?? honest }),
+    stack: stack(pbftAdapter(machine, replicas), { replica: build?.replica?.(honest) ?? honest }),
     signing,
     limits: { frameBytesMax },
     admitsForgetful: true,

@@ -42,9 +42,9 @@ export type ConsensusOptions = Pick<
 const ownService = (
   { machine, options }: ServedService,
   replica: ServiceOptions["replica"],
-  tell: (error: unknown, untold: number) => void,
+  onError: (error: unknown, suppressedCount: number) => void,
 ): AnyService =>
-  replicatedService(watchedMachine(machine, tell), { ...options, replica: { ...options.replica, ...replica } });
+  replicatedService(watchedMachine(machine, onError), { ...options, replica: { ...options.replica, ...replica } });
 
 /** A replica that agrees with the others by Raft. */
 export const raftHostOptions = (
@@ -62,8 +62,8 @@ export const raftHostOptions = (
     ...(snapshotEvery !== undefined && { snapshotEvery }),
   } as const;
   return {
-    stack: ownService(service, replica, (error, untold) =>
-      onEvent?.({ kind: "machine failed", error, untold }),
+    stack: ownService(service, replica, (error, suppressedCount) =>
+      onEvent?.({ kind: "machine failed", error, untold: suppressedCount }),
     ).replica(log as never, undefined, hostSessions("forward")),
     ...(voters.length === 0 ? {} : { founding: { voters, founds: founds === true } }),
     storage: { residentBytesMax, ...storage },

@@ -3,10 +3,10 @@ import { isClientMessage } from "../../consensus/pbft/index.ts";
 import type { RaftOptions } from "../../consensus/raft/index.ts";
 import { onAbort } from "../../host/abort-actions.ts";
 import { type Address, type HostEvent, NodeHost, type NodeHostOptions } from "../../host/index.ts";
+import { RateLimiter } from "../../host/rate-limiter.ts";
 import { renewalText } from "../../host/tls/renewal-text.ts";
 import { featureNames } from "../../host/transport/features.ts";
-import { NowAndThen } from "../../host/transport/now-and-then.ts";
-import { refusalsToldMax } from "../../host/transport/refusal-log.ts";
+import { refusalsPerSecondMax } from "../../host/transport/refusal-log.ts";
 import type { Bound, NodeId } from "../../model/index.ts";
 import type {
   MemberAddress,
@@ -29,7 +29,7 @@ import { type ClientSocketServer, openServer } from "../frontends/socket-server.
 import { ClientTrust } from "../pbft/client-trust.ts";
 import type { PbftBuild } from "../pbft/lying-build.ts";
 import { pbftHostOptions } from "../pbft/replica-stack.ts";
-import { MemberBook } from "./member-book.ts";
+import { MemberRegistry } from "./member-registry.ts";
 import { actionOf } from "./operator-action.ts";
 import { raftHostOptions } from "./raft-stack.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
@@ -96,13 +96,13 @@ export class ReplicaServer implements AsyncDisposable {
   #gateway: Promise<HttpGateway> | null = null;
   #admin: AdminListener | null = null;
   /** The addresses of the members. */
-  #book!: MemberBook;
+  #book!: MemberRegistry;
   /** The latest addresses from the log, until the matching configuration is known. */
   #newAddresses: ReadonlyMap<NodeId, MemberAddress> | null = null;
   #isSpaceLow = false;
   #clientMessages = 0;
   #clientsRefused = 0;
-  readonly #refusalLimit = new NowAndThen(refusalsToldMax);
+  readonly #refusalLimit = new RateLimiter(refusalsPerSecondMax);
   #status: ReplicaStatus | null = null;
   readonly #statusRequests: { readonly client: number; readonly id: number }[] = [];
   readonly #operations = new Map<number, { readonly client: number; readonly id: number }>();
@@ -251,7 +251,7 @@ export class ReplicaServer implements AsyncDisposable {
     const { cluster, member, security, members } = configuration;
     const own = members.find(({ id }) => id === member)!;
     const marks = await readMarks(configuration.directory, this.#options.storage?.files);
-    this.#book = await MemberBook.open(member, configuration.directory, members);
+    this.#book = await MemberRegistry.open(member, configuration.directory, members);
     this.#clientServer = await openServer(security, cluster, member);
     const { authorities } = this.#clientServer;
     if (configuration.pbft && authorities)

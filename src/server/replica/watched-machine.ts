@@ -11,15 +11,18 @@ const reportEveryMs = 1_000;
  * Wraps a state machine to report its errors. Replicas only replicate "machine failed", since the text of an error
  * depends on the engine, but the author of the state machine needs it.
  */
-export const watchedMachine = (machine: AnyMachine, report: (error: unknown, untold: number) => void): AnyMachine => {
+export const watchedMachine = (
+  machine: AnyMachine,
+  report: (error: unknown, suppressedCount: number) => void,
+): AnyMachine => {
   let reportedAtMs = Number.NEGATIVE_INFINITY;
-  let untold = 0;
+  let suppressedCount = 0;
   const failed = (error: unknown): unknown => {
-    if (performance.now() - reportedAtMs < reportEveryMs) untold++;
+    if (performance.now() - reportedAtMs < reportEveryMs) suppressedCount++;
     else {
-      report(error, untold);
+      report(error, suppressedCount);
       reportedAtMs = performance.now();
-      untold = 0;
+      suppressedCount = 0;
     }
     return error;
   };

@@ -6,7 +6,7 @@ import { timerMs } from "../../../host/timers/timer-limit.ts";
 import { featureNames } from "../../../host/transport/features.ts";
 import { handshakeFailureText } from "../../../host/transport/handshake-failure.ts";
 import { listenErrorOf } from "../../../host/transport/listen-error.ts";
-import { speaks } from "../../../host/transport/wire.ts";
+import { supportsProtocol } from "../../../host/transport/wire.ts";
 import type { Shape } from "../../../model/index.ts";
 import type { ToClient, ToReplica } from "../../../replication/index.ts";
 import {
@@ -17,7 +17,7 @@ import {
   type OperatorRequest,
   requestShape,
 } from "../../../wire/client-protocol.ts";
-import { FrameSocket, tendMs } from "../../../wire/frame-socket.ts";
+import { FrameSocket, livenessCheckMs } from "../../../wire/frame-socket.ts";
 import { detectHttp } from "../http/detect-http.ts";
 import type { ClientSocketServer } from "../socket-server.ts";
 
@@ -64,14 +64,14 @@ export interface ClientListenerEvents {
 }
 
 /** How this replica identifies itself to clients. */
-export interface ClientDoorPlate {
+export interface ClientListenerOptions {
   readonly cluster: string;
   readonly member: number;
   /** The messages of clients, if the cluster has others than those of Raft. */
   readonly messages?: Shape | undefined;
 }
 
-const isGone = (error: Error): boolean =>
+const isDisconnect = (error: Error): boolean =>
   ["ECONNRESET", "EPIPE", "ETIMEDOUT", "EHOSTUNREACH", "ENETUNREACH"].includes(
     (error as NodeJS.ErrnoException).code ?? "",
   );
@@ -88,13 +88,13 @@ const operatorKinds: Record<OperatorRequest["kind"], true> = {
 /** Accepts connections of clients, exchanges greetings, and passes on their messages. */
 export class ClientListener {
   readonly #socketServer: ClientSocketServer;
-  readonly #identity: ClientDoorPlate;
+  readonly #options: ClientListenerOptions;
   readonly #events: ClientListenerEvents;
   readonly #limits: ClientLimits;
   readonly #clients = new Map<number, FrameSocket>();
   /** Slow clients, until everything was sent to them, with the timer that disconnects them. */
   readonly #slow = new Map<number, NodeJS.Timeout>();
-  #tending: NodeJS.Timeout | undefined;
+  #livenessTimer: NodeJS.Timeout | undefined;
   /** Connections that were closed since the last report because there were too many. */
   #dropped = 0;
   #whyDropped = "";
@@ -103,12 +103,12 @@ export class ClientListener {
 
   constructor(
     socketServer: ClientSocketServer,
-    identity: ClientDoorPlate,
+    options: ClientListenerOptions,
     events: ClientListenerEvents,
     limits: Partial<ClientLimits> = {},
   ) {
     this.#socketServer = socketServer;
-    this.#identity = identity;
+    this.#options = options;
     this.#events = events;
     this.#limits = { ...defaultClientLimits, ...limits };
   }
@@ -121,7 +121,7 @@ export class ClientListener {
   /** @throws ListenError if it cannot listen on the address. */
   listen(address: Address): Promise<Address> {
     const { server, whyNot } = this.#socketServer;
-    this.#tending = setInterval(() => this.#tend(), tendMs).unref();
+    this.#livenessTimer = setInterval(() => this.#checkLiveness(), livenessCheckMs).unref();
     server.maxConnections = this.#limits.connectionsMax;
     server.on("connection", (socket: Socket) => {
       const why = descriptorShortage(socket, "client");
@@ -165,7 +165,7 @@ export class ClientListener {
 
   /** Closes all connections after sending what is waiting. */
   async close(): Promise<void> {
-    clearInterval(this.#tending);
+    clearInterval(this.#livenessTimer);
     const closed = new Promise<void>((resolve) => this.#socketServer.server.close(() => resolve()));
     for (const socket of this.#clients.values()) socket.close();
     setTimeout(() => {
@@ -179,8 +179,8 @@ export class ClientListener {
     return this.#slow.delete(client);
   }
 
-  #tend(): void {
-    for (const socket of this.#clients.values()) socket.tend();
+  #checkLiveness(): void {
+    for (const socket of this.#clients.values()) socket.checkLiveness();
     this.#reportDrops();
   }
 
@@ -221,7 +221,7 @@ export class ClientListener {
       { frameBytesMax: helloBytesMax, queueBytesMax },
       {
         onValue: (value) => {
-          if (isWelcome) return this.#hear(client, value);
+          if (isWelcome) return this.#onRequest(client, value);
           clearTimeout(late);
           isWelcome = this.#welcome(client, frames, value);
           if (isWelcome) this.#events.onWelcome?.(client, socket);
@@ -236,7 +236,7 @@ export class ClientListener {
           const wasClient = this.#clients.delete(client);
           if (wasClient) this.#events.onLeft(client);
           // A client that crashed or disconnected was not refused.
-          if (error !== null && !(wasClient && isGone(error))) this.#events.onRefused(error);
+          if (error !== null && !(wasClient && isDisconnect(error))) this.#events.onRefused(error);
         },
       },
       true,
@@ -252,8 +252,8 @@ export class ClientListener {
       return false;
     }
     this.#clients.set(client, frames);
-    frames.allowSigns();
-    const { member } = this.#identity;
+    frames.allowHeartbeats();
+    const { member } = this.#options;
     frames.greet({ kind: "welcome", protocol: clientProtocol, member, features: featureNames });
     return true;
   }
@@ -261,15 +261,15 @@ export class ClientListener {
   #whyNot(hello: unknown): string | null {
     if (!clientHelloShape(hello)) return "this is not a client of quorate";
     const { protocol, cluster } = hello as ClientHello;
-    if (!speaks(clientProtocol, hello as ClientHello))
+    if (!supportsProtocol(clientProtocol, hello as ClientHello))
       return `the client uses protocol version ${protocol}, this replica version ${clientProtocol}: use the same release`;
-    if (cluster !== this.#identity.cluster)
-      return `this replica belongs to cluster ${this.#identity.cluster}, not to ${cluster}`;
+    if (cluster !== this.#options.cluster)
+      return `this replica belongs to cluster ${this.#options.cluster}, not to ${cluster}`;
     return null;
   }
 
-  #hear(client: number, value: unknown): void {
-    const { messages } = this.#identity;
+  #onRequest(client: number, value: unknown): void {
+    const { messages } = this.#options;
     if (messages?.(value) === true) return this.#events.onMessage(client, value as ToReplica<unknown>);
     if (!requestShape(value)) throw new Error("invalid message");
     const message = value as ToReplica<unknown> | OperatorRequest;

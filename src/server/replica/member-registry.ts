@@ -46,7 +46,7 @@ const knownIn = (bytes: Uint8Array | null): Known => {
  * moves and removals. What the log says is also stored separately, because after a restart a replica must find the
  * others before it knows what is committed.
  */
-export class MemberBook {
+export class MemberRegistry {
   readonly #self: NodeId;
   readonly #path: string;
   readonly #file: ReadonlyMap<NodeId, MemberAddresses>;
@@ -65,8 +65,8 @@ export class MemberBook {
   }
 
   /** Loads what the replica knew before its restart. */
-  static async open(self: NodeId, directory: string, members: readonly MemberAddresses[]): Promise<MemberBook> {
-    return new MemberBook(self, directory, members, knownIn(await nodeFiles.readSmall(join(directory, fileName))));
+  static async open(self: NodeId, directory: string, members: readonly MemberAddresses[]): Promise<MemberRegistry> {
+    return new MemberRegistry(self, directory, members, knownIn(await nodeFiles.readSmall(join(directory, fileName))));
   }
 
   /** The addresses of the other replicas. The file may be newer or older than the log, so both are used. */

@@ -8,7 +8,7 @@ export const frameLengthBytes = 4;
 export type FrameListener = (bytes: Uint8Array, from: number, to: number) => void;
 
 /** Splits a stream into frames. A frame within one chunk is not copied; any other is assembled once. */
-export class FrameCutter {
+export class FrameSplitter {
   /** A longer frame ends the connection. */
   frameBytesMax: number;
   #stopped = false;

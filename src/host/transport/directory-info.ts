@@ -4,7 +4,7 @@ import type { Boot } from "../directory/host-records.ts";
 import type { DirectoryState } from "../founding/founding.ts";
 
 /** The information about the sender's data directory in a greeting. Older releases neither send nor read it. */
-export interface DirectoryNews {
+export interface DirectoryInfo {
   /** The latest boots from the directory, the current one last. */
   readonly boots?: readonly Boot[];
   readonly state?: DirectoryState;
@@ -32,5 +32,5 @@ const isState: Shape = (value) => {
 };
 
 /** Whether the directory information in a greeting is valid or absent. */
-export const isDirectoryNews = ({ boots, state }: Fields): boolean =>
+export const isDirectoryInfo = ({ boots, state }: Fields): boolean =>
   optional(listOf(isBoot))(boots) && optional(isState)(state);

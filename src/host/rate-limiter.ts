@@ -1,5 +1,5 @@
 /** A rate limit for log events that outsiders can trigger, so that they cannot fill the log. */
-export class NowAndThen {
+export class RateLimiter {
   readonly #perSecondMax: number;
   #since = Number.NEGATIVE_INFINITY;
   #count = 0;

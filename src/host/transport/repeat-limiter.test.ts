@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { RepeatedTexts } from "./repeated-texts.ts";
+import { RepeatLimiter } from "./repeat-limiter.ts";
 
 it("a text that comes four times a second for a day is said some thirty times, and again after a quiet time", () => {
-  const texts = new RepeatedTexts();
+  const texts = new RepeatLimiter();
   const hourMs = 60 * 60 * 1_000;
   let said = 0;
   for (let nowMs = 0; nowMs < 24 * hourMs; nowMs += 250) if (texts.allows("replica 2 is refused", nowMs)) said++;

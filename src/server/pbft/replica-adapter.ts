@@ -11,7 +11,7 @@ import { hasSignature } from "../../wire/pbft/request-proof.ts";
 import type { ReplicaPort } from "../replica/waiting-replica.ts";
 import type { StoreMachine } from "./application.ts";
 
-interface DeskState {
+interface AdapterState {
   /** By client, the connection over which it introduced itself last. */
   connections: Map<NodeId, number>;
   /** The other way round. */
@@ -45,15 +45,15 @@ const statusOf = (
 };
 
 /** Connects a replica of PBFT with the server that also runs replicas of Raft. */
-export const replicaDesk = (
+export const pbftAdapter = (
   machine: StoreMachine,
   replicas: readonly NodeId[],
 ): Module<{
   provides: ReplicaPort;
   uses: { replica: ReplicaService<Uint8Array, Uint8Array> };
-  state: DeskState;
+  state: AdapterState;
 }> => ({
-  name: "desk of a PBFT replica",
+  name: "PBFT adapter",
   source: "Castro and Liskov 1999, section 4.1",
   init: () => ({ connections: new Map(), clients: new Map() }),
   upon: {

@@ -8,7 +8,7 @@ const textsMax = 256;
  * Limits how often the same text is logged: the interval between repetitions doubles, up to an hour. Otherwise a
  * persistent failure would fill the log with each reconnection.
  */
-export class RepeatedTexts {
+export class RepeatLimiter {
   readonly #texts = new Map<string, { pauseMs: number; loggedMs: number; triedMs: number }>();
 
   /** Whether this text may be logged now. */

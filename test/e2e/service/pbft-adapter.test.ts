@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { pbftReplica } from "../../../src/consensus/pbft/index.ts";
 import { network, stack } from "../../../src/model/index.ts";
 import { type StoreMachine, storeApplication } from "../../../src/server/pbft/application.ts";
-import { replicaDesk } from "../../../src/server/pbft/replica-desk.ts";
+import { pbftAdapter } from "../../../src/server/pbft/replica-adapter.ts";
 import { keyValueMachine } from "../../../src/store/index.ts";
 import { manualHost } from "../../support/manual-host.ts";
 import { codes, signed } from "../../support/pbft-script.ts";
@@ -11,7 +11,7 @@ it("a PBFT primary takes codes only from the connection of their client", () => 
   const replicas = [0, 1, 2, 3];
   const store = keyValueMachine() as StoreMachine;
   const replica = stack(pbftReplica({ application: storeApplication(store), replicas }), { replicas: network("pbft") });
-  const { machine, messages } = manualHost(stack(replicaDesk(store, replicas), { replica }), { nodes: replicas });
+  const { machine, messages } = manualHost(stack(pbftAdapter(store, replicas), { replica }), { nodes: replicas });
   machine.boot();
   machine.request("receive", [1, { kind: "hello", hello: signed(8, { client: 8, to: 0 }) }]);
   const request = { ...signed(8, { client: 8, timestamp: 1, operation: new Uint8Array() }), proof: codes };

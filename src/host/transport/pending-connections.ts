@@ -8,10 +8,10 @@ import { timerMs } from "../timers/timer-limit.ts";
 const keyOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
 
 /** Limits the number and duration of connections that are not identified yet. */
-export class Strangers {
+export class PendingConnections {
   readonly #limits: TransportLimits;
   readonly #refused: (error: HandshakeError) => void;
-  readonly #sockets = new Map<string, { readonly socket: Socket; readonly known: () => void }>();
+  readonly #sockets = new Map<string, { readonly socket: Socket; readonly identified: () => void }>();
 
   constructor(limits: TransportLimits, refused: (error: HandshakeError) => void) {
     this.#limits = limits;
@@ -35,19 +35,19 @@ export class Strangers {
       this.#refused(new HandshakeError("timeout", `a connection did not identify itself within ${handshakeMsMax} ms`));
       socket.destroy();
     }, timerMs(handshakeMsMax));
-    const known = (): void => {
+    const identified = (): void => {
       clearTimeout(timer);
       if (this.#sockets.get(key)?.socket === socket) this.#sockets.delete(key);
     };
-    this.#sockets.set(key, { socket, known });
-    socket.once("close", known);
+    this.#sockets.set(key, { socket, identified });
+    socket.once("close", identified);
     socket.on("error", () => undefined);
     return true;
   }
 
   /** The connection is identified. */
-  known(socket: Socket): void {
-    this.#sockets.get(keyOf(socket))?.known();
+  identified(socket: Socket): void {
+    this.#sockets.get(keyOf(socket))?.identified();
   }
 
   /** Destroys all unidentified connections. */
