@@ -4,7 +4,7 @@ import { DirectoryRefusedError, type RefusalReason } from "../errors.ts";
 import type { FoundingOptions, HostEvent } from "../node-host-options.ts";
 import type { DirectoryInfo } from "../transport/directory-info.ts";
 import { RepeatLimiter } from "../transport/repeat-limiter.ts";
-import type { DirectoryGate } from "../transport/transport.ts";
+import type { DirectoryGate } from "../transport/transport-options.ts";
 import type { Hello, Refusal } from "../transport/wire.ts";
 import { admitsLateVoter, type FoundingRecord, nextFoundingStep, type ReachedVoter } from "./founding.ts";
 
