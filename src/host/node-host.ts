@@ -1,101 +1,29 @@
-import { join } from "node:path";
-import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks";
-import {
-  type AnyBound,
-  assert,
-  type Incarnation,
-  type NodeId,
-  type Port,
-  type Trace,
-  traceFormat,
-  traceVersion,
-} from "../model/index.ts";
+import { type AnyBound, assert, type Incarnation, type NodeId, type Port, type Trace } from "../model/index.ts";
 import { isError } from "../model/plain/realm.ts";
 import type { Address } from "./address.ts";
 import { checkHostOptions } from "./check-host-options.ts";
-import { type DirectoryIdentity, identify } from "./directory/directory-identity.ts";
-import { DirectoryLock } from "./directory/directory-lock.ts";
-import { HostRecords } from "./directory/host-records.ts";
-import { NeededFeatures } from "./directory/needed-features.ts";
 import { DiskFullError, HostClosedError } from "./errors.ts";
-import { DiskUsage } from "./files/disk-usage.ts";
-import { nodeFiles } from "./files/node-files.ts";
 import { FoundingGate } from "./founding/founding-gate.ts";
+import { defaultLimits, defaultStorage } from "./host-defaults.ts";
+import { HostMonitor } from "./host-monitor.ts";
 import type {
   AddressOptions,
   HostEvent,
   NodeHostMetrics,
   NodeHostOptions,
   StorageOptions,
-  TransportLimits,
 } from "./node-host-options.ts";
+import { acquireResources, type NodeResources, releaseResources } from "./node-resources.ts";
 import { NodeSteps } from "./node-steps.ts";
-import { timerMs } from "./timers/timer-limit.ts";
-import { type Credentials, readCredentials } from "./tls/credentials.ts";
+import { readCredentials } from "./tls/credentials.ts";
+import { traceHeaderOf } from "./trace-ring.ts";
 import { type SessionNews, sessionChannelPrefix } from "./transport/host-sessions.ts";
 import { Transport } from "./transport/transport.ts";
 import { type PortOf, requestsOf } from "./typed-port.ts";
-import { WriteAheadLog } from "./wal/write-ahead-log.ts";
+import type { WriteAheadLog } from "./wal/write-ahead-log.ts";
 
-const frameBytesMax = 64 * 1024 * 1024;
-const queueBytesMax = 256 * 1024 * 1024;
-const strangersMax = 64;
-const handshakeMsMax = 5_000;
-const silenceMsMax = 6_000;
-const reconnectMsMin = 10;
-const reconnectMsMax = 500;
-const segmentBytes = 64 * 1024 * 1024;
-const stuckMs = 1_000;
-
-const limitsByDefault: TransportLimits = {
-  frameBytesMax,
-  queueBytesMax,
-  strangersMax,
-  handshakeMsMax,
-  silenceMsMax,
-  reconnectMsMin,
-  reconnectMsMax,
-};
-
-const storageByDefault: StorageOptions = { segmentBytes, stuckMs, files: nodeFiles };
-
-/** Interval between two checks of free disk space. */
-const diskUsageMs = 5_000;
 /** Interval between two checks of the certificate files. */
 const certificateCheckMs = 5_000;
-/** Each sample wakes the process, which is most of the CPU time of an idle replica. */
-const eventLoopResolutionMs = 50;
-
-interface Parts {
-  readonly identity: DirectoryIdentity;
-  readonly needed: NeededFeatures;
-  readonly lock: DirectoryLock;
-  readonly credentials: Credentials | null;
-  readonly records: HostRecords;
-}
-
-/** Callbacks of the log. They do nothing until the host exists. */
-interface LogListener {
-  durable: (position: number) => void;
-  failed: (error: unknown) => void;
-}
-
-const openLog = (
-  options: NodeHostOptions,
-  storage: StorageOptions,
-  listener: LogListener,
-  needed: NeededFeatures,
-): Promise<WriteAheadLog> =>
-  WriteAheadLog.open({
-    directory: join(options.directory, "log"),
-    ...storage,
-    before: () => needed.pending,
-    onDurable: (position) => listener.durable(position),
-    onFailure: (error) => listener.failed(error),
-    onSpaceLow: (cause) => options.onEvent?.({ kind: "space low", cause }),
-    onSpaceBack: () => options.onEvent?.({ kind: "space back" }),
-    onTornTail: (file, bytes) => options.onEvent?.({ kind: "torn tail cut", file, bytes }),
-  });
 
 /**
  * Runs one stack on sockets and a disk. Input is handled as it arrives. At the end of each turn of the event loop, the
@@ -109,42 +37,32 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
    */
   readonly requests: P["requests"];
   readonly #options: NodeHostOptions;
-  readonly #storage: StorageOptions;
-  readonly #parts: Parts;
+  readonly #resources: NodeResources;
   readonly #log: WriteAheadLog;
   readonly #steps: NodeSteps;
   readonly #gate: FoundingGate;
   readonly #transport: Transport;
   readonly #sessionChannels: readonly number[];
-  readonly #loopDelay: IntervalHistogram = monitorEventLoopDelay({ resolution: eventLoopResolutionMs });
-  readonly #usage: DiskUsage;
-  readonly #watches: NodeJS.Timeout[] = [];
+  readonly #monitor: HostMonitor;
+  #certificateTimer: NodeJS.Timeout | undefined;
   #address: Address = { host: "", port: 0 };
   #addresses: ReadonlyMap<NodeId, Address>;
-  #stuck = false;
   #isBooted = false;
   #state: "running" | "closing" | "over" = "running";
   #closing: Promise<void> | null = null;
 
-  private constructor(
-    options: NodeHostOptions,
-    storage: StorageOptions,
-    parts: Parts,
-    log: WriteAheadLog,
-    listener: LogListener,
-  ) {
+  private constructor(options: NodeHostOptions, { stuckMs }: StorageOptions, resources: NodeResources) {
+    const { log, needed, records } = resources;
     this.#options = options;
-    this.#storage = storage;
-    this.#parts = parts;
+    this.#resources = resources;
     this.#log = log;
-    this.#usage = new DiskUsage(options.directory);
     this.#addresses = options.addresses;
     const failed = (error: unknown): void => this.#fail(error);
     this.#steps = new NodeSteps(
       options,
       {
         write: (frame, position) => {
-          parts.needed.inspect(frame);
+          needed.inspect(frame);
           log.write(frame, position);
         },
         send: (to, channel, keys, body) => this.#transport.send(to, channel, keys, body),
@@ -155,15 +73,22 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
         failed,
       },
       log.image,
-      parts.records.incarnation,
+      records.incarnation,
     );
     this.requests = requestsOf<P>(this.#steps.machine.requestNames, (name, args) => this.#request(name, args));
     const { names } = this.#steps.channels;
     this.#sessionChannels = names.flatMap((name, number) => (name.startsWith(sessionChannelPrefix) ? [number] : []));
     this.#gate = this.#makeGate();
     this.#transport = this.#makeTransport(names);
-    listener.durable = (position) => this.#steps.durable(position);
-    listener.failed = failed;
+    this.#monitor = new HostMonitor({
+      directory: options.directory,
+      stuckMs,
+      log,
+      transport: this.#transport,
+      steps: this.#steps,
+      onEvent: (event) => this.#emit(event),
+    });
+    resources.listenToLog({ onDurable: (position) => this.#steps.durable(position), onFailure: failed });
   }
 
   /**
@@ -176,31 +101,14 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
     options: NodeHostOptions<PortOf<Stack>> & { readonly stack: Stack },
   ): Promise<NodeHost<PortOf<Stack>>> {
     checkHostOptions(options);
-    const { addresses, self, cluster, directory, security, signal } = options;
+    const { addresses, self, signal } = options;
     const listen = options.listen ?? addresses.get(self);
     assert(listen !== undefined, `member ${self} has no address: give one in addresses, or listen`);
     signal?.throwIfAborted();
-    const storage: StorageOptions = { ...storageByDefault, ...options.storage };
-    await storage.files.makeDirectory(directory);
-    const lock = await DirectoryLock.take(directory);
-    const listener: LogListener = { durable: () => undefined, failed: () => undefined };
-    let log: WriteAheadLog | null = null;
+    const storage: StorageOptions = { ...defaultStorage, ...options.storage };
+    const resources = await acquireResources(options, storage);
     try {
-      const identity = await identify(storage.files, directory, cluster, self);
-      // Reported only here: if the directory is unusable, `identify` throws the real cause.
-      if (lock.narrow !== null) options.onEvent?.({ kind: "lock narrow", cause: lock.narrow });
-      const credentials = security.kind === "tls" ? await readCredentials(security, cluster, self) : null;
-      const needed = new NeededFeatures(storage.files, directory, identity, options.featureOf);
-      log = await openLog(options, storage, listener, needed);
-      signal?.throwIfAborted();
-      const records = await HostRecords.open(log);
-      const host = new NodeHost<PortOf<Stack>>(
-        options,
-        storage,
-        { identity, needed, lock, credentials, records },
-        log,
-        listener,
-      );
+      const host = new NodeHost<PortOf<Stack>>(options, storage, resources);
       await host.#begin(listen).catch(async (error: unknown) => {
         await host.kill();
         throw error;
@@ -212,8 +120,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
       }
       return host;
     } catch (error) {
-      await log?.abandon();
-      await lock.release();
+      await releaseResources(resources.lock, resources.log);
       throw error;
     }
   }
@@ -276,59 +183,19 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
 
   /** Metrics since the start. */
   metrics(): NodeHostMetrics {
-    const { frames, syncs, syncMsMax } = this.#log.counts;
-    const { bytes, live, segments } = this.#log.size;
-    const { counts } = this.#transport;
-    const milliseconds = (nanoseconds: number): number => Math.max(0, nanoseconds / 1e6 - eventLoopResolutionMs);
-    return {
-      steps: this.#steps.count,
-      messagesSent: counts.messagesSent,
-      messagesReceived: counts.messagesReceived,
-      messagesDropped: counts.messagesDropped,
-      bytesSent: counts.bytesSent,
-      bytesReceived: counts.bytesReceived,
-      socketWrites: counts.socketWrites,
-      sessionsOpen: this.#transport.sessionsOpen,
-      sessionsEnded: counts.sessionsEnded,
-      connectionsRefused: counts.connectionsRefused,
-      frames,
-      syncs,
-      logBytes: bytes,
-      logBytesLive: live,
-      segments,
-      diskFreeBytes: this.#usage.freeBytes,
-      diskSizeBytes: this.#usage.sizeBytes,
-      syncPendingMs: this.#log.pendingMs,
-      syncMsMax,
-      outputsHeld: this.#steps.gate.held,
-      eventLoopDelayMsMax: milliseconds(this.#loopDelay.max),
-      eventLoopDelayMsP99: milliseconds(this.#loopDelay.percentile(99)),
-    };
+    return this.#monitor.metrics();
   }
 
   /** Resets the maxima of delays and sync times. */
   resetMaxima(): void {
-    this.#loopDelay.reset();
-    this.#log.resetMaxima();
+    this.#monitor.resetMaxima();
   }
 
   /** The latest events in the common trace format, without message bodies and user data. */
   trace(): Trace {
-    const { self, cluster, stack: _stack, ...rest } = this.#options;
-    const ids = [...new Set([...rest.addresses.keys(), ...this.#addresses.keys(), self])].sort(
-      (one, other) => one - other,
-    );
+    const { self, cluster, addresses } = this.#options;
     return {
-      header: {
-        format: traceFormat,
-        version: traceVersion,
-        scenario: `cluster ${cluster}`,
-        model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
-        parameters: {},
-        seed: 0,
-        code: "node host",
-        nodes: ids.map((id) => ({ id, name: `member ${id}` })),
-      },
+      header: traceHeaderOf(cluster, [...addresses.keys(), ...this.#addresses.keys(), self]),
       events: this.#steps.ring.events(self, this.incarnation),
     };
   }
@@ -352,17 +219,14 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
 
   async #begin(listen: Address): Promise<void> {
     this.#address = await this.#transport.listen(listen);
-    this.#loopDelay.enable();
+    this.#monitor.watchEventLoop();
     await this.#gate.start();
     this.#log.waitForSpace(true);
     if (this.#gate.missing === null) this.#boot();
     this.#transport.setAddresses(this.#addresses, this.#options);
-    const { stuckMs } = this.#storage;
-    this.#watches.push(setInterval(() => this.#checkDisk(), timerMs(stuckMs / 4)).unref());
-    void this.#usage.update();
-    this.#watches.push(setInterval(() => void this.#usage.update(), diskUsageMs).unref());
+    this.#monitor.watchDisk();
     if (this.#options.security.kind === "tls")
-      this.#watches.push(setInterval(() => this.#checkCertificates(), certificateCheckMs).unref());
+      this.#certificateTimer = setInterval(() => this.#checkCertificates(), certificateCheckMs).unref();
     this.#options.signal?.addEventListener("abort", () => void this.close(), { once: true });
   }
 
@@ -376,39 +240,39 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
   }
 
   #makeGate(): FoundingGate {
-    const { self, directory, founding, admitsForgetful = false, onEvent } = this.#options;
+    const { self, directory, founding, admitsForgetful = false } = this.#options;
     return new FoundingGate({
       self,
       path: directory,
-      directory: this.#parts.identity.directory,
-      records: this.#parts.records,
+      directory: this.#resources.identity.directory,
+      records: this.#resources.records,
       founding,
       admitsForgetful,
       greetAgain: (peer) => this.#transport.greetAgain(peer),
       onFounded: () => this.#boot(),
       onFailure: (error) => this.#fail(error),
-      onEvent: (event) => this.#emit(event, onEvent),
+      onEvent: (event) => this.#emit(event),
     });
   }
 
   #makeTransport(channels: readonly string[]): Transport {
-    const { cluster, self, limits, features, onEvent } = this.#options;
+    const { cluster, self, limits, features } = this.#options;
     return new Transport({
       cluster,
       self,
-      directory: this.#parts.identity.directory,
+      directory: this.#resources.identity.directory,
       incarnation: this.incarnation,
       channels,
-      needed: this.#parts.needed.names,
+      needed: this.#resources.needed.names,
       ...(features === undefined ? {} : { features }),
-      limits: { ...limitsByDefault, ...limits },
-      credentials: this.#parts.credentials,
+      limits: { ...defaultLimits, ...limits },
+      credentials: this.#resources.credentials,
       directories: this.#gate,
       onMessage: (from, channel, keys, body) => {
         if (this.#state === "running" && this.#isBooted) this.#steps.deliver(from, channel, keys, body);
       },
       onSession: (kind, peer, session) => this.#reportSession({ kind, peer, session }),
-      onEvent: (event) => this.#emit(event, onEvent),
+      onEvent: (event) => this.#emit(event),
     });
   }
 
@@ -418,22 +282,12 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
     for (const channel of this.#sessionChannels) this.#steps.deliver(this.#options.self, channel, null, news);
   }
 
-  #checkDisk(): void {
-    const forMs = this.#log.pendingMs;
-    const stuck = forMs > this.#storage.stuckMs;
-    if (stuck === this.#stuck) return;
-    this.#stuck = stuck;
-    this.#emit(stuck ? { kind: "disk stuck", forMs } : { kind: "disk recovered" }, this.#options.onEvent);
-  }
-
   #checkCertificates(): void {
-    this.reloadCertificates().catch((error: Error) =>
-      this.#emit({ kind: "certificates refused", error }, this.#options.onEvent),
-    );
+    this.reloadCertificates().catch((error: Error) => this.#emit({ kind: "certificates refused", error }));
   }
 
-  #emit(event: HostEvent, listener: NodeHostOptions["onEvent"]): void {
-    if (this.#state !== "over") listener?.(event);
+  #emit(event: HostEvent): void {
+    if (this.#state !== "over") this.#options.onEvent?.(event);
   }
 
   #fail(error: unknown): void {
@@ -466,9 +320,9 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
     this.#state = "over";
     this.#gate.stop();
     this.#steps.stop();
-    this.#loopDelay.disable();
-    for (const watch of this.#watches) clearInterval(watch);
+    this.#monitor.stop();
+    clearInterval(this.#certificateTimer);
     await Promise.all([this.#transport.close(false), this.#log.abandon()]);
-    await this.#parts.lock.release();
+    await this.#resources.lock.release();
   }
 }

@@ -1,4 +1,11 @@
-import type { NodeId, TraceEvent, TraceKind } from "../model/index.ts";
+import {
+  type NodeId,
+  type TraceEvent,
+  type TraceHeader,
+  type TraceKind,
+  traceFormat,
+  traceVersion,
+} from "../model/index.ts";
 
 /**
  * A ring buffer of the latest events of a node, stored in columns to avoid garbage. It holds no message bodies and no
@@ -76,3 +83,15 @@ export class TraceRing {
     };
   }
 }
+
+/** The header for the trace of a running node. */
+export const traceHeaderOf = (cluster: string, members: Iterable<NodeId>): TraceHeader => ({
+  format: traceFormat,
+  version: traceVersion,
+  scenario: `cluster ${cluster}`,
+  model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  parameters: {},
+  seed: 0,
+  code: "node host",
+  nodes: [...new Set(members)].sort((one, other) => one - other).map((id) => ({ id, name: `member ${id}` })),
+});

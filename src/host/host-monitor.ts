@@ -1,0 +1,97 @@
+import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks";
+import { DiskUsage } from "./files/disk-usage.ts";
+import type { HostEvent, NodeHostMetrics } from "./node-host-options.ts";
+import type { NodeSteps } from "./node-steps.ts";
+import { timerMs } from "./timers/timer-limit.ts";
+import type { Transport } from "./transport/transport.ts";
+import type { WriteAheadLog } from "./wal/write-ahead-log.ts";
+
+/** Interval between two checks of free disk space. */
+const diskUsageMs = 5_000;
+/** Each sample wakes the process, which is most of the CPU time of an idle replica. */
+const eventLoopResolutionMs = 50;
+
+export interface HostMonitorOptions {
+  readonly directory: string;
+  /** Milliseconds after which a pending write counts as stuck. */
+  readonly stuckMs: number;
+  readonly log: Pick<WriteAheadLog, "counts" | "size" | "pendingMs" | "resetMaxima">;
+  readonly transport: Pick<Transport, "counts" | "sessionsOpen">;
+  readonly steps: Pick<NodeSteps, "count" | "gate">;
+  readonly onEvent: (event: HostEvent) => void;
+}
+
+/** Collects the metrics of a node, and reports a stalled disk. */
+export class HostMonitor {
+  readonly #options: HostMonitorOptions;
+  readonly #loopDelay: IntervalHistogram = monitorEventLoopDelay({ resolution: eventLoopResolutionMs });
+  readonly #usage: DiskUsage;
+  readonly #timers: NodeJS.Timeout[] = [];
+  #isStuck = false;
+
+  constructor(options: HostMonitorOptions) {
+    this.#options = options;
+    this.#usage = new DiskUsage(options.directory);
+  }
+
+  watchEventLoop(): void {
+    this.#loopDelay.enable();
+  }
+
+  watchDisk(): void {
+    this.#timers.push(setInterval(() => this.#checkDisk(), timerMs(this.#options.stuckMs / 4)).unref());
+    void this.#usage.update();
+    this.#timers.push(setInterval(() => void this.#usage.update(), diskUsageMs).unref());
+  }
+
+  stop(): void {
+    this.#loopDelay.disable();
+    for (const timer of this.#timers) clearInterval(timer);
+  }
+
+  metrics(): NodeHostMetrics {
+    const { log, transport, steps } = this.#options;
+    const { frames, syncs, syncMsMax } = log.counts;
+    const { bytes, live, segments } = log.size;
+    const { counts } = transport;
+    const milliseconds = (nanoseconds: number): number => Math.max(0, nanoseconds / 1e6 - eventLoopResolutionMs);
+    return {
+      steps: steps.count,
+      messagesSent: counts.messagesSent,
+      messagesReceived: counts.messagesReceived,
+      messagesDropped: counts.messagesDropped,
+      bytesSent: counts.bytesSent,
+      bytesReceived: counts.bytesReceived,
+      socketWrites: counts.socketWrites,
+      sessionsOpen: transport.sessionsOpen,
+      sessionsEnded: counts.sessionsEnded,
+      connectionsRefused: counts.connectionsRefused,
+      frames,
+      syncs,
+      logBytes: bytes,
+      logBytesLive: live,
+      segments,
+      diskFreeBytes: this.#usage.freeBytes,
+      diskSizeBytes: this.#usage.sizeBytes,
+      syncPendingMs: log.pendingMs,
+      syncMsMax,
+      outputsHeld: steps.gate.held,
+      eventLoopDelayMsMax: milliseconds(this.#loopDelay.max),
+      eventLoopDelayMsP99: milliseconds(this.#loopDelay.percentile(99)),
+    };
+  }
+
+  resetMaxima(): void {
+    this.#loopDelay.reset();
+    this.#options.log.resetMaxima();
+  }
+
+  #checkDisk(): void {
+    const { log, stuckMs, onEvent } = this.#options;
+    const forMs = log.pendingMs;
+    const isStuck = forMs > stuckMs;
+    if (isStuck === this.#isStuck) return;
+    this.#isStuck = isStuck;
+    onEvent(isStuck ? { kind: "disk stuck", forMs } : { kind: "disk recovered" });
+  }
+}

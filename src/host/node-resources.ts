@@ -1,0 +1,67 @@
+import { join } from "node:path";
+import { type DirectoryIdentity, identify } from "./directory/directory-identity.ts";
+import { DirectoryLock } from "./directory/directory-lock.ts";
+import { HostRecords } from "./directory/host-records.ts";
+import { NeededFeatures } from "./directory/needed-features.ts";
+import type { NodeHostOptions, StorageOptions } from "./node-host-options.ts";
+import { type Credentials, readCredentials } from "./tls/credentials.ts";
+import { WriteAheadLog } from "./wal/write-ahead-log.ts";
+
+/** Receives the events of the log. */
+export interface LogListener {
+  readonly onDurable: (position: number) => void;
+  readonly onFailure: (error: unknown) => void;
+}
+
+/** What a node acquires before its stack can run: the locked data directory with its log, and the credentials. */
+export interface NodeResources {
+  readonly lock: DirectoryLock;
+  readonly identity: DirectoryIdentity;
+  readonly needed: NeededFeatures;
+  readonly credentials: Credentials | null;
+  readonly log: WriteAheadLog;
+  readonly records: HostRecords;
+  /** Sets the listener of the log. Earlier events are ignored. */
+  readonly listenToLog: (listener: LogListener) => void;
+}
+
+/** Closes the log like a crash, and unlocks the directory. */
+export const releaseResources = async (lock: DirectoryLock, log: WriteAheadLog | null): Promise<void> => {
+  await log?.abandon();
+  await lock.release();
+};
+
+/** Locks the directory, checks its identity, reads credentials and log, and records the boot. A failure unlocks it. */
+export const acquireResources = async (options: NodeHostOptions, storage: StorageOptions): Promise<NodeResources> => {
+  const { self, cluster, directory, security, signal } = options;
+  await storage.files.makeDirectory(directory);
+  const lock = await DirectoryLock.take(directory);
+  let listener: LogListener | null = null;
+  let log: WriteAheadLog | null = null;
+  try {
+    const identity = await identify(storage.files, directory, cluster, self);
+    // Reported only here: if the directory is unusable, `identify` throws the real cause.
+    if (lock.narrow !== null) options.onEvent?.({ kind: "lock narrow", cause: lock.narrow });
+    const credentials = security.kind === "tls" ? await readCredentials(security, cluster, self) : null;
+    const needed = new NeededFeatures(storage.files, directory, identity, options.featureOf);
+    log = await WriteAheadLog.open({
+      directory: join(options.directory, "log"),
+      ...storage,
+      before: () => needed.pending,
+      onDurable: (position) => listener?.onDurable(position),
+      onFailure: (error) => listener?.onFailure(error),
+      onSpaceLow: (cause) => options.onEvent?.({ kind: "space low", cause }),
+      onSpaceBack: () => options.onEvent?.({ kind: "space back" }),
+      onTornTail: (file, bytes) => options.onEvent?.({ kind: "torn tail cut", file, bytes }),
+    });
+    signal?.throwIfAborted();
+    const records = await HostRecords.open(log);
+    const listenToLog = (next: LogListener): void => {
+      listener = next;
+    };
+    return { lock, identity, needed, credentials, log, records, listenToLog };
+  } catch (error) {
+    await releaseResources(lock, log);
+    throw error;
+  }
+};
