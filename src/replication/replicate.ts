@@ -1,5 +1,6 @@
 import { type AnyProperty, at, properties } from "../check/index.ts";
 import { type RaftRules, type ReplicatedLog, raft } from "../consensus/raft/index.ts";
+import type { KnownOptions } from "../model/arguments/unknown-options.ts";
 import { warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
 import { among, type Bound, type NodeId, network, type Sessions, type SystemModel, stack } from "../model/index.ts";
 import { type AnyScenario, integer, type Setup, scenario } from "../simulate/index.ts";
@@ -7,7 +8,6 @@ import { sessionLink } from "../textbook/links/index.ts";
 import type { SnapshotChunk } from "./apply/service-snapshot.ts";
 import { checkMachine } from "./check-machine.ts";
 import type { Entry } from "./entry.ts";
-import { scenarioOptions } from "./known-options.ts";
 import type { ForwardMessage } from "./replica/forwarding.ts";
 import {
   type ReplicatedService,
@@ -244,4 +244,27 @@ export const replicate = <State, Command, Answer, Query = never, Result = never>
       });
     },
   };
+};
+
+/** The options of the scenario of a service. */
+const scenarioOptions: KnownOptions<ServiceScenario<unknown, unknown>> = {
+  id: true,
+  title: true,
+  about: true,
+  rows: true,
+  calls: true,
+  replicas: true,
+  clients: true,
+  callsEach: true,
+  properties: true,
+  specification: true,
+  timeoutMs: true,
+  pipelined: true,
+  reaches: true,
+  pauseMs: true,
+  windowMs: true,
+  patienceMs: true,
+  dials: true,
+  uncommittedMax: true,
+  model: { network: true, nodes: true, timing: true },
 };

@@ -1,4 +1,5 @@
 import type { ReplicatedLog } from "../consensus/raft/index.ts";
+import type { KnownOptions } from "../model/arguments/unknown-options.ts";
 import { warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
 import {
   type Bound,
@@ -17,7 +18,6 @@ import { checkMachine } from "./check-machine.ts";
 import type { Service, ServiceClientOptions, ServiceClientRules } from "./client/client-options.ts";
 import { serviceClient } from "./client/service-client.ts";
 import type { Entry } from "./entry.ts";
-import { serviceOptions } from "./known-options.ts";
 import { type ForwardMessage, noSessions } from "./replica/forwarding.ts";
 import type { HashReport } from "./replica/hash-reports.ts";
 import type { ReplicaOptions, ReplicaRules } from "./replica/replica-options.ts";
@@ -129,4 +129,23 @@ export const replicatedService = <State, Command, Answer, Query, Result>(
         { servers: links },
       ),
   };
+};
+
+/** The options of `replicate`. */
+const serviceOptions: KnownOptions<ServiceOptions> = {
+  limits: { expiryMs: true, sessionsMax: true, commandsMax: true },
+  hashEvery: true,
+  replica: {
+    waitingMax: true,
+    queriesMax: true,
+    countMs: true,
+    passMs: true,
+    holdMs: true,
+    snapshotEvery: true,
+    tells: true,
+    epochs: true,
+    forwarding: { requestsMax: true, bytesMax: true },
+  },
+  client: { timeoutMs: true, retryMs: true, spreadsQueries: true, togetherMax: true },
+  rules: true,
 };
