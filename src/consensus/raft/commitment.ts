@@ -1,3 +1,4 @@
+import { assert } from "../../model/index.ts";
 import { lastLogIndex } from "./log.ts";
 import { onCommitted } from "./membership.ts";
 import type { Settings } from "./raft-options.ts";
@@ -17,6 +18,8 @@ export const applyCommitted = (
   if (s.handover !== null) return;
   const { entries } = io.disk;
   const committed = rules.mayApply(s.commitIndex, lastLogIndex(io));
+  assert(s.lastApplied <= committed, "only committed entries are applied");
+  assert(s.lastApplied >= s.lastIncludedIndex, "entries are applied only after the snapshot that precedes them");
   let end = Math.min(committed, s.lastApplied + appliedPerStepMax);
   let bytes = 0;
   for (let index = s.lastApplied + 1; index <= end; index++) {
@@ -52,16 +55,22 @@ const isLong = (
   return false;
 };
 
+const setCommitIndex = (s: RaftState, io: RaftIO, index: LogIndex): void => {
+  assert(index >= s.commitIndex, "the commit index never decreases");
+  assert(index <= lastLogIndex(io), "the commit index lies within the log");
+  s.commitIndex = index;
+};
+
 /** The commit index advanced with a message that also brought entries. A long backlog is applied in a separate step. */
 export const advanceCommitWithEntries = (s: RaftState, io: RaftIO, settings: Settings, index: LogIndex): void => {
   if (s.handover !== null || !isLong(s, io, settings, index)) return advanceCommit(s, io, settings, index);
-  s.commitIndex = index;
+  setCommitIndex(s, io, index);
   io.timers.apply.set(0);
 };
 
 /** More is committed. */
 export const advanceCommit = (s: RaftState, io: RaftIO, settings: Settings, index: LogIndex): void => {
-  s.commitIndex = index;
+  setCommitIndex(s, io, index);
   applyCommitted(s, io, settings);
   if (s.leading !== null) onCommitted(s, io, settings, s.leading);
 };

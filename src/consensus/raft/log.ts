@@ -74,6 +74,7 @@ export const append = (s: RaftState, io: RaftIO, entry: Entry<unknown>): LogInde
 /** Truncates the log from an index on. The index must not be committed. */
 export const cutFrom = (s: RaftState, io: RaftIO, { rules }: Settings, index: LogIndex): void => {
   assert(index > s.commitIndex, `cannot truncate the log from ${index}: ${s.commitIndex} is committed`);
+  assert(s.leading === null, "a leader never truncates its log");
   io.mark("cuts entries that conflict");
   io.disk.entries.cutFrom(index);
   s.storedIndex = rules.storedAfterCut(s.storedIndex, index - 1);

@@ -40,7 +40,9 @@ export interface Progress {
    * `probe`: one message at a time until the logs are known to match. `replicate`: send without waiting for replies.
    */
   phase: "probe" | "replicate" | "snapshot";
+  /** While replicating: above `matchIndex`. In the other phases a late reply may raise `matchIndex` beyond it. */
   nextIndex: LogIndex;
+  /** The follower has confirmed the log up to here. Never decreases. */
   matchIndex: LogIndex;
   /** While probing: a message is unanswered. */
   awaits: boolean;
@@ -128,12 +130,17 @@ export interface ConfigurationAt {
 /** The volatile state of a server. Term, vote, log and snapshots are on disk. */
 export interface RaftState {
   role: Role;
-  /** As on disk. */
+  /** As on disk. Never decreases. */
   currentTerm: Term;
+  /** As on disk. Once set, it stays for the rest of the term. */
   votedFor: NodeId | null;
   leader: NodeId | null;
+  /** Never decreases, and never passes the end of the log. Entries up to here are never truncated. */
   commitIndex: LogIndex;
-  /** Entries up to here have been indicated. */
+  /**
+   * Entries up to here have been indicated, in order and without gaps. At most `commitIndex`, and at least
+   * `lastIncludedIndex` unless the snapshot is still being indicated.
+   */
   lastApplied: LogIndex;
   /** From the complete snapshot on disk, or 0 without one. */
   lastIncludedIndex: LogIndex;
@@ -143,7 +150,7 @@ export interface RaftState {
    * after it, and they can't be sent without the term of the previous one.
    */
   forgotten: { readonly index: LogIndex; readonly term: Term };
-  /** The local log is durable up to here. A leader counts itself only up to this index. */
+  /** The local log is durable up to here. A leader counts itself only up to this index, which lies within its log. */
   storedIndex: LogIndex;
   /** All configurations in the log and the one before it, oldest first. The last one applies, committed or not. */
   configurations: ConfigurationAt[];
@@ -153,6 +160,7 @@ export interface RaftState {
   votesGranted: NodeId[];
   /** The leader requested this election. */
   isTransfer: boolean;
+  /** Null unless this server is the leader. A leader never truncates its log. */
   leading: Leading | null;
   /** Null while this process has disk space. */
   noSpace: NoSpace | null;

@@ -1,4 +1,4 @@
-import type { NodeId } from "../../model/index.ts";
+import { assert, type NodeId } from "../../model/index.ts";
 import { advanceCommit } from "./commitment.ts";
 import { handOver } from "./leadership-transfer.ts";
 import { configurationOfServer, lastLogIndex, lastPossibleMatch, termAt } from "./log.ts";
@@ -92,6 +92,10 @@ const sendLog = (
   progress: Progress,
   shared: Pack | null,
 ): Pack | null => {
+  assert(
+    progress.phase !== "replicate" || progress.matchIndex < progress.nextIndex,
+    "replication continues above the match index",
+  );
   let last = shared;
   while (progress.nextIndex <= lastLogIndex(io) && hasRoom(progress, settings)) {
     const prevLogIndex = progress.nextIndex - 1;
@@ -219,6 +223,7 @@ export const onStored = (s: RaftState, io: RaftIO, settings: Settings, term: num
   const { leading } = s;
   if (leading === null || !settings.rules.countsStored(term, s.currentTerm))
     return io.note("stored in an earlier term");
+  assert(index <= lastLogIndex(io), "a leader's durable index lies within its log");
   s.storedIndex = settings.rules.storedAfter(s.storedIndex, index);
   if (s.storedIndex >= leading.storeAsked) io.timers.disk.cancel();
   else io.timers.disk.set(settings.diskPatienceMs);

@@ -1,4 +1,4 @@
-import type { NodeId } from "../../model/index.ts";
+import { assert, type NodeId } from "../../model/index.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState } from "./raft-state.ts";
 import type { RequestId, Term } from "./replicated-log.ts";
@@ -13,6 +13,8 @@ export const sayLeadership = (s: RaftState, io: RaftIO): void => {
 
 /** Enters a term, with or without a vote. Both are durable before any message of the term is sent. */
 export const enterTerm = (s: RaftState, io: RaftIO, { rules }: Settings, term: Term, votedFor: NodeId | null): void => {
+  assert(term >= s.currentTerm, "the term never decreases");
+  assert(term > s.currentTerm || s.votedFor === null, "a server votes at most once in a term");
   s.currentTerm = term;
   s.votedFor = votedFor;
   if (rules.storesVote()) io.disk.termAndVote.set({ term, votedFor });

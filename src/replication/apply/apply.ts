@@ -164,6 +164,8 @@ const markRuns = (io: HostIO, runs: readonly RunEnd<unknown>[]): void => {
 /** Applies the next entry of the log. */
 export const apply = (s: Host, io: HostIO, settings: Settings, index: number, entry: Entry): void => {
   const { machine, limits, hashEvery, rules } = settings;
+  assert(index > s.index, "entries are applied in the order of the log");
+  assert(s.incoming === null, "no entry is applied while a snapshot is being restored");
   s.index = index;
   s.timeMs = Math.max(s.timeMs, entry.timeMs);
   const nowMs = rules.sessionTime(s.timeMs, () => io.clock("monotonic"));

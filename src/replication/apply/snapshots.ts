@@ -1,3 +1,4 @@
+import { assert } from "../../model/index.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
 import {
@@ -58,9 +59,11 @@ export const restoreChunk = (
   const { machine, slicing, rules } = settings;
   s.taking = null;
   if (chunk.kind === "service") s.incoming = beginRestore(chunk, machine, rules.restoredInto(machine.init(), s.data));
-  else addChunk(s.incoming!, chunk, slicing);
+  assert(s.incoming !== null, "a snapshot starts with its header");
+  if (chunk.kind !== "service") addChunk(s.incoming, chunk, slicing);
   if (!isLast) return;
+  assert(index >= s.index, "a snapshot never takes the state back");
   const position = heldPosition(s, settings);
-  takeOver(s, io, settings, index, s.incoming!);
+  takeOver(s, io, settings, index, s.incoming);
   wakeQueries(s, io, settings, position);
 };

@@ -104,6 +104,7 @@ export const onAppended = (s: Replica, id: number, index: number, term: number):
 
 /** An entry is committed: the state machine applies it. */
 export const onCommitted = (s: Replica, io: ReplicaIO, index: number, term: number, entry: Entry | null): void => {
+  assert(index === s.commit + 1, "committed entries arrive in order and without gaps");
   s.commit = index;
   s.applied = index;
   if (entry === null) return;

@@ -50,6 +50,7 @@ export const onSnapshotChunk = (
   if (number === 0) s.takingAt = null;
   if (chunk.kind === "service") s.timeline = chunk.timeline ?? null;
   s.chunks = number + 1;
+  if (isLast) s.commit = Math.max(s.commit, index);
   io.machine.restore(index, number, chunk, isLast);
 };
 
@@ -62,7 +63,6 @@ export const onSnapshotSaved = (s: Replica, index: number): void => {
 /** The state is that of a snapshot. */
 export const onRestored = (s: Replica, io: ReplicaIO, index: number, timeMs: number): void => {
   s.applied = index;
-  s.commit = Math.max(s.commit, index);
   s.snapshotAt = index;
   s.snapshotWeight = s.weight;
   s.timeMs = Math.max(s.timeMs, timeMs);
