@@ -109,6 +109,62 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
       "A voter says whether it has space.",
     ),
   ],
+  "pbft/quorum-2f": [
+    changed(
+      "consensus/pbft/replica.ts",
+      "quorum: Math.floor((replicas.length + f) / 2) + 1",
+      "quorum: 2 * f",
+      "Any two quorums share a correct replica.",
+    ),
+  ],
+  "pbft/new-view-forgets": [
+    changed(
+      "consensus/pbft/view-change.ts",
+      "io.sign<ViewChange>({ view, stable: s.stable, proof: s.proof, prepared })",
+      "io.sign<ViewChange>({ view, stable: s.stable, proof: s.proof, prepared: [] })",
+      "A view change lists the prepared batches, which the new view must order again.",
+    ),
+  ],
+  "pbft/view-change-without-certificates": [
+    changed(
+      "consensus/pbft/view-change.ts",
+      "return isAuthentic(io, settings, change) && hasValidCertificates(io, settings, change.body);",
+      "return isAuthentic(io, settings, change);",
+      "A view change must prove that its batches were prepared.",
+    ),
+  ],
+  "pbft/counts-any-vote": [
+    changed(
+      "consensus/pbft/normal-case.ts",
+      "vote.view === view && vote.digest === digest",
+      "vote.view === view",
+      "A prepare or a commit counts only for the batch that it names.",
+    ),
+  ],
+  "pbft/second-pre-prepare": [
+    changed(
+      "consensus/pbft/normal-case.ts",
+      "if (slot.order !== null && slot.order.body.digest !== digest) return;",
+      "if (slot.order !== null && slot.order.body.digest !== digest) forgetOrder(slot, view + 1);",
+      "A backup accepts one batch for each view and sequence number.",
+    ),
+  ],
+  "pbft/checkpoint-without-quorum": [
+    changed(
+      "consensus/pbft/checkpoints.ts",
+      "if (proof.length >= settings.quorum)",
+      "if (proof.length >= 1)",
+      "A checkpoint is stable once a quorum has signed it.",
+    ),
+  ],
+  "pbft/believes-first-reply": [
+    changed(
+      "consensus/pbft/client.ts",
+      "replyQuorum: f + 1",
+      "replyQuorum: 1",
+      "One of f + 1 equal replies comes from a correct replica.",
+    ),
+  ],
   "service/counts-answered-requests": [
     changed(
       "replication/replica/forwarding.ts",

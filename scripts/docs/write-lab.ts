@@ -14,5 +14,5 @@ const scenarios = lab();
 writeFileSync(join(root, "docs", "guides", "course.md"), coursePage());
 writeFileSync(join(root, "docs", "reference", "scenarios.md"), scenariosPage(scenarios));
 const bugs = findChangedRules();
-writeFileSync(join(root, "src", "lab", "changed-rules.json"), changedRulesFile(bugs));
+writeFileSync(join(root, "src", "lab", "catalog", "changed-rules.json"), changedRulesFile(bugs));
 console.log(`docs:lab: ${scenarios.length} scenarios, ${Object.keys(bugs).length} known bugs`);

@@ -421,12 +421,5 @@ export * from "./released/protocols.ts";
 
 // Practical Byzantine fault tolerance.
 
-export {
-  type Application,
-  type Invocations,
-  type PbftClientOptions,
-  type PbftOptions,
-  type PbftReplica,
-  pbftClient,
-  pbftReplica,
-} from "../consensus/pbft/index.ts";
+export type { Application, Invocations, PbftClientOptions, PbftOptions, PbftReplica } from "../consensus/pbft/index.ts";
+export { pbftClient, pbftReplica } from "../consensus/pbft/verification/bug-option.ts";

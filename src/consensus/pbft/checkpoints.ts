@@ -59,8 +59,7 @@ export const receiveCheckpoint = (
     ...ofSigner.sort((a, b) => a.body.sequence - b.body.sequence).slice(-signaturesMax),
   ];
   const proof = s.checkpoints.filter(({ body }) => body.sequence === sequence && body.digest === digest);
-  if (proof.length >= settings.quorum || settings.bug === "checkpoint-without-quorum")
-    becomeStable(s, io, { sequence, digest }, proof);
+  if (proof.length >= settings.quorum) becomeStable(s, io, { sequence, digest }, proof);
 };
 
 /** Moves the window. A replica that has not executed so far asks for the state. */

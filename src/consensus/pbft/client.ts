@@ -9,6 +9,7 @@ import {
   type Spec,
 } from "../../model/index.ts";
 import { type ClientMessage, type Hello, isClientMessage, type Reply, type Request } from "./messages.ts";
+import type { PbftClientOptions } from "./options.ts";
 
 /** A replicated service, as its client sees it. One operation at a time. */
 export interface Invocations<Operation, Result> extends Port {
@@ -41,19 +42,11 @@ interface ClientState<Operation, Result> {
   heardAtMs: number | null;
 }
 
-interface ClientSpec<Operation, Result> extends Spec {
+export interface ClientSpec<Operation, Result> extends Spec {
   provides: Invocations<Operation, Result>;
   uses: { replicas: Links<ClientMessage<Operation, Result>> };
   state: ClientState<Operation, Result>;
   timers: { retry: [] };
-}
-
-/** How a client behaves. */
-export interface PbftClientOptions {
-  readonly replicas: readonly NodeId[];
-  /** Milliseconds until the request goes to all replicas. */
-  readonly retryMs?: number;
-  readonly bug?: "believes-first-reply" | undefined;
 }
 
 /** After this time the replicas may have forgotten the client, if they have many. */
@@ -104,17 +97,25 @@ const countReply = (
   return s.replies.filter(({ outcome }) => equal(outcome, body.outcome));
 };
 
-/**
- * A client that continues under its next identity after the cluster was restored. It can't just lower its timestamp: it
- * would take the reply to a replayed old request for that of a new one. Without identities it retries until the sequence
- * numbers have caught up.
- */
-export const clientWithIdentities = <Operation, Result>(
-  { replicas, retryMs = 300, bug }: PbftClientOptions,
+interface ClientSettings {
+  readonly replicas: readonly NodeId[];
+  readonly retryMs: number;
+  readonly f: number;
+  /** Equal replies that make a result trustworthy: one of f + 1 comes from a correct replica. */
+  readonly replyQuorum: number;
+}
+
+/** Fills in the defaults, and derives f and the reply quorum. */
+export const clientSettingsOf = ({ replicas, retryMs = 300 }: Omit<PbftClientOptions, "bug">): ClientSettings => {
+  const f = Math.floor((replicas.length - 1) / 3);
+  return { replicas, retryMs, f, replyQuorum: f + 1 };
+};
+
+/** The module of a client with these settings. If `nextIdentity` is null, the client never changes its identity. */
+export const clientModule = <Operation, Result>(
+  { replicas, retryMs, f, replyQuorum }: ClientSettings,
   nextIdentity: (() => NodeId) | null,
 ): Module<ClientSpec<Operation, Result>> => {
-  const f = Math.floor((replicas.length - 1) / 3);
-  const enough = bug === "believes-first-reply" ? 1 : f + 1;
   const client: Module<ClientSpec<unknown, unknown>> = {
     name: "PBFT client",
     source: "Castro and Liskov 1999, section 4.1",
@@ -158,7 +159,7 @@ export const clientWithIdentities = <Operation, Result>(
           if (m.kind !== "reply" || m.reply.signer !== from) return;
           const { body } = m.reply;
           const agreeing = countReply(s, io, m.reply);
-          if (agreeing.length < enough || (body.outcome.kind === "ahead" && nextIdentity === null)) return;
+          if (agreeing.length < replyQuorum || (body.outcome.kind === "ahead" && nextIdentity === null)) return;
           // At least one of them is correct, so the lowest view is not an invention that misleads the client for long.
           s.view = Math.min(...agreeing.map(({ view }) => view));
           s.open = null;
@@ -189,10 +190,11 @@ export const clientWithIdentities = <Operation, Result>(
 };
 
 /**
- * A client of PBFT. It asks the primary, and after a while all replicas; it believes a result that f + 1 replicas agree on,
- * since one of them is correct.
- *
- * Source: Castro and Liskov 1999, section 4.1.
+ * A client that continues under its next identity after the cluster was restored. It can't just lower its timestamp: it
+ * would take the reply to a replayed old request for that of a new one. Without identities it retries until the sequence
+ * numbers have caught up.
  */
-export const pbftClient = <Operation, Result>(options: PbftClientOptions): Module<ClientSpec<Operation, Result>> =>
-  clientWithIdentities(options, null);
+export const clientWithIdentities = <Operation, Result>(
+  options: Omit<PbftClientOptions, "bug">,
+  nextIdentity: (() => NodeId) | null,
+): Module<ClientSpec<Operation, Result>> => clientModule(clientSettingsOf(options), nextIdentity);

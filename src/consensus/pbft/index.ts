@@ -1,4 +1,4 @@
-export { clientWithIdentities, type Invocations, type PbftClientOptions, pbftClient } from "./client.ts";
+export { clientWithIdentities, type Invocations } from "./client.ts";
 export { clientLinks } from "./client-links.ts";
 export {
   type ClientMessage,
@@ -9,5 +9,6 @@ export {
   type Reply,
   type Request,
 } from "./messages.ts";
-export { type PbftOptions, type PbftReplica, pbftReplica } from "./replica.ts";
+export type { PbftClientOptions, PbftOptions } from "./options.ts";
+export { type PbftReplica, pbftReplica } from "./replica.ts";
 export type { Application, PbftStatus, Position, ReplicaService } from "./state.ts";

@@ -1,9 +1,8 @@
-import { clone, type NodeId, type Signed } from "../../model/index.ts";
+import { assert, clone, type NodeId, type Signed } from "../../model/index.ts";
 import { takeCheckpoint } from "./checkpoints.ts";
 import type { Batch, Order, Reply, Request } from "./messages.ts";
 import {
   convincesPrimary,
-  forgetOrder,
   type LastReply,
   multicast,
   type PbftIO,
@@ -146,7 +145,8 @@ export const propose = (s: PbftState, io: PbftIO, settings: Settings): void => {
     if (s.isGathering) io.timers.gather.cancel();
     s.isGathering = false;
     const sequence = ++s.proposed;
-    const slot = slotAt(s, settings, sequence)!;
+    const slot = slotAt(s, settings, sequence);
+    assert(slot !== null, "the primary assigns sequence numbers between the watermarks");
     const order = orderOf(io, s.view, sequence, settings.digestOf(batch));
     slot.batches.set(order.body.digest, { batch, isGenuine: true });
     // After a restart this replica starts another view, so it need not remember the number that it gave.
@@ -164,7 +164,7 @@ export const isValidOrder = (io: PbftIO, settings: Settings, order: Signed<Order
   order.body.phase === "pre-prepare" && order.signer === primaryOf(settings, order.body.view) && io.verify(order);
 
 /** Whether the start of this view leaves a number open for a batch. A replica that is behind has slots before that start. */
-const fitsNewView = ({ newView }: PbftState, { sequence, digest }: Order): boolean =>
+export const fitsNewView = ({ newView }: PbftState, { sequence, digest }: Order): boolean =>
   newView === null ||
   (newView.body.changes.every(({ body }) => body.stable.sequence < sequence) &&
     newView.body.orders.every(({ body }) => body.sequence !== sequence || body.digest === digest));
@@ -180,10 +180,7 @@ export const receivePrePrepare = (
   const { view, sequence, digest } = order.body;
   const slot = s.isInView && view === s.view ? slotAt(s, settings, sequence) : null;
   if (slot === null || !fitsNewView(s, order.body)) return;
-  if (slot.order !== null && slot.order.body.digest !== digest) {
-    if (settings.bug === "second-pre-prepare") forgetOrder(slot, view + 1);
-    else return;
-  }
+  if (slot.order !== null && slot.order.body.digest !== digest) return;
   if (slot.order !== null && slot.batches.get(digest)?.isGenuine) return;
   if (settings.digestOf(batch) !== digest || !isValidOrder(io, settings, order))
     return io.note("refuses what the primary did not order", sequence);
@@ -251,17 +248,20 @@ export const receiveBatch = (
 };
 
 /** Whether a prepare or a commit counts for an order. */
-const isVoteFor = ({ bug }: Settings, vote: Vote, { view, digest }: Order): boolean =>
-  vote.view === view && (vote.digest === digest || bug === "counts-any-vote");
+const isVoteFor = (vote: Vote, { view, digest }: Order): boolean => vote.view === view && vote.digest === digest;
 
 /** Goes as far with a sequence number as the messages allow: accepted, prepared, committed, executed. */
 export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot): void => {
   const { order, sequence } = slot;
   if (order === null || !s.isInView) return;
   const { digest, view } = order.body;
+  assert(
+    view === s.view && order.body.sequence === sequence,
+    "a slot holds an order for its number and the current view",
+  );
   const known = slot.batches.get(digest);
   if (known === undefined) return;
-  const agreeing = (): Signed<Order>[] => slot.prepares.filter(({ body }) => isVoteFor(settings, body, order.body));
+  const agreeing = (): Signed<Order>[] => slot.prepares.filter(({ body }) => isVoteFor(body, order.body));
   // A client may give message authentication codes that only some replicas can check. The primary and f backups vouch for
   // its request: one of them is correct.
   if (!known.isGenuine && agreeing().length >= settings.f) known.isGenuine = true;
@@ -294,7 +294,7 @@ export const claimedDigest = ({ claims }: Slot, { f }: Settings): string | null 
 const committedDigest = (slot: Slot, settings: Settings): string | null => {
   const order = slot.isPrepared ? slot.order!.body : null;
   const isCommitted =
-    order !== null && slot.commits.filter((commit) => isVoteFor(settings, commit, order)).length >= settings.quorum;
+    order !== null && slot.commits.filter((commit) => isVoteFor(commit, order)).length >= settings.quorum;
   return isCommitted ? order.digest : claimedDigest(slot, settings);
 };
 
@@ -322,6 +322,8 @@ export const execute = (s: PbftState, io: PbftIO, settings: Settings): void => {
     const known = digest === null ? undefined : slot?.batches.get(digest);
     if (slot === undefined || known === undefined) return;
     s.executed++;
+    assert(slot.sequence === s.executed, "batches are executed in the order of their sequence numbers");
+    assert(s.executed <= s.stable.sequence + settings.windowSize, "no batch above the high watermark is executed");
     slot.executedAs = digest;
     const { batch } = known;
     for (const [place, request] of batch.entries()) executeRequest(s, io, settings, request.body, place);

@@ -1,4 +1,4 @@
-import { clone, hashPlain53, type Module, type NodeId, type Signed, toHex53 } from "../../model/index.ts";
+import { clone, hashPlain53, type Module, type NodeId, toHex53 } from "../../model/index.ts";
 import { receiveCheckpoint, receiveState, sendState } from "./checkpoints.ts";
 import { isReplicaMessage, type ReplicaMessage } from "./messages.ts";
 import {
@@ -12,11 +12,11 @@ import {
   receivePrepare,
   receiveRequest,
 } from "./normal-case.ts";
+import type { PbftOptions } from "./options.ts";
 import { mayHelp, receiveProgress, reportProgress, sendBatch } from "./progress.ts";
 import {
-  type Application,
+  assertInvariants,
   isPending,
-  type PbftBug,
   type PbftIO,
   type PbftSpec,
   type PbftState,
@@ -27,47 +27,11 @@ import {
 import { recover } from "./storage.ts";
 import { changeView, receiveNewView, receiveViewChange } from "./view-change.ts";
 
-/** How a replica behaves. */
-export interface PbftOptions<State, Operation, Result> {
-  readonly application: Application<State, Operation, Result>;
-  /** The replicas; primaries take turns in this order. */
-  readonly replicas: readonly NodeId[];
-  /** Milliseconds that a request may wait before a backup suspects the primary. */
-  readonly requestTimeoutMs?: number;
-  /** Milliseconds between two reports of progress, after which the others send again what was lost. */
-  readonly progressMs?: number;
-  /** Sequence numbers between two checkpoints. */
-  readonly checkpointEvery?: number;
-  /** Batches that the primary has under way at a time. */
-  readonly pipelineMax?: number;
-  /**
-   * Milliseconds that the primary waits for as many requests as the last batch had; 0 by default. Clients that got their
-   * results together ask again together, and a batch costs the same however many requests it has.
-   */
-  readonly gatherMs?: number;
-  /** Clients whose last reply is kept, and whose requests may wait. The same at all replicas. */
-  readonly clientsMax?: number;
-  /** Size of a batch with more than one request. */
-  readonly batchSizeMax?: number;
-  /** The size of an operation; 1 by default. */
-  readonly sizeOf?: (operation: Operation) => number;
-  /** Whether a result is kept in case that the client asks again; by default all are. The same at all replicas. */
-  readonly isKept?: (result: Result) => boolean;
-  /**
-   * Names a value by its content. The default is enough for simulations, without an attacker who looks for collisions. On a network it
-   * must be a cryptographic hash.
-   */
-  readonly digestOf?: (value: unknown) => string;
-  /**
-   * Whether the proof of a request is a signature, which all replicas can verify. By default it is. Message authentication
-   * codes are not: a faulty client can give codes that only some replicas accept.
-   */
-  readonly isTransferable?: (request: Signed<unknown>) => boolean;
-  readonly bug?: PbftBug | undefined;
-}
-
-const settingsOf = <State, Operation, Result>(options: PbftOptions<State, Operation, Result>): Settings => {
-  const { application, replicas, checkpointEvery = 100, bug } = options;
+/** Fills in the defaults, and derives f and the quorum size. */
+export const settingsOf = <State, Operation, Result>(
+  options: Omit<PbftOptions<State, Operation, Result>, "bug">,
+): Settings => {
+  const { application, replicas, checkpointEvery = 100 } = options;
   const f = Math.floor((replicas.length - 1) / 3);
   return {
     requestTimeoutMs: 500,
@@ -85,10 +49,9 @@ const settingsOf = <State, Operation, Result>(options: PbftOptions<State, Operat
     replicas,
     f,
     // 2f + 1 of 3f + 1: any two quorums share f + 1 replicas, of which one is correct.
-    quorum: bug === "quorum-2f" ? 2 * f : Math.floor((replicas.length + f) / 2) + 1,
+    quorum: Math.floor((replicas.length + f) / 2) + 1,
     checkpointEvery,
     windowSize: 2 * checkpointEvery,
-    bug,
   };
 };
 
@@ -153,17 +116,8 @@ const receive = (s: PbftState, io: PbftIO, settings: Settings, from: NodeId, m: 
 /** A replica of a service on PBFT. */
 export type PbftReplica<Operation, Result> = Module<PbftSpec<Operation, Result>>;
 
-/**
- * Practical Byzantine fault tolerance: replicates a service over n ≥ 3f + 1 replicas of which f may lie. Safe whatever
- * the delays are; live once they are bounded. The primary numbers the requests, a quorum prepares and commits them, and
- * a quorum replaces a primary that doesn't. Links must tell who speaks, and may lose messages.
- *
- * Source: Castro and Liskov 1999, Practical Byzantine Fault Tolerance, section 4.
- */
-export const pbftReplica = <State, Operation, Result>(
-  options: PbftOptions<State, Operation, Result>,
-): PbftReplica<Operation, Result> => {
-  const settings = settingsOf(options);
+/** The module of a replica with these settings. */
+export const replicaModule = <Operation, Result>(settings: Settings): PbftReplica<Operation, Result> => {
   const module: PbftReplica<unknown, unknown> = {
     name: "PBFT replica",
     source: "Castro and Liskov 1999, section 4",
@@ -177,6 +131,7 @@ export const pbftReplica = <State, Operation, Result>(
       else if (io.incarnation > 0 && primaryOf(settings, s.view) === io.self) changeView(s, io, settings, s.view + 1);
       timeRequests(s, io, settings);
       reportProgress(s, io, settings);
+      assertInvariants(s);
     },
     settled: (s, io) => propose(s, io, settings),
     idle: (s, io) => isIdle(s, io, settings),
@@ -202,6 +157,7 @@ export const pbftReplica = <State, Operation, Result>(
         deliver(s, io, from, m) {
           if (settings.replicas.includes(from) && isReplicaMessage(m)) receive(s, io, settings, from, m);
           else io.note("ignores an invalid message of a replica:", from);
+          assertInvariants(s);
         },
       },
       timer: {
@@ -224,3 +180,16 @@ export const pbftReplica = <State, Operation, Result>(
   };
   return module as unknown as PbftReplica<Operation, Result>;
 };
+
+/**
+ * Practical Byzantine fault tolerance replicates a service over n ≥ 3f + 1 replicas, of which f may lie. The primary of
+ * the current view assigns a sequence number to each batch of requests (pre-prepare). A batch is prepared once a quorum
+ * has signed that assignment, and committed once a quorum knows that it is prepared. Any two quorums share a correct
+ * replica, so no two batches are prepared under one number in one view. If the primary makes no progress, a quorum
+ * moves to the next view, whose primary must order the prepared batches again under their old numbers.
+ *
+ * Source: Castro and Liskov 1999, Practical Byzantine Fault Tolerance, section 4.
+ */
+export const pbftReplica = <State, Operation, Result>(
+  options: Omit<PbftOptions<State, Operation, Result>, "bug">,
+): PbftReplica<Operation, Result> => replicaModule(settingsOf(options));

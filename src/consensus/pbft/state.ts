@@ -1,4 +1,4 @@
-import type { IO, Links, NodeId, Port, Signed, Spec } from "../../model/index.ts";
+import { assert, type IO, type Links, type NodeId, type Port, type Signed, type Spec } from "../../model/index.ts";
 import type {
   Batch,
   Checkpoint,
@@ -34,15 +34,6 @@ export interface Application<State, Operation, Result> {
   readonly restore?: (saved: unknown) => State;
 }
 
-/** Known bugs, each with one omitted condition. */
-export type PbftBug =
-  | "quorum-2f"
-  | "view-change-without-certificates"
-  | "new-view-forgets"
-  | "counts-any-vote"
-  | "second-pre-prepare"
-  | "checkpoint-without-quorum";
-
 /** A batch, and whether this replica knows that clients made its requests. */
 export interface KnownBatch {
   readonly batch: Batch<unknown>;
@@ -58,7 +49,7 @@ export interface Vote {
 /** What a replica knows of one sequence number. The order and the votes are those of the present view. */
 export interface Slot {
   readonly sequence: number;
-  /** What the primary ordered. */
+  /** The primary's order. It names this sequence number and the current view. */
   order: Signed<Order> | null;
   /** This replica stands behind the order: it has prepared it, or proposed it. */
   isAccepted: boolean;
@@ -113,28 +104,30 @@ export interface Waiting {
 
 /** A replica's state. */
 export interface PbftState {
+  /** Never decreases. */
   view: number;
   /** False from the moment that it asks for a new view until it enters one. */
   isInView: boolean;
-  /** The last view that began here. */
+  /** The last view that this replica entered. At most `view`, and equal to it while `isInView`. */
   lastView: number;
   /** What began the present view; none for the first one. */
   newView: Signed<NewView> | null;
-  /** The highest sequence number that this replica proposed as primary. */
+  /** The highest sequence number that this replica proposed as primary. At least `stable.sequence`. */
   proposed: number;
   /** Requests in the last batch that this replica proposed. */
   lastBatch: number;
   /** The timer for a larger batch runs. */
   isGathering: boolean;
-  /** Everything up to here is executed. */
+  /** Batches up to this number are executed, in order and without gaps, or covered by an installed checkpoint. */
   executed: number;
   replicated: Replicated;
+  /** By sequence number. None is above the high watermark, `stable.sequence + windowSize`. */
   slots: Map<number, Slot>;
   /** The timer for the requests that wait runs. */
   isTiming: boolean;
   /** The request for which it runs; null if it runs for batches that the primary has ordered. */
   timed: { readonly client: NodeId; readonly timestamp: number } | null;
-  /** The last view in which this replica's wait ended. Timeouts double with each view after it. */
+  /** The last view that made progress, at most `lastView`. Timeouts double with each view after it. */
   workingView: number;
   /** The timer for the new view runs. */
   isTimingView: boolean;
@@ -142,7 +135,7 @@ export interface PbftState {
   waiting: Map<NodeId, Waiting>;
   /** By replica, the digests of requests that it passed on in this view and whose proof alone does not suffice. */
   vouched?: Map<NodeId, Set<string>>;
-  /** The last stable checkpoint, and its proof. */
+  /** The last stable checkpoint, and its proof. Its sequence number never decreases. */
   stable: Checkpoint;
   proof: readonly Signed<Checkpoint>[];
   /** Signatures for later checkpoints. */
@@ -252,8 +245,17 @@ export interface Settings {
   readonly digestOf: (value: unknown) => string;
   /** Whether all replicas can verify a request that this one can: a signature, not message authentication codes. */
   readonly isTransferable: (request: Signed<unknown>) => boolean;
-  readonly bug: PbftBug | undefined;
 }
+
+/**
+ * Asserts the invariants of views and watermarks. They depend on this replica's code alone, so they hold whatever the
+ * other replicas and the clients send.
+ */
+export const assertInvariants = ({ view, isInView, lastView, workingView, proposed, stable }: PbftState): void => {
+  assert(isInView ? lastView === view : lastView <= view, "the last entered view is the current one or an earlier one");
+  assert(workingView <= lastView, "only a view that was entered can have made progress");
+  assert(proposed >= stable.sequence, "the primary assigns sequence numbers above the stable checkpoint");
+};
 
 /** The primary of a view. */
 export const primaryOf = ({ replicas }: Settings, view: number): NodeId => replicas[view % replicas.length]!;

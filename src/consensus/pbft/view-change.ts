@@ -1,4 +1,4 @@
-import { equal, type Signed } from "../../model/index.ts";
+import { assert, equal, type Signed } from "../../model/index.ts";
 import { becomeStable, isProven } from "./checkpoints.ts";
 import type { NewView, Order, PreparedCertificate, ViewChange } from "./messages.ts";
 import { acceptOrder, isValidOrder, orderOf } from "./normal-case.ts";
@@ -19,6 +19,7 @@ import { storeView } from "./storage.ts";
 
 /** Leaves the present view, and tells the others what may have been committed in it and before. */
 export const changeView = (s: PbftState, io: PbftIO, settings: Settings, view: number): void => {
+  assert(view >= s.view, "the view never decreases");
   s.view = view;
   s.isInView = false;
   for (const slot of s.slots.values()) forgetOrder(slot, view);
@@ -52,33 +53,47 @@ const isPrepared = (io: PbftIO, settings: Settings, { order, prepares }: Prepare
   );
 };
 
-const isValidChange = (s: PbftState, io: PbftIO, settings: Settings, change: Signed<ViewChange>): boolean => {
-  const { view, stable, proof, prepared } = change.body;
+/** Whether a replica signed this view change, and a quorum signed its checkpoint. */
+export const isAuthentic = (io: PbftIO, settings: Settings, change: Signed<ViewChange>): boolean =>
+  settings.replicas.includes(change.signer) &&
+  io.verify(change) &&
+  isProven(io, settings, change.body.stable, change.body.proof);
+
+/** Whether each certificate of a view change proves a batch of an earlier view, inside the sender's window. */
+const hasValidCertificates = (io: PbftIO, settings: Settings, { view, stable, prepared }: ViewChange): boolean => {
   const isInWindow = ({ order }: PreparedCertificate): boolean =>
     order.body.view < view &&
     order.body.sequence > stable.sequence &&
     order.body.sequence <= stable.sequence + settings.windowSize;
   // A correct primary repeats this message in its new view, so its size must be bounded.
   const isOneForEachNumber = new Set(prepared.map(({ order }) => order.body.sequence)).size === prepared.length;
-  // What came before by itself, and comes again in a new view, is verified once.
-  if (s.viewChanges.some((known) => known.signer === change.signer && equal(known, change))) return true;
   return (
-    settings.replicas.includes(change.signer) &&
-    io.verify(change) &&
-    isProven(io, settings, stable, proof) &&
-    (settings.bug === "view-change-without-certificates" ||
-      (isOneForEachNumber &&
-        prepared.every((certificate) => isInWindow(certificate) && isPrepared(io, settings, certificate))))
+    isOneForEachNumber &&
+    prepared.every((certificate) => isInWindow(certificate) && isPrepared(io, settings, certificate))
   );
 };
 
+const isValidChange = (s: PbftState, io: PbftIO, settings: Settings, change: Signed<ViewChange>): boolean => {
+  // A new view repeats view changes that this replica may have verified already.
+  if (s.viewChanges.some((known) => known.signer === change.signer && equal(known, change))) return true;
+  return isAuthentic(io, settings, change) && hasValidCertificates(io, settings, change.body);
+};
+
+/** Whether a view change is for a past view, or its sender has already asked for that view or a later one. */
+export const isStale = (s: PbftState, change: Signed<ViewChange>): boolean =>
+  change.body.view < s.view ||
+  s.viewChanges.some(({ signer, body }) => signer === change.signer && body.view >= change.body.view);
+
 /** Another replica wants a new view. */
 export const receiveViewChange = (s: PbftState, io: PbftIO, settings: Settings, change: Signed<ViewChange>): void => {
+  if (isStale(s, change)) return;
+  if (isValidChange(s, io, settings, change)) countViewChange(s, io, settings, change);
+  else io.note("refuses a view change without proof, from", change.signer);
+};
+
+/** Counts a valid view change. With f + 1 this replica joins them. With a quorum the next primary starts its view. */
+export const countViewChange = (s: PbftState, io: PbftIO, settings: Settings, change: Signed<ViewChange>): void => {
   const { view } = change.body;
-  const known = s.viewChanges.find(({ signer }) => signer === change.signer);
-  if (view < s.view || (known !== undefined && known.body.view >= view)) return;
-  if (!isValidChange(s, io, settings, change))
-    return io.note("refuses a view change without proof, from", change.signer);
   s.viewChanges = [...s.viewChanges.filter(({ signer }) => signer !== change.signer), change];
   // Of f + 1 replicas one is correct: it has a reason to go on, and waits for the others.
   const ahead = s.viewChanges.filter(({ body }) => body.view > s.view);
@@ -112,9 +127,8 @@ const timeNewView = (s: PbftState, io: PbftIO, settings: Settings): void => {
  */
 const orderedAgain = (
   changes: readonly Signed<ViewChange>[],
-  { bug, digestOf }: Settings,
+  { digestOf }: Settings,
 ): { readonly sequence: number; readonly digest: string }[] => {
-  if (bug === "new-view-forgets") return [];
   const from = Math.max(...changes.map(({ body }) => body.stable.sequence));
   const certificates = changes
     .flatMap(({ body }) => body.prepared)
@@ -150,6 +164,7 @@ export const receiveNewView = (s: PbftState, io: PbftIO, settings: Settings, new
 
 const enterView = (s: PbftState, io: PbftIO, settings: Settings, newView: Signed<NewView>): void => {
   const { view, changes, orders } = newView.body;
+  assert(view >= s.view, "the view never decreases");
   Object.assign(s, {
     view,
     lastView: view,

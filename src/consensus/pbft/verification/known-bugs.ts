@@ -1,6 +1,6 @@
 import type { Parameters } from "../../../check/index.ts";
 import type { Mutant } from "../../../simulate/index.ts";
-import type { PbftBug } from "../state.ts";
+import type { PbftBug } from "../options.ts";
 
 const known = (
   bug: PbftBug | "believes-first-reply",

@@ -1,0 +1,60 @@
+import type { NodeId, Signed } from "../../model/index.ts";
+import type { Application } from "./state.ts";
+
+/** Values of the deprecated option `bug`, which only `verification/bug-option.ts` reads. */
+export type PbftBug =
+  | "quorum-2f"
+  | "view-change-without-certificates"
+  | "new-view-forgets"
+  | "counts-any-vote"
+  | "second-pre-prepare"
+  | "checkpoint-without-quorum";
+
+/** Options of a replica. */
+export interface PbftOptions<State, Operation, Result> {
+  readonly application: Application<State, Operation, Result>;
+  /** The replicas; primaries take turns in this order. */
+  readonly replicas: readonly NodeId[];
+  /** Milliseconds that a request may wait before a backup suspects the primary. */
+  readonly requestTimeoutMs?: number;
+  /** Milliseconds between two reports of progress, after which the others send again what was lost. */
+  readonly progressMs?: number;
+  /** Sequence numbers between two checkpoints. */
+  readonly checkpointEvery?: number;
+  /** Batches that the primary has under way at a time. */
+  readonly pipelineMax?: number;
+  /**
+   * Milliseconds that the primary waits for as many requests as the last batch had; 0 by default. Clients that got their
+   * results together ask again together, and a batch costs the same however many requests it has.
+   */
+  readonly gatherMs?: number;
+  /** Clients whose last reply is kept, and whose requests may wait. The same at all replicas. */
+  readonly clientsMax?: number;
+  /** Size of a batch with more than one request. */
+  readonly batchSizeMax?: number;
+  /** The size of an operation; 1 by default. */
+  readonly sizeOf?: (operation: Operation) => number;
+  /** Whether a result is kept in case that the client asks again; by default all are. The same at all replicas. */
+  readonly isKept?: (result: Result) => boolean;
+  /**
+   * Names a value by its content. The default is enough for simulations, without an attacker who looks for collisions. On a network it
+   * must be a cryptographic hash.
+   */
+  readonly digestOf?: (value: unknown) => string;
+  /**
+   * Whether the proof of a request is a signature, which all replicas can verify. By default it is. Message authentication
+   * codes are not: a faulty client can give codes that only some replicas accept.
+   */
+  readonly isTransferable?: (request: Signed<unknown>) => boolean;
+  /** @deprecated Injects a known bug. To see one at work, use `quorate run byzantine/pbft --bug NAME`. */
+  readonly bug?: PbftBug | undefined;
+}
+
+/** Options of a client. */
+export interface PbftClientOptions {
+  readonly replicas: readonly NodeId[];
+  /** Milliseconds until the request goes to all replicas. */
+  readonly retryMs?: number;
+  /** @deprecated Injects a known bug. To see one at work, use `quorate run byzantine/pbft --bug NAME`. */
+  readonly bug?: "believes-first-reply" | undefined;
+}

@@ -1,0 +1,31 @@
+// The public constructors. They differ from those that a cluster runs only in the deprecated option `bug`.
+import type { Module } from "../../../model/index.ts";
+import { type ClientSpec, clientModule, clientSettingsOf } from "../client.ts";
+import type { PbftClientOptions, PbftOptions } from "../options.ts";
+import { type PbftReplica, replicaModule, settingsOf } from "../replica.ts";
+import { faultyReplicas } from "./faulty-replicas.ts";
+
+/**
+ * Practical Byzantine fault tolerance: replicates a service over n ≥ 3f + 1 replicas of which f may lie. Safe whatever
+ * the delays are; live once they are bounded. The primary numbers the requests, a quorum prepares and commits them, and
+ * a quorum replaces a primary that doesn't. Links must tell who speaks, and may lose messages.
+ *
+ * Source: Castro and Liskov 1999, Practical Byzantine Fault Tolerance, section 4.
+ */
+export const pbftReplica = <State, Operation, Result>(
+  options: PbftOptions<State, Operation, Result>,
+): PbftReplica<Operation, Result> => {
+  const moduleOf = (options.bug && faultyReplicas[options.bug]) ?? replicaModule;
+  return moduleOf(settingsOf(options)) as unknown as PbftReplica<Operation, Result>;
+};
+
+/**
+ * A client of PBFT. It asks the primary, and after a while all replicas; it believes a result that f + 1 replicas agree on,
+ * since one of them is correct.
+ *
+ * Source: Castro and Liskov 1999, section 4.1.
+ */
+export const pbftClient = <Operation, Result>(options: PbftClientOptions): Module<ClientSpec<Operation, Result>> => {
+  const settings = clientSettingsOf(options);
+  return clientModule(options.bug === "believes-first-reply" ? { ...settings, replyQuorum: 1 } : settings, null);
+};
