@@ -2,7 +2,7 @@ import { aFunction, aText, checkFields, type Expected, optional } from "../model
 
 const aVersion: Expected = { words: "a number", accepts: (value) => typeof value === "number" };
 
-/** Validates what callers in JavaScript give as a state machine. @throws ArgumentError. */
+/** Validates a state machine at run time, for callers in JavaScript. @throws ArgumentError. */
 export const checkMachine = (call: string, machine: unknown): void =>
   checkFields(
     call,

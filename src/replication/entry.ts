@@ -3,43 +3,42 @@ import type { CommandFailure } from "./outcome.ts";
 import type { Remembered } from "./sessions/client-sessions.ts";
 import { type Epoch, epochsFeature, type Timeline } from "./timeline.ts";
 
-/** Where a member of a service is reached, as its host writes addresses. */
+/** The addresses of a member, in the format of its host. */
 export interface MemberAddress {
-  /** By the other members. */
+  /** For other members. */
   readonly peer: string;
-  /** By clients. */
+  /** For clients. */
   readonly client: string;
 }
 
 /**
- * Commands of one session that follow each other, as the client made them: the numbers are `first` and those after it.
- * The client encodes the commands once; connections, the log and the disk carry the bytes as they are, and a replica
- * looks at them when they have their turn.
+ * Commands of one session with consecutive sequence numbers, starting at `first`. The client encodes them once. The
+ * network, the log and the disk carry the bytes unchanged, and replicas decode them only to apply them.
  */
 export interface CommandRun {
   readonly session: number;
-  /** The client has the answers to all commands below this one. */
+  /** The client needs no more answers for sequence numbers below this one. */
   readonly doneBelow: number;
   readonly first: number;
   readonly count: number;
-  /** The encoding of the array of the commands. */
+  /** The encoded array of commands. */
   readonly commands: Uint8Array;
 }
 
-/** What lies in the log of a service. Each entry carries the service's time, which the leader counted. */
+/** An entry of the service's log. `timeMs` is the service time, which the leader counts. */
 export type Entry =
-  /** A client opens a session; its number is the index of this entry plus the offset of the epoch. */
+  /** Opens a session. Its id is the index of this entry plus the offset of the epoch. */
   | { readonly kind: "open"; readonly timeMs: number }
-  /** What clients sent while the leader was busy with other things, in the order in which it came. */
+  /** A batch of commands from any number of clients, in order of arrival. */
   | {
       readonly kind: "execute";
       readonly timeMs: number;
       readonly runs: readonly CommandRun[];
-      /** The setting of the machine at the leader; absent where the machine has none, or an older version wrote the entry. */
+      /** The leader's `setting`. Absent if the state machine has none, or if an older release wrote the entry. */
       readonly setting?: number;
     }
   | { readonly kind: "close"; readonly timeMs: number; readonly session: number }
-  /** Where a member is reached from now on; null where it is gone. */
+  /** Sets the addresses of a member. Null removes them. */
   | {
       readonly kind: "address";
       readonly timeMs: number;
@@ -47,17 +46,17 @@ export type Entry =
       readonly address: MemberAddress | null;
     }
   | ({ readonly kind: "epoch"; readonly timeMs: number } & Epoch)
-  /** Nothing but time passes. */
+  /** Only advances the service time. */
   | { readonly kind: "pass"; readonly timeMs: number }
-  /** Every member knows a feature of the machine, which may be used from here on. */
+  /** Enables a feature of the state machine that every member supports. */
   | { readonly kind: "enable"; readonly timeMs: number; readonly feature: string };
 
-/** The feature of the key-value store that it has leases and remembers its changes. */
+/** The feature that adds leases and a change history to the key-value store. */
 export const coordinationFeature = "coordination";
 
 /**
- * The feature that a replica must know to apply an entry, by kind; null where the first release can. A release without it
- * would skip the entry, and its state would differ from then on.
+ * For each kind of entry, the feature that a replica needs to apply it, or null if every release can. A release without
+ * the feature would skip the entry and diverge.
  */
 const entryFeatures: { readonly [K in Entry["kind"]]: string | null } = {
   open: null,
@@ -72,17 +71,17 @@ const entryFeatures: { readonly [K in Entry["kind"]]: string | null } = {
 /** Whether this release can apply an entry. */
 export const isKnownEntry = ({ kind }: Entry): boolean => Object.hasOwn(entryFeatures, kind);
 
-/** What a replica stores: an entry of the log, or a part of a snapshot. */
+/** A value on a replica's disk: a log entry or a snapshot chunk. */
 interface StoredValue {
   readonly kind?: unknown;
   readonly command?: Entry;
   readonly chunk?: { readonly kind?: unknown; readonly chunk?: unknown; readonly timeline?: Timeline };
 }
 
-/** The feature that a release must know to read a value that a replica stores; undefined where the first release can. */
+/** The feature that a release needs to read a stored value, or undefined if every release can. */
 export const featureOfStored = (value: unknown): string | undefined => {
   const { kind, command, chunk } = (value ?? {}) as StoredValue;
-  // A part of a snapshot, with its checksum.
+  // Raft stores a snapshot chunk in the field `chunk`, beside its checksum.
   if (chunk?.kind === "machine" && Object.hasOwn(Object(chunk.chunk), "coordination")) return coordinationFeature;
   if (chunk?.timeline !== undefined) return epochsFeature;
   return kind === "command" && command !== undefined ? (entryFeatures[command.kind] ?? undefined) : undefined;
@@ -94,27 +93,27 @@ export const floorOfStored = (value: unknown): number => {
   return (command?.kind === "epoch" ? command.restore : chunk?.timeline)?.floor ?? 0;
 };
 
-/** What came of one command: what is remembered of its turn, or that this copy of it has none and never will. */
+/** The outcome of one copy of a command: the result that the session caches, or a final rejection of this copy. */
 export type CommandEnd<Answer> = Remembered<Answer> | { readonly kind: "refused"; readonly why: CommandFailure };
 
-/** What came of the commands of a run, in their order. */
+/** The outcomes of the commands of a run, in order. */
 export interface RunEnd<Answer> {
   readonly ends: readonly CommandEnd<Answer>[];
-  /** Which of them had their turn at an earlier entry, by their place in the run. */
+  /** Positions in the run of the duplicates: commands that an earlier entry has already applied. */
   readonly again: readonly number[];
 }
 
-/** What came of an entry. */
+/** The outcome of applying an entry. */
 export type End<Answer> =
   | { readonly kind: "opened"; readonly session: number }
-  /** `silent`: sessions that can make room, the one that was silent for longest first. */
+  /** `silent` lists the idle sessions that may be evicted, least recently active first. */
   | { readonly kind: "refused"; readonly why: CommandFailure; readonly silent: readonly number[] }
   | { readonly kind: "executed"; readonly runs: readonly RunEnd<Answer>[] }
   | { readonly kind: "done" };
 
 /**
- * The commands of a run; null where the bytes are not what a client's module writes. Every replica sees the same bytes,
- * so they all find the same. With `share` bytes in the commands are views of those of the run.
+ * Decodes the commands of a run. Returns null if the bytes are malformed, which every replica decides alike. With
+ * `share`, byte arrays in the commands are views into the run instead of copies.
  */
 export const commandsOf = <Command>(
   { count, commands: bytes }: CommandRun,

@@ -1,49 +1,49 @@
 /**
- * Whether a command that failed took effect: it certainly did not and never will, it certainly did, or nobody can tell
- * and it may yet.
+ * Whether a failed command took effect. `no`: it did not and never will. `yes`: it did. `maybe`: unknown, and it may
+ * still take effect.
  */
 export type Happened = "no" | "yes" | "maybe";
 
 /** Why a command failed. */
 export type CommandFailure =
-  /** No answer came in time. */
+  /** No answer arrived in time. */
   | "timeout"
-  /** The session in which it was sent has expired: the replicas have forgotten which of its commands they applied. */
+  /** The command's session has expired, so the replicas no longer know which of its commands they applied. */
   | "session expired"
-  /** It was applied, and its answer is not kept any more. */
+  /** The command was applied, but its answer is no longer cached. */
   | "answer forgotten"
-  /** The replica has as much to do as it may take on. */
+  /** The replica has too many pending requests, or is throttling this client. */
   | "overloaded"
-  /** The disk of the replica that leads is nearly full: what is left is for what it must write itself. */
+  /** The leader's disk is nearly full. The remaining space is reserved for the replica's own writes. */
   | "disk full"
-  /** There are as many sessions as there may be. */
+  /** The service has reached its limit of sessions. */
   | "too many sessions"
-  /** The session has as many unanswered commands as it may have. */
+  /** The session has reached its limit of pending commands. */
   | "too many commands"
-  /** The bytes in which it came hold no commands: no client of ours sends such. */
+  /** The replicas could not decode the command. The client of this package never sends such bytes. */
   | "malformed"
-  /** It has more bytes than a replica takes of one command; it was not sent. */
+  /** The command exceeds the size limit, and was not sent. */
   | "too large"
-  /** Whoever asked for it wanted its end no longer. */
+  /** The caller cancelled the command. */
   | "cancelled"
-  /** `apply` threw, or its answer is too large or not plain data. Its changes stay, the same at every replica. */
+  /** `apply` threw, or its answer is too large or not plain data. Its changes remain, the same at every replica. */
   | "machine failed";
 
-/** Why a query failed. It changed nothing in any case. */
+/** Why a query failed. A query never changes the state. */
 export type QueryFailure =
   | "timeout"
   | "overloaded"
   | "machine failed"
-  /** It has more bytes than a replica takes of one query, or its result has more than a replica sends. */
+  /** The query or its result exceeds the size limit. */
   | "too large"
   | "cancelled";
 
-/** The end of a command. */
+/** The outcome of a command. */
 export type CommandOutcome<Answer> =
   | { readonly kind: "answer"; readonly answer: Answer }
   | { readonly kind: "failed"; readonly why: CommandFailure; readonly happened: Happened };
 
-/** The end of a query. `index` says up to which position of the log the answer takes the commands into account. */
+/** The outcome of a query. The result reflects the log up to `index`. */
 export type QueryOutcome<Result> =
   | { readonly kind: "answer"; readonly result: Result; readonly index: number }
   | { readonly kind: "failed"; readonly why: QueryFailure };

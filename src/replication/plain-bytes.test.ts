@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { encode } from "../model/index.ts";
 import { plainBytes } from "./plain-bytes.ts";
 
-describe("the size of plain data without encoding it", () => {
+describe("plainBytes", () => {
   const values: readonly unknown[] = [
     { kind: "put", key: "k".repeat(10), value: "v".repeat(256) },
     { kind: "put", key: "k", value: "v".repeat(1_000_000) },
@@ -12,7 +12,7 @@ describe("the size of plain data without encoding it", () => {
     [null, true, 1.5, "text"],
   ];
 
-  it.each(values.map((value) => [value]))("is never below what it takes, and not far above", (value) => {
+  it.each(values.map((value) => [value]))("estimates between about one and four times the encoded size", (value) => {
     const { length } = encode(value);
     expect(plainBytes(value)).toBeGreaterThanOrEqual(length - 8);
     expect(plainBytes(value)).toBeLessThanOrEqual(4 * length + 64);

@@ -1,11 +1,10 @@
 import { isMap, isSet, isUint8Array } from "../model/plain/realm.ts";
 
-/** What a field or an element takes beside its content. */
+/** Estimated bytes of a field or an element, besides its content. */
 const overhead = 8;
 
 /**
- * About how many bytes plain data takes on the wire and on disk, without encoding it: Raft bounds by it what waits and what
- * goes into one message, and so does a client with its queries.
+ * Estimates the encoded size of plain data without encoding it. Raft and clients use it to bound queues and messages.
  */
 export const plainBytes = (value: unknown): number => {
   if (typeof value === "string") return overhead + value.length;

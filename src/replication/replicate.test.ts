@@ -7,7 +7,7 @@ interface Transfer {
   readonly amount: number;
 }
 
-/** The example of the README, as it stands there. */
+/** The example from the README. */
 const bank = replicate({
   name: "bank",
   version: 1,
@@ -34,8 +34,8 @@ const scenario = bank.scenario({
   },
 });
 
-describe("a state machine of the user's own", () => {
-  it("keeps every promise of a service while replicas crash, links lose and leaders change", () => {
+describe("a custom state machine", () => {
+  it("satisfies all service properties under crashes, message loss and partitions", () => {
     const { verdicts, struck } = runCampaign(prepare(scenario), { runs: 60, cover: "outside" });
     expect(verdicts.map(({ property, verdict }) => [property, verdict])).toEqual(
       ["LIN", "AMO1", "OUT1", "OUT2", "SMR2", "SMR3", "SMR4"].map((property) => [property, "holds"]),
@@ -45,16 +45,16 @@ describe("a state machine of the user's own", () => {
 
   it.each([
     [256, 150],
-    // Each command leaves at once, and not at the end of its turn.
+    // Each command is sent at once, without batching.
     [1, 40],
   ])(
-    "keeps its promises to clients that do not wait, though sessions are short and have room for two commands, %i together",
+    "satisfies them for pipelining clients with short sessions of two commands (batches of %i)",
     (togetherMax, runs) => {
-      const hasty = replicate(bank.machine, {
+      const pipelined = replicate(bank.machine, {
         limits: { expiryMs: 60, commandsMax: 2 },
         client: { togetherMax },
       }).scenario({
-        id: "service/hasty-bank",
+        id: "service/pipelined-bank",
         title: "A bank whose clients do not wait",
         calls: (draw, client, call) => {
           const command = { from: "alice", to: `${client}.${call}`, amount: draw.between("amount", 1, 9) };
@@ -65,7 +65,7 @@ describe("a state machine of the user's own", () => {
         pipelined: true,
         timeoutMs: 800,
       });
-      const { verdicts, marks } = runCampaign(prepare(hasty), { runs, cover: "outside" });
+      const { verdicts, marks } = runCampaign(prepare(pipelined), { runs, cover: "outside" });
       expect(verdicts.map(({ property, verdict, clause }) => [property, verdict, clause])).toEqual(
         ["AMO1", "OUT1", "OUT2", "SMR2", "SMR3", "SMR4"].map((property) => [property, "holds", undefined]),
       );
@@ -73,8 +73,8 @@ describe("a state machine of the user's own", () => {
     },
   );
 
-  it("raises the alarm when apply depends on something that replicas do not share", () => {
-    // A counter outside the state: what a cache, a clock or a random number is to a real machine.
+  it("reports divergence if apply is not deterministic", () => {
+    // A counter outside the state stands in for a cache, a clock or a random number.
     let hidden = 0;
     const { machine } = bank;
     const drifting = replicate({
@@ -104,22 +104,22 @@ describe("a state machine of the user's own", () => {
       "puts a Date into its state",
       () => new Date(0),
       "protocol",
-      'the state of the machine "spoilt" is not plain data: state.get("a"): an instance of Date is not plain data',
+      'the state of the machine "corrupt" is not plain data: state.get("a"): an instance of Date is not plain data',
     ],
-    // A hash takes no notice of it.
+    // The hash accepts NaN, so only the check after each command finds it.
     [
       "puts a NaN into its state",
       () => Number.NaN,
       "protocol",
-      'the state of the machine "spoilt" is not plain data: state.get("a"): NaN is not plain data',
+      'the state of the machine "corrupt" is not plain data: state.get("a"): NaN is not plain data',
     ],
     [
-      "uses what the command refuses",
+      "uses a forbidden global",
       () => {
         throw refused;
       },
       "protocol",
-      'the machine "spoilt" is not deterministic: Date is not for protocols',
+      'the machine "corrupt" is not deterministic: Date is not for protocols',
     ],
     [
       "throws",
@@ -127,18 +127,18 @@ describe("a state machine of the user's own", () => {
         throw new Error("boom");
       },
       "OUT2",
-      "hears of execute(1) that the machine failed",
+      "learns that the state machine failed on execute(1)",
     ],
-  ])("ends the run at the first command whose apply %s, and says so", (_what, value, property, clause) => {
-    const spoilt = replicate({
-      name: "spoilt",
+  ])("reports a violation at the first command whose apply %s", (_what, value, property, clause) => {
+    const corrupt = replicate({
+      name: "corrupt",
       version: 1,
       init: () => new Map<string, unknown>(),
       apply: (state, _command: number) => void state.set("a", value()),
       query: (state) => state.size,
-    }).scenario({ id: "service/spoilt", title: "A spoilt state", calls: () => ({ kind: "execute", command: 1 }) });
+    }).scenario({ id: "service/corrupt", title: "A corrupt state", calls: () => ({ kind: "execute", command: 1 }) });
     const { violations, events } = runOnce(
-      prepare(spoilt),
+      prepare(corrupt),
       { kind: "seed", seed: 6, edits: [] },
       { cover: "outside", stopAtViolation: true },
     );

@@ -29,70 +29,75 @@ import {
 import { sameReplicatedState } from "./verification/same-replicated-state.ts";
 import { type CallMaker, clientsOf } from "./verification/service-workload.ts";
 
-/** The rules of a service on Raft, each of which can be broken by itself. */
+/** The rules of a service on Raft. A known bug can change each of them. */
 export interface ReplicationRules extends ServiceRules, RaftRules {
-  /** Changes the machine that the replicas run. Histories are still checked against the correct one. */
+  /** Changes the state machine that the replicas run. Histories are still checked against the original. */
   readonly machine?: <State, Command, Answer, Query, Result>(
     machine: StateMachine<State, Command, Answer, Query, Result>,
   ) => StateMachine<State, Command, Answer, Query, Result>;
 }
 
-/** What a scenario of a service is made of. */
+/** Describes a simulation scenario for a replicated service. */
 export interface ServiceScenario<Command, Query, Answer = unknown, Result = unknown> {
   /** `family/name`. */
   readonly id: string;
   readonly title: string;
   readonly about?: string;
   readonly rows?: readonly number[];
-  /** What clients ask, each one call after the other. */
+  /** Generates the clients' calls. */
   readonly calls: CallMaker<Command, Query>;
-  /** How many of each when the user does not say. 3, 2 and 3 when absent. */
+  /** Default numbers of replicas (3), clients (2) and calls of each client (3). */
   readonly replicas?: number;
   readonly clients?: number;
   readonly callsEach?: number;
-  /** Properties of the machine's own, beside those of every service. */
+  /** Custom properties, checked in addition to those of every service. */
   readonly properties?: readonly AnyProperty[];
-  /** What histories are checked against; the machine itself when absent, which hides bugs in what its commands do. */
+  /**
+   * The specification that histories are checked against. The default is the state machine itself, which hides bugs in
+   * its commands.
+   */
   readonly specification?: MachineSpecification<Command, Answer, Query, Result>;
-  /** Weakest model in which it must hold; replicas that crash and recover, links that lose, time that settles, if absent. */
+  /**
+   * The weakest system model in which the properties must hold. The default is fair-loss, crash-recovery and eventually
+   * synchronous.
+   */
   readonly model?: SystemModel;
-  /** Milliseconds after which clients give a call up. When absent they wait, and every call must be answered. */
+  /** The clients' timeout for a call. By default they keep retrying, and every call must be answered. */
   readonly timeoutMs?: number;
   /**
-   * Clients make calls before they hear the end of those before. Linearizability is not checked then: a history tells it
-   * of clients that do one thing at a time. A number says how many calls a client makes at most before it waits for the end
-   * of one.
+   * Whether clients start calls before the earlier ones have ended. Linearizability is then not checked, because the
+   * checker needs sequential clients. A number limits how many calls a client may be ahead.
    */
   readonly pipelined?: boolean | number;
   /**
-   * The replicas that a client reaches; clients count from 1, replicas are 0, 1, …. When absent each reaches all of them.
-   * Otherwise followers forward requests to the leader.
+   * The replicas that a client can reach. Clients count from 1 and replicas from 0. By default every client reaches all
+   * replicas. If this is set, followers forward requests to the leader.
    */
   readonly reaches?: (client: number, replicas: number) => readonly NodeId[];
-  /** The longest pause of a client between two calls, in milliseconds. 60 when absent. */
+  /** The longest pause between two calls of a client. The default is 60 ms. */
   readonly pauseMs?: number;
-  /** Milliseconds of faults. 400 when absent. */
+  /** The length of the fault window. The default is 400 ms. */
   readonly windowMs?: number;
-  /** Milliseconds after the faults in which every call must end. 10,000 when absent. */
+  /** The liveness timeout: every call must end within this time after the fault window. The default is 10,000 ms. */
   readonly patienceMs?: number;
-  /** Values of the dials' parameters: loss, delays. */
+  /** Settings of the simulated network, such as loss and delays. */
   readonly dials?: Setup["dials"];
-  /** Entries that may be uncommitted before the log refuses more. As in Raft when absent. */
+  /** Maximum uncommitted entries before the log refuses proposals. The default is that of Raft. */
   readonly uncommittedMax?: number;
 }
 
-/** A machine that is ready to be replicated, in a host or in the simulator. */
+/** A replicated service that can run on real hosts and in the simulator. */
 export interface Replicated<State, Command, Answer, Query, Result>
   extends ReplicatedService<State, Command, Answer, Query, Result> {
-  /** A scenario of the lab with this machine: crashes, partitions, lost messages and changes of leader on every seed. */
+  /** Makes a scenario that runs this service under crashes, partitions, lost messages and changes of leader. */
   readonly scenario: (about: ServiceScenario<Command, Query, Answer, Result>) => AnyScenario;
 }
 
-/** Session links, paced for a simulation. */
+/** Session links with timeouts for a simulation. */
 export const sessions = <M>(name: string, resendMs: number): Bound<Sessions<M>> =>
   stack(sessionLink<M>({ resendMs, attemptsMax: 2 }), { fairLoss: network(name) });
 
-/** Raft among the replicas, paced for a simulation. */
+/** Raft with settings for a simulation. */
 export const raftLog = (
   rules: Partial<RaftRules>,
   snapshotEvery: number,
@@ -125,7 +130,7 @@ const guarantees = <State, Command, Answer, Query, Result>(
     sameReplicatedState(machine),
   );
 
-/** What replicas and clients are when a scenario says nothing else: small bounds, so that all of them are met. */
+/** Default options in scenarios. They are small, so that short runs reach snapshots, hashes and expiry. */
 const simulated = (timeoutMs: number): ServiceOptions => ({
   limits: { expiryMs: 2_000, sessionsMax: 100, commandsMax: 16 },
   hashEvery: 4,
@@ -141,7 +146,7 @@ const merged = (options: ServiceOptions, own: ServiceOptions, rules: Partial<Ser
   rules: { ...own.rules, ...rules },
 });
 
-/** How many calls clients make before they wait. */
+/** How many calls a client may be ahead. */
 const aheadOf = (pipelined: boolean | number): number =>
   typeof pipelined === "number" ? pipelined : pipelined ? Number.POSITIVE_INFINITY : 0;
 
@@ -215,8 +220,8 @@ const setupOf = <State, Command, Answer, Query, Result>(
 export const weakest: SystemModel = { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" };
 
 /**
- * Makes a state machine ready to be replicated: stacks for a host that puts it on sockets and disks, and scenarios that
- * run the same machine in the simulator. Pure: nothing runs until a host or a simulation runs it.
+ * Turns a state machine into a replicated service. The result has the stacks that a host runs on sockets and disks, and
+ * makes scenarios that run the same code in the simulator. Calling it starts nothing.
  */
 export const replicate = <State, Command, Answer, Query = never, Result = never>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
@@ -246,7 +251,7 @@ export const replicate = <State, Command, Answer, Query = never, Result = never>
   };
 };
 
-/** The options of the scenario of a service. */
+/** The known options of `scenario`, to warn of misspelled ones. */
 const scenarioOptions: KnownOptions<ServiceScenario<unknown, unknown>> = {
   id: true,
   title: true,

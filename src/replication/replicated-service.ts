@@ -28,34 +28,38 @@ import { clientDoor, type ReplicaDesk } from "./sessions/client-door.ts";
 import type { SessionLimits } from "./sessions/client-sessions.ts";
 import type { StateMachine } from "./state-machine.ts";
 
-/** Every rule of a replicated service that can be broken by itself. */
+/** The rules of a replicated service. A known bug can change each of them. */
 export interface ServiceRules extends HostRules, ReplicaRules, ServiceClientRules {
-  /** What a replica does between its clients and its log: all that the correct module does. */
+  /** Wraps the replica's module, to inject a bug that no other rule can express. */
   readonly replica: (correct: ErasedModule) => ErasedModule;
   /** Replaces the module that applies the log to the state machine, to simulate an upgrade. */
   readonly host?: (correct: ErasedModule) => ErasedModule;
 }
 
-/** What may be set of a service. Replicas must agree on `limits` and `hashEvery`; the rest is each one's own. */
+/**
+ * Options of a replicated service. `limits` and `hashEvery` must be the same at all replicas. The others may differ.
+ */
 export interface ServiceOptions {
   readonly limits?: Partial<SessionLimits>;
-  /** Entries from one hash of the state to the next; 1,024 when absent. */
+  /** Log entries between two hashes of the state. The default is 1,024. */
   readonly hashEvery?: number;
   readonly replica?: Partial<Omit<ReplicaOptions, "rules" | "commandsMax" | "setting">>;
   readonly client?: Partial<Omit<ServiceClientOptions, "rules" | "servers" | "join">>;
   readonly rules?: Partial<ServiceRules>;
 }
 
-/** An hour would be too long for a table of a fixed size, a minute outlasts what a client waits for. */
+/**
+ * Sessions expire after a minute: longer than a client's timeout, and short enough to keep the table from filling up.
+ */
 const defaultLimits: SessionLimits = { expiryMs: 60_000, sessionsMax: 10_000, commandsMax: 1_024 };
 
-/** A state machine that is ready to be replicated: stacks for hosts to run. Pure. */
+/** The module stacks that replicate a state machine. A host or the simulator runs them. */
 export interface ReplicatedService<State, Command, Answer, Query, Result> {
   readonly machine: StateMachine<State, Command, Answer, Query, Result>;
   readonly options: ServiceOptions;
   /**
-   * A replica without a way to its clients: its host hands their messages in, and takes the replies out. Over `forwards` a
-   * follower serves clients that cannot reach the leader; without these sessions it only names the leader.
+   * A replica whose host passes the clients' messages in and the replies out. With `forwards`, a follower forwards the
+   * requests of clients that cannot reach the leader. Without it, a follower only redirects them.
    */
   readonly replica: (
     log: Bound<ReplicatedLog<Entry, SnapshotChunk>>,
@@ -68,14 +72,14 @@ export interface ReplicatedService<State, Command, Answer, Query, Result> {
     clients: Bound<Sessions<ServiceMessage<Answer, Query, Result>>>,
     forwards?: Bound<Sessions<ForwardMessage<Answer, Result>>>,
   ) => Bound<ReplicaDesk<Command, Answer>>;
-  /** A client of the replicas that `servers` names. */
+  /** A client of the replicas in `servers`. */
   readonly client: (
     servers: ServiceClientOptions["servers"],
     links: Bound<Sessions<ServiceMessage<Answer, Query, Result>>>,
   ) => Bound<Service<Command, Answer, Query, Result>>;
 }
 
-/** Makes a state machine ready to be replicated, with exactly-once sessions for its clients. */
+/** Builds the stacks that replicate a state machine, with client sessions that apply each command at most once. */
 export const replicatedService = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
   options: ServiceOptions = {},
@@ -131,7 +135,7 @@ export const replicatedService = <State, Command, Answer, Query, Result>(
   };
 };
 
-/** The options of `replicate`. */
+/** The known options of `replicate`, to warn of misspelled ones. */
 const serviceOptions: KnownOptions<ServiceOptions> = {
   limits: { expiryMs: true, sessionsMax: true, commandsMax: true },
   hashEvery: true,

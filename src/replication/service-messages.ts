@@ -1,21 +1,21 @@
 import type { CommandEnd, CommandRun } from "./entry.ts";
 import type { CommandFailure, QueryFailure } from "./outcome.ts";
 
-/** Why a replica does not take what a client asks: for good, or because another one leads. */
+/** Why a replica rejects a request: one of the failures in `Why`, or because it is not the leader. */
 export type Refused<Why> = Why | "not leader";
 
 /**
- * What a query may see. `linearizable`: every command that was answered before it was asked. `serializable`: the state
- * of the replica that answers, which may be behind, at the cost of no message to others.
+ * The guarantee of a query. `linearizable`: it sees every command that was answered before the query started.
+ * `serializable`: it sees the local state of one replica, which may be stale, and costs no messages between replicas.
  */
 export type Consistency = "linearizable" | "serializable";
 
-/** What a client says to a replica. */
+/** A message from a client to a replica. */
 export type ToReplica<Query> =
-  /** Opens a session. `token` is the client's, to know the answer by. */
+  /** Opens a session. The reply repeats `token`. */
   | { readonly kind: "open"; readonly token: number }
   | { readonly kind: "execute"; readonly run: CommandRun }
-  /** Queries with their numbers, which are the client's. */
+  /** A batch of queries. The client chooses the ids. */
   | {
       readonly kind: "query";
       readonly consistency: Consistency;
@@ -23,21 +23,25 @@ export type ToReplica<Query> =
       readonly queries: readonly Query[];
     }
   | { readonly kind: "close"; readonly session: number }
-  /** Asks a follower to forward requests to the leader from now on. Only for a replica that offered it by `forwards`. */
+  /**
+   * Asks a follower to forward this client's requests to the leader. Sent only to a replica that has set `forwards`.
+   */
   | { readonly kind: "forward" };
 
-/** Who leads, as far as the replica knows. */
+/** The leader, as far as the replica knows. */
 export interface LeaderHint {
   readonly leader: number | null;
-  /** The replica can forward requests to that leader; absent where it can't, and from releases that never do. */
+  /**
+   * Whether the replica can forward requests to that leader. Absent if it cannot, and in releases without forwarding.
+   */
   readonly forwards?: boolean;
 }
 
-/** What a replica says to a client. */
+/** A message from a replica to a client. */
 export type ToClient<Answer, Result> =
   | { readonly kind: "opened"; readonly token: number; readonly session: number; readonly commandsMax: number }
   | ({ readonly kind: "open refused"; readonly token: number; readonly why: Refused<CommandFailure> } & LeaderHint)
-  /** What came of the commands from number `first` on. */
+  /** The outcomes of consecutive commands, starting at sequence number `first`. */
   | {
       readonly kind: "executed";
       readonly session: number;
@@ -52,7 +56,7 @@ export type ToClient<Answer, Result> =
       readonly count: number;
       readonly why: Refused<CommandFailure>;
     } & LeaderHint)
-  /** Whole answers to queries, all of the state right after one index. */
+  /** Complete answers to queries, all read from the state right after `index`. */
   | {
       readonly kind: "results";
       readonly index: number;
@@ -61,7 +65,7 @@ export type ToClient<Answer, Result> =
     }
   /** These queries wait for a change, and are answered within `holdMs`. Older clients send no such queries. */
   | { readonly kind: "held"; readonly ids: readonly number[]; readonly holdMs: number }
-  /** A part of an answer; the parts of one query follow each other from `number` 0 on. */
+  /** A part of a long answer. The parts of a query are numbered from 0 and sent in order. */
   | {
       readonly kind: "part";
       readonly id: number;
@@ -76,8 +80,8 @@ export type ToClient<Answer, Result> =
       readonly why: Refused<QueryFailure>;
     } & LeaderHint)
   /**
-   * Another one leads, or, where `leader` is the replica that says so, it does itself from now on. What was asked here before
-   * and not answered may be applied all the same, and may not.
+   * The leader has changed, possibly to the sender itself. The client must retry its pending requests, which may or may
+   * not have been applied.
    */
   | ({ readonly kind: "redirect" } & LeaderHint);
 

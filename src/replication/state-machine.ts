@@ -1,51 +1,51 @@
 import { clone, hashPlain53, PlainDataError, refusalOf } from "../model/index.ts";
 
-/** What a command may know besides the state: where it stands in the log, and the time that the log itself carries. */
+/** The context of a command: its position in the log, and the time that the log records. */
 export interface Turn {
-  /** Position in the log. The numbers between belong to the service itself; several commands may stand at one. */
+  /** The index of the log entry. Indexes may have gaps, and one entry may hold several commands. */
   readonly index: number;
-  /** Which of the commands at that position it is, from 0. Both together are no other command's, and grow. */
+  /** The position within the entry, from 0. The pair of `index` and `place` is unique and increases. */
   readonly place: number;
   /**
-   * Milliseconds of the service's own time: the leader counts them, the log carries them, so every replica sees the same.
-   * They never go back and stand still while nobody leads. They are no time of day.
+   * The service time in milliseconds. The leader counts it and writes it to the log, so every replica sees the same
+   * value. It never decreases, and stops while there is no leader. It is not the time of day.
    */
   readonly timeMs: number;
   /**
-   * The `setting` of the leader that put the command into the log. Undefined where its machine had none, as in logs of
-   * older versions.
+   * The `setting` of the leader that logged the command. Undefined if that leader had none, as in logs of older
+   * releases.
    */
   readonly setting?: number | undefined;
   /**
-   * An expensive command adds to `spent` the bytes that it reads and returns, and should refuse to go beyond `max`. Its
-   * client is then slowed down. By default only the answer counts. Undefined while a replica is older than 0.3.0.
+   * An expensive command adds the bytes that it reads and returns to `spent`, and should refuse to exceed `max`. Its
+   * client is then throttled. By default only the answer counts. Undefined while a replica is older than 0.3.0.
    */
   readonly meter?: { spent: number; readonly max: number } | undefined;
   /**
-   * A random number that changes with every leader. Add it to a counter for ids that are not given out again after a
-   * restore. Absent until every replica runs release 0.3.0 or a later one, and in simulations.
+   * A random number that changes with every leader. Add it to a counter to get ids that are not reused after a restore.
+   * Absent until every replica runs release 0.3.0 or later, and in simulations.
    */
   readonly idOffset?: number;
 }
 
-/** A part of a snapshot, and where the next one begins: null behind the last. */
+/** A chunk of a snapshot, and the cursor of the next one. `next` is null for the last chunk. */
 export interface Slice {
-  /** Plain data. Some 64 KiB is a good size: a slice is made and sent at one go. */
+  /** Plain data. About 64 KiB is a good size, because a chunk is built and sent in one step. */
   readonly chunk: unknown;
   readonly next: string | null;
 }
 
-/** How a machine whose state is large is copied in slices, none of which holds the process up. */
+/** Takes and restores snapshots of a large state in chunks, so that no step blocks the replica for long. */
 export interface Slicing<State> {
-  /** A state with the same content that later commands leave as it is: made at once, however large it is. */
+  /** An immutable view of the state: later commands must not change it. It must be cheap even for a large state. */
   view(state: State): State;
-  /** The part of a view that begins at `cursor`, null for the first. */
+  /** The chunk of a view that starts at `cursor`. The first cursor is null. */
   slice(view: State, cursor: string | null): Slice;
-  /** The state with one more chunk; the first is added to what `init` gives, the others follow in order. */
+  /** Adds a chunk to a state and returns the state. Restoring starts from `init()` and adds the chunks in order. */
   restore(state: State, chunk: unknown, version: number): State;
 }
 
-/** A part of an answer, and from where on the next one comes: null behind the last. */
+/** A part of a long answer, and the cursor of the next one. `next` is null for the last part. */
 export interface Part<Result> {
   readonly result: Result;
   /** Plain data. */
@@ -57,131 +57,139 @@ export interface Part<Result> {
   readonly work?: number;
 }
 
-/** How answers to queries go in parts where they may be long, none of which holds the process up. */
+/** Answers long queries in parts, so that no step blocks the replica for long. */
 export interface Parts<State, Query, Result> {
-  /** The part of the answer that begins at `cursor`, null for the first. All parts are of the same state. */
+  /** The part of the answer that starts at `cursor`. The first cursor is null. All parts read the same state. */
   part(state: State, query: Query, cursor: unknown): Part<Result>;
-  /** The answer that the parts make, at least one. */
+  /** Joins one or more parts into the complete answer. */
   join(parts: readonly Result[]): Result;
 }
 
-/** Long polling: a replica holds a query whose result is empty, until there is news for it or some time has passed. */
+/** Long polling: a replica holds a query with an empty result until the result may have changed or a timeout passes. */
 export interface LongPolling<State, Query, Result> {
-  /** Whether a result has no news. Queries with such results are never answered in parts. */
+  /** Whether a result is empty. An empty result must fit into one part. */
   isEmpty(result: Result): boolean;
-  /** A number that grows with the changes of the state. */
+  /** A number that increases when the state changes, such as a revision. */
   position(state: State): number;
   /** The one thing that a held query waits for, such as a key; null if there are several. See `topics`. */
   topicOf?(query: Query): string | null;
-  /** A test of whether the changes after a position may concern a held query. Called once for each entry of the log. */
+  /**
+   * Describes the changes after a position, to find the held queries that they affect. Called once for each log entry.
+   */
   changesSince(
     state: State,
     position: number,
   ): {
-    /** False only if the result of the query is still empty. */
+    /** Whether the changes may affect a query. Return false only if its result is still empty. */
     concern(query: Query): boolean;
-    /** What has changed. Queries with another topic are not tested. If it is absent, all are. */
+    /** The topics that have changed. Queries with another topic are not tested. If absent, all queries are tested. */
     readonly topics?: readonly string[];
     /** Whenever this number changes, all queries are tested. */
     readonly horizon?: number;
   };
-  /** A held query, given that nothing concerned it up to a position. */
+  /** Rewrites a held query to skip the changes up to a position, none of which affected it. */
   resumed(query: Query, position: number): Query;
 }
 
-/** How large a state is, for operators. */
+/** The size of a state, for operators. */
 export interface StateSize {
-  /** Keys, rows, accounts: whatever the state consists of. */
+  /** The number of items, such as keys, rows or accounts. */
   readonly entries: number;
   readonly bytes: number;
-  /** Beyond this many bytes the machine refuses commands; absent where it has no limit. */
+  /** The quota, above which the state machine rejects commands. Absent if there is none. */
   readonly bytesMax?: number;
 }
 
 /**
- * What is replicated: a state, how a command changes it and what it answers, and what can be asked of it. `apply` changes
- * the state in place. It must be deterministic: no clock, no chance, nothing but the state, the command and the turn, or
- * the replicas part for ever (an alarm tells when they do). When it throws, the command is answered by an error that says
- * so; what it changed before stays, so check first and change then.
+ * A state machine to replicate: a state, the commands that change it, and the queries that read it.
  *
- * Commands, answers, queries and results are plain data; so is the state, an object or a collection. What is answered must
- * not be a part of the state that changes later: copy it. An answer that is not plain data (NaN, a Date) counts as an error
- * that `apply` threw; a state that is none ends every replica at its next hash or snapshot (`MachineStateError`).
+ * `apply` changes the state in place. It must be deterministic: it may depend on its three arguments, but not on a
+ * clock or on randomness. Otherwise the replicas diverge, which they report. If `apply` throws, the command fails and
+ * the changes made so far remain, so validate a command before you change the state.
+ *
+ * Commands, answers, queries and results must be plain data. So must the state, which is an object or a collection. If
+ * an answer contains a mutable part of the state, copy that part. An answer that is not plain data (NaN, a Date) counts
+ * as an error thrown by `apply`. A state that is not plain data crashes every replica at its next hash or snapshot
+ * (`MachineStateError`).
  *
  * Source: Schneider 1990, Implementing Fault-Tolerant Services Using the State Machine Approach.
  */
 export interface StateMachine<State, Command, Answer, Query = never, Result = never> {
   readonly name: string;
-  /** Grows when the content of snapshots changes. A replica refuses a snapshot of a newer version than its own. */
+  /** Increase it when the format of snapshots changes. A replica refuses a snapshot of a newer version than its own. */
   readonly version: number;
-  /** The state before the first command, made anew at each call. */
+  /** Returns a new initial state on each call. */
   init(): State;
-  /** The turn of one command: changes `state`, and answers. */
+  /** Applies a command to `state` and returns the answer. */
   apply(state: State, command: Command, turn: Turn): Answer;
   /**
    * Whether a command starts or renews something that expires, such as a lease. It must be cheap: it is never throttled,
    * and overtakes the throttled commands of its client.
    */
   isKeepAlive?(command: Command): boolean;
-  /** Answers a question. Changes nothing. */
+  /** Answers a query. It must not change the state. */
   query(state: State, query: Query): Result;
-  /** For long answers. Without it `query` gives each answer whole. Needs `slicing`, whose views they are read from. */
+  /**
+   * Splits long answers into parts, which are read from a view. It requires `slicing`. By default `query` answers in
+   * one piece.
+   */
   readonly parts?: Parts<State, Query, Result>;
   /** For queries that wait for a change. */
   readonly polling?: LongPolling<State, Query, Result>;
-  /** For large states. Without it a snapshot is the whole state at once, fine up to some megabytes. */
+  /** For large states. By default a snapshot copies the whole state at once, which is fine up to a few megabytes. */
   readonly slicing?: Slicing<State>;
   /**
-   * That the machine copies what it keeps of the bytes in a command, and changes none: so they are read where they lie, in
-   * what came from the client. Without it each command has its own.
+   * Promises that `apply` neither keeps nor changes the byte arrays in a command. They are then views into the client's
+   * message. By default each command gets copies.
    */
   readonly keepsNoBytes?: boolean;
   /**
-   * What an operator may set at each replica by itself, as a quota. The log carries that of the leader with each command:
-   * `apply` must go by `turn.setting` and not by this, or replicas that are set unlike part for ever.
+   * A number that an operator configures for each replica, such as a quota. The log records the leader's value with
+   * each command. `apply` must read `turn.setting` and not this field, or replicas with different settings diverge.
    */
   readonly setting?: number;
   /**
-   * Begins to use a feature that every replica knows from this entry of the log on. Until then commands of the feature must
-   * get the same answer as from a release without it.
+   * Enables a feature at a log entry, once every replica supports it. Until then, the feature's commands must get the
+   * same answer as in a release without the feature.
    */
   enable?(state: State, feature: string): void;
   /**
-   * The cluster was restored, so clients may hold numbers that this state has not given out yet. `floor` is the time of
-   * the restore in microseconds since 1970: raise counters that must only grow to it.
+   * Called after a restore from a backup, when clients may hold numbers that this state has not issued yet. Raise
+   * counters that must only increase to `floor`, the time of the restore in microseconds since 1970.
    */
   afterRestore?(state: State, floor: number): void;
-  /** The service's time goes on. Called before each entry of the log, whether or not it has commands. */
+  /** Advances the service time. Called before each log entry, with or without commands. */
   passTime?(state: State, timeMs: number): void;
-  /** The time at which `passTime` has something to do. An idle service then writes an entry for it. */
+  /** The next service time at which `passTime` has work to do. An idle service writes a log entry at that time. */
   dueMs?(state: State): number;
-  /** How large the state is; shown in status and metrics. It is asked for often, so it must be known without a search. */
+  /** The size of the state, for status and metrics. It is called often, so it must not scan the state. */
   size?(state: State): StateSize;
-  /** A number that differs for different states, all but certainly: below 2^53. Of the whole content when absent. */
+  /** A hash of the state below 2^53, by which replicas detect divergence. By default the whole state is hashed. */
   hash?(state: State): number;
   /**
-   * All answers and results are plain data for certain, so that nobody looks at each of them. One that is none would end
-   * every replica that gives it: leave this out unless a test says so and the time counts.
+   * Promises that all answers and results are plain data, and skips checking and copying them. An answer that breaks
+   * the promise crashes every replica that sends it. Set this only if the speed matters and a test confirms the
+   * promise.
    */
   readonly answersArePlain?: true;
 }
 
-/** Thrown where the state of a machine is not plain data: no hash and no snapshot can be made of it, at any replica. */
+/** Thrown if the state of a state machine is not plain data, so that no replica can hash it or take a snapshot. */
 export class MachineStateError extends Error {
   override readonly name: string = "MachineStateError";
-  /** Tells this class from others where `instanceof` cannot, as across workers. */
+  /** Identifies this class where `instanceof` can't, for example across workers. */
   readonly code: "MACHINE_STATE" = "MACHINE_STATE";
 }
 
 const notPlain = (machine: string, why: string): MachineStateError =>
   new MachineStateError(
-    `the state of the machine "${machine}" is not plain data: ${why}. Its apply put that there: mend it, and start every ` +
-      "replica with the mended program, which applies the log to it anew",
+    `the state of the machine "${machine}" is not plain data: ${why}. Fix its apply function, then restart every ` +
+      "replica with the fixed program, which replays the log",
   );
 
-const wholeAtOnce = <State>(machine: string): Slicing<State> => ({
+const singleChunkSlicing = <State>(machine: string): Slicing<State> => ({
   view(state) {
-    // Where copying stops short of it, the disk would: a message about a chunk says nothing to the machine's author.
+    // `clone` accepts some values that the disk rejects. Check here, where the error can name the path in the state.
     const why = refusalOf(state, "state");
     if (why !== undefined) throw notPlain(machine, why);
     return clone(state);
@@ -190,16 +198,16 @@ const wholeAtOnce = <State>(machine: string): Slicing<State> => ({
   restore: (_state, chunk) => clone(chunk as State),
 });
 
-/** How this machine is copied: as it says, or whole at once. @throws MachineStateError from `view`. */
+/** The state machine's `slicing`, or a default that copies the whole state. @throws MachineStateError from `view`. */
 export const slicingOf = <State>({
   name,
   slicing,
 }: {
   readonly name: string;
   readonly slicing?: Slicing<State>;
-}): Slicing<State> => slicing ?? wholeAtOnce(name);
+}): Slicing<State> => slicing ?? singleChunkSlicing(name);
 
-/** The hash of a state of this machine. @throws MachineStateError. */
+/** Hashes a state. @throws MachineStateError. */
 export const hashOf = <State>(
   machine: { readonly name: string; hash?(state: State): number },
   state: State,
@@ -213,12 +221,14 @@ export const hashOf = <State>(
   }
 };
 
-/** The hash of a state, or why none can be made of it. */
+/** The hash of a state, or the reason why it cannot be hashed. */
 export type StateHash =
   | { readonly hash: number; readonly fault: null }
   | { readonly hash: null; readonly fault: string };
 
-/** The hash of a state of this machine for somebody who only asks: the machine's author may be at fault, and is told so. */
+/**
+ * Like `hashOf`, but returns an error's text instead of throwing, because a status request must not crash a replica.
+ */
 export const hashOrFault = <State>(
   machine: { readonly name: string; hash?(state: State): number },
   state: State,
@@ -227,18 +237,18 @@ export const hashOrFault = <State>(
     return { hash: hashOf(machine, state), fault: null };
   } catch (error) {
     if (error instanceof MachineStateError) return { hash: null, fault: error.message };
-    // What can be thrown else is what the machine's own hash throws.
+    // Any other error comes from the state machine's custom `hash`.
     return { hash: null, fault: `the machine "${machine.name}" cannot hash its state: ${(error as Error)?.message}` };
   }
 };
 
-/** How large the state is; null where the machine does not say, or fails to. */
+/** The size of a state. Null if the state machine has no `size`, or if that fails. */
 export const sizeOrNull = <State>(machine: { size?(state: State): StateSize }, state: State): StateSize | null => {
   try {
     const size = machine.size?.(state) ?? null;
     return refusalOf(size, "size") === undefined ? size : null;
   } catch {
-    // Only an operator asks. A replica must not end for that.
+    // A status request must not crash a replica.
     return null;
   }
 };

@@ -1,28 +1,29 @@
 /*
- * A restore sets the log back, so its indexes and the counters of the state would be given out again, while clients still
- * hold the old numbers. Replicas cannot notice that. But they have restarted, so there is a new term, and each leader
- * begins its term with an epoch: a random offset for the ids of sessions and leases. Numbers that must also grow, such
- * as revisions, cannot be random. For those the operator declares the restore, and the next epoch raises them.
+ * Epochs keep ids unique across a restore from a backup. A restore rewinds the log, so its indexes and the counters in
+ * the state would be issued again while clients still hold the old numbers. Replicas cannot detect a restore, but it
+ * always leads to a new term. So each leader starts its term with an epoch entry: a random offset for the ids of
+ * sessions and leases. Numbers that must also increase, such as revisions, cannot be random. For those the operator
+ * declares the restore, and the next epoch raises them.
  */
 
-/** The feature that replicas know entries of the kind `epoch`. */
+/** The feature that a replica needs to apply entries of the kind `epoch`. */
 export const epochsFeature = "epochs";
 
-/** Offsets lie above every id that was counted from 1, before the first epoch. */
+/** Offsets are above all ids that were counted from 1 before the first epoch. */
 export const idOffsetMin = 0x10_0000_0000_0000;
 
-/** An operator's declaration that the log was set back. */
+/** An operator's declaration that the cluster was restored from a backup. */
 export interface Restore {
   /**
-   * The restore is done once the floor of the timeline exceeds this. So it takes effect once, however many replicas
-   * declare it, and however late.
+   * The restore is complete once the timeline's floor exceeds this value. So it takes effect only once, even if several
+   * replicas declare it, or declare it late.
    */
   readonly after: number;
-  /** Greater than `after`, and than every revision that was given out before. */
+  /** Greater than `after`, and than every revision issued before the restore. */
   readonly floor: number;
 }
 
-/** What a leader logs before the first request of a client in its term. */
+/** The entry that a leader logs before the first client request of its term. */
 export interface Epoch {
   readonly idOffset: number;
   readonly restore: Restore | null;
@@ -30,10 +31,10 @@ export interface Epoch {
 
 /** The effect of all epochs so far. Part of the replicated state. */
 export interface Timeline {
-  /** The first offset. It tells this log from that of a new cluster with the same name. */
+  /** The first epoch's offset. It distinguishes this log from that of a new cluster with the same name. */
   readonly origin: number;
   readonly idOffset: number;
-  /** Of the last restore; 0 if there was none. */
+  /** The floor of the last restore, or 0. */
   readonly floor: number;
 }
 

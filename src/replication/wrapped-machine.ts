@@ -1,8 +1,8 @@
 import type { StateMachine } from "./state-machine.ts";
 
 /**
- * The same machine with some of its parts changed. All parts are named here and nowhere else: methods of a class are none of
- * its own fields, so they cannot be spread, and a part that a wrapper forgets is one that its machine silently loses.
+ * Returns a state machine with some members replaced. The members are listed one by one, because spreading an object
+ * would drop the methods of a class. Add every new member of `StateMachine` here.
  */
 export const wrappedMachine = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,

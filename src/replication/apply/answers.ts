@@ -1,16 +1,16 @@
 import { plainBytes } from "../plain-bytes.ts";
 import type { Part } from "../state-machine.ts";
+import { callMachine } from "./call-machine.ts";
 import { dropHeld, hold, wake, wakeConcerned } from "./held-queries.ts";
 import type { Answered, Answering, Host, HostIO, Settings } from "./host-options.ts";
-import { turnOf } from "./turn.ts";
 import { isAnswerTooLarge, isExhausted, type Meter, newMeter } from "./work.ts";
 
-/** The work that any query causes outside the state machine. */
+/** The fixed cost of a query, outside the state machine. */
 const queryWork = 256;
-/** Assumed for a state machine that does not report its work: it may have searched its whole state. */
+/** The cost assumed if the state machine reports none. It may have scanned its whole state. */
 const unknownWork = 65_536;
 
-/** The answer, or its next part. Later parts come from the state as it is now. */
+/** Computes an answer or its next part. The first part pins a view of the state, which the later parts read. */
 const answer = (
   s: Host,
   io: HostIO,
@@ -20,7 +20,7 @@ const answer = (
   meter: Meter,
 ): Answered<unknown> => {
   const { parts } = machine;
-  const end = turnOf<Part<unknown>>(machine, io, () =>
+  const end = callMachine<Part<unknown>>(machine, io, () =>
     parts === undefined ? { result: machine.query(view, query), next: null } : parts.part(view, query, cursor),
   );
   if (cursor !== null) s.answering.delete(id);
@@ -38,7 +38,7 @@ const answer = (
   return { kind: "answer", result, isLast: next === null };
 };
 
-/** Answers queries that were asked together, each with its first part, until the work exceeds `workMax`. */
+/** Answers a batch of queries, each with its first part, until the work exceeds `workMax`. */
 export const answerQueries = (
   s: Host,
   io: HostIO,
@@ -62,18 +62,21 @@ export const answerQueries = (
   io.up.answered(first, index, answers, meter.spent);
 };
 
-/** The position of the state, if any query is held. */
+/** The polling position of the state, or null if no query is held. */
 export const heldPosition = (s: Host, { machine }: Settings): number | null =>
   s.held.waiting.size === 0 ? null : machine.polling!.position(s.data);
 
-/** Reports the held queries that the changes after a position concern. One put may concern too many for one step. */
+/**
+ * Reports the held queries that the changes after a position affect. They are answered later: one put may wake too many
+ * for one step.
+ */
 export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position: number | null): void => {
   if (position === null) return;
   const ids = wakeConcerned(s.held, machine.polling!, s.data, position);
   if (ids.length > 0) io.up.woken(ids);
 };
 
-/** Makes the next part of an answer, or answers a held query. */
+/** Computes the next part of an answer, or answers a held query. */
 export const answerFurther = (s: Host, io: HostIO, settings: Settings, id: number): void => {
   const { held, index, data: view } = s;
   if (held.waiting.has(id)) wake(held, settings.machine.polling!, id, heldPosition(s, settings)!);

@@ -24,18 +24,20 @@ import { charge, defer } from "../sessions/throttle.ts";
 import { hashOf, type Turn } from "../state-machine.ts";
 import { type Epoch, idOffsetMin, isPending, withEpoch } from "../timeline.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
+import { callMachine, machineFailed } from "./call-machine.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
-import { machineFailed, turnOf } from "./turn.ts";
 import { commandWorkMax, isAnswerTooLarge, newMeter } from "./work.ts";
 
 type Execute = Entry & { readonly kind: "execute" };
 
 const isKeepAlive = (machine: Settings["machine"], io: HostIO, command: unknown): boolean => {
-  const end = turnOf(machine, io, () => machine.isKeepAlive?.(command) === true);
+  const end = callMachine(machine, io, () => machine.isKeepAlive?.(command) === true);
   return end.kind === "answer" && end.answer;
 };
 
-/** Applies one command. The session is null where it is not known and the command is applied all the same. */
+/**
+ * Applies one command, unless its session is throttled. `session` is null only with a known bug in `appliesUnknown`.
+ */
 const applyCommand = (
   s: Host,
   io: HostIO,
@@ -48,16 +50,18 @@ const applyCommand = (
   const isMetered = session !== null && at.meter !== undefined;
   if (isMetered && defer(session, sequence, isKeepAlive(machine, io, command), limits))
     return { kind: "refused", why: "overloaded" };
-  const applied = turnOf(machine, io, () => machine.apply(s.data, command, at));
+  const applied = callMachine(machine, io, () => machine.apply(s.data, command, at));
   const work = at.meter?.spent || plainBytes(applied);
   if (isMetered) charge(session, work);
-  // Such an answer would reach neither the client nor, in a snapshot, another replica.
+  // An oversized answer could be sent neither to the client nor, as part of a snapshot, to another replica.
   const end = isAnswerTooLarge(applied, work) ? machineFailed : applied;
   if (session !== null && rules.remembers()) session.ends.set(sequence, end);
   return end;
 };
 
-/** A state machine may keep its turn, so entries from before the first epoch replay without the newer fields. */
+/**
+ * A state machine may store its `Turn`. So entries from before the first epoch must replay without the newer fields.
+ */
 const turnAt = ({ timeMs, timeline }: Host, index: number, place: number, setting: number | undefined): Turn =>
   timeline === null
     ? { index, place, timeMs, setting }
@@ -68,7 +72,7 @@ const allRefused = ({ count }: CommandRun, why: CommandFailure): RunEnd<unknown>
   again: [],
 });
 
-/** Applies the commands of a run, of which the first is the one at `place` of its entry. */
+/** Applies the commands of a run. The first one is at position `place` of its entry. */
 const applyRun = (
   s: Host,
   io: HostIO,
@@ -133,7 +137,8 @@ const applyOpen = ({ sessions, timeline }: Host, { limits }: Settings, index: nu
 
 const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
   if (isPending(epoch.restore, s.timeline)) {
-    // A session with a random id still belongs to its client. One with a counted id may have two by now.
+    // Sessions with random ids are unambiguous. A counted id may have been issued to two clients, so drop those
+    // sessions.
     for (const session of s.sessions.keys()) if (session < idOffsetMin) s.sessions.delete(session);
     machine.afterRestore?.(s.data, epoch.restore!.floor);
   }
@@ -151,12 +156,12 @@ const endOf = (s: Host, io: HostIO, settings: Settings, index: number, entry: En
   return { kind: "done" };
 };
 
-/** Marks rare outcomes of runs. */
+/** Sets coverage marks for rare outcomes. */
 const markRuns = (io: HostIO, runs: readonly RunEnd<unknown>[]): void => {
   for (const { ends, again } of runs) {
     if (again.length > 0) io.mark("a command comes again");
     const [first] = ends;
-    // A run is refused as a whole or not at all.
+    // An expired session rejects the whole run, so the first outcome is enough.
     if (first?.kind === "refused" && first.why === "session expired") io.mark("a command of an expired session");
   }
 };

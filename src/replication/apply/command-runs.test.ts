@@ -16,7 +16,7 @@ const runOf = (commands: readonly unknown[], first = 0, more: Partial<CommandRun
   ...more,
 });
 
-/** Answers that are no plain data, by command. */
+/** Answers that are not plain data, by command. */
 const strange: Readonly<Record<string, unknown>> = { nan: Number.NaN, date: new Date(0), inside: [{ run: () => 1 }] };
 const turns: Turn[] = [];
 const text: StateMachine<{ text: string }, string, string, null, string> = {
@@ -33,12 +33,12 @@ const text: StateMachine<{ text: string }, string, string, null, string> = {
   query: (state) => state.text,
 };
 
-/** A replica on a log of its own, which commits at once, with one open session: what it says, and what its log holds. */
+/** A single replica with one open session, whose log commits at once. Records its replies and its entries. */
 const replica = () => {
   const entries: Entry[] = [];
-  const said: (readonly [number, ToClient<string, string>])[] = [];
+  const replies: (readonly [number, ToClient<string, string>])[] = [];
   const gate = new OutputGate((output) => {
-    if (output.kind === "answer") said.push(output.args as [number, ToClient<string, string>]);
+    if (output.kind === "answer") replies.push(output.args as [number, ToClient<string, string>]);
   });
   const nothing = (): undefined => undefined;
   const host = { write: nothing, arm: nothing, disarm: nothing, wantSettled: nothing, clock: () => 0, mark: nothing };
@@ -58,23 +58,23 @@ const replica = () => {
   machine.boot();
   send(1, { kind: "open", token: 1 });
   machine.settle();
-  said.length = 0;
+  replies.length = 0;
   entries.length = 0;
   turns.length = 0;
-  return { send, settle: () => machine.settle(), said, entries };
+  return { send, settle: () => machine.settle(), replies, entries };
 };
 
 const answer = (value: string) => ({ kind: "answer", answer: value });
 
 describe("runs of commands", () => {
-  it("of all clients that came in one turn are one entry, and each client hears once of all of its commands", () => {
-    const { send, settle, said, entries } = replica();
+  it("of several clients are batched into one entry, with one reply for each client", () => {
+    const { send, settle, replies, entries } = replica();
     send(1, { kind: "execute", run: runOf(["a", "bad"]) });
     send(2, { kind: "execute", run: runOf(["b"], 2) });
-    expect([said, entries]).toEqual([[], []]);
+    expect([replies, entries]).toEqual([[], []]);
     settle();
     expect(entries).toHaveLength(1);
-    expect(said).toEqual([
+    expect(replies).toEqual([
       [1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), { kind: "machine failed" }] }],
       [2, { kind: "executed", session: 1, first: 2, ends: [answer("ab")] }],
     ]);
@@ -85,26 +85,26 @@ describe("runs of commands", () => {
     ]);
   });
 
-  it("an answer that is no plain data is a failure of the machine: sent or kept, it would end each replica", () => {
-    const { send, settle, said } = replica();
+  it("report 'machine failed' for an answer that is not plain data", () => {
+    const { send, settle, replies } = replica();
     send(1, { kind: "execute", run: runOf(["a", ...Object.keys(strange), "b"]) });
     settle();
     const failed = { kind: "machine failed" };
     const ends = [answer("a"), failed, failed, failed, answer("ab")];
-    expect(said).toEqual([[1, { kind: "executed", session: 1, first: 0, ends }]]);
+    expect(replies).toEqual([[1, { kind: "executed", session: 1, first: 0, ends }]]);
   });
 
-  it("say again what came of those that had their turn, and do the others", () => {
-    const { send, settle, said } = replica();
+  it("repeat the cached answers of duplicates, and apply the new commands", () => {
+    const { send, settle, replies } = replica();
     send(1, { kind: "execute", run: runOf(["a"]) });
     settle();
     send(1, { kind: "execute", run: runOf(["a", "b"]) });
     settle();
-    expect(said.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), answer("ab")] }]);
+    expect(replies.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), answer("ab")] }]);
   });
 
-  it("whose bytes are no commands, or not as many as they say, are refused and leave nothing behind", () => {
-    const { send, settle, said } = replica();
+  it("with malformed bytes or a wrong count are rejected without effect", () => {
+    const { send, settle, replies } = replica();
     const good = encode(["a", "b"]);
     const wrong = [new Uint8Array([1, 2, 3]), new Uint8Array(2), good.subarray(0, good.length - 1), encode(["a"])];
     for (const commands of [...wrong, encode({ a: 1 }), encode(new Map())]) {
@@ -112,15 +112,15 @@ describe("runs of commands", () => {
       send(1, { kind: "execute", run: runOf(["a", "b"], 0, { commands }) });
       settle();
       const refused = { kind: "refused", why: "malformed" };
-      expect(said.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [refused, refused] }]);
+      expect(replies.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [refused, refused] }]);
     }
     expect(turns).toEqual([]);
     send(1, { kind: "execute", run: runOf(["a", "b"], 0, { commands: good }) });
     settle();
-    expect(said.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), answer("ab")] }]);
+    expect(replies.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), answer("ab")] }]);
   });
 
-  it("are put into entries that have a bound, but for a run that is larger by itself", () => {
+  it("are split into entries of bounded size, and an oversized run gets its own entry", () => {
     const sent = (count: number, bytes: number) => ({
       client: 1,
       run: runOf([], 0, { count, commands: new Uint8Array(bytes) }),
@@ -133,10 +133,10 @@ describe("runs of commands", () => {
   });
 });
 
-describe("a state that is no plain data", () => {
+describe("a state that is not plain data", () => {
   const machine = { name: "dates" };
 
-  it("is named with its machine and its path, whoever looks at it first", () => {
+  it("makes hashes and snapshots throw an error with the state machine's name and the path", () => {
     const date = new Map([["today", new Date(0)]]);
     const named = /machine "dates" is not plain data: state\.get\("today"\): an instance of Date/;
     expect(() => hashOf(machine, date)).toThrow(named);

@@ -1,12 +1,12 @@
 import type { LongPolling } from "../state-machine.ts";
 
-/** Queries that wait for a change, indexed so that an entry of the log does not cost time for each of them. */
+/** Long polls that wait for a change. They are indexed by topic, so that a log entry need not test each of them. */
 export interface HeldQueries<Query> {
-  /** Nothing has concerned these up to the present state. */
+  /** Queries that no change has affected so far. */
   readonly waiting: Map<number, { readonly query: Query; readonly topic: string | null }>;
   readonly byTopic: Map<string, Set<number>>;
   readonly withoutTopic: Set<number>;
-  /** These have news, and wait for their turn. */
+  /** Queries that a change has affected, and that are not answered yet. */
   readonly woken: Map<number, Query>;
   horizon: number;
 }
@@ -14,7 +14,6 @@ export interface HeldQueries<Query> {
 type Held = HeldQueries<unknown>;
 type Polling = LongPolling<unknown, unknown, unknown>;
 
-/** No queries. */
 export const noHeldQueries = (): Held => ({
   waiting: new Map(),
   byTopic: new Map(),
@@ -23,7 +22,6 @@ export const noHeldQueries = (): Held => ({
   horizon: 0,
 });
 
-/** Holds a query. */
 export const hold = ({ waiting, byTopic, withoutTopic }: Held, polling: Polling, id: number, query: unknown): void => {
   const topic = polling.topicOf?.(query) ?? null;
   waiting.set(id, { query, topic });
@@ -31,7 +29,7 @@ export const hold = ({ waiting, byTopic, withoutTopic }: Held, polling: Polling,
   else byTopic.set(topic, (byTopic.get(topic) ?? new Set<number>()).add(id));
 };
 
-/** Forgets a query, whether it waits or was woken. */
+/** Removes a query, whether it is waiting or woken. */
 export const dropHeld = ({ waiting, byTopic, withoutTopic, woken }: Held, id: number): void => {
   const topic = waiting.get(id)?.topic ?? null;
   waiting.delete(id);
@@ -41,7 +39,7 @@ export const dropHeld = ({ waiting, byTopic, withoutTopic, woken }: Held, id: nu
   if (topic !== null && ids.size === 0) byTopic.delete(topic);
 };
 
-/** Ends the wait of a query, which nothing concerned up to a position. */
+/** Moves a query to `woken`. No change up to `position` has affected it. */
 export const wake = (held: Held, polling: Polling, id: number, position: number): void => {
   const { query } = held.waiting.get(id)!;
   dropHeld(held, id);
@@ -56,7 +54,7 @@ const candidates = (held: Held, topics: readonly string[]): number[] => {
   return ids;
 };
 
-/** Wakes the queries that the changes after a position concern. Returns them, the oldest first. */
+/** Wakes the queries that the changes after a position affect. Returns their ids, oldest first. */
 export const wakeConcerned = (held: Held, polling: Polling, state: unknown, position: number): number[] => {
   const changes = polling.changesSince(state, position);
   const { topics, horizon = 0 } = changes;

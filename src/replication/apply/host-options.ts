@@ -3,84 +3,85 @@ import type { End, Entry, MemberAddress } from "../entry.ts";
 import type { ClientSessions, SessionLimits } from "../sessions/client-sessions.ts";
 import type { Slicing, StateHash, StateMachine, StateSize } from "../state-machine.ts";
 import type { HeldQueries } from "./held-queries.ts";
-import type { Incoming, ServiceData, SnapshotChunk, Taking } from "./service-snapshot.ts";
+import type { IncomingSnapshot, OutgoingSnapshot, ServiceData, SnapshotChunk } from "./service-snapshot.ts";
 
-/** The answer to a query, or a part of it, where the machine had one. */
+/** The state machine's answer to a query, a part of that answer, or the reason why there is none. */
 export type Answered<Result> =
   | { readonly kind: "answer"; readonly result: Result; readonly isLast: boolean }
-  /** There is no news yet. `woken` tells when there is. */
+  /** The result is empty, so the query is held. A `woken` indication follows if the result may have changed. */
   | { readonly kind: "held" }
-  /** No connection could carry the result. */
+  /** The result exceeds the size limit. */
   | { readonly kind: "too large" }
   | { readonly kind: "machine failed" };
 
 /**
- * A state machine with its clients' sessions around it: what every replica has of the service. It does what the log says
- * and nothing else.
+ * A state machine together with its client sessions: the replicated state of a service. Only log entries and snapshots
+ * change it.
  */
 export interface HostedMachine<Answer, Query, Result> extends Port {
   readonly requests: {
-    /** The entry at the next index. */
+    /** Applies the next entry. Indexes must increase. */
     readonly apply: (index: number, entry: Entry) => void;
     /**
-     * Answers from the state as it is when this request has its turn; a long answer gives its first part. The first query
-     * is `first`, those after it have the next numbers. Once the work exceeds `workMax`, the rest get no answer.
+     * Answers queries from the current state, and long ones with their first part. The queries get consecutive ids,
+     * starting at `first`. Once the work exceeds `workMax`, the remaining queries are skipped.
      */
     readonly query: (first: number, queries: readonly Query[], workMax?: number) => void;
-    /** The next part of an answer that was not complete, or the answer to a held query. */
+    /** Requests the next part of a long answer, or the answer to a held query. */
     readonly more: (id: number) => void;
-    /** Nobody waits for the rest of an answer. */
+    /** Discards a held query, or the rest of a long answer. */
     readonly drop: (id: number) => void;
-    /** Asks for the hash of the state as it is when this request has its turn. */
+    /** Requests a `hashNow` indication. */
     readonly askHash: () => void;
-    /** Begins a snapshot of the state as it is; one that was under way is dropped. */
+    /** Starts a snapshot of the current state, and abandons any snapshot in progress. */
     readonly snapshot: () => void;
-    /** The next slice of the snapshot that was begun. */
+    /** Requests the next chunk of the snapshot in progress. */
     readonly slice: () => void;
-    /** A chunk of a snapshot to go on from. Number 0 forgets the state. */
+    /** Restores a chunk of a snapshot. Chunks must arrive in order. The last one replaces the state. */
     readonly restore: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
   };
   readonly indications: {
-    /** An entry had its turn. */
+    /** An entry was applied. */
     readonly applied: (index: number, entry: Entry, end: End<Answer>) => void;
-    /** The hash of the state right after an index, the same indexes at every replica. */
+    /** The hash of the state right after an index. All replicas hash at the same indexes. */
     readonly hashed: (index: number, hash: number) => void;
-    /** The hash that was asked for, and how large the state is. To ask must end nobody: all replicas of a machine that is at fault would be asked. */
+    /** The answer to `askHash`, with the size of the state. If the state cannot be hashed, `hash` gives the reason. */
     readonly hashNow: (index: number, hash: StateHash, size?: StateSize | null) => void;
-    /** The service's time at which the machine has something to do by itself; only from a machine that says so. */
+    /** The next service time at which the state machine has work to do. Emitted only if it has `dueMs`. */
     readonly due: (timeMs: number) => void;
-    /** Where members are reached that came, or moved, since the service began; also after a snapshot was restored. */
+    /**
+     * The addresses of members that have joined or moved. Emitted after each change, and after a snapshot is restored.
+     */
     readonly addresses: (addresses: ReadonlyMap<number, MemberAddress>) => void;
-    /** The answers to queries that were asked together, or their first parts, from the state right after `index`. */
+    /** The answers to a batch of queries, or their first parts, from the state right after `index`. */
     readonly answered: (first: number, index: number, answers: readonly Answered<Result>[], work?: number) => void;
-    /** These held queries have news, which `more` fetches. */
+    /** The results of these held queries may have changed. Fetch them with `more`. */
     readonly woken: (ids: readonly number[]) => void;
     /** The next part of an answer, from the state right after `index`. */
     readonly further: (id: number, index: number, answer: Answered<Result>, work?: number) => void;
-    /** A slice of the snapshot that was begun at `index`. */
+    /** A chunk of the snapshot of the state right after `index`. */
     readonly sliced: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
-    /** The snapshot is complete: the state is that right after `index`, and the service's time was this. */
+    /** A snapshot was restored. It has the state right after `index`, at the service time `timeMs`. */
     readonly restored: (index: number, timeMs: number) => void;
   };
 }
 
-/** The decisions on which it rests that a command takes effect once, and the same everywhere. */
+/** The decisions that make a command take effect once, and alike at every replica. A known bug can change them. */
 export interface HostRules {
-  /** What the machine is given of a command: the command, whatever this replica's clock shows. */
+  /** The command that the state machine receives. It must not depend on the replica's clock. */
   readonly resolve: <Command>(command: Command, clockMs: () => number) => Command;
-  /** The time by which sessions live: that of the log, not that of the replica. */
+  /** The time by which sessions expire. It must come from the log, not from the replica's clock. */
   readonly sessionTime: (ofLogMs: number, ofReplicaMs: () => number) => number;
-  /** Whether a command in a session that is not known may be applied. */
+  /** Whether a command of an unknown session is applied. */
   readonly appliesUnknown: () => boolean;
-  /** Whether the end of a command is remembered. */
+  /** Whether the outcome of a command is cached in its session. */
   readonly remembers: () => boolean;
-  /** What of the sessions goes into a snapshot. */
+  /** The sessions that a snapshot contains. */
   readonly kept: <Answer>(sessions: ClientSessions<Answer>) => ClientSessions<Answer>;
-  /** What a snapshot is restored into: an empty state, not the one that is there. */
+  /** The state into which a snapshot is restored. It must be the empty one. */
   readonly restoredInto: <State>(empty: State, present: State) => State;
 }
 
-/** The correct decisions. */
 export const hostRules: HostRules = {
   resolve: (command) => command,
   sessionTime: (ofLogMs) => ofLogMs,
@@ -90,15 +91,15 @@ export const hostRules: HostRules = {
   restoredInto: (empty) => empty,
 };
 
-/** How a machine is hosted. The same at every replica of a service. */
+/** Options of `machineHost`. They must be the same at every replica of a service. */
 export interface MachineHostOptions {
   readonly limits: SessionLimits;
-  /** So many entries from one hash of the state to the next, however many commands are in them; the first come earlier. */
+  /** Log entries between two hashes of the state. The first hashes are taken at shorter intervals. */
   readonly hashEvery: number;
   readonly rules?: Partial<HostRules>;
 }
 
-/** An answer that goes in parts, of a state that stands still. */
+/** A long answer in progress. `view` is an immutable view of the state right after `index`. */
 export interface Answering<State, Query> {
   readonly index: number;
   readonly view: State;
@@ -106,31 +107,32 @@ export interface Answering<State, Query> {
   readonly cursor: unknown;
 }
 
-/** All that a host knows. */
+/** The replicated state, and the local state of queries and snapshots. */
 export interface HostState<State, Answer, Query> extends ServiceData<State, Answer> {
-  /** Index of the last entry. */
+  /**
+   * The index of the last applied entry or restored snapshot. Never decreases. Entries of the log itself leave gaps.
+   */
   index: number;
-  /** Any client may ask for the status at any rate, and a hash may read the whole state. */
+  /** A cache: any client may request the status at any rate, and a hash may read the whole state. */
   lastHash: { readonly index: number; readonly hash: StateHash } | null;
-  taking: Taking<State> | null;
-  incoming: Incoming<State, Answer> | null;
+  taking: OutgoingSnapshot<State> | null;
+  /** The snapshot being restored. No entry is applied until it is complete. */
+  incoming: IncomingSnapshot<State, Answer> | null;
   answering: Map<number, Answering<State, Query>>;
   readonly held: HeldQueries<Query>;
 }
 
-/** The types of the host's module. */
 export type HostSpec<State, Answer, Query, Result> = {
   provides: HostedMachine<Answer, Query, Result>;
   uses: Record<never, never>;
   state: HostState<State, Answer, Query>;
 };
 
-/** Inside the host states, commands, queries and answers are opaque. */
+/** States, commands, queries and answers are opaque inside the host. */
 export type Host = HostState<unknown, unknown, unknown>;
-/** What its handlers get as `io`. */
 export type HostIO = IO<HostSpec<unknown, unknown, unknown, unknown>>;
 
-/** The state machine, and how it is hosted. */
+/** The state machine, and the options with their defaults filled in. */
 export interface Settings extends Omit<MachineHostOptions, "rules"> {
   readonly machine: StateMachine<unknown, unknown, unknown, unknown, unknown>;
   readonly slicing: Slicing<unknown>;

@@ -15,9 +15,9 @@ const marks: readonly string[] = [
 ];
 
 /**
- * Applies the entries of a log to a state machine, each command of a client once: however often it is in the log, the
- * copies after the first find its answer in the session. Sessions expire by the time that the log carries, so that they
- * expire at every replica between the same two entries.
+ * Applies the entries of a log to a state machine. A retried command may be in the log several times. Only its first
+ * copy is applied, and the others get the answer that the session has cached. Sessions expire by the time in the log,
+ * so they expire between the same two entries at every replica.
  *
  * Source: Schneider 1990; Ongaro 2014, Consensus: Bridging Theory and Practice, section 6.3.
  */

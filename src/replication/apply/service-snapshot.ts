@@ -4,19 +4,19 @@ import { type ClientSession, type ClientSessions, copySessions } from "../sessio
 import type { Slicing } from "../state-machine.ts";
 import type { Timeline } from "../timeline.ts";
 
-/** What a replica holds besides the machine's state: all of it is part of what is replicated. */
+/** The replicated state of a service. `data` is the state of the state machine. */
 export interface ServiceData<State, Answer> {
   data: State;
   sessions: ClientSessions<Answer>;
-  /** Where members are reached that came, or moved, since the service began. */
+  /** The addresses of members that have joined or moved since the cluster was created. */
   addresses: Map<number, MemberAddress>;
-  /** The service's time. */
+  /** The service time. */
   timeMs: number;
-  /** Null until every replica knows epochs. */
+  /** Null until the first epoch. */
   timeline: Timeline | null;
 }
 
-/** A part of a snapshot of a service: what it is of, then its sessions, then the machine's state. */
+/** A chunk of a snapshot. The header (`service`) comes first, then the sessions, then the state machine's chunks. */
 export type SnapshotChunk =
   | {
       readonly kind: "service";
@@ -29,36 +29,38 @@ export type SnapshotChunk =
   | { readonly kind: "sessions"; readonly sessions: ClientSessions<unknown> }
   | { readonly kind: "machine"; readonly chunk: unknown };
 
-/** A snapshot that is being made, slice by slice, of a state that stands still. */
-export interface Taking<State> extends ServiceData<State, unknown> {
+/** A snapshot in progress: an immutable view of the state, and the position of the next chunk. */
+export interface OutgoingSnapshot<State> extends ServiceData<State, unknown> {
   readonly index: number;
   number: number;
-  /** Where the next slice of the machine's state begins. */
+  /** The cursor of the state machine's next chunk. */
   cursor: string | null;
 }
 
-/** A snapshot that is being restored. What was there before stays until it is complete. */
-export interface Incoming<State, Answer> extends ServiceData<State, Answer> {
+/** A snapshot that is being restored. The old state stays in use until the last chunk has arrived. */
+export interface IncomingSnapshot<State, Answer> extends ServiceData<State, Answer> {
   readonly version: number;
 }
 
-/** The name and version of what is replicated. */
-interface Kind {
+/** The name and version of a state machine. */
+interface MachineVersion {
   readonly name: string;
   readonly version: number;
 }
 
-/** Ends of commands in one chunk, about. */
+/** Approximate number of cached answers in one chunk. */
 const endsPerChunk = 1_000;
-/** Bytes of their answers, about. A few large ones would make a chunk that no peer accepts. */
+/**
+ * Approximate bytes of cached answers in one chunk. Without this limit, large answers would exceed the message size.
+ */
 const bytesPerChunk = 1_048_576;
 
-/** Begins a snapshot of what is there now. */
+/** Starts a snapshot of the current state. */
 export const takeSnapshot = <State>(
   { data, sessions, addresses, timeMs, timeline }: ServiceData<State, unknown>,
   index: number,
   slicing: Slicing<State>,
-): Taking<State> => ({
+): OutgoingSnapshot<State> => ({
   index,
   data: slicing.view(data),
   sessions: copySessions(sessions),
@@ -69,8 +71,8 @@ export const takeSnapshot = <State>(
   cursor: null,
 });
 
-/** Takes some sessions out of those that are still to be sent. */
-const someSessions = (sessions: ClientSessions<unknown>): ClientSessions<unknown> => {
+/** Removes and returns the sessions for the next chunk. */
+const takeSessionChunk = (sessions: ClientSessions<unknown>): ClientSessions<unknown> => {
   const some: Map<number, ClientSession<unknown>> = new Map();
   let ends = 0;
   let bytes = 0;
@@ -86,9 +88,9 @@ const someSessions = (sessions: ClientSessions<unknown>): ClientSessions<unknown
 
 /** The next chunk of a snapshot, and whether it is the last one. */
 export const nextChunk = <State>(
-  taking: Taking<State>,
+  taking: OutgoingSnapshot<State>,
   slicing: Slicing<State>,
-  { name, version }: Kind,
+  { name, version }: MachineVersion,
 ): { readonly chunk: SnapshotChunk; readonly isLast: boolean } => {
   const { sessions, addresses, timeMs, timeline } = taking;
   if (taking.number++ === 0)
@@ -96,25 +98,25 @@ export const nextChunk = <State>(
       chunk: { kind: "service", machine: name, version, timeMs, addresses, ...(timeline && { timeline }) },
       isLast: false,
     };
-  if (sessions.size > 0) return { chunk: { kind: "sessions", sessions: someSessions(sessions) }, isLast: false };
+  if (sessions.size > 0) return { chunk: { kind: "sessions", sessions: takeSessionChunk(sessions) }, isLast: false };
   const { chunk, next } = slicing.slice(taking.data, taking.cursor);
   taking.cursor = next;
   return { chunk: { kind: "machine", chunk }, isLast: next === null };
 };
 
-/** Thrown where a snapshot is of another machine, or of a newer version than this replica runs: it must not guess. */
+/** Thrown if a snapshot belongs to another state machine, or to a newer version than this replica runs. */
 export class SnapshotVersionError extends Error {
   override readonly name: string = "SnapshotVersionError";
-  /** Tells this class from others where `instanceof` cannot, as across workers. */
+  /** Identifies this class where `instanceof` can't, for example across workers. */
   readonly code: "SNAPSHOT_VERSION" = "SNAPSHOT_VERSION";
 }
 
-/** What the first chunk of a snapshot begins. @throws SnapshotVersionError. */
+/** Starts a restore from the header of a snapshot. @throws SnapshotVersionError. */
 export const beginRestore = <State, Answer>(
   chunk: SnapshotChunk & { readonly kind: "service" },
-  { name, version }: Kind,
+  { name, version }: MachineVersion,
   data: State,
-): Incoming<State, Answer> => {
+): IncomingSnapshot<State, Answer> => {
   if (chunk.machine !== name || chunk.version > version)
     throw new SnapshotVersionError(
       `the snapshot is of ${chunk.machine}, version ${chunk.version}; this replica runs ${name}, version ${version}: ` +
@@ -124,9 +126,9 @@ export const beginRestore = <State, Answer>(
   return { data, sessions: new Map(), addresses: new Map(addresses), timeMs, timeline, version: chunk.version };
 };
 
-/** Adds a chunk after the first. */
+/** Adds a chunk that follows the header. */
 export const addChunk = <State, Answer>(
-  incoming: Incoming<State, Answer>,
+  incoming: IncomingSnapshot<State, Answer>,
   chunk: Exclude<SnapshotChunk, { readonly kind: "service" }>,
   slicing: Slicing<State>,
 ): void => {

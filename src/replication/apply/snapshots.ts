@@ -4,18 +4,17 @@ import type { Host, HostIO, Settings } from "./host-options.ts";
 import {
   addChunk,
   beginRestore,
-  type Incoming,
+  type IncomingSnapshot,
   nextChunk,
   type SnapshotChunk,
   takeSnapshot,
 } from "./service-snapshot.ts";
 
-/** Begins a snapshot of the state as it is now. */
 export const beginSnapshot = (s: Host, { rules, slicing }: Settings): void => {
   s.taking = takeSnapshot({ ...s, sessions: rules.kept(s.sessions) }, s.index, slicing);
 };
 
-/** Makes the next slice of the snapshot. */
+/** Emits the next chunk of the snapshot in progress. */
 export const sliceSnapshot = (s: Host, io: HostIO, { machine, slicing }: Settings): void => {
   const { taking } = s;
   if (taking === null) return;
@@ -25,13 +24,13 @@ export const sliceSnapshot = (s: Host, io: HostIO, { machine, slicing }: Setting
   io.up.sliced(index, number, chunk, isLast);
 };
 
-/** A snapshot is complete: it takes the place of the state. */
-const takeOver = (
+/** Replaces the state by a completely restored snapshot. */
+const installSnapshot = (
   s: Host,
   io: HostIO,
   { machine }: Settings,
   index: number,
-  { data, sessions, addresses, timeMs, timeline }: Incoming<unknown, unknown>,
+  { data, sessions, addresses, timeMs, timeline }: IncomingSnapshot<unknown, unknown>,
 ): void => {
   s.data = data;
   s.sessions = sessions;
@@ -47,7 +46,7 @@ const takeOver = (
   io.up.addresses(new Map(addresses));
 };
 
-/** Takes a chunk of a snapshot to restore. */
+/** Restores one chunk of a snapshot. */
 export const restoreChunk = (
   s: Host,
   io: HostIO,
@@ -64,6 +63,6 @@ export const restoreChunk = (
   if (!isLast) return;
   assert(index >= s.index, "a snapshot never takes the state back");
   const position = heldPosition(s, settings);
-  takeOver(s, io, settings, index, s.incoming);
+  installSnapshot(s, io, settings, index, s.incoming);
   wakeQueries(s, io, settings, position);
 };

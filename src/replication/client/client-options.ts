@@ -3,36 +3,38 @@ import type { CommandOutcome, QueryOutcome } from "../outcome.ts";
 import type { Consistency, ServiceMessage } from "../service-messages.ts";
 import type { ClientState } from "./client-state.ts";
 
-/** A replicated service as its user sees it. The user numbers its calls; the number is unique among its pending calls. */
+/**
+ * The client's interface to a replicated service. The caller gives each call a number that no other pending call has.
+ */
 export interface Service<Command, Answer, Query, Result> extends Port {
   readonly requests: {
-    /** Executes a command at most once. An `outcome` always follows, unless it `waits`: then it has no timeout. */
+    /** Executes a command at most once. One `outcome` follows. If `waits` is set, the command has no timeout. */
     readonly execute: (call: number, command: Command, waits?: boolean) => void;
     /**
-     * Asks without changing anything. If it `streams`, each part of a long answer is a `result`. Once the first has come, the
-     * query has no timeout, and fails if the connection to that server ends.
+     * Reads the state. If `streams` is set, each part of a long answer is a separate `result`. After the first part,
+     * such a query has no timeout, and fails if the connection to its server closes.
      */
     readonly query: (call: number, query: Query, consistency: Consistency, streams?: boolean) => void;
-    /** Ends a call at once. What was sent may take effect all the same. */
+    /** Ends a call at once. A command that was already sent may still take effect. */
     readonly cancel: (call: number) => void;
-    /** No more commands will follow: the replicas need not remember this client until its session expires. */
+    /** Closes the session, so that the replicas can forget this client before the session expires. */
     readonly leave: () => void;
   };
   readonly indications: {
-    /** The end of a command. */
+    /** The outcome of a command. */
     readonly outcome: (call: number, outcome: CommandOutcome<Answer>) => void;
-    /** The end of a query, unless more parts of its stream will come from the server `moreFrom`. */
+    /** The result of a query. If `moreFrom` is set, that server will send further parts of the stream. */
     readonly result: (call: number, outcome: QueryOutcome<Result>, moreFrom?: NodeId) => void;
   };
 }
 
-/** The decisions of a client that can be wrong by themselves. `copiesAtLarge` is how many copies may still take effect. */
+/** The client's decisions that a known bug can change. `copiesAtLarge` counts the copies sent and not yet rejected. */
 export interface ServiceClientRules {
-  /** The number under which a command is sent again. */
+  /** The sequence number of a retry. */
   readonly sequenceAgain: (sequence: number, next: () => number) => number;
-  /** Whether a command that was refused for its session may move to a new one. */
+  /** Whether a command may be retried in a new session after its session has expired. */
   readonly mayMove: (copiesAtLarge: number) => boolean;
-  /** Whether a command without an answer was certainly not applied. */
+  /** Whether an unanswered command was certainly not applied. */
   readonly isCertain: (copiesAtLarge: number) => boolean;
 }
 
@@ -49,19 +51,20 @@ export interface ServiceClientOptions<Result = unknown> {
   readonly timeoutMs: number;
   /** Milliseconds without any reply after which the client tries the next replica, and between retries without a leader. */
   readonly retryMs: Delay;
-  /** Whether queries go to all replicas in turn, and not to the leader alone: more throughput, higher latency. */
+  /**
+   * Whether queries are spread over all replicas. That gives more throughput and higher latency than the leader alone.
+   */
   readonly spreadsQueries?: boolean;
   /**
-   * This many commands, or half as many queries, are sent at once, without waiting for more of the same turn: the replicas begin with them while
-   * their user makes more. 256 when absent: smaller batches cost the replicas more time than they save.
+   * The batch size: this many commands, or half as many queries, are sent without waiting for further calls. The
+   * default is 256. Smaller batches cost the replicas more time than they save.
    */
   readonly togetherMax?: number;
-  /** Joins an answer that the state machine gives in parts. */
+  /** Joins the parts of a long answer. */
   readonly join?: (parts: readonly Result[]) => Result;
   readonly rules?: Partial<ServiceClientRules>;
 }
 
-/** The types of the client's module. */
 export type ClientSpec<Command, Answer, Query, Result> = {
   provides: Service<Command, Answer, Query, Result>;
   uses: { servers: Sessions<ServiceMessage<Answer, Query, Result>> };
@@ -69,12 +72,11 @@ export type ClientSpec<Command, Answer, Query, Result> = {
   timers: { tick: [] };
 };
 
-/** Inside the client commands, queries and answers are opaque. */
+/** Commands, queries and answers are opaque inside the client. */
 export type Client = ClientState<unknown, unknown>;
-/** What its handlers get as `io`. */
 export type ClientIO = IO<ClientSpec<unknown, unknown, unknown, unknown>>;
 
-/** The options, completed. */
+/** The options with their defaults filled in. */
 export interface Settings {
   readonly servers: readonly NodeId[];
   /** The mean of `retryMs`. */
@@ -87,19 +89,18 @@ export interface Settings {
   readonly rules: ServiceClientRules;
 }
 
-/** Without a way to join them, parts are no answer: the first one alone would look like the whole. */
+/** The default for `join`. It rejects several parts, because the first part alone would look like the whole answer. */
 const onlyPart = (parts: readonly unknown[]): unknown => {
-  assert(parts.length === 1, `an answer in ${parts.length} parts, and this client was not told how to join them`);
+  assert(parts.length === 1, `an answer in ${parts.length} parts, and this client has no \`join\` option`);
   return parts[0];
 };
 
-/** Completes the options of a client. */
 export const settingsOf = <Result>(options: ServiceClientOptions<Result>): Settings => {
   const { servers, timeoutMs, retryMs, spreadsQueries = false, togetherMax = 256, rules = {} } = options;
   const tickMs = typeof retryMs === "number" ? retryMs : (retryMs.from + retryMs.to) / 2;
   return {
     servers,
-    // One more, since the first tick may come at once.
+    // The first tick may come at once, so it does not count.
     timeoutTicks: 1 + Math.ceil(timeoutMs / tickMs),
     tickMs,
     retryMs,

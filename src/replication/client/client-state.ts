@@ -2,88 +2,87 @@ import { encodeCompact, type NodeId, refusalOf } from "../../model/index.ts";
 import type { CommandFailure, QueryFailure } from "../outcome.ts";
 import type { Consistency, ToReplica } from "../service-messages.ts";
 
-/** A session with the service; it outlives connections, crashes of replicas and changes of leader. */
-interface Open {
+/** A client session. It survives reconnections, crashes of replicas and changes of leader. */
+interface OpenSession {
   readonly id: number;
   readonly commandsMax: number;
-  /** The number of the next command. */
+  /** The sequence number of the next command. */
   next: number;
 }
 
-/** A tick that never comes. */
+/** The deadline of a call that has no timeout. */
 export const neverTick: number = Number.MAX_SAFE_INTEGER;
 
-/** A command that has no end yet. */
+/** A pending command. */
 export interface Command<C> {
   readonly call: number;
   /**
-   * Null once it has its end: a table of open calls that was remade is old by then, and would keep what the last one held
-   * until a full collection.
+   * Set to null when the command ends. An outgrown table of `commands` may still refer to this object, and would keep
+   * the payload alive until the next full garbage collection.
    */
   command: C | null;
-  /** The tick at which it ends without an answer. */
+  /** The tick at which the command times out. */
   readonly dueTick: number;
-  /** The session and the number under which it is sent; null before it is sent first. */
+  /** The session in which the command was numbered `sequence`. Null until then. */
   session: number | null;
   sequence: number;
-  /** Copies of which nobody said that they will not be applied. */
+  /** Copies sent and not yet rejected. */
   copiesAtLarge: number;
-  /** Why it was refused last. */
+  /** The reason to report at a timeout: that of the last rejection, if there was one. */
   why: CommandFailure;
 }
 
-/** A query that has no answer yet. */
-export interface Asked<Q> {
+/** A pending query. */
+export interface PendingQuery<Q> {
   readonly call: number;
   readonly query: Q;
-  /** About how many bytes it takes in a message. */
+  /** Estimated size in a message. */
   readonly bytes: number;
   readonly consistency: Consistency;
-  /** Parts go to the user as they come. */
+  /** Whether each part is delivered to the caller as it arrives. */
   readonly streams: boolean;
   readonly dueTick: number;
-  /** The one that was asked last, or whose answer has begun. */
+  /** The server that received the query last, or whose answer is arriving. */
   server: NodeId | null;
   why: QueryFailure;
-  /** Until this tick the server holds the query, so its silence means nothing. */
+  /** The server holds the query until this tick, so its silence is no sign of a failure. */
   heldUntil: number;
-  /** The answer that has begun: the index of its state, how many parts came, and those that the user did not get yet. */
+  /** The answer that is arriving in parts: its log index, the number of parts so far, and the undelivered parts. */
   partial: { readonly index: number; count: number; readonly parts: unknown[] } | null;
 }
 
-/** All that a client knows. */
+/** The state of a client. */
 export interface ClientState<C, Q> {
-  /** Servers that can be reached. */
+  /** Servers with an open connection. */
   connected: NodeId[];
-  /** The one that is asked: the leader, as far as is known. */
+  /** The server that receives the requests: the presumed leader. */
   target: NodeId | null;
-  session: Open | null;
-  /** Of the request for a session that is under way; 0 when there is none. */
+  session: OpenSession | null;
+  /** The token of the pending request for a session, or 0. */
   opening: number;
   lastToken: number;
-  /** Open commands, in the order in which they came. */
+  /** Pending commands by call, oldest first. */
   commands: Map<number, Command<C>>;
-  /** Calls of commands that have no number yet, in order; those that ended meanwhile may be among them. */
+  /** Calls whose commands have no sequence number yet, oldest first. Some may have ended since. */
   unsent: number[];
-  /** Calls of the others, by number in the present session. */
+  /** Calls of the numbered commands, by sequence number in the current session. */
   calls: Map<number, number>;
-  queries: Map<number, Asked<Q>>;
-  /** Those that leave with the next messages. */
-  toAsk: Asked<Q>[];
-  /** Something was heard of the target since the last look. */
+  queries: Map<number, PendingQuery<Q>>;
+  /** Queries to send with the next batch. */
+  toAsk: PendingQuery<Q>[];
+  /** Whether the target has replied since the last tick. */
   heard: boolean;
-  /** The tick at which the target said something last. */
+  /** The tick of the target's last message. */
   heardAt: number;
-  /** Since which tick servers have been silent that were asked and did not reply. */
+  /** For each server that left a request unanswered, the tick at which the client gave up on it. */
   silentSince: Map<NodeId, number>;
-  /** The leader to which the target was asked to forward, and the tick at which it was. */
+  /** The leader to which the client asked the target to forward, and the tick of that request. */
   forwarding: { readonly leader: NodeId; readonly tick: number } | null;
   ticking: boolean;
-  /** How often it looked: its measure of time, which needs no clock. */
+  /** Ticks so far. The client measures time in ticks, so it needs no clock. */
   ticks: number;
 }
 
-/** Before anything was asked. */
 export const newClient = <C, Q>(): ClientState<C, Q> => ({
   connected: [],
   target: null,
@@ -103,14 +102,14 @@ export const newClient = <C, Q>(): ClientState<C, Q> => ({
   ticks: 0,
 });
 
-/** Bytes of commands, or queries, in one message, unless a single one has more. */
+/** Maximum bytes of commands or queries in one message. A larger command or query is sent alone. */
 export const runBytesMax: number = 131_072;
-/** Bytes of one command, or one query: what a replica takes of a client in one message, less what stands around it. */
+/** Maximum bytes of one command or query: a replica's limit for a client message, less room for the envelope. */
 export const commandBytesMax: number = 4_193_280;
-/** Queries in one message. */
+/** Maximum queries in one message. */
 const queriesMax = 1_024;
 
-/** The encoding of what a client sends; null where it is longer than any encoding may be. @throws PlainDataError. */
+/** Encodes a value. Returns null if the encoding would exceed the codec's size limit. @throws PlainDataError. */
 export const encodingOf = (value: unknown, name: string): Uint8Array | null => {
   try {
     // The host has checked or copied what users pass in.
@@ -121,11 +120,11 @@ export const encodingOf = (value: unknown, name: string): Uint8Array | null => {
   }
 };
 
-/** Whether a command has the number after another one's, in the same session. */
+/** Whether a command has the next sequence number after `before`, in the same session. */
 const follows = (command: Command<unknown>, before: Command<unknown> | undefined): boolean =>
   before !== undefined && command.session === before.session && command.sequence === before.sequence + 1;
 
-/** Commands in runs: those that follow each other stand together. */
+/** Groups commands into runs of consecutive sequence numbers. */
 export const runsOf = <C>(commands: readonly Command<C>[]): Command<C>[][] => {
   const runs: Command<C>[][] = [];
   for (const command of commands) {
@@ -136,21 +135,21 @@ export const runsOf = <C>(commands: readonly Command<C>[]): Command<C>[][] => {
   return runs;
 };
 
-/** A letter may take so many bytes in a message, and a number as many more as it is said to take. */
-const bytesOfOneMax = 3;
+/** An encoding is at most this many times larger than the estimate of `plainBytes`. */
+const estimateFactorMax = 3;
 
-/** Whether a query is larger than a replica takes. Only one that may be is encoded for it. */
+/** Whether a query exceeds `commandBytesMax`. Only queries whose estimate is near the limit are encoded to find out. */
 export const isTooLarge = (query: unknown, bytes: number): boolean =>
-  bytes * bytesOfOneMax > commandBytesMax && (encodingOf(query, "query")?.length ?? Infinity) > commandBytesMax;
+  bytes * estimateFactorMax > commandBytesMax && (encodingOf(query, "query")?.length ?? Infinity) > commandBytesMax;
 
-/** Queries that go to one server in one message. */
+/** A batch of queries for one server. */
 interface QueryMessage<Q> {
   readonly server: NodeId | null;
   readonly message: ToReplica<Q> & { readonly kind: "query" };
 }
 
-/** Queries in messages: those that come after each other and go the same way stand together. */
-export const messagesOf = <Q>(asked: readonly Asked<Q>[]): QueryMessage<Q>[] => {
+/** Batches adjacent queries that have the same server and consistency. */
+export const messagesOf = <Q>(asked: readonly PendingQuery<Q>[]): QueryMessage<Q>[] => {
   const messages: {
     bytes: number;
     server: NodeId | null;
@@ -176,9 +175,8 @@ export const messagesOf = <Q>(asked: readonly Asked<Q>[]): QueryMessage<Q>[] => 
 };
 
 /**
- * The number below which every command of a session has its end. Numbers are given in ascending order, so the first
- * that is open is the smallest; the commands themselves stand in the order in which they came, and one that moved
- * here from another session may have a larger number than one that came after it.
+ * The lowest sequence number of a session that is still pending. It is the first key of `calls`, because numbers are
+ * assigned in ascending order. `commands` has a different order if a command has moved here from an expired session.
  */
 export const doneBelow = (s: ClientState<unknown, unknown>, session: number): number => {
   if (s.session?.id !== session) return 0;
@@ -186,7 +184,7 @@ export const doneBelow = (s: ClientState<unknown, unknown>, session: number): nu
   return first ?? s.session.next;
 };
 
-/** The call of a command; undefined where it has its end. */
+/** The call of a command, or undefined if the command has ended. */
 export const callOf = (s: ClientState<unknown, unknown>, session: number, sequence: number): number | undefined => {
   if (session === s.session?.id) return s.calls.get(sequence);
   for (const [call, command] of s.commands)
@@ -194,7 +192,7 @@ export const callOf = (s: ClientState<unknown, unknown>, session: number, sequen
   return undefined;
 };
 
-/** A session is over: those of its commands that were not sent anywhere, or only refused, go into the next one. */
+/** Drops the current session. The next command opens a new one. */
 export const forgetSession = (s: ClientState<unknown, unknown>, id: number): void => {
   if (s.session?.id !== id) return;
   s.session = null;
@@ -202,23 +200,23 @@ export const forgetSession = (s: ClientState<unknown, unknown>, id: number): voi
 };
 
 /**
- * A leader that was asked and said nothing for so many ticks is asked through a follower, though the connection to it
- * has not ended yet. One whose disk is slow keeps its clients for as long.
+ * After a leader has been silent for this many ticks, the client lets a follower forward its requests, even if the
+ * connection to the leader is still open. A leader with a slow disk keeps its clients for this long.
  */
 const silentTicksMax = 4;
 
-/** The target is left for another server: because it was silent, or because it knows no leader. */
-export const noteSilence = ({ target, heardAt, ticks, silentSince }: ClientState<unknown, unknown>): void => {
+/** Before the client switches servers, records whether the target was silent or merely knew no leader. */
+export const recordSilence = ({ target, heardAt, ticks, silentSince }: ClientState<unknown, unknown>): void => {
   if (target !== null && heardAt < ticks - 1 && !silentSince.has(target)) silentSince.set(target, ticks);
 };
 
-/** Whether a server can be expected to reply. */
+/** Whether a server is connected and has not been silent for too long. */
 export const isReachable = (
   { connected, silentSince, ticks }: ClientState<unknown, unknown>,
   server: NodeId,
 ): boolean => connected.includes(server) && ticks - (silentSince.get(server) ?? ticks) < silentTicksMax;
 
-/** The server after the present target, among those that can be reached. */
+/** The next connected server after the target, in round-robin order. */
 export const nextServer = (
   { connected, target }: ClientState<unknown, unknown>,
   servers: readonly NodeId[],

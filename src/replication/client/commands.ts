@@ -11,7 +11,7 @@ import {
 } from "./client-state.ts";
 import { openSession, send } from "./session.ts";
 
-/** A command ends. */
+/** Removes a pending command and reports its outcome. */
 export const endCommand = (s: Client, io: ClientIO, call: number, outcome: CommandOutcome<unknown>): void => {
   const command = s.commands.get(call)!;
   s.commands.delete(call);
@@ -20,7 +20,6 @@ export const endCommand = (s: Client, io: ClientIO, call: number, outcome: Comma
   io.up.outcome(call, outcome);
 };
 
-/** A command ends without an answer. */
 export const failCommand = (s: Client, io: ClientIO, call: number, why: CommandFailure, happened: Happened): void =>
   endCommand(s, io, call, { kind: "failed", why, happened });
 
@@ -34,7 +33,7 @@ const sendRun = (s: Client, io: ClientIO, run: readonly Command<unknown>[]): voi
     sendRun(s, io, run.slice(0, middle));
     return sendRun(s, io, run.slice(middle));
   }
-  // Replicas close a connection that sends too much, so retrying elsewhere would look like a cluster that is down.
+  // Replicas close a connection that sends too much. Retries would fail everywhere, and look like an outage.
   if (commands === null || commands.length > commandBytesMax)
     return failCommand(s, io, run[0]!.call, "too large", "no");
   for (const command of run) command.copiesAtLarge++;
@@ -47,12 +46,12 @@ const sendRun = (s: Client, io: ClientIO, run: readonly Command<unknown>[]): voi
 };
 
 const sendCommands = (s: Client, io: ClientIO, commands: readonly Command<unknown>[]): void => {
-  // A copy that cannot leave is none.
+  // Without a target nothing is sent, so no copy is counted.
   if (s.target === null) return;
   for (const run of runsOf(commands)) sendRun(s, io, run);
 };
 
-/** Numbers the new commands, as far as the session has room, and sends them. */
+/** Numbers and sends as many new commands as the session's window allows. */
 export const sendNew = (s: Client, io: ClientIO): void => {
   const { session, unsent } = s;
   if (session === null) {
@@ -75,7 +74,7 @@ export const sendNew = (s: Client, io: ClientIO): void => {
   sendCommands(s, io, fresh);
 };
 
-/** Takes a command of the user. It is sent with the others of its turn. */
+/** Queues a command for the next batch. */
 export const execute = (
   s: Client,
   io: ClientIO,
@@ -90,8 +89,11 @@ export const execute = (
   if (s.unsent.length >= settings.togetherMax && s.session !== null) sendNew(s, io);
 };
 
-/** Sends all numbered commands again, also those of a session that is over: the replicas say whether it is. */
-export const sendCommandsAgain = (s: Client, io: ClientIO, { rules }: Settings): void => {
+/**
+ * Retries all numbered commands. Those of an earlier session are included, since only the replicas know whether it has
+ * expired.
+ */
+export const retryCommands = (s: Client, io: ClientIO, { rules }: Settings): void => {
   const { session } = s;
   const again: Command<unknown>[] = [];
   for (const [call, command] of s.commands) {
@@ -108,16 +110,16 @@ export const sendCommandsAgain = (s: Client, io: ClientIO, { rules }: Settings):
   sendCommands(s, io, again);
 };
 
-/** Sends the commands again of which every copy was refused. */
-export const sendRefusedCommands = (s: Client, io: ClientIO): void =>
+/** Retries the commands whose copies were all rejected. */
+export const retryRefusedCommands = (s: Client, io: ClientIO): void =>
   sendCommands(
     s,
     io,
     [...s.commands.values()].filter(({ session, copiesAtLarge }) => session !== null && copiesAtLarge === 0),
   );
 
-/** Ends the commands that have timed out; the oldest are due first. */
-export const endLateCommands = (s: Client, io: ClientIO, { rules }: Settings): void => {
+/** Fails the commands that have timed out. Deadlines ascend, so the scan stops at the first one in the future. */
+export const timeOutCommands = (s: Client, io: ClientIO, { rules }: Settings): void => {
   for (const [call, { dueTick, copiesAtLarge, why }] of s.commands) {
     if (dueTick === neverTick) continue;
     if (dueTick > s.ticks) break;

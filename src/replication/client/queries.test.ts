@@ -16,7 +16,7 @@ const asking = (streams: boolean) => {
     results: () => host.answers.map(({ args }) => (args[1] as { result?: unknown }).result ?? args[1]),
     part: (from: number, index: number, number: number, isLast = false) =>
       host.deliver("clients", from, { kind: "part", id: 1, index, number, result: `${number} of ${index}`, isLast }),
-    /** The servers that are asked within some ticks. */
+    /** Runs some ticks, and returns the servers that received a message. */
     askedIn(ticks: number) {
       host.messages.length = 0;
       for (let tick = 0; tick < ticks; tick++) {
@@ -28,13 +28,13 @@ const asking = (streams: boolean) => {
   };
 };
 
-it("the parts of two answers of one server to a retried query do not mix", () => {
+it("does not mix the parts of two answers to a retried query", () => {
   const { part, results } = asking(false);
   for (const number of [0, 1]) for (const index of [7, 8]) part(1, index, number, number === 1);
   expect(results()).toEqual(["0 of 8,1 of 8"]);
 });
 
-it("a slow server's answer counts although the client has asked the next one", () => {
+it("accepts a slow server's answer after it has retried at the next server", () => {
   const { part, results, askedIn } = asking(false);
   expect(askedIn(2)).toEqual([2]);
   part(1, 7, 0);
@@ -43,7 +43,7 @@ it("a slow server's answer counts although the client has asked the next one", (
   expect(results()).toEqual(["0 of 7,1 of 7"]);
 });
 
-it("an answer that stalls is replaced by that of another server", () => {
+it("replaces a stalled answer by that of another server", () => {
   const { part, results, askedIn } = asking(false);
   part(1, 7, 0);
   expect(askedIn(8)).toEqual([2]);
@@ -51,7 +51,7 @@ it("an answer that stalls is replaced by that of another server", () => {
   expect(results()).toEqual(["0 of 8,1 of 8"]);
 });
 
-it("a stream stays with its server beyond the timeout, since its reader may be slow", () => {
+it("keeps a stream at its server beyond the timeout", () => {
   const { part, results, askedIn } = asking(true);
   part(1, 7, 0);
   expect(askedIn(30)).toEqual([]);
@@ -64,7 +64,7 @@ it.each([
   [false, 8, ["0 of 8,1 of 8"]],
   [true, 7, ["0 of 7", "1 of 7"]],
   [true, 8, ["0 of 7", { kind: "failed", why: "timeout" }]],
-])("a query does not wait for an answer that its server has replaced (stream: %s, index %i)", (streams, index, all) => {
+])("drops a partial answer when its server restarts it (stream: %s, index %i)", (streams, index, all) => {
   const { part, results } = asking(streams);
   part(1, 7, 0);
   for (const number of [0, 1]) part(1, index, number, number === 1);

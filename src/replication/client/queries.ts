@@ -2,13 +2,15 @@ import type { NodeId } from "../../model/index.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import type { Consistency, ToClient } from "../service-messages.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
-import { type Asked, isTooLarge, messagesOf, neverTick } from "./client-state.ts";
+import { isTooLarge, messagesOf, neverTick, type PendingQuery } from "./client-state.ts";
 
-/** Time for the next part of an answer. Another server would have to start again, so this is longer than a tick. */
+/**
+ * Timeout for the next part of an answer. It is longer than a tick, because another server would have to start over.
+ */
 const partMs = 1_000;
 
-/** The query leaves with the next message to a server, unless the parts of an answer keep coming. */
-export const ask = (s: Client, asked: Asked<unknown>, server: NodeId | null): void => {
+/** Queues a query for a server, unless its answer is still arriving in parts. */
+export const ask = (s: Client, asked: PendingQuery<unknown>, server: NodeId | null): void => {
   if (asked.partial !== null && asked.heldUntil >= s.ticks) return;
   asked.partial = null;
   asked.server = server;
@@ -16,7 +18,7 @@ export const ask = (s: Client, asked: Asked<unknown>, server: NodeId | null): vo
   if (server !== null) s.toAsk.push(asked);
 };
 
-/** Takes a query of the user. False if it has failed already. */
+/** Starts a query. Returns false if the query failed at once. */
 export const query = (
   s: Client,
   io: ClientIO,
@@ -27,13 +29,13 @@ export const query = (
   streams: boolean,
 ): boolean => {
   const bytes = plainBytes(content);
-  // Replicas close a connection that sends too much, so retrying elsewhere would look like a cluster that is down.
+  // Replicas close a connection that sends too much. Retries would fail everywhere, and look like an outage.
   if (isTooLarge(content, bytes)) {
     io.up.result(call, { kind: "failed", why: "too large" });
     return false;
   }
   const dueTick = s.ticks + timeoutTicks;
-  const asked: Asked<unknown> = {
+  const asked: PendingQuery<unknown> = {
     call,
     query: content,
     bytes,
@@ -50,30 +52,30 @@ export const query = (
   return true;
 };
 
-/** Queries that came together go together. */
+/** Sends the queued queries in batches. */
 export const sendQueries = (s: Client, io: ClientIO): void => {
   const toAsk = s.toAsk.filter(({ call }) => s.queries.has(call));
   s.toAsk = [];
   for (const { server, message } of messagesOf(toAsk)) if (server !== null) io.servers.send(server, message);
 };
 
-/** Asks the target for everything that is pending. */
-export const askAgain = (s: Client): void => {
+/** Retries all pending queries at the target. */
+export const retryQueries = (s: Client): void => {
   s.toAsk = [];
   for (const asked of s.queries.values()) ask(s, asked, s.target);
 };
 
-/** Asks again what was refused for lack of room, and what another server than the target left unanswered. */
-export const askRefused = (s: Client): void => {
+/** Retries at the target the queries that were rejected as "overloaded", or that another server has not answered. */
+export const retryRefusedQueries = (s: Client): void => {
   for (const asked of s.queries.values())
     if (asked.why === "overloaded" || asked.server !== s.target) ask(s, asked, s.target);
 };
 
-/** Whether the user has some parts of the answer, so that no other answer can replace it. */
-const isStreaming = ({ streams, partial }: Asked<unknown>): boolean => streams && partial !== null;
+/** Whether the caller has received some parts already, so that no other answer may replace this one. */
+const isStreaming = ({ streams, partial }: PendingQuery<unknown>): boolean => streams && partial !== null;
 
-/** No further part of an answer will come. The reader of a stream can resume it with a new query. */
-const endPartialAnswer = (s: Client, io: ClientIO, asked: Asked<unknown>): void => {
+/** Abandons a partial answer. A stream fails, and its reader can resume it with a new query. */
+const endPartialAnswer = (s: Client, io: ClientIO, asked: PendingQuery<unknown>): void => {
   if (isStreaming(asked)) {
     s.queries.delete(asked.call);
     io.up.result(asked.call, { kind: "failed", why: "timeout" });
@@ -81,12 +83,12 @@ const endPartialAnswer = (s: Client, io: ClientIO, asked: Asked<unknown>): void 
   asked.partial = null;
 };
 
-/** The connection to a server has ended, and with it the answers that it had begun. */
+/** Abandons the partial answers of a server whose connection has closed. */
 export const endPartialAnswers = (s: Client, io: ClientIO, server: NodeId): void => {
   for (const asked of s.queries.values()) if (asked.server === server) endPartialAnswer(s, io, asked);
 };
 
-/** A server holds queries until it has news for them. */
+/** The server is holding these long polls, so the client expects no reply for `holdMs`. */
 export const onHeld = (s: Client, { tickMs }: Settings, from: NodeId, ids: readonly number[], holdMs: number): void => {
   for (const id of ids) {
     const asked = s.queries.get(id);
@@ -103,8 +105,8 @@ export const isOnlyHeld = (s: Client): boolean => {
   return true;
 };
 
-/** A whole answer. */
-export const takeResult = (s: Client, io: ClientIO, call: number, result: unknown, index: number): void => {
+/** Delivers an answer that arrived in one piece. */
+export const onResult = (s: Client, io: ClientIO, call: number, result: unknown, index: number): void => {
   const asked = s.queries.get(call);
   if (asked === undefined || isStreaming(asked)) return io.note("an answer that nobody waits for");
   s.queries.delete(call);
@@ -112,10 +114,10 @@ export const takeResult = (s: Client, io: ClientIO, call: number, result: unknow
 };
 
 /**
- * A part of an answer. A query that was retried may get several answers, even from one server, each of another state. The
- * first server to begin counts, with its last answer: a replica drops the earlier one.
+ * Receives a part of an answer. A retried query may get several answers, each from a different state. The client keeps
+ * the first server that responds, and that server's latest answer, because a replica drops the earlier one.
  */
-export const takePart = (
+export const onPart = (
   s: Client,
   io: ClientIO,
   { join, tickMs }: Settings,
@@ -145,8 +147,8 @@ export const takePart = (
   } else if (streams) io.up.result(id, { kind: "answer", result, index }, from);
 };
 
-/** Ends the queries that have timed out; the oldest are due first. */
-export const endLateQueries = (s: Client, io: ClientIO): void => {
+/** Fails the queries that have timed out. Deadlines ascend, so the scan stops at the first one in the future. */
+export const timeOutQueries = (s: Client, io: ClientIO): void => {
   for (const [call, asked] of s.queries) {
     if (asked.dueTick > s.ticks) break;
     if (isStreaming(asked)) continue;

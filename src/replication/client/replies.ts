@@ -6,12 +6,12 @@ import { renewed } from "../sessions/renewed-map.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
 import { callOf, forgetSession } from "./client-state.ts";
 import { endCommand, failCommand } from "./commands.ts";
-import { ask, onHeld, takePart, takeResult } from "./queries.ts";
+import { ask, onHeld, onPart, onResult } from "./queries.ts";
 import { onOpened } from "./session.ts";
-import { follow, retarget } from "./target.ts";
+import { followHint, retarget } from "./target.ts";
 
-/** The replicas no longer know the session of a command: it moves to a new one if it was certainly not applied. */
-const leaveSession = (s: Client, io: ClientIO, { rules }: Settings, call: number, why: CommandFailure): void => {
+/** The session of a command has expired. The command moves to a new session only if it was certainly not applied. */
+const onSessionExpired = (s: Client, io: ClientIO, { rules }: Settings, call: number, why: CommandFailure): void => {
   const command = s.commands.get(call)!;
   forgetSession(s, command.session!);
   if (!rules.mayMove(command.copiesAtLarge)) return failCommand(s, io, call, why, "maybe");
@@ -32,20 +32,20 @@ const onCommandRefused = (
 ): void => {
   const command = s.commands.get(call)!;
   command.copiesAtLarge--;
-  if (why === "not leader") return follow(s, io, settings, from, hint);
+  if (why === "not leader") return followHint(s, io, settings, from, hint);
   if (why === "overloaded" || why === "too many commands") {
     command.why = why;
     return;
   }
   if (why === "disk full") {
-    // Space may be missing for long: the command fails now, unless another copy may have got through.
+    // The disk may stay full for long, so fail now, unless another copy may still take effect.
     command.why = why;
     if (settings.rules.isCertain(command.copiesAtLarge)) failCommand(s, io, call, why, "no");
     return;
   }
   if (why === "answer forgotten") return failCommand(s, io, call, why, "yes");
   if (why === "malformed") return failCommand(s, io, call, why, command.copiesAtLarge === 0 ? "no" : "maybe");
-  leaveSession(s, io, settings, call, why);
+  onSessionExpired(s, io, settings, call, why);
 };
 
 const onCommandEnd = (
@@ -74,7 +74,7 @@ const onQueryRefused = (
   const asked = s.queries.get(call);
   if (asked === undefined) return;
   if (why === "not leader" && from !== s.target) return ask(s, asked, s.target);
-  if (why === "not leader") return follow(s, io, settings, from, hint);
+  if (why === "not leader") return followHint(s, io, settings, from, hint);
   if (why === "overloaded") asked.why = why;
   else {
     s.queries.delete(call);
@@ -92,29 +92,29 @@ const onOpenRefused = (
   message: Reply<"open refused">,
 ): void => {
   if (message.token !== s.opening) return;
-  if (message.why === "not leader") return follow(s, io, settings, from, message);
+  if (message.why === "not leader") return followHint(s, io, settings, from, message);
   s.heard = false;
   for (const command of s.commands.values()) if (command.session === null) command.why = message.why;
 };
 
 const onRedirect = (s: Client, io: ClientIO, settings: Settings, from: NodeId, message: Reply<"redirect">): void => {
-  // It refused for want of a leader, and is the leader now.
+  // The target rejected requests while there was no leader, and has now become the leader.
   if (from === message.leader && from === s.target) return retarget(s, io, settings, from);
   if (from === s.target) s.forwarding = null;
-  follow(s, io, settings, from, message);
+  followHint(s, io, settings, from, message);
 };
 
-/** Notes that a server is alive. */
-const hear = (s: Client, io: ClientIO, settings: Settings, from: NodeId): void => {
+/** Records that a server is alive. */
+const recordAlive = (s: Client, io: ClientIO, settings: Settings, from: NodeId): void => {
   s.silentSince.delete(from);
-  // The leader can be reached again without a follower that forwards.
+  // The leader is reachable again, so forwarding is no longer needed.
   if (s.forwarding?.leader === from) retarget(s, io, settings, from);
   if (from !== s.target) return;
   s.heard = true;
   s.heardAt = s.ticks;
 };
 
-/** A message of a server. */
+/** Handles a message from a server. */
 export const receive = (
   s: Client,
   io: ClientIO,
@@ -122,7 +122,7 @@ export const receive = (
   from: NodeId,
   message: ServiceMessage<unknown, unknown, unknown>,
 ): void => {
-  hear(s, io, settings, from);
+  recordAlive(s, io, settings, from);
   if (message.kind === "executed") {
     const { session, first, ends } = message;
     for (let at = 0; at < ends.length; at++)
@@ -131,9 +131,9 @@ export const receive = (
     s.calls = renewed(s.calls, ends.length);
   } else if (message.kind === "results") {
     const { index, ids, results } = message;
-    for (let at = 0; at < ids.length; at++) takeResult(s, io, ids[at]!, results[at], index);
+    for (let at = 0; at < ids.length; at++) onResult(s, io, ids[at]!, results[at], index);
     s.queries = renewed(s.queries, 2 * ids.length);
-  } else if (message.kind === "part") takePart(s, io, settings, from, message);
+  } else if (message.kind === "part") onPart(s, io, settings, from, message);
   else if (message.kind === "held") onHeld(s, settings, from, message.ids, message.holdMs);
   else if (message.kind === "commands refused") {
     const { session, first, count, why } = message;

@@ -5,7 +5,7 @@ import { network, stack } from "../../model/index.ts";
 import type { ToReplica } from "../service-messages.ts";
 import { serviceClient } from "./service-client.ts";
 
-it("a client takes the first session that is opened for it, however late, and closes the others", () => {
+it("uses the first session that opens, even after a retry, and closes later ones", () => {
   const client = serviceClient({ servers: [1], timeoutMs: 10_000, retryMs: 200 });
   const host = manualHost(stack(client, { servers: stack(bareSessions(), { links: network("clients") }) }));
   const sentBy = (act: () => void): readonly ToReplica<unknown>[] => {
@@ -19,7 +19,7 @@ it("a client takes the first session that is opened for it, however late, and cl
     void host.deliver("clients", 1, { kind: "opened", token, session, commandsMax: 8 });
   host.machine.boot();
   expect(sentBy(() => host.machine.request("execute", [1, "slow"]))).toEqual([{ kind: "open", token: 1 }]);
-  // A replica with a slow disk answers after the client has asked again.
+  // A replica with a slow disk answers after the client has retried.
   tick();
   expect(sentBy(tick)).toEqual([{ kind: "open", token: 2 }]);
   expect(sentBy(opened(1, 70))).toMatchObject([{ kind: "execute", run: { session: 70, count: 1 } }]);

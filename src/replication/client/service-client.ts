@@ -8,13 +8,12 @@ import {
   settingsOf,
 } from "./client-options.ts";
 import { newClient } from "./client-state.ts";
-import { endLateCommands, execute, failCommand, sendNew } from "./commands.ts";
-import { endLateQueries, query, sendQueries } from "./queries.ts";
+import { execute, failCommand, sendNew, timeOutCommands } from "./commands.ts";
+import { query, sendQueries, timeOutQueries } from "./queries.ts";
 import { receive } from "./replies.ts";
 import { leave } from "./session.ts";
 import { onSession, onSessionEnd, retry, startTicking } from "./target.ts";
 
-/** The user no longer waits for a call. */
 const cancel = (s: Client, io: ClientIO, { rules }: Settings, call: number): void => {
   const command = s.commands.get(call);
   if (command !== undefined)
@@ -25,20 +24,18 @@ const cancel = (s: Client, io: ClientIO, { rules }: Settings, call: number): voi
 const onTick = (s: Client, io: ClientIO, settings: Settings): void => {
   s.ticking = false;
   s.ticks++;
-  endLateCommands(s, io, settings);
-  endLateQueries(s, io);
+  timeOutCommands(s, io, settings);
+  timeOutQueries(s, io);
   if (s.commands.size === 0 && s.queries.size === 0) return;
   retry(s, io, settings);
   startTicking(s, io, settings);
 };
 
 /**
- * The client's side of a replicated service. It keeps a session, finds the leader, retries what was not answered, and says
- * of every failure whether the command took effect. A command keeps its number however often it is sent, so it is applied
- * at most once. When a session has expired, commands that were certainly not applied move to a new one; the others fail,
- * since the replicas have forgotten whether they were.
- *
- * The files in `client/` have a part each: session, commands, queries, target (which server is used), replies.
+ * The client of a replicated service. It opens a session, finds the leader and retries unanswered requests. A command
+ * keeps its sequence number across retries, so the replicas apply it at most once. Every failure states whether the
+ * command took effect. If the session expires, commands that were certainly not applied move to a new session. The
+ * others fail, because the replicas no longer know whether they applied them.
  *
  * Source: Ongaro 2014, Consensus: Bridging Theory and Practice, section 6.3.
  */
@@ -51,7 +48,7 @@ export const serviceClient = <Command, Answer, Query, Result>(
     source: "Ongaro 2014, 6.3",
     marks: ["a command moves to a new session", "a follower is asked to forward", "another server is asked"],
     init: newClient,
-    /** What came together leaves together. */
+    /** No more calls are waiting, so the batch is complete. */
     settled(s, io) {
       sendNew(s, io);
       sendQueries(s, io);

@@ -1,20 +1,20 @@
 import type { NodeId } from "../../model/index.ts";
 import type { LeaderHint } from "../service-messages.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
-import { isReachable, nextServer, noteSilence } from "./client-state.ts";
-import { sendCommandsAgain, sendRefusedCommands } from "./commands.ts";
-import { ask, askAgain, askRefused, endPartialAnswers, isOnlyHeld } from "./queries.ts";
+import { isReachable, nextServer, recordSilence } from "./client-state.ts";
+import { retryCommands, retryRefusedCommands } from "./commands.ts";
+import { ask, endPartialAnswers, isOnlyHeld, retryQueries, retryRefusedQueries } from "./queries.ts";
 import { openSession, send } from "./session.ts";
 
-/** Sends everything that is pending to the target. */
+/** Retries all pending requests at the target. */
 const sendAll = (s: Client, io: ClientIO, settings: Settings): void => {
   if (s.target === null) return;
   if (s.session === null && s.unsent.length > 0) openSession(s, io);
-  sendCommandsAgain(s, io, settings);
-  askAgain(s);
+  retryCommands(s, io, settings);
+  retryQueries(s);
 };
 
-/** The client turns to another server, or begins anew with the same one. */
+/** Sets the target, which may be the same server again, and retries all pending requests there. */
 export const retarget = (s: Client, io: ClientIO, settings: Settings, target: NodeId | null): void => {
   s.target = target;
   s.heard = true;
@@ -22,9 +22,10 @@ export const retarget = (s: Client, io: ClientIO, settings: Settings, target: No
   sendAll(s, io, settings);
 };
 
-/** Has the target forward to the leader what was refused, and all that comes. */
+/** Asks the target to forward requests to the leader, and retries the pending ones. */
 const forward = (s: Client, io: ClientIO, settings: Settings, leader: NodeId): void => {
-  // Refusals of what was sent before it was asked; at the next tick they mean that it does not forward any more.
+  // Within the same tick, rejections answer requests that were sent before forwarding began. Later ones mean that the
+  // target has stopped forwarding.
   if (s.forwarding?.leader === leader && s.forwarding.tick === s.ticks) return;
   io.mark("a follower is asked to forward");
   s.forwarding = { leader, tick: s.ticks };
@@ -32,23 +33,23 @@ const forward = (s: Client, io: ClientIO, settings: Settings, leader: NodeId): v
   sendAll(s, io, settings);
 };
 
-/** A server refused to act as the leader, and may know who is. */
-export const follow = (
+/** Follows the leader hint of a server that is not the leader. */
+export const followHint = (
   s: Client,
   io: ClientIO,
   settings: Settings,
   from: NodeId,
   { leader, forwards = false }: LeaderHint,
 ): void => {
-  // Servers that the client has left often say so; only the target counts.
+  // Late hints from earlier targets are stale.
   if (from !== s.target) return;
   if (leader !== null && leader !== from && isReachable(s, leader)) retarget(s, io, settings, leader);
   else if (leader !== null && forwards) forward(s, io, settings, leader);
-  // Without a leader that can be reached, the next tick tries another server.
+  // No leader is reachable, so the next tick tries another server.
   else s.heard = false;
 };
 
-/** A server can be reached. */
+/** A connection to a server has opened. */
 export const onSession = (s: Client, io: ClientIO, settings: Settings, server: NodeId): void => {
   if (!settings.servers.includes(server)) return;
   if (!s.connected.includes(server)) s.connected.push(server);
@@ -57,7 +58,7 @@ export const onSession = (s: Client, io: ClientIO, settings: Settings, server: N
   if (s.target === null || s.target === server || isLeader) retarget(s, io, settings, server);
 };
 
-/** A server can no longer be reached. */
+/** A connection to a server has closed. */
 export const onSessionEnd = (s: Client, io: ClientIO, settings: Settings, server: NodeId): void => {
   s.connected = s.connected.filter((other) => other !== server);
   endPartialAnswers(s, io, server);
@@ -72,7 +73,10 @@ export const startTicking = (s: Client, io: ClientIO, { retryMs }: Settings): vo
   io.timers.tick.set(retryMs);
 };
 
-/** A tick passed with calls pending: a silent target is left for another server. */
+/**
+ * Runs on each tick with pending calls. Retries rejected requests, or switches to the next server if the target was
+ * silent.
+ */
 export const retry = (s: Client, io: ClientIO, settings: Settings): void => {
   if (isOnlyHeld(s)) {
     // No reply is due. A call that is made just before the next tick must not count as unanswered.
@@ -80,11 +84,11 @@ export const retry = (s: Client, io: ClientIO, settings: Settings): void => {
     return;
   }
   if (s.heard) {
-    sendRefusedCommands(s, io);
-    askRefused(s);
+    retryRefusedCommands(s, io);
+    retryRefusedQueries(s);
   } else {
     io.mark("another server is asked");
-    noteSilence(s);
+    recordSilence(s);
     retarget(s, io, settings, nextServer(s, settings.servers));
   }
   s.heard = false;

@@ -2,12 +2,12 @@ import { assert } from "../../model/index.ts";
 import type { Answered } from "../apply/host-options.ts";
 import { sliceWork } from "../apply/work.ts";
 import {
-  type Asked,
-  addAsked,
+  addBatch,
   addDue,
   addOpen,
   makeReady,
   nextTask,
+  type QueryBatch,
   removeClient,
   removeOpen,
 } from "./query-schedule.ts";
@@ -15,10 +15,10 @@ import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { repliesTo } from "./replica-state.ts";
 import { refuseQueries } from "./replies.ts";
 
-/** After this much work on queries, the replica attends to its peers, timers and commands. */
+/** After this much work on queries, the replica yields to messages, timers and commands. */
 const stepWorkMax = 1_048_576;
 
-/** Gives the state machine its next task, if it has none and the step has time left. */
+/** Gives the state machine its next task, if it is idle and the work budget is not used up. */
 const serve = (s: Replica, io: ReplicaIO): void => {
   const { schedule } = s;
   if (schedule.running !== null || schedule.work >= stepWorkMax) return;
@@ -37,24 +37,27 @@ const endTask = (s: Replica, io: ReplicaIO, work: number): void => {
   else serve(s, io);
 };
 
-/** Other input had its turn, so answering goes on. */
+/** Resumes answering with a fresh budget, after the replica has yielded. */
 export const resumeAnswering = (s: Replica, io: ReplicaIO): void => {
   s.schedule.work = 0;
   serve(s, io);
 };
 
-/** No input is waiting, so the work so far has delayed nothing. Once the timer is set, only the timer resumes. */
-export const settleWork = ({ schedule }: Replica): void => {
+/**
+ * Resets the budget when no input is waiting, since the work delayed nothing. A used-up budget is reset only by its
+ * timer.
+ */
+export const resetWork = ({ schedule }: Replica): void => {
   if (schedule.work < stepWorkMax) schedule.work = 0;
 };
 
-/** Lets the state machine answer queries, as soon as their client has its turn. */
-export const ask = (s: Replica, io: ReplicaIO, asked: Asked<unknown>): void => {
-  addAsked(s.schedule, asked, "back");
+/** Queues queries until their client's turn. */
+export const ask = (s: Replica, io: ReplicaIO, asked: QueryBatch<unknown>): void => {
+  addBatch(s.schedule, asked, "back");
   serve(s, io);
 };
 
-/** These open queries can go on. */
+/** Queues open queries that are ready to continue. */
 export const onDue = (s: Replica, io: ReplicaIO, numbers: readonly number[]): void => {
   for (const number of numbers) addDue(s.schedule, number);
   serve(s, io);
@@ -67,14 +70,16 @@ const drop = (s: Replica, io: ReplicaIO, number: number): void => {
 };
 
 const queriesPerHold = 1_000;
-/** Keeps a hold well below the default timeout of clients. */
+/** Keeps a long poll well below the default timeout of clients. */
 const holdsMax = 4;
 
-/** Each hold ends with a reply and a new poll, so a client with thousands of watches or waiters is held for longer. */
+/** Each expired long poll costs a reply and a new request, so a client with thousands of them is held for longer. */
 const holdMsOf = ({ schedule }: Replica, { holdMs }: Settings, client: number): number =>
   holdMs * Math.min(holdsMax, 1 + Math.floor((schedule.readers.get(client)?.size ?? 0) / queriesPerHold));
 
-/** The answers to the first queries of a task, or their first parts. */
+/**
+ * Sends the answers to a task, or their first parts. Queries that did not fit into the task's budget are queued again.
+ */
 export const onAnswered = (
   s: Replica,
   io: ReplicaIO,
@@ -103,7 +108,7 @@ export const onAnswered = (
     if (isHeld) held.push(id);
   });
   if (held.length > 0) io.up.reply(client, { kind: "held", ids: held, holdMs });
-  addAsked(schedule, { client, ids: ids.slice(answers.length), queries: queries.slice(answers.length) }, "front");
+  addBatch(schedule, { client, ids: ids.slice(answers.length), queries: queries.slice(answers.length) }, "front");
   endTask(s, io, work);
 };
 
@@ -121,7 +126,7 @@ const sendPart = (s: Replica, io: ReplicaIO, number: number, index: number, answ
   io.up.reply(client, { kind: "part", id, index, number: parts, result, isLast });
 };
 
-/** The next part of an answer, or the answer to a held query. */
+/** Sends the next part of an answer, or the answer to a held query. */
 export const onPart = (
   s: Replica,
   io: ReplicaIO,
@@ -135,14 +140,14 @@ export const onPart = (
 };
 
 /** Back-pressure: while a client reads more slowly than it is answered, its queries wait. */
-export const onPace = (s: Replica, io: ReplicaIO, client: number, keepsUp: boolean): void => {
+export const onBackPressure = (s: Replica, io: ReplicaIO, client: number, keepsUp: boolean): void => {
   if (!keepsUp) return void s.schedule.slowClients.add(client);
   s.schedule.slowClients.delete(client);
   makeReady(s.schedule, client);
   serve(s, io);
 };
 
-/** Stops answering a client that left. */
+/** Stops answering a client that has disconnected. */
 export const dropAnswers = (s: Replica, io: ReplicaIO, client: number): void => {
   for (const number of s.schedule.readers.get(client)?.numbers.values() ?? []) drop(s, io, number);
   removeClient(s.schedule, client);

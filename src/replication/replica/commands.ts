@@ -9,7 +9,7 @@ import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { entriesOf, executeEntry, type Sent, type Waiting, weightOf } from "./replica-state.ts";
 import { answer, refuse, refuseRun, refuseSession } from "./replies.ts";
 
-/** Refuses what waits for an entry that did not get into the log. */
+/** Rejects the requests of an entry that was not appended to the log. */
 export const refuseWaiting = (
   s: Replica,
   io: ReplicaIO,
@@ -21,7 +21,6 @@ export const refuseWaiting = (
   refuse(s, io, waiting, why, leader);
 };
 
-/** Puts an entry into the log, if this replica leads. */
 const propose = (s: Replica, io: ReplicaIO, settings: Settings, waiting: Waiting, entry: Entry): void => {
   if (s.role !== "leader") return refuseWaiting(s, io, waiting, "not leader", s.leader);
   beginEpoch(s, io, settings);
@@ -30,14 +29,16 @@ const propose = (s: Replica, io: ReplicaIO, settings: Settings, waiting: Waiting
   io.log.propose(id, entry);
 };
 
-/** A leader without disk space takes no commands. If another replica is to lead, clients are notified once it does. */
+/**
+ * Rejects commands while the disk is full. During a leadership transfer the client is redirected to the next leader.
+ */
 const refuseFull = (s: Replica, io: ReplicaIO, sent: Sent): void => {
   if (s.handsOver) s.seeking.add(sent.client);
   refuseRun(s, io, sent, s.handsOver ? "not leader" : "disk full", null);
 };
 
-/** Takes commands of a client. They wait until no more input is at hand. */
-export const takeCommands = (
+/** Queues a client's commands for the next batch. */
+export const queueCommands = (
   s: Replica,
   io: ReplicaIO,
   { waitingMax }: Settings,
@@ -51,7 +52,7 @@ export const takeCommands = (
   s.sent.push({ client, run });
 };
 
-/** Commands that came together go into the log together. */
+/** Proposes the queued commands, in as few entries as their size allows. */
 export const proposeCommands = (s: Replica, io: ReplicaIO, settings: Settings): void => {
   const { sent, timeMs } = s;
   if (sent.length === 0) return;
@@ -63,27 +64,32 @@ export const proposeCommands = (s: Replica, io: ReplicaIO, settings: Settings): 
   }
 };
 
-/** Opens a session for a client. */
 export const openSession = (s: Replica, io: ReplicaIO, settings: Settings, client: number, token: number): void => {
   if (s.proposed.size + s.waiting.size >= settings.waitingMax)
     return refuseSession(s, io, client, token, "overloaded", null);
   propose(s, io, settings, { kind: "open", client, token, term: 0 }, { kind: "open", timeMs: s.timeMs });
 };
 
-/** Ends a session; nothing waits for it. */
+/** Proposes closing a session. No client gets a reply. */
 const endSession = (s: Replica, io: ReplicaIO, session: number): void =>
   io.log.propose(++s.lastId, { kind: "close", timeMs: s.timeMs, session });
 
-/** A client leaves its session. */
+/** Closes a session at its client's request. */
 export const closeSession = (s: Replica, io: ReplicaIO, settings: Settings, session: number): void => {
   if (s.role !== "leader") return;
-  // Commands that were sent before are applied before.
+  // Queued commands must be logged before their session closes.
   proposeCommands(s, io, settings);
   endSession(s, io, session);
 };
 
-/** Ends a silent session and asks for the new one again. False where there is none: the client is refused. */
-const makeRoom = (s: Replica, io: ReplicaIO, settings: Settings, waiting: Waiting, end: End<unknown>): boolean => {
+/** Evicts an idle session, and proposes the rejected one again. Returns false if no session can be evicted. */
+const evictAndReopen = (
+  s: Replica,
+  io: ReplicaIO,
+  settings: Settings,
+  waiting: Waiting,
+  end: End<unknown>,
+): boolean => {
   if (waiting.kind !== "open" || end.kind !== "refused" || s.role !== "leader") return false;
   const session = end.silent.find((silent) => !s.closing.has(silent));
   if (session === undefined) return false;
@@ -93,7 +99,7 @@ const makeRoom = (s: Replica, io: ReplicaIO, settings: Settings, waiting: Waitin
   return true;
 };
 
-/** An entry of this leader is in the log. It may still be lost with its leader. */
+/** A proposal was appended to the leader's log. It may still be lost if the leader changes. */
 export const onAppended = (s: Replica, id: number, index: number, term: number): void => {
   const waiting = s.proposed.get(id);
   if (waiting === undefined) return;
@@ -102,14 +108,14 @@ export const onAppended = (s: Replica, id: number, index: number, term: number):
   s.waiting.set(index, waiting);
 };
 
-/** An entry is committed: the state machine applies it. */
+/** Passes a committed entry to the state machine. */
 export const onCommitted = (s: Replica, io: ReplicaIO, index: number, term: number, entry: Entry | null): void => {
   assert(index === s.commit + 1, "committed entries arrive in order and without gaps");
   s.commit = index;
   s.applied = index;
   if (entry === null) return;
-  // Only the leader writes its log, and clients that waited here were released when this replica stopped leading.
-  assert((s.waiting.get(index)?.term ?? term) === term, `index ${index} holds what this leader did not put there`);
+  // A leader's entries are never overwritten, and `waiting` is cleared when it steps down.
+  assert((s.waiting.get(index)?.term ?? term) === term, `entry ${index} is not the one that this leader proposed`);
   s.timeMs = Math.max(s.timeMs, entry.timeMs);
   s.carriedMs = s.timeMs;
   s.committedMs = Math.max(s.committedMs, entry.timeMs);
@@ -119,8 +125,8 @@ export const onCommitted = (s: Replica, io: ReplicaIO, index: number, term: numb
   endRestores(s, io);
 };
 
-/** Tells the user of this replica what came of each command that was applied for the first time. */
-const announce = (
+/** Emits `applied` for each command of an entry, except for duplicates and rejected commands. */
+const emitApplied = (
   io: ReplicaIO,
   index: number,
   runs: readonly CommandRun[],
@@ -138,7 +144,7 @@ const announce = (
   });
 };
 
-/** The state machine has applied an entry: clients get their answers. */
+/** Replies to the clients of an entry that the state machine has applied. */
 export const onApplied = (
   s: Replica,
   io: ReplicaIO,
@@ -147,12 +153,13 @@ export const onApplied = (
   entry: Entry,
   end: End<unknown>,
 ): void => {
-  if (settings.tells && entry.kind === "execute" && end.kind === "executed") announce(io, index, entry.runs, end.runs);
+  if (settings.tells && entry.kind === "execute" && end.kind === "executed")
+    emitApplied(io, index, entry.runs, end.runs);
   const waiting = s.waiting.get(index);
   if (waiting !== undefined) {
     s.waiting.delete(index);
     s.commands -= waiting.kind === "execute" ? waiting.commands : 0;
-    if (!makeRoom(s, io, settings, waiting, end)) answer(s, io, waiting, end, settings.commandsMax);
+    if (!evictAndReopen(s, io, settings, waiting, end)) answer(s, io, waiting, end, settings.commandsMax);
   }
   if (entry.kind === "close") s.closing.delete(entry.session);
 };

@@ -48,7 +48,7 @@ it("a change is tested only against the watches of its key", () => {
   expect([tests, replica.resultsOf(2).length]).toEqual([200, 200]);
 });
 
-it("a client that holds 100,000 watches neither ends the replica nor locks others out", () => {
+it("a client that holds 100,000 watches neither crashes the replica nor starves other clients", () => {
   const replica = store();
   replica.query(2, times(100_000, watch("a")));
   while (replica.fire() > 0);
@@ -82,7 +82,7 @@ it("a custom state machine answers few queries in a step, since their cost is un
   expect(replica.resultsOf(2)).toHaveLength(16);
 });
 
-it("a result that no connection could carry is refused at once", () => {
+it("a result above answerBytesMax is rejected at once", () => {
   const replica = new SteppedReplica(zeros);
   replica.query(2, [answerBytesMax + 1]);
   expect(replica.repliesTo(2).map((reply) => reply.kind === "queries refused" && reply.why)).toEqual(["too large"]);

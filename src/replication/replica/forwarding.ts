@@ -2,18 +2,25 @@ import { type Bound, type Module, type NodeId, type Sessions, stack } from "../.
 import type { ToClient, ToReplica } from "../service-messages.ts";
 import type { Restore } from "../timeline.ts";
 
-/** What a follower forwards: all else it does itself, linearizable queries too. */
+/*
+ * A client that cannot reach the leader may ask a follower to forward its requests. The follower numbers each request
+ * and relays the leader's reply. The leader treats each forwarded request as a temporary client, a guest, that gets
+ * exactly one reply. Commands keep their session and sequence numbers, so duplicates are detected whichever way they
+ * arrive.
+ */
+
+/** The requests that need the leader. A follower answers all queries itself, including linearizable ones. */
 export type Forwardable = Extract<ToReplica<never>, { readonly kind: "open" | "execute" | "close" }>;
 
-/** What replicas tell each other about clients that reach a follower, but not the leader. */
+/** A message between replicas on behalf of a client that reaches a follower, but not the leader. */
 export type ForwardMessage<Answer, Result> =
-  /** The sender takes forwarded requests. It says so when a session opens; a release that doesn't know them is silent. */
+  /** The sender accepts forwarded requests. Sent when a session opens. Releases without forwarding never send it. */
   | { readonly kind: "ready" }
-  /** A client's request. `life` and `id` identify it at the follower, which gets them back with the reply. */
+  /** A client's request. The reply repeats `life`, the follower's incarnation, and `id`. */
   | { readonly kind: "request"; readonly life: number; readonly id: number; readonly message: Forwardable }
   /** A restore that was declared at the follower. */
   | { readonly kind: "restore"; readonly restore: Restore }
-  /** The reply for that client. */
+  /** The reply to a forwarded request. */
   | { readonly kind: "reply"; readonly life: number; readonly id: number; readonly message: ToClient<Answer, Result> };
 
 /** A request that this replica forwarded and that has no reply yet. */
@@ -30,9 +37,9 @@ interface Guest {
   readonly id: number;
 }
 
-/** What a replica knows of forwarded requests, its own and those of others. */
+/** The state of forwarding, in both directions. */
 export interface Forwarding {
-  /** Replicas that take forwarded requests, while the session with them lasts. */
+  /** Connected replicas that accept forwarded requests. */
   ready: NodeId[];
   /** Clients that asked for their requests to be forwarded. */
   readonly clients: Set<number>;
@@ -40,12 +47,11 @@ export interface Forwarding {
   /** Bytes of commands in `pending`. */
   bytes: number;
   lastId: number;
-  /** By a number that stands for the client here. It is negative, so it is none of this replica's own clients. */
+  /** By temporary client number. These numbers are negative, so they never clash with those of direct clients. */
   readonly guests: Map<number, Guest>;
   lastGuest: number;
 }
 
-/** Before anything was forwarded. */
 export const noForwarding = (): Forwarding => ({
   ready: [],
   clients: new Set(),
@@ -56,24 +62,24 @@ export const noForwarding = (): Forwarding => ({
   lastGuest: 0,
 });
 
-/** What a follower may have forwarded at a time: it shares a link with Raft. */
+/** Limits a follower's pending forwarded requests, because they share a connection with Raft. */
 export interface ForwardingLimits {
   readonly requestsMax: number;
   /** Bytes of the commands in these requests. */
   readonly bytesMax: number;
 }
 
-/** The limits of a real service. */
+/** The defaults. */
 export const forwardingLimits: ForwardingLimits = { requestsMax: 4_096, bytesMax: 16_777_216 };
 
-/** Whether the leader can be reached for clients that cannot reach it themselves. */
+/** Whether the leader is known and accepts forwarded requests. */
 export const canForward = ({ ready }: Forwarding, leader: NodeId | null): leader is NodeId =>
   leader !== null && ready.includes(leader);
 
 const bytesOf = (message: Forwardable): number => (message.kind === "execute" ? message.run.commands.length : 0);
 
-/** Notes a request that is forwarded now. Null if there is no room for it. */
-export const forwarded = (
+/** Records a request as pending and returns the message that forwards it. Returns null if a limit is reached. */
+export const addForwarded = (
   f: Forwarding,
   { requestsMax, bytesMax }: ForwardingLimits,
   client: number,
@@ -84,7 +90,7 @@ export const forwarded = (
   const bytes = bytesOf(message);
   if (f.pending.size >= requestsMax || f.bytes + bytes > bytesMax) return null;
   const id = ++f.lastId;
-  // Nothing replies to the end of a session.
+  // `close` gets no reply.
   if (message.kind !== "close") {
     f.pending.set(id, { client, leader, bytes });
     f.bytes += bytes;
@@ -100,16 +106,16 @@ const drop = (f: Forwarding, id: number): Forwarded | undefined => {
   return one;
 };
 
-/** The client to which a reply goes. Undefined if it left, or was told to ask again. */
+/** Ends a pending request and returns its client. Undefined if the client has disconnected or was redirected. */
 export const clientOfReply = (f: Forwarding, id: number): number | undefined => drop(f, id)?.client;
 
-/** A client left: it gets no replies. */
+/** Drops the pending requests of a client that has disconnected. */
 export const forgetForwarded = (f: Forwarding, client: number): void => {
   if (!f.clients.delete(client)) return;
   for (const [id, one] of f.pending) if (one.client === client) drop(f, id);
 };
 
-/** The clients whose requests went to this leader, or to any; there will be no replies to these requests. */
+/** Drops the pending requests to one leader, or to all if it is null. Returns their clients. */
 export const takeForwarded = (f: Forwarding, leader: NodeId | null = null): ReadonlySet<number> => {
   const clients = new Set<number>();
   for (const [id, one] of f.pending)
@@ -120,7 +126,7 @@ export const takeForwarded = (f: Forwarding, leader: NodeId | null = null): Read
   return clients;
 };
 
-/** The number that stands for the client of a forwarded request. It is forgotten with the one reply. */
+/** Assigns a temporary client number to a forwarded request. It is valid for one reply. */
 export const guestOf = (
   f: Forwarding,
   from: NodeId,
@@ -131,15 +137,15 @@ export const guestOf = (
   return client;
 };
 
-/** Where the one reply to a forwarded request goes. */
+/** Removes a guest and returns it, to address its reply. */
 export const takeGuest = (f: Forwarding, client: number): Guest | undefined => {
   const guest = f.guests.get(client);
   f.guests.delete(client);
   return guest;
 };
 
-/** Adds to a refusal that this replica could forward the request to the leader that it names. */
-export const offering = <A, R>(f: Forwarding, message: ToClient<A, R>): ToClient<A, R> =>
+/** Adds the offer to forward to a reply with a leader hint, if this replica can reach that leader. */
+export const withForwardOffer = <A, R>(f: Forwarding, message: ToClient<A, R>): ToClient<A, R> =>
   "leader" in message && canForward(f, message.leader) ? { ...message, forwards: true } : message;
 
 const withoutSessions: Module<{

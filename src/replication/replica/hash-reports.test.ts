@@ -3,8 +3,8 @@ import { type HashReports, isHashedAt, noReports, ownHash, peerHash } from "./ha
 
 const at = (index: number, hash: number) => ({ index, hash });
 
-describe("hashes of states, told to each other", () => {
-  it("the alarm rings whoever comes first", () => {
+describe("hash reports", () => {
+  it("detect divergence in either arrival order", () => {
     const early: HashReports = noReports();
     ownHash(early, 8, 1);
     expect(peerHash(early, 2, at(8, 9), 8)).toEqual({ peer: 2, index: 8, own: 1, peers: 9 });
@@ -15,7 +15,7 @@ describe("hashes of states, told to each other", () => {
     expect([early.divergedAt, late.divergedAt]).toEqual([8, 8]);
   });
 
-  it("come early at first, and then once in so many entries", () => {
+  it("are due at powers of two at first, then at a fixed interval", () => {
     const indexes = Array.from({ length: 3_100 }, (_, index) => index + 1);
     expect(indexes.filter((index) => isHashedAt(index, 1_000))).toEqual([
       8, 16, 32, 64, 128, 256, 512, 1_000, 2_000, 3_000,
@@ -23,7 +23,7 @@ describe("hashes of states, told to each other", () => {
     expect(indexes.slice(0, 20).filter((index) => isHashedAt(index, 6))).toEqual([6, 12, 18]);
   });
 
-  it("equal hashes are no news, and neither are those of an index that was skipped", () => {
+  it("report nothing for equal hashes, or for an index that this replica skipped", () => {
     const reports: HashReports = noReports();
     ownHash(reports, 8, 1);
     expect(reports.comparedAt).toBe(undefined);
@@ -35,7 +35,7 @@ describe("hashes of states, told to each other", () => {
     expect([reports.comparedAt, reports.divergedAt]).toEqual([8, null]);
   });
 
-  it("keeps the first index at which states differed, and a bounded memory", () => {
+  it("keep the first divergent index, in bounded memory", () => {
     const reports: HashReports = noReports();
     for (let index = 1; index <= 1_000; index++) {
       ownHash(reports, index, index);

@@ -1,24 +1,30 @@
 import type { NodeId } from "../../model/index.ts";
 
-/** The hash of a replica's state right after an index, told to the others. */
+/*
+ * Replicas detect divergence by hashing their states at the same log indexes and sending the hashes to each other. A
+ * replica keeps its recent hashes for peers that lag, and keeps the reports of peers that are ahead until it gets
+ * there.
+ */
+
+/** The hash of a replica's state right after a log index. */
 export interface HashReport {
   readonly index: number;
   readonly hash: number;
 }
 
-/** What a replica knows of its own and the others' states. */
+/** The hashes that a replica keeps for comparison. */
 export interface HashReports {
-  /** Its own latest hashes by index, ascending. */
+  /** This replica's recent hashes by index, ascending. */
   readonly own: Map<number, number>;
-  /** What others reported of indexes that it has not reached. */
+  /** Reports of peers for indexes that this replica has not reached. */
   readonly ahead: { readonly peer: NodeId; readonly index: number; readonly hash: number }[];
-  /** The first index at which another one differed. */
+  /** The first index at which a peer's hash differed. */
   divergedAt: number | null;
-  /** The last index at which its own hash was compared with another one's; absent before the first time. */
+  /** The index of the last comparison. Absent before the first one. */
   comparedAt?: number;
 }
 
-/** Two hashes of one index that differ. */
+/** Two different hashes for one index. */
 export interface Difference {
   readonly peer: NodeId;
   readonly index: number;
@@ -26,20 +32,20 @@ export interface Difference {
   readonly peers: number;
 }
 
-/** Own hashes that are kept: a replica that is further behind is not compared. */
+/** Maximum local hashes to keep. A peer that lags further is not compared. */
 const ownMax = 64;
 const aheadMax = 256;
 
 const earliest = 8;
 
 /**
- * Whether states are compared right after this index: early at first, so that a machine that is not deterministic is
- * found before much depends on it, and then once in so many entries.
+ * Whether states are hashed after this index: at each multiple of `every`, and before that at powers of two, so that a
+ * nondeterministic state machine is detected early.
  */
 export const isHashedAt = (index: number, every: number): boolean =>
   index % every === 0 || (index >= earliest && index < every && (index & (index - 1)) === 0);
 
-/** Before anything is known. */
+/** The initial state, without hashes. */
 export const noReports = (): HashReports => ({ own: new Map(), ahead: [], divergedAt: null });
 
 const compare = (reports: HashReports, peer: NodeId, index: number, peers: number): Difference | null => {
@@ -51,7 +57,7 @@ const compare = (reports: HashReports, peer: NodeId, index: number, peers: numbe
   return { peer, index, own, peers };
 };
 
-/** Takes in this replica's hash at an index; what others reported of it before is compared now. */
+/** Records this replica's hash at an index, and compares it with the reports that arrived earlier. */
 export const ownHash = (reports: HashReports, index: number, hash: number): Difference[] => {
   reports.own.set(index, hash);
   if (reports.own.size > ownMax) reports.own.delete(reports.own.keys().next().value!);
@@ -63,7 +69,7 @@ export const ownHash = (reports: HashReports, index: number, hash: number): Diff
     .filter((found) => found !== null);
 };
 
-/** Takes in the report of another replica. */
+/** Compares a peer's report, or keeps it until this replica has reached its index. */
 export const peerHash = (
   reports: HashReports,
   peer: NodeId,
@@ -72,7 +78,7 @@ export const peerHash = (
 ): Difference | null => {
   if (index <= applied) return compare(reports, peer, index, hash);
   reports.ahead.push({ peer, index, hash });
-  // Those furthest behind are given up first: they are compared soonest again.
+  // Drop the oldest report. Later hashes will still reveal a divergence.
   if (reports.ahead.length > aheadMax) reports.ahead.shift();
   return null;
 };

@@ -8,7 +8,7 @@ import { clientsOf } from "./replica-state.ts";
 import { redirect } from "./replies.ts";
 import { startCounting } from "./service-time.ts";
 
-/** This replica no longer leads: clients that wait here turn to the next leader. */
+/** The replica has stepped down: redirects the clients with pending proposals. */
 const releaseClients = (s: Replica, io: ReplicaIO): void => {
   const clients = new Set([...s.proposed.values(), ...s.waiting.values()].flatMap(clientsOf));
   s.proposed.clear();
@@ -20,8 +20,8 @@ const releaseClients = (s: Replica, io: ReplicaIO): void => {
   io.timers.count.cancel();
 };
 
-/** There is a new leader: clients that asked before need not wait until they retry. */
-const notifySeekers = (s: Replica, io: ReplicaIO): void => {
+/** Redirects the clients that were looking for the leader, so that they need not wait for their retry timer. */
+const redirectToNewLeader = (s: Replica, io: ReplicaIO): void => {
   const { seeking, forwarding } = s;
   const clients = new Set([...seeking, ...forwarding.clients]);
   seeking.clear();
@@ -30,7 +30,7 @@ const notifySeekers = (s: Replica, io: ReplicaIO): void => {
   redirect(s, io, clients);
 };
 
-/** The log has another leader, or none. */
+/** Handles a change of role, term or leader. */
 export const onLeadership = (
   s: Replica,
   io: ReplicaIO,
@@ -47,7 +47,7 @@ export const onLeadership = (
   s.leader = leader;
   if (leader !== null && leader !== io.self) endTransfers(s, io);
   if (led && role !== "leader") releaseClients(s, io);
-  if (isNew) notifySeekers(s, io);
+  if (isNew) redirectToNewLeader(s, io);
   forwardRestore(s, io);
   if (led || role !== "leader") return;
   s.handsOver = s.isFull && io.log.diskSpace !== undefined;

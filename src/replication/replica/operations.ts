@@ -6,7 +6,7 @@ import type { OperationRefusal, OperatorAction } from "./replica-port.ts";
 import { everyMemberKnows } from "./replica-state.ts";
 
 const enable = (s: Replica, io: ReplicaIO, request: number, feature: string): void => {
-  // Announcements are forgotten at a restart, but a release that knows epochs knows coordination too.
+  // A restart forgets the announced features, but every release with epochs also supports coordination.
   const isImplied = feature === coordinationFeature && s.timeline !== null;
   if (!isImplied && !everyMemberKnows(s, io.self, feature)) return endOperation(s, io, request, "unsupported");
   io.log.propose(request, { kind: "enable", timeMs: s.timeMs, feature });
@@ -18,13 +18,13 @@ const declareRestore = (s: Replica, io: ReplicaIO, settings: Settings, request: 
   endRestores(s, io);
 };
 
-/** A restore is done once it is committed, under any leader. */
+/** Completes restore operations once the restore is committed, under any leader. */
 export const endRestores = (s: Replica, io: ReplicaIO): void => {
   if (isPending(s.restore, s.timeline)) return;
   for (const [request, { kind }] of s.operating) if (kind === "restore") endOperation(s, io, request, null);
 };
 
-/** Asks the log for what an operator wants. */
+/** Starts an operator's action. */
 export const operate = (s: Replica, io: ReplicaIO, settings: Settings, id: number, operation: OperatorAction): void => {
   const request = ++s.lastId;
   s.operating.set(request, { id, kind: operation.kind });
@@ -38,7 +38,7 @@ export const operate = (s: Replica, io: ReplicaIO, settings: Settings, id: numbe
   }
 };
 
-/** An operation has its end. */
+/** Reports the outcome of an operation, if it is still pending. */
 export const endOperation = (s: Replica, io: ReplicaIO, request: number, refusal: OperationRefusal | null): void => {
   const operation = s.operating.get(request);
   if (operation === undefined) return;
@@ -46,17 +46,20 @@ export const endOperation = (s: Replica, io: ReplicaIO, request: number, refusal
   io.up.operated(operation.id, refusal, s.leader);
 };
 
-/** A transfer is done when another replica leads. */
+/** Completes leadership transfers. Called when another replica has become the leader. */
 export const endTransfers = (s: Replica, io: ReplicaIO): void => {
   for (const [request, { kind }] of s.operating) if (kind === "transfer") endOperation(s, io, request, null);
 };
 
-/** An operation with an entry is done once that is applied. Until it is committed, it can be lost with its leader. */
+/** Completes the operation whose entry was applied. Appending is not enough, since a new leader may drop the entry. */
 export const endApplied = (s: Replica, io: ReplicaIO, applied: number): void => {
   for (const [request, { index }] of s.operating) if (index === applied) endOperation(s, io, request, null);
 };
 
-/** The leader steps down. Operations with an entry are idempotent, so the client repeats them at the next one. */
+/**
+ * Rejects operations with an unapplied entry when the leader steps down. They are idempotent, so the client can retry
+ * them.
+ */
 export const refuseUnapplied = (s: Replica, io: ReplicaIO): void => {
   for (const [request, { index }] of s.operating) if (index !== undefined) endOperation(s, io, request, "not leader");
 };

@@ -1,30 +1,33 @@
 import { isPending } from "../timeline.ts";
 import { ask, dropAnswers } from "./answering.ts";
-import type { Asked } from "./query-schedule.ts";
+import type { QueryBatch } from "./query-schedule.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { takeBatch } from "./replica-state.ts";
 import { refuseQueries } from "./replies.ts";
 
-/** Beyond the limit, a tenth more is reserved for clients with few queries: one client must not lock the others out. */
-const hasRoom = ({ queries, schedule }: Replica, queriesMax: number, { client, ids }: Asked<unknown>): boolean => {
+/**
+ * Above `queriesMax`, a further 10% is reserved for clients with few queries, so that one client cannot starve the
+ * others.
+ */
+const hasRoom = ({ queries, schedule }: Replica, queriesMax: number, { client, ids }: QueryBatch<unknown>): boolean => {
   const excess = queries + schedule.size + ids.length - queriesMax;
   if (excess <= 0) return true;
   return excess <= queriesMax / 10 && (schedule.readers.get(client)?.size ?? 0) + ids.length <= queriesMax / 1_000;
 };
 
-/** Takes queries of a client. A linearizable one waits until the log confirms that the state is new enough. */
-export const takeQueries = (
+/** Accepts a client's queries. Linearizable ones first wait for a read index from the log. */
+export const queueQueries = (
   s: Replica,
   io: ReplicaIO,
   { queriesMax, rules }: Settings,
-  asked: Asked<unknown>,
+  asked: QueryBatch<unknown>,
   isLinearizable: boolean,
 ): void => {
   const { client, ids } = asked;
   if (!hasRoom(s, queriesMax, asked)) return refuseQueries(s, io, client, ids, "overloaded", null);
   if (!rules.waitsForLog()) return ask(s, io, asked);
   if (!isLinearizable) {
-    // A replica that has just started has an empty state, older than any that it showed before.
+    // A replica that has just started has an empty state, which is older than what it served before the restart.
     if (s.applied === 0 && s.leader === null) return refuseQueries(s, io, client, ids, "not leader", null);
     return ask(s, io, asked);
   }
@@ -32,8 +35,8 @@ export const takeQueries = (
   s.batch.push(asked);
 };
 
-/** All linearizable queries that came together are one read of the log. */
-export const readLog = (s: Replica, io: ReplicaIO): void => {
+/** Requests one read index for the whole batch of linearizable queries. */
+export const requestReadIndex = (s: Replica, io: ReplicaIO): void => {
   if (s.batch.length === 0) return;
   if (s.batch.length > 1) io.mark("a batch of queries");
   const id = ++s.lastId;
@@ -42,7 +45,7 @@ export const readLog = (s: Replica, io: ReplicaIO): void => {
   io.log.read(id);
 };
 
-/** The state is new enough for these queries. */
+/** The state has reached the read index of a batch, so its queries can be answered. */
 export const onReadReady = (s: Replica, io: ReplicaIO, id: number): void => {
   // Until the restore is applied, the state has old revisions and leases. Clients retry.
   const isStale = isPending(s.restore, s.timeline);
@@ -52,7 +55,7 @@ export const onReadReady = (s: Replica, io: ReplicaIO, id: number): void => {
   }
 };
 
-/** Drops the queries of a client that left. */
+/** Drops the queries of a client that has disconnected. */
 export const dropQueries = (s: Replica, io: ReplicaIO, client: number): void => {
   for (const asked of s.batch) if (asked.client === client) s.queries -= asked.ids.length;
   s.batch = s.batch.filter((asked) => asked.client !== client);

@@ -1,11 +1,17 @@
+/*
+ * Fair scheduling of queries. Each client has its own queues, and clients take turns in round-robin order. One turn is
+ * one task of bounded work: a batch of new queries, or the next part of an open one. So a client with many or large
+ * queries delays the others by one task at a time.
+ */
+
 /** Queries that a client sent together. */
-export interface Asked<Query> {
+export interface QueryBatch<Query> {
   readonly client: number;
   readonly ids: readonly number[];
   readonly queries: readonly Query[];
 }
 
-/** A query that the state machine answers in parts, or holds. */
+/** A query that is being answered in parts, or held as a long poll. */
 export interface OpenQuery {
   readonly client: number;
   readonly id: number;
@@ -13,7 +19,7 @@ export interface OpenQuery {
   readonly parts: number;
 }
 
-/** First in, first out, as two stacks: `shift` takes linear time in a long array. */
+/** A FIFO queue made of two stacks, because `shift` takes linear time on a long array. */
 interface Queue<T> {
   front: T[];
   back: T[];
@@ -28,11 +34,11 @@ const dequeue = <T>(queue: Queue<T>): T | undefined => {
 
 /** The pending queries of one client. */
 interface Reader<Query> {
-  /** Those that the state machine has not seen yet. */
-  readonly asked: Queue<Asked<Query>>;
-  /** The numbers of open queries that can go on. Some may have ended since. */
+  /** New queries, which the state machine has not seen yet. */
+  readonly asked: Queue<QueryBatch<Query>>;
+  /** Numbers of the open queries that are ready to continue. Some may have ended since. */
   readonly due: Queue<number>;
-  /** The numbers of its open queries, by the client's ids. */
+  /** Numbers of the open queries, by the id that the client chose. */
   readonly numbers: Map<number, number>;
   /** Queries in `asked` and `numbers`. */
   size: number;
@@ -45,9 +51,9 @@ interface Reader<Query> {
 }
 
 /** What the state machine does next: new queries, or the open query with this number. */
-export type Task<Query> = Asked<Query> | number;
+export type Task<Query> = QueryBatch<Query> | number;
 
-/** Round-robin scheduling of the queries of all clients. */
+/** The pending queries of all clients. */
 export interface Schedule<Query> {
   readonly readers: Map<number, Reader<Query>>;
   /** Clients that may have a task, in the order of their turns. */
@@ -55,20 +61,22 @@ export interface Schedule<Query> {
   /** Clients that read more slowly than they are answered. They get no turn. */
   readonly slowClients: Set<number>;
   readonly open: Map<number, OpenQuery>;
-  /** Queries of all readers. */
+  /** The sum of all readers' sizes. */
   size: number;
-  /** The task that the state machine has in this step. */
+  /** The task that the state machine is running. */
   running: Task<Query> | null;
-  /** Work since the replica last attended to other input. */
+  /** Work since the replica last yielded to other input. */
   work: number;
 }
 
 type AnySchedule = Schedule<unknown>;
 
-/** A client with this many answers in parts starts no further query: each keeps a view of the state in memory. */
+/**
+ * A client with this many answers in parts starts no further query, because each one pins a view of the state in
+ * memory.
+ */
 const streamsMax = 8;
 
-/** No queries. */
 export const emptySchedule = <Query>(): Schedule<Query> => ({
   readers: new Map(),
   ready: { front: [], back: [] },
@@ -79,7 +87,7 @@ export const emptySchedule = <Query>(): Schedule<Query> => ({
   work: 0,
 });
 
-/** Counts queries of a client that come or go. Returns its reader. */
+/** Adjusts a client's count of queries. Returns its reader, which is created on first use. */
 const resize = (schedule: AnySchedule, client: number, change: number): Reader<unknown> => {
   const reader = schedule.readers.get(client) ?? {
     asked: { front: [], back: [] },
@@ -96,7 +104,7 @@ const resize = (schedule: AnySchedule, client: number, change: number): Reader<u
   return reader;
 };
 
-/** Gives a client a turn, unless it is waiting for one. */
+/** Queues a client for a turn, unless it is queued already. */
 export const makeReady = ({ readers, ready }: AnySchedule, client: number): void => {
   const reader = readers.get(client);
   if (reader === undefined || reader.isReady) return;
@@ -105,13 +113,13 @@ export const makeReady = ({ readers, ready }: AnySchedule, client: number): void
 };
 
 /** Adds new queries at the back, or returns the unanswered rest of a task to the front. */
-export const addAsked = (schedule: AnySchedule, asked: Asked<unknown>, side: "front" | "back"): void => {
+export const addBatch = (schedule: AnySchedule, asked: QueryBatch<unknown>, side: "front" | "back"): void => {
   if (asked.ids.length === 0) return;
   resize(schedule, asked.client, asked.ids.length).asked[side].push(asked);
   makeReady(schedule, asked.client);
 };
 
-/** An open query can go on. */
+/** Queues an open query that is ready to continue. */
 export const addDue = (schedule: AnySchedule, number: number): void => {
   const client = schedule.open.get(number)?.client;
   if (client === undefined) return;
@@ -156,7 +164,7 @@ const taskOf = (schedule: AnySchedule, reader: Reader<unknown>): Task<unknown> |
   return asked;
 };
 
-/** Takes a task of the client whose turn it is; null if no client has one. */
+/** Dequeues the next task in round-robin order. Returns null if there is none. */
 export const nextTask = (schedule: AnySchedule): Task<unknown> | null => {
   const { readers, ready, slowClients } = schedule;
   while (!isEmpty(ready)) {

@@ -8,48 +8,49 @@ import type { HashReport } from "./hash-reports.ts";
 import type { ServiceReplica } from "./replica-port.ts";
 import type { ReplicaState } from "./replica-state.ts";
 
-/** The decisions of a replica that can be wrong by themselves. */
+/** The replica's decisions that a known bug can change. */
 export interface ReplicaRules {
-  /** Whether a linearizable query waits until the log says that the state is new enough. */
+  /** Whether a linearizable query waits for a read index. */
   readonly waitsForLog: () => boolean;
-  /** How a follower forwards commands: under the client's session and numbers, or copies could not be recognized. */
+  /** The run that a follower forwards. It must keep its session and sequence numbers, or duplicates go undetected. */
   readonly forwardedAs: (run: CommandRun) => CommandRun;
 }
 
-/** The correct decisions. */
 export const replicaRules: ReplicaRules = { waitsForLog: () => true, forwardedAs: (run) => run };
 
-/** How a replica works. */
+/** Options of a replica. */
 export interface ReplicaOptions {
-  /** How many commands of one session may be unanswered at a time; clients are told. */
+  /** Maximum pending commands of one session. Clients learn it when their session opens. */
   readonly commandsMax: number;
-  /** Commands that may wait for their turn at a time, of all clients. */
+  /** Maximum pending commands of all clients together. */
   readonly waitingMax: number;
-  /** Queries that may wait for the log at a time. */
+  /** Maximum pending queries of all clients together. */
   readonly queriesMax: number;
-  /** What a follower may have forwarded at a time; 4,096 requests and 16 MiB of commands when absent. */
+  /** Limits of a follower's pending forwarded requests. The default is 4,096 requests and 16 MiB of commands. */
   readonly forwarding?: ForwardingLimits;
-  /** Milliseconds by which the leader counts the service's time. */
+  /** The step in which the leader counts the service time. */
   readonly countMs: number;
-  /** So much time passes at most without an entry that carries it. */
+  /** An idle leader logs the service time at least this often. */
   readonly passMs: number;
-  /** Milliseconds for which a query waits for a change; 1,000 when absent. Up to four times that if a client has thousands. */
+  /**
+   * How long a long poll is held. The default is 1,000 ms. A client with thousands of polls is held up to four times as
+   * long.
+   */
   readonly holdMs?: number;
-  /** So many entries from one snapshot to the next, where one with commands counts as many as it has. */
+  /** Minimum entries between two snapshots. An entry with commands counts once for each command. */
   readonly snapshotEvery: number;
-  /** Whether it tells of every command that had its turn. */
+  /** Whether to emit an `applied` indication for each applied command. */
   readonly tells: boolean;
-  /** What the machine's `setting` is here. */
+  /** This replica's value of the state machine's `setting`. */
   readonly setting?: number | undefined;
   /**
-   * When leaders log epochs, which keep ids unique across restores: `always`, or once every member has `announced` that
-   * it knows them. When absent, only a log that has epochs gets more.
+   * When leaders log epochs, which keep ids unique across restores: `always`, or once every member has `announced`
+   * support for them. By default they do so only if the log already has an epoch.
    */
   readonly epochs?: "always" | "announced";
   readonly rules?: Partial<ReplicaRules>;
 }
 
-/** The types of the replica's module. */
 export type ReplicaSpec<Command, Answer, Query, Result> = {
   provides: ServiceReplica<Command, Answer, Query, Result>;
   uses: {
@@ -62,12 +63,11 @@ export type ReplicaSpec<Command, Answer, Query, Result> = {
   timers: { count: []; slice: []; serve: []; part: [id: number] };
 };
 
-/** Inside the replica commands, queries and answers are opaque. */
+/** Commands, queries and answers are opaque inside the replica. */
 export type Replica = ReplicaState<unknown>;
-/** What its handlers get as `io`. */
 export type ReplicaIO = IO<ReplicaSpec<unknown, unknown, unknown, unknown>>;
 
-/** The options, completed. */
+/** The options with their defaults filled in. */
 export interface Settings extends Omit<ReplicaOptions, "rules"> {
   readonly forwarding: ForwardingLimits;
   readonly holdMs: number;

@@ -9,7 +9,7 @@ it("a feature is used once each current member has announced it, voters and lear
   expect(knows("chunks")).toBe(false);
   replica.features.set(2, ["chunks", "relay"]);
   expect([knows("chunks"), knows("relay")]).toEqual([true, false]);
-  // It came back with an older release.
+  // The member restarted with an older release.
   replica.features.set(1, []);
   expect(knows("chunks")).toBe(false);
 });

@@ -7,26 +7,28 @@ import type { ToClient } from "../service-messages.ts";
 import type { Restore, Timeline } from "../timeline.ts";
 import { type Forwarding, noForwarding } from "./forwarding.ts";
 import { type HashReports, noReports } from "./hash-reports.ts";
-import { type Asked, emptySchedule, type Schedule } from "./query-schedule.ts";
+import { emptySchedule, type QueryBatch, type Schedule } from "./query-schedule.ts";
 import type { OperatorAction, ReplicaStatus } from "./replica-port.ts";
 
-/** A run of commands, and who sent it. */
+/** A run of commands, and the client that sent it. */
 export interface Sent {
   readonly client: number;
   readonly run: CommandRun;
 }
 
-/** Who waits for the end of an entry. */
+/** The requests that wait for one entry to be applied. */
 export type Waiting =
   | { readonly kind: "open"; readonly client: number; readonly token: number; term: Term }
   | { readonly kind: "execute"; readonly sent: readonly Sent[]; readonly commands: number; term: Term };
 
-/** Answers of one message. A client that gets several can ask again while others are still on their way. */
+/**
+ * Maximum answers in one message. With several smaller messages, a client can send new queries while the rest arrive.
+ */
 const answersMax = 64;
 
-/** Queries that came together have their answers, or the first parts of them. */
+/** Builds the replies for a batch of queries: complete answers, first parts and failures. */
 export const repliesTo = <Result>(
-  { ids }: Asked<unknown>,
+  { ids }: QueryBatch<unknown>,
   index: number,
   answers: readonly Answered<Result>[],
 ): ToClient<never, Result>[] => {
@@ -53,76 +55,78 @@ export const repliesTo = <Result>(
   return replies;
 };
 
-/** All that a replica knows beside the machine's own state; after a crash the log says it again. */
+/** The volatile state of a replica, without the state machine. After a crash it is rebuilt from the log. */
 export interface ReplicaState<Query> {
   role: Role;
   term: Term;
   leader: NodeId | null;
-  /** The service's time: the last that was seen in the log, and what the leader counted since. */
+  /** The service time: the latest in the log, plus what this replica has counted since as leader. */
   timeMs: number;
-  /** The time that the last entry carried. */
+  /** The service time of the last entry that was committed, or proposed to advance the time. */
   carriedMs: number;
-  /** The time that this leader has counted in its term, until the term is no longer young. */
+  /** The time that this leader has counted in its term, up to the cap in `service-time.ts`. */
   ledMs: number;
-  /** The delay of the timer by which it counts. */
+  /** The current delay of the timer that counts the service time. */
   stepMs: number;
   /** The time of the last committed entry. */
   committedMs: number;
-  /** The last request to a port below. */
+  /** The id of the last request to the log or to the state machine. */
   lastId: number;
   applied: number;
   /** Commands are refused: the disk is nearly full. */
   isFull: boolean;
-  /** While they are, another replica is sought that has space and can lead. The log refuses this request if there is none. */
+  /** The disk is full, and the log is looking for another leader. If there is none, the log refuses `spaceRequest`. */
   handsOver: boolean;
   spaceRequest: number;
-  /** Commands that came since the last entry was made. */
+  /** Commands queued for the next batch. */
   sent: Sent[];
-  /** How many commands there are in those, in `proposed` and in `waiting`. */
+  /** The number of commands in `sent`, `proposed` and `waiting`. */
   commands: number;
-  /** Proposals that are not in the log yet, by their request. */
+  /** Proposals that are not in the log yet, by request id. */
   proposed: Map<number, Waiting>;
-  /** Those that are, by index. */
+  /** Proposals that are in the log and not applied yet, by index. */
   waiting: Map<number, Waiting>;
-  /** Linearizable queries that came since the log was asked last. */
-  batch: Asked<Query>[];
-  /** Batches for which the log was asked, by request. */
-  reading: Map<number, readonly Asked<Query>[]>;
-  /** How many there are in all batches. */
+  /** Linearizable queries queued for the next read index. */
+  batch: QueryBatch<Query>[];
+  /** Batches that wait for their read index, by request id. */
+  reading: Map<number, readonly QueryBatch<Query>[]>;
+  /** The number of queries in `batch` and `reading`. */
   queries: number;
   /** Queries that no longer wait for the log. */
   readonly schedule: Schedule<Query>;
-  /** Clients that asked here for what the leader alone gives: they are told as soon as there is another one. */
+  /**
+   * Clients that sent a request for the leader to this replica. They are redirected as soon as there is a new leader.
+   */
   seeking: Set<number>;
-  /** Sessions that this leader has put an end to, to make room; those whose end was applied are taken out. */
+  /** Sessions that this leader is evicting, until their `close` entry is applied. */
   closing: Set<number>;
   readonly forwarding: Forwarding;
-  /** Entries that were applied, each counted as many as it has commands; and how many when the last snapshot was begun. */
+  /** The sum of `weightOf` over the applied entries, and its value when the last snapshot started. */
   weight: number;
   snapshotWeight: number;
-  /** Index of the last snapshot that is durable, and of the one that is being made. */
+  /** The index of the last durable snapshot, and of the snapshot in progress. */
   snapshotAt: number;
   takingAt: number | null;
-  /** Chunks of the last snapshot that was made or restored: how large the state is. */
+  /** The number of chunks in the last snapshot, as a measure of the state's size. */
   chunks: number;
   readonly hashes: HashReports;
+  /** The index of the last committed entry or restored snapshot. The next committed entry has the index after it. */
   commit: number;
   configuration: Configuration;
-  /** The service's time at which the machine has something to do by itself. */
+  /** The next service time at which the state machine has work to do. */
   dueMs: number;
-  /** What each other replica announced last. */
+  /** The features that each other replica announced last. */
   readonly features: Map<NodeId, readonly string[]>;
-  /** As of the last committed entry. */
+  /** The timeline as of the last committed entry. */
   timeline: Timeline | null;
-  /** The latest restore that was declared here. While it is pending, the state must not be read as current. */
+  /** The latest restore declared here. While it is pending, linearizable queries are rejected. */
   restore: Restore | null;
-  /** The request that logged the epoch of this leader; 0 while there is none. */
+  /** The id of the request that proposed this leader's epoch, or 0. */
   epochRequest: number;
-  /** Operations under way, by request to the log, and where they are in the log, by index. */
+  /** Pending operations by request id. `index` is set once the operation's entry is in the log. */
   operating: Map<number, { readonly id: number; readonly kind: OperatorAction["kind"]; index?: number }>;
 }
 
-/** Before anything was heard. */
 export const newReplica = <Query>(): ReplicaState<Query> => ({
   role: "follower",
   term: 0,
@@ -164,7 +168,7 @@ export const newReplica = <Query>(): ReplicaState<Query> => ({
   operating: new Map(),
 });
 
-/** Whether every current member announced a feature. One that was never seen counts as not knowing it. */
+/** Whether every current member has announced a feature. A member that was never reached counts as lacking it. */
 export const everyMemberKnows = <Q>(
   { configuration, features }: Pick<ReplicaState<Q>, "configuration" | "features">,
   self: NodeId,
@@ -172,7 +176,6 @@ export const everyMemberKnows = <Q>(
 ): boolean =>
   membersOf(configuration).every((member) => member === self || (features.get(member) ?? []).includes(feature));
 
-/** Who waits. */
 export const clientsOf = (waiting: Waiting): readonly number[] =>
   waiting.kind === "open" ? [waiting.client] : waiting.sent.map(({ client }) => client);
 
@@ -184,11 +187,11 @@ export const weightOf = (entry: Entry): number => {
   return commands;
 };
 
-/** Commands and bytes of one entry at most; a run that has more goes alone. */
+/** Maximum commands and bytes of one entry. A larger run gets an entry to itself. */
 const entryCommandsMax = 1_024;
 const entryBytesMax = 262_144;
 
-/** What was sent, in entries. */
+/** Groups runs into entries within these limits. */
 export const entriesOf = (sent: readonly Sent[]): Sent[][] => {
   const entries: Sent[][] = [];
   let commands = entryCommandsMax;
@@ -207,33 +210,31 @@ export const entriesOf = (sent: readonly Sent[]): Sent[][] => {
   return entries;
 };
 
-/** An entry with what some clients sent. */
 export const executeEntry = (timeMs: number, some: readonly Sent[], setting: number | undefined): Entry => {
   const runs = some.map(({ run }) => run);
   return setting === undefined ? { kind: "execute", timeMs, runs } : { kind: "execute", timeMs, runs, setting };
 };
 
-/** The queries for which the log was asked, which wait no longer. */
-export const takeBatch = <Q>(s: ReplicaState<Q>, id: number): readonly Asked<Q>[] => {
+/** Removes and returns the batch of queries that waited for a read index. */
+export const takeBatch = <Q>(s: ReplicaState<Q>, id: number): readonly QueryBatch<Q>[] => {
   const batch = s.reading.get(id) ?? [];
   s.reading.delete(id);
   for (const { ids } of batch) s.queries -= ids.length;
   return batch;
 };
 
-/** So many commands weigh about as much as a chunk, at some 256 bytes each: the log is in memory too. */
+/** This many commands of about 256 bytes take as much memory in the log as one snapshot chunk. */
 const entriesPerChunk = 256;
-/** A snapshot of so few chunks is no burden. */
+/** Snapshots up to this size are cheap enough to take at the minimum interval. */
 const smallChunks = 16;
 
 /**
- * Entries from one snapshot to the next: as many as the last snapshot weighs, or a large state would be written out whole
- * again and again for a few commands.
+ * The number of entries until the next snapshot. It grows with the size of the last snapshot, so that a large state is
+ * not rewritten after every few commands.
  */
-export const entriesToNext = ({ chunks }: { readonly chunks: number }, atLeast: number): number =>
+export const snapshotInterval = ({ chunks }: { readonly chunks: number }, atLeast: number): number =>
   Math.max(atLeast, chunks <= smallChunks ? 0 : chunks * entriesPerChunk);
 
-/** How the replica stands, with the hash of the state right after `hashedAt`. */
 export const statusOf = (
   s: ReplicaState<unknown>,
   hashedAt: number,
@@ -259,8 +260,8 @@ export const statusOf = (
   };
 };
 
-/** The disk has space, or no longer. The log then seeks another leader, if it can. */
-export const tellSpace = (
+/** Records whether the disk has space. If it has none, the log looks for another leader. */
+export const setDiskSpace = (
   s: ReplicaState<unknown>,
   log: Pick<ReplicatedLog<never, never>["requests"], "diskSpace">,
   hasSpace: boolean,

@@ -2,13 +2,13 @@ import type { NodeId } from "../../model/index.ts";
 import type { End } from "../entry.ts";
 import type { CommandFailure, QueryFailure } from "../outcome.ts";
 import type { Refused, ToClient } from "../service-messages.ts";
-import { offering, takeGuest } from "./forwarding.ts";
+import { takeGuest, withForwardOffer } from "./forwarding.ts";
 import type { Replica, ReplicaIO } from "./replica-options.ts";
 import type { Sent, Waiting } from "./replica-state.ts";
 
 /** Replies to a client of this replica, or to the replica that forwarded the request. */
 export const reply = (s: Replica, io: ReplicaIO, client: number, message: ToClient<unknown, unknown>): void => {
-  if (client >= 0) return io.up.reply(client, offering(s.forwarding, message));
+  if (client >= 0) return io.up.reply(client, withForwardOffer(s.forwarding, message));
   const guest = takeGuest(s.forwarding, client);
   if (guest !== undefined) io.forwards.send(guest.from, { kind: "reply", life: guest.life, id: guest.id, message });
 };
@@ -25,7 +25,6 @@ export const refuseRun = (
   reply(s, io, client, { kind: "commands refused", session, first, count, why, leader });
 };
 
-/** Refuses a session. */
 export const refuseSession = (
   s: Replica,
   io: ReplicaIO,
@@ -69,7 +68,7 @@ export const answer = (s: Replica, io: ReplicaIO, waiting: Waiting, end: End<unk
     });
 };
 
-/** Tells clients who leads now. */
+/** Sends clients the current leader. */
 export const redirect = (s: Replica, io: ReplicaIO, clients: ReadonlySet<number>): void => {
   for (const client of clients) reply(s, io, client, { kind: "redirect", leader: s.leader });
 };

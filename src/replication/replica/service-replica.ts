@@ -1,12 +1,12 @@
 import type { Refusal } from "../../consensus/raft/index.ts";
 import type { Module } from "../../model/index.ts";
-import { onAnswered, onDue, onPace, onPart, resumeAnswering, settleWork } from "./answering.ts";
+import { onAnswered, onBackPressure, onDue, onPart, resetWork, resumeAnswering } from "./answering.ts";
 import { onAppended, onApplied, onCommitted, proposeCommands, refuseWaiting } from "./commands.ts";
 import { beginEpoch } from "./epochs.ts";
 import { forwardingLimits, takeForwarded } from "./forwarding.ts";
 import { onLeadership } from "./leadership.ts";
 import { endApplied, endOperation, operate } from "./operations.ts";
-import { onReadReady, readLog } from "./queries.ts";
+import { onReadReady, requestReadIndex } from "./queries.ts";
 import { onForwardMessage, onLeft, receive } from "./receive.ts";
 import {
   type Replica,
@@ -16,7 +16,7 @@ import {
   replicaRules,
   type Settings,
 } from "./replica-options.ts";
-import { newReplica, takeBatch, tellSpace } from "./replica-state.ts";
+import { newReplica, setDiskSpace, takeBatch } from "./replica-state.ts";
 import { redirect, refuseQueries } from "./replies.ts";
 import { countTime } from "./service-time.ts";
 import { countEntry, onRestored, onSliced, onSnapshotChunk, onSnapshotSaved } from "./snapshots.ts";
@@ -26,7 +26,7 @@ import { onHashed, onPeerHash, reportStatus } from "./status.ts";
 const onRefused = (s: Replica, io: ReplicaIO, id: number, reason: Refusal, leader: number | null): void => {
   if (id === s.epochRequest) s.epochRequest = 0;
   if (id === s.spaceRequest) s.handsOver = false;
-  // It may have been the end of a session that was to make room.
+  // The refused request may have been an eviction, which must then be possible again.
   else s.closing.clear();
   if (s.operating.has(id)) return endOperation(s, io, id, reason);
   const waiting = s.proposed.get(id);
@@ -41,13 +41,11 @@ const onRefused = (s: Replica, io: ReplicaIO, id: number, reason: Refusal, leade
 const marks: readonly string[] = ["a batch of commands", "a batch of queries", "a forwarded request", "a snapshot"];
 
 /**
- * A replica of a service, above a replicated log. The leader puts the commands of clients into the log and answers them
- * once they are applied; the others send clients to it. A linearizable query waits until the log confirms that the state is
- * new enough; a serializable one is answered at once. Replicas exchange hashes of their states, so that one that diverges
- * is noticed. Nothing here is durable: after a crash the log hands everything over again, from its last snapshot on.
- *
- * The files in `replica/` have a part each: receive (messages of clients), commands, queries, answering, replies,
- * leadership, epochs, operations, snapshots, status.
+ * A replica of a service, on top of a replicated log. The leader appends the clients' commands to the log, and replies
+ * once they are applied. Followers redirect clients to the leader. A linearizable query waits until the state has
+ * reached a read index from the log. A serializable query is answered from the local state. Replicas exchange hashes of
+ * their states to detect divergence. This module stores nothing: after a crash the log replays its last snapshot and
+ * the entries after it.
  *
  * Source: Ongaro 2014, Consensus: Bridging Theory and Practice, chapter 6.
  */
@@ -67,16 +65,16 @@ export const serviceReplica = <Command, Answer, Query, Result>(
     init: newReplica,
     settled(s, io) {
       proposeCommands(s, io, settings);
-      readLog(s, io);
-      settleWork(s);
+      requestReadIndex(s, io);
+      resetWork(s);
     },
     upon: {
       request: {
         receive: (s, io, client, message) => receive(s, io, settings, client, message),
         left: onLeft,
-        keepsUp: onPace,
+        keepsUp: onBackPressure,
         askStatus: (_s, io) => io.machine.askHash(),
-        takeCommands: (s, io, takes) => tellSpace(s, io.log, takes),
+        takeCommands: (s, io, takes) => setDiskSpace(s, io.log, takes),
         learnFeatures: (s, _io, peer, features) => void s.features.set(peer, features),
         operate: (s, io, id, operation) => operate(s, io, settings, id, operation),
       },

@@ -1,14 +1,14 @@
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 
 /*
- * The leader counts the service's time by a timer and reads no clock: time in which it was paused, or no replica led,
- * does not count, since clients could not renew their leases in it. Time that is not in the log is lost with the leader.
- * So while the state machine waits for a time, a new leader counts and logs in short intervals that grow with its term.
- * However often the leader changes, most of each term counts.
+ * The leader counts the service time with a timer instead of reading a clock. So time does not pass while the leader is
+ * paused or there is none, when clients could not renew their leases. Time that is not yet in the log is lost when the
+ * leader changes. If the state machine has a deadline, a new leader therefore logs the time at short intervals, which
+ * grow with the age of its term. Most of each term then counts, however often the leader changes.
  */
 
 const dueIntervalMsMin = 10;
-/** While the state machine waits for a time, a change of leader loses at most this much of it. */
+/** While the state machine has a deadline, a change of leader loses about this much time at most. */
 const dueIntervalMsMax = 500;
 const intervalsPerTerm = 4;
 
@@ -22,14 +22,14 @@ const setTimer = (s: Replica, io: ReplicaIO, { countMs }: Settings): void => {
 
 /** This replica has become the leader. */
 export const startCounting = (s: Replica, io: ReplicaIO, settings: Settings): void => {
-  // Time that it counted in an earlier term and never logged would shorten the leases that were renewed since.
+  // Discard time that was counted in an earlier term and never logged. It would shorten leases that were renewed since.
   s.timeMs = s.committedMs;
   s.carriedMs = s.committedMs;
   s.ledMs = 0;
   setTimer(s, io, settings);
 };
 
-/** Counts one step, and logs the time if no other entry has done so lately. */
+/** Advances the service time by one step, and logs it if no recent entry has. */
 export const countTime = (s: Replica, io: ReplicaIO, settings: Settings): void => {
   if (s.role !== "leader") return;
   const intervalMs = Math.min(settings.passMs, dueIntervalMs(s));

@@ -2,9 +2,9 @@ import type { SnapshotChunk } from "../apply/service-snapshot.ts";
 import type { Entry } from "../entry.ts";
 import { endRestores } from "./operations.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
-import { entriesToNext, weightOf } from "./replica-state.ts";
+import { snapshotInterval, weightOf } from "./replica-state.ts";
 
-/** An entry was applied: after enough of them the next snapshot begins. */
+/** Counts an applied entry, and starts a snapshot if one is due. */
 export const countEntry = (
   s: Replica,
   io: ReplicaIO,
@@ -13,16 +13,16 @@ export const countEntry = (
   entry: Entry,
 ): void => {
   s.weight += weightOf(entry);
-  if (s.takingAt !== null || s.weight - s.snapshotWeight < entriesToNext(s, snapshotEvery)) return;
+  if (s.takingAt !== null || s.weight - s.snapshotWeight < snapshotInterval(s, snapshotEvery)) return;
   io.mark("a snapshot");
-  // More entries may be applied before the snapshot begins: its first slice says at which index it stands.
+  // More entries may be applied before the snapshot starts, so its first chunk corrects this index.
   s.takingAt = index;
   s.snapshotWeight = s.weight;
   io.machine.snapshot();
   io.timers.slice.set(0);
 };
 
-/** A slice of the snapshot goes to the log. */
+/** Passes a chunk of the new snapshot to the log, and schedules the next one. */
 export const onSliced = (
   s: Replica,
   io: ReplicaIO,
@@ -38,7 +38,7 @@ export const onSliced = (
   if (!isLast) io.timers.slice.set(0);
 };
 
-/** The log hands over a chunk of a snapshot that takes the place of the state. */
+/** Passes a chunk of a snapshot from the log to the state machine, which restores it. */
 export const onSnapshotChunk = (
   s: Replica,
   io: ReplicaIO,
@@ -54,13 +54,12 @@ export const onSnapshotChunk = (
   io.machine.restore(index, number, chunk, isLast);
 };
 
-/** A snapshot is durable. */
 export const onSnapshotSaved = (s: Replica, index: number): void => {
   s.snapshotAt = Math.max(s.snapshotAt, index);
   if (s.takingAt === index) s.takingAt = null;
 };
 
-/** The state is that of a snapshot. */
+/** The state machine has restored a snapshot. */
 export const onRestored = (s: Replica, io: ReplicaIO, index: number, timeMs: number): void => {
   s.applied = index;
   s.snapshotAt = index;

@@ -5,22 +5,21 @@ import { type Difference, type HashReport, ownHash, peerHash } from "./hash-repo
 import type { Replica, ReplicaIO } from "./replica-options.ts";
 import { statusOf } from "./replica-state.ts";
 
-const raiseAlarm = (io: ReplicaIO, { peer, index, own, peers }: Difference): void =>
+const reportDivergence = (io: ReplicaIO, { peer, index, own, peers }: Difference): void =>
   io.up.diverged(index, peer, own, peers);
 
-/** This replica has hashed its state: the others compare. */
+/** Compares this replica's new hash with the peers' reports, and sends it to them. */
 export const onHashed = (s: Replica, io: ReplicaIO, index: number, hash: number): void => {
-  for (const difference of ownHash(s.hashes, index, hash)) raiseAlarm(io, difference);
+  for (const difference of ownHash(s.hashes, index, hash)) reportDivergence(io, difference);
   for (const peer of membersOf(s.configuration)) if (peer !== io.self) io.peers.send(peer, { index, hash });
 };
 
-/** Another replica has hashed its state. */
 export const onPeerHash = (s: Replica, io: ReplicaIO, peer: NodeId, report: HashReport): void => {
   const difference = peerHash(s.hashes, peer, report, s.applied);
-  if (difference !== null) raiseAlarm(io, difference);
+  if (difference !== null) reportDivergence(io, difference);
 };
 
-/** The status that was asked for, with the hash and the size of the state. */
+/** Completes a status request, once the state machine has reported the hash and the size of the state. */
 export const reportStatus = (
   s: Replica,
   io: ReplicaIO,

@@ -3,30 +3,30 @@ import type { ReplicaStatus, ServiceReplica } from "../replica/replica-port.ts";
 import type { ServiceMessage } from "../service-messages.ts";
 import type { Remembered } from "./client-sessions.ts";
 
-/** What a replica of a service says to whoever runs it. */
+/** The interface of a replica for its operator. */
 export interface ReplicaDesk<Command, Answer> extends Port {
   readonly requests: {
-    /** Asks for the status. */
+    /** Requests a `status` indication. */
     readonly askStatus: () => void;
-    /** The features that another replica announced. */
+    /** Records the features that another replica has announced. */
     readonly learnFeatures: (peer: NodeId, features: readonly string[]) => void;
-    /** Declares that the log was set back, by the times of the copy and of the restore. */
+    /** Declares a restore from a backup, given the time of the backup and the time of the restore. */
     readonly markRestored: (copiedAtUs: number, restoredAtUs: number) => void;
   };
   readonly indications: {
-    /** The alarm: after the same entries another replica has another state. */
+    /** Another replica has a different state after the same entries. */
     readonly diverged: (index: number, peer: NodeId, ownHash: number, peerHash: number) => void;
-    /** How this replica stands. */
+    /** The answer to `askStatus`. */
     readonly status: (status: ReplicaStatus) => void;
     /**
-     * A command had its turn here, for the first time, as the one at `place` of those at `index`; only where the replica
-     * was told to tell.
+     * A command was applied here, and was no duplicate. It is at position `place` of the entry at `index`. Emitted only
+     * with the option `tells`.
      */
     readonly applied: (index: number, place: number, command: Command, end: Remembered<Answer>) => void;
   };
 }
 
-/** Lets clients that are processes of the system reach a replica over session links. */
+/** Connects a replica to clients that reach it over session links, as in a simulation. */
 export const clientDoor = <C, A, Q, R>(): Module<{
   provides: ReplicaDesk<C, A>;
   uses: { clients: Sessions<ServiceMessage<A, Q, R>>; replica: ServiceReplica<C, A, Q, R> };

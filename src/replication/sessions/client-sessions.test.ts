@@ -30,8 +30,8 @@ const answered = (sessions: ClientSessions<string>, sequence: number, doneBelow 
   sessions.get(7)!.ends.set(sequence, { kind: "answer", answer: `answer ${sequence}` });
 };
 
-describe("sessions of clients", () => {
-  it("a command that comes again finds its answer, and is not applied", () => {
+describe("client sessions", () => {
+  it("answer a duplicate command from the cache", () => {
     const sessions = sessionsOf(7);
     answered(sessions, 0);
     const again = { kind: "again", end: { kind: "answer", answer: "answer 0" } };
@@ -39,14 +39,14 @@ describe("sessions of clients", () => {
     expect(admit(sessions, command(0), 0, limits)).toEqual(again);
   });
 
-  it("commands may come out of order, each once", () => {
+  it("admit commands out of order, each once", () => {
     const sessions = sessionsOf(7);
     for (const sequence of [2, 0, 3, 1]) answered(sessions, sequence);
     for (const sequence of [0, 1, 2, 3])
       expect(admit(sessions, command(sequence), 0, limits)).toMatchObject({ kind: "again" });
   });
 
-  it("answers that the client has are forgotten; a late copy is refused as one that certainly had its turn", () => {
+  it("drop acknowledged answers, and reject a late duplicate as 'answer forgotten'", () => {
     const sessions = sessionsOf(7);
     answered(sessions, 0);
     answered(sessions, 1);
@@ -55,20 +55,20 @@ describe("sessions of clients", () => {
     expect(admit(sessions, command(0, 0), 0, limits)).toEqual({ kind: "refused", why: "answer forgotten" });
   });
 
-  it("a session keeps so many answers at most", () => {
+  it("reject a command beyond commandsMax", () => {
     const sessions = sessionsOf(7);
     for (const sequence of [0, 1, 2, 3]) answered(sessions, sequence);
     expect(admit(sessions, command(4), 0, limits)).toEqual({ kind: "refused", why: "too many commands" });
     answered(sessions, 4, 1);
   });
 
-  it("there are so many sessions at most, and whoever is there stays", () => {
+  it("reject a new session beyond sessionsMax, and keep the existing ones", () => {
     const sessions = sessionsOf(7, 8);
     expect(openSession(sessions, 9, 0, limits)).toBe(false);
     expect([...sessions.keys()]).toEqual([7, 8]);
   });
 
-  it("a session that is silent for longer than it lives is gone, whatever stands before it", () => {
+  it("expire after expiryMs without activity, whatever the order of their creation", () => {
     const sessions = sessionsOf(7, 8);
     admit(sessions, command(0, 0, 7), 50, limits);
     expect(expireSessions(sessions, 100, limits)).toBe(0);
@@ -77,7 +77,7 @@ describe("sessions of clients", () => {
     expect(expireSessions(sessions, 151, limits)).toBe(1);
   });
 
-  it("a command of an expired session is refused with an error of its own, never applied", () => {
+  it("reject commands of an expired session", () => {
     const sessions = sessionsOf(7);
     answered(sessions, 0);
     expireSessions(sessions, 1_000, limits);
@@ -86,7 +86,7 @@ describe("sessions of clients", () => {
     expect(sessions.size).toBe(0);
   });
 
-  it("a copy is a thing of its own, in the same order", () => {
+  it("are copied deeply and in order", () => {
     const sessions = sessionsOf(7, 8);
     answered(sessions, 0);
     const copy = copySessions(sessions);

@@ -1,40 +1,47 @@
 import { renewed } from "./renewed-map.ts";
 
-/** The end of a command as the replicas remember it. */
+/*
+ * Sessions make retries safe. A client numbers its commands, and each replica caches the answer to every command that
+ * it applies. A retry finds the cached answer and is not applied again. With each batch the client acknowledges the
+ * answers that it has received, so the cache stays small. Sessions are part of the replicated state and expire by the
+ * time in the log, so all replicas agree on them.
+ */
+
+/** The cached outcome of an applied command. */
 export type Remembered<Answer> =
   | { readonly kind: "answer"; readonly answer: Answer }
   | { readonly kind: "machine failed" };
 
-/** A client's session as every replica has it: part of the replicated state. */
+/** A client's session. It is part of the replicated state. */
 export interface ClientSession<Answer> {
-  /** The service's time of the last thing that was heard in it. */
+  /** The service time of the session's last entry in the log. */
   activeAtMs: number;
-  /** The client has the answers to all commands below this one. */
+  /** The client needs no more answers for sequence numbers below this one. Never decreases. */
   doneBelow: number;
-  /** Ends of the commands that were applied, as far as the client may still ask for them. */
+  /** Cached outcomes by sequence number. None is below `doneBelow`. */
   ends: Map<number, Remembered<Answer>>;
   /** The rate limit of a session that has sent expensive commands or keep-alives. */
   throttle?: {
     readonly emptyAtMs: number;
     readonly lastDeferred: number;
-    /** Until then the higher rate applies. Null if the session has sent no keep-alive. */
+    /** The higher rate applies until this time. Null if the session has sent no keep-alive. */
     readonly boostUntilMs: number | null;
   };
 }
 
-/** All sessions, the one that was silent for longest first. Plain data, the same at every replica. */
+/** All sessions by id, least recently active first. */
 export type ClientSessions<Answer> = Map<number, ClientSession<Answer>>;
 
-/** Bounds of sessions. */
+/** Limits of client sessions. */
 export interface SessionLimits {
-  /** Milliseconds of the service's time after which a silent session is forgotten. */
+  /** An idle session expires after this many milliseconds of service time. */
   readonly expiryMs: number;
   readonly sessionsMax: number;
-  /** How many commands of one session may be unanswered at a time. */
+  /** Maximum pending commands of one session. */
   readonly commandsMax: number;
 }
 
-/** Opens a session; false where there are too many. The number must be new. */
+/** Opens a session with an unused id. Returns false if there are too many sessions. */
 export const openSession = <Answer>(
   sessions: ClientSessions<Answer>,
   session: number,
@@ -46,14 +53,14 @@ export const openSession = <Answer>(
   return true;
 };
 
-/** A session that was silent for this part of its life makes room under pressure. */
-const silentPart = 1 / 12;
-/** Silent sessions that are looked for at a time. */
+/** If the table is full, a session may be evicted once it has been idle for this fraction of `expiryMs`. */
+const idleFraction = 1 / 12;
+/** Maximum number of candidates for eviction. */
 const silentMax = 1_024;
 
 /**
- * Sessions that can make room for a new one, the one that was silent for longest first. Most often their clients are gone.
- * One that is not, and has no command pending, opens another session with its next command and notices nothing.
+ * Idle sessions that may be evicted, least recently active first. Usually their clients are gone. A client that is
+ * still running and has no pending command simply opens a new session.
  */
 export const silentSessions = (
   sessions: ClientSessions<unknown>,
@@ -62,13 +69,13 @@ export const silentSessions = (
 ): readonly number[] => {
   const silent: number[] = [];
   for (const [number, { activeAtMs }] of sessions) {
-    if (activeAtMs + expiryMs * silentPart >= timeMs || silent.length === silentMax) break;
+    if (activeAtMs + expiryMs * idleFraction >= timeMs || silent.length === silentMax) break;
     silent.push(number);
   }
   return silent;
 };
 
-/** Forgets the sessions in which nothing was heard for longer than they live. Returns how many. */
+/** Deletes the sessions that have been idle for longer than `expiryMs`. Returns their number. */
 export const expireSessions = <Answer>(
   sessions: ClientSessions<Answer>,
   timeMs: number,
@@ -76,7 +83,7 @@ export const expireSessions = <Answer>(
 ): number => {
   let expired = 0;
   for (const [number, { activeAtMs }] of sessions) {
-    // They stand in the order of their last activity.
+    // Sessions are ordered by their last activity.
     if (activeAtMs + expiryMs >= timeMs) break;
     sessions.delete(number);
     expired++;
@@ -84,7 +91,7 @@ export const expireSessions = <Answer>(
   return expired;
 };
 
-/** What a session says to a command: apply it, say again what was answered, or refuse it. */
+/** What to do with a command: apply it, repeat its cached outcome, or reject it. */
 export type Admission<Answer> =
   | { readonly kind: "apply" }
   | { readonly kind: "again"; readonly end: Remembered<Answer> }
@@ -94,14 +101,14 @@ const forgetBelow = <Answer>(session: ClientSession<Answer>, doneBelow: number):
   const { ends, doneBelow: before } = session;
   if (doneBelow <= before) return;
   session.doneBelow = doneBelow;
-  // Most often one number after the other; a client may also leap, as far as it likes.
+  // A client may raise `doneBelow` by any amount, so iterate over the smaller of the range and the cache.
   if (doneBelow - before <= ends.size)
     for (let sequence = before; sequence < doneBelow; sequence++) ends.delete(sequence);
   else for (const sequence of ends.keys()) if (sequence < doneBelow) ends.delete(sequence);
   session.ends = renewed(ends, doneBelow - before);
 };
 
-/** Commands of a session have their turn: the session lives on, and what its client has is forgotten. Null: it expired. */
+/** Marks a session as active and drops the answers that its client has acknowledged. Returns null if it has expired. */
 export const enterSession = <Answer>(
   sessions: ClientSessions<Answer>,
   { session: number, doneBelow }: { readonly session: number; readonly doneBelow: number },
@@ -110,7 +117,7 @@ export const enterSession = <Answer>(
   const session = sessions.get(number);
   if (session === undefined) return null;
   session.activeAtMs = Math.max(session.activeAtMs, timeMs);
-  // To the end of the order of activity.
+  // Move the session to the end of the map's order.
   sessions.delete(number);
   sessions.set(number, session);
   forgetBelow(session, doneBelow);
@@ -120,8 +127,8 @@ export const enterSession = <Answer>(
 const apply: Admission<never> = { kind: "apply" };
 
 /**
- * Whether a command may be applied, at its turn in the log. Two copies of a command have one number; the second finds the
- * end of the first, or, once the client has said that it needs no answer any more, nothing but that it is over.
+ * Detects duplicates. All copies of a command have the same sequence number. A later copy gets the cached outcome of
+ * the first, or is rejected if the client has already acknowledged that outcome.
  *
  * Source: Ongaro 2014, Consensus: Bridging Theory and Practice, section 6.3.
  */
@@ -137,7 +144,7 @@ export const admit = <Answer>(
   return apply;
 };
 
-/** Sessions of their own, which later commands leave as they are. */
+/** Copies the sessions, so that later commands do not change the copy. */
 export const copySessions = <Answer>(sessions: ClientSessions<Answer>): ClientSessions<Answer> => {
   const copied: ClientSessions<Answer> = new Map();
   for (const [number, session] of sessions) copied.set(number, { ...session, ends: new Map(session.ends) });

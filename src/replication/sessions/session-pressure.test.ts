@@ -8,7 +8,7 @@ import type { ToClient } from "../service-messages.ts";
 
 type Box = Parameters<NodeHost["arm"]>[0];
 
-/** A leader with a log of its own that takes three sessions, each silent for a minute at most. */
+/** A single leader with room for three sessions, which expire after a minute. */
 const leader = () => {
   const log: Entry[] = [];
   const said: ToClient<unknown, unknown>[] = [];
@@ -37,21 +37,21 @@ const leader = () => {
   machine.boot();
   return {
     log,
-    /** What a client hears that asks for a session. */
+    /** Requests a session, and returns the reply. */
     open: (token: number): ToClient<unknown, unknown> | undefined => {
       machine.request("receive", [token, { kind: "open", token }]);
       machine.settle();
       return said.pop();
     },
-    /** The leader counts the service's time in steps of a tenth of a second. */
+    /** Advances the service time. The leader counts it in steps of 100 ms. */
     pass: (seconds: number): void => {
       for (let step = 0; step < 10 * seconds; step++) machine.fire(counting!);
     },
   };
 };
 
-describe("when there are as many sessions as there may be", () => {
-  it("the one that was silent for longest makes room, and its end is in the log", () => {
+describe("a full session table", () => {
+  it("evicts the longest idle session through a log entry", () => {
     const { open, pass, log } = leader();
     for (const token of [1, 2, 3]) expect(open(token)).toMatchObject({ kind: "opened", session: token });
     pass(6);
@@ -62,7 +62,7 @@ describe("when there are as many sessions as there may be", () => {
     expect(log).toMatchObject([opened, ended(1), opened, opened, ended(2), opened]);
   });
 
-  it("sessions that are in use stay, and the new client is refused", () => {
+  it("rejects a new client if all sessions are active", () => {
     const { open, pass } = leader();
     for (const token of [1, 2, 3]) open(token);
     pass(4);

@@ -5,7 +5,7 @@ import { answerBytesMax } from "../apply/work.ts";
 
 const heavy = 5_000_000;
 
-/** A replica that answers each command with that many bytes. 0 is a keep-alive. */
+/** A replica whose commands are numbers: the size of the answer in bytes. The command 0 is a keep-alive. */
 const replicaOfZeros = () =>
   new SteppedReplica(
     {
@@ -35,7 +35,7 @@ it("a deferred command that was cancelled does not block its session", () => {
   expect(replica.execute(1, [2], 2)).toEqual(["answer"]);
 });
 
-it("an answer that no connection could carry fails at once", () => {
+it("an answer above answerBytesMax fails at once", () => {
   expect(replicaOfZeros().execute(1, [answerBytesMax + 1])).toEqual(["machine failed"]);
 });
 

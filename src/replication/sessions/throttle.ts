@@ -14,12 +14,12 @@ const freeWork = 8_192;
 const workPerMs = 16_384;
 /** The size of the bucket: about the interval at which clients retry. */
 const burstMs = 250;
-/** One command delays its session by at most a second, also if it was refused for far more work. */
+/** One command delays its session by at most a second, however much work it reports. */
 const chargeMax = 1_000 * workPerMs;
 
-/** The higher rate is near the speed of a replica, and still bounds the work of a step. */
+/** The higher rate is close to a replica's full speed, but still bounds the work of a step. */
 const boostFactor = 16;
-/** Lasts for several retries. */
+/** The higher rate lasts for several retries. */
 const boostMs = 1_000;
 
 const unused = { emptyAtMs: 0, lastDeferred: -1, boostUntilMs: null };
@@ -33,7 +33,9 @@ export const charge = (session: ClientSession<unknown>, work: number): void => {
   session.throttle = { ...throttle, emptyAtMs };
 };
 
-/** The preceding command alone does not tell, since it may be a keep-alive. */
+/**
+ * Whether an earlier command is still unapplied. Checking only the previous one would not do: it may be a keep-alive.
+ */
 const followsPending = ({ doneBelow, ends }: ClientSession<unknown>, sequence: number): boolean => {
   for (let earlier = sequence - 1; earlier >= doneBelow; earlier--) if (!ends.has(earlier)) return true;
   return false;

@@ -10,7 +10,7 @@ import type { StateMachine } from "../state-machine.ts";
 import { linearizableService } from "../verification/linearizable-service.ts";
 import { appliedAtMostOnce, outcomesAreTrue } from "../verification/properties.ts";
 
-/** Less than a session link: what is sent may be lost, and come twice, and nobody is told. */
+/** Weaker than session links: messages may be lost or duplicated without notice. */
 const bareLinks = <M>(): Bound<Sessions<M>> => stack(bareSessions<M>(), { links: network("service") });
 
 const text: StateMachine<{ text: string }, string, string, null, string> = {
@@ -32,7 +32,7 @@ export const appendAppendGet: readonly Call[] = [
 ];
 
 /** Explores one client and one replica. */
-export const exhausted = (
+export const exploreOneReplica = (
   settings: ServiceOptions,
   options: ExploreOptions,
   calls: readonly Call[] = appendAppendGet,

@@ -7,12 +7,12 @@ import { hashOf, type StateMachine, slicingOf, type Turn } from "../state-machin
 /** A state machine whose types are not known. */
 export type UnknownMachine = StateMachine<unknown, unknown, unknown, unknown, unknown>;
 
-/** A version with a state. */
+/** One version of the state machine, with a state. */
 type Copy = readonly [machine: UnknownMachine, state: unknown];
 type Applied = readonly [index: number, entry: Entry, end: End<unknown>];
 
 const port = "replica.machine";
-/** Different queries of a run that are repeated after each later command. */
+/** Maximum distinct queries of a run that are repeated after each later command. */
 const queriesMax = 32;
 const slicesMax = 100_000;
 
@@ -44,7 +44,7 @@ const stateDifference = (old: Copy, next: Copy, queries: readonly unknown[]): st
   return `the old version has the state ${describe(old[1], 120)}, and the new one ${describe(next[1], 120)}, with another hash`;
 };
 
-/** The commands of an entry that reached the state machine: retries and refused ones did not. */
+/** The commands of an entry that reached the state machine, which excludes duplicates and rejected commands. */
 const executedIn = ([index, entry, end]: Applied, timeMs: number): (readonly [unknown, Turn])[] => {
   if (entry.kind !== "execute" || end.kind !== "executed") return [];
   let next = 0;
@@ -67,7 +67,7 @@ interface Replay {
   isBroken: boolean;
 }
 
-/** Compares the versions at one command, which it must apply to the copies that it needs. */
+/** Applies one command to both versions, and describes a difference between them, if there is one. */
 type Comparison = (
   old: Copy,
   next: Copy,
@@ -81,7 +81,7 @@ const noteQueries = ({ queries }: Replay, asked: readonly unknown[]): void => {
     if (queries.length < queriesMax && !queries.some((known) => equal(known, query))) queries.push(query);
 };
 
-/** Replays the log of the run beside the replicas, each entry when the first replica applies it. */
+/** A property that replays the run's log on both versions. It replays each entry when the first replica applies it. */
 const replaying = (
   about: Pick<AnyProperty, "id" | "name" | "text">,
   from: UnknownMachine,
@@ -124,7 +124,7 @@ const sameEffect: Comparison = (old, next, command, turn, queries) => {
   return states && `after ${what()}, ${states}`;
 };
 
-/** What a version makes of a snapshot of the other one. */
+/** Takes a snapshot with one version and restores it with the other. */
 const restoredBy = (reader: UnknownMachine, [writer, state]: Copy): Copy => {
   const slicing = slicingOf(writer);
   const view = slicing.view(state);
@@ -154,7 +154,10 @@ const sameAfterRestoring: Comparison = (old, next, command, turn, queries) => {
   }
 };
 
-/** The first outcome of each entry. The premise is that a replica applies an entry before its upgrade, and one after. */
+/**
+ * Compares each entry's outcome with the first one seen. A case counts as checked if an old and a new replica applied
+ * the entry.
+ */
 const sameOutcomes = (): AnyProperty =>
   property<Map<number, { readonly end: End<unknown>; readonly isOld: boolean; readonly event: EventId }>>({
     id: "UPG3",
@@ -175,7 +178,7 @@ const sameOutcomes = (): AnyProperty =>
     },
   });
 
-/** What must hold for replicas of two versions to serve one cluster. */
+/** The properties that let replicas of two versions run in one cluster. */
 export const upgradeProperties = (from: UnknownMachine, to: UnknownMachine): readonly AnyProperty[] => [
   replaying(
     {

@@ -55,21 +55,21 @@ const notHolding = <State>(machine: Counter<State>, runs = 2): readonly string[]
 const starting = (pattern: string): unknown => expect.stringMatching(new RegExp(`^${pattern}`));
 
 describe("an upgrade", () => {
-  it("holds if the new version has another state, reads old snapshots and keeps the hash", () => {
+  it("holds if the new version changes the state's layout, converts old snapshots and keeps the hash", () => {
     expect(notHolding(migrated, 200)).toEqual([]);
   });
 
-  it("is violated by another answer, in the replayed log and between replicas", () => {
+  it("is violated by a different answer, in the replayed log and between replicas", () => {
     const found = notHolding({ ...old, apply: (state, by, turn) => `${old.apply(state, by, turn)}!` });
     expect(found).toContainEqual(starting('UPG1 violated.*answers "done", and the new one answers "done!"'));
     expect(found).toContainEqual(starting("UPG3 violated"));
   });
 
-  it("is violated by another result of a query", () => {
+  it("is violated by a different query result", () => {
     expect(notHolding({ ...old, query: () => 0 }, 1)).toContainEqual(starting("UPG1 violated.*the query null"));
   });
 
-  it("is violated by another hash, at which real replicas raise the alarm", () => {
+  it("is violated by a different state hash", () => {
     expect(notHolding({ ...migrated, hash: hashPlain53 }, 1)).toContainEqual(starting("UPG1 violated.*another hash"));
   });
 
@@ -81,7 +81,7 @@ describe("an upgrade", () => {
     expect(notHolding({ ...migrated, version: 1 }, 1)).toContainEqual(starting("UPG2 violated.*did not raise"));
   });
 
-  it("is refused for another name or a lower version", () => {
+  it("is refused for a different name or a lower version", () => {
     expect(() => notHolding({ ...old, name: "other" })).toThrow(/keep the name/);
     expect(() => notHolding({ ...old, version: 0 })).toThrow(/swapped/);
   });

@@ -11,15 +11,15 @@ import {
 import { type UnknownMachine, upgradeProperties } from "./properties.ts";
 import { upgradingHost } from "./upgrading-host.ts";
 
-/** Time from one restart to the next, enough for an election and a few calls, and how long a replica is down. */
+/** The time between two restarts, which is enough for an election and a few calls. */
 const stageMs = 300;
 const downMs = 100;
 /** By the first restart, the old version has usually written a log and a snapshot. */
 const firstMs = 800;
-/** Calls of each client, so that there are some in every stage. */
+/** Minimum calls of each client, so that every stage has some. */
 const callsMin = 10;
 
-/** The state machine of a scenario, and the module that hosts it with the limits of its service. */
+/** Extracts a scenario's state machine and the module that hosts it. */
 const versionOf = (scenario: AnyScenario, which: string): { machine: UnknownMachine; host: ErasedModule } => {
   const seen = new Map<string, unknown>();
   const keep = (name: string) => (value: unknown) => seen.set(name, value).get(name);

@@ -3,10 +3,10 @@ import { type StateMachine, slicingOf } from "../state-machine.ts";
 import { wrappedMachine } from "../wrapped-machine.ts";
 
 /**
- * The same machine, whose state is looked at after each command. A replica looks only where it hashes the state, and there
- * not at everything (a NaN has a hash): in a simulation the first command that spoils the state is the one to show.
+ * Wraps a state machine to check after each command that its state is plain data. A replica notices a bad state only at
+ * its next hash or snapshot, but a counterexample should end at the command that caused it.
  *
- * A machine that makes slices of its state is left as it is: what must be plain of it are the slices.
+ * A state machine with `slicing` is not checked, because only its chunks must be plain data.
  */
 export const checkedMachine = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
@@ -16,7 +16,7 @@ export const checkedMachine = <State, Command, Answer, Query, Result>(
   return wrappedMachine(machine, {
     apply(state, command, turn) {
       const answer = machine.apply(state, command, turn);
-      // The view refuses such a state in the words of a replica.
+      // `view` throws the same error as on a real replica.
       if (refusalOf(state, "state") !== undefined) whole.view(state);
       return answer;
     },

@@ -3,14 +3,14 @@ import { replicate } from "../replicate.ts";
 import type { StateMachine } from "../state-machine.ts";
 import type { CallMaker } from "./service-workload.ts";
 
-/** Adds a number. Author and number make every command unique. */
+/** Adds `by` to the counter. `author` and `number` make every command unique. */
 export interface Add {
   readonly by: number;
   readonly author: number;
   readonly number: number;
 }
 
-/** A counter that answers what it counts after the addition. */
+/** A counter. Each addition answers with the new count. */
 export const counterMachine: StateMachine<{ count: number }, Add, number, null, number> = {
   name: "counter",
   version: 1,
@@ -22,13 +22,12 @@ export const counterMachine: StateMachine<{ count: number }, Add, number, null, 
   query: ({ count }) => count,
 };
 
-/** An addition or a query. */
+/** Draws an addition or a query. */
 export const additionsAndQueries: CallMaker<Add, null> = (draw, author, number) =>
   draw.below("operation", 2) === 0
     ? { kind: "query", query: null }
     : { kind: "execute", command: { by: draw.between("by", 1, 9), author, number } };
 
-/** The scenario `service/counter`. */
 export const counterScenario: AnyScenario = replicate(counterMachine, { client: { spreadsQueries: true } }).scenario({
   id: "service/counter",
   title: "A replicated counter: no addition is lost or counted twice",

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { ExploreOptions } from "../../explore/index.ts";
 import type { Call } from "../../simulate/index.ts";
-import { exhausted } from "../test-support/one-replica.ts";
+import { exploreOneReplica } from "../test-support/one-replica.ts";
 
-describe("append, append, get, in every order of what is late, lost and sent again", () => {
+describe("append, append, get under every order of delays, losses and retries", () => {
   const once: ExploreOptions = { network: "multiset", lossesMax: 1, timeoutsMax: 2 };
 
-  it("is linearizable where replicas remember what they applied", () => {
-    const result = exhausted({}, once);
-    // Nothing was left out: these are all states that there are.
+  it("is linearizable if replicas cache their answers", () => {
+    const result = exploreOneReplica({}, once);
+    // The search was exhaustive.
     expect(result.cut).toBe(null);
     expect(result.distinct).toBeGreaterThan(1_000);
     expect(result.verdicts.map(({ property, verdict }) => [property, verdict])).toEqual([
@@ -17,8 +17,8 @@ describe("append, append, get, in every order of what is late, lost and sent aga
     ]);
   });
 
-  it("is not where they do not", () => {
-    const result = exhausted({ rules: { remembers: () => false } }, once);
+  it("is not linearizable without that cache", () => {
+    const result = exploreOneReplica({ rules: { remembers: () => false } }, once);
     expect(result.verdicts.map(({ property, verdict }) => [property, verdict])).toEqual([
       ["LIN", "violated"],
       ["AMO1", "violated"],
@@ -26,10 +26,10 @@ describe("append, append, get, in every order of what is late, lost and sent aga
   });
 });
 
-describe("commands that a client makes before it hears the end of those before, and that move to a new session", () => {
-  it("are told truly, in whatever order they arrive: a number is done only when its command is", () => {
+describe("pipelined commands that move to a new session", () => {
+  it("are applied at most once and get truthful outcomes, in every order of arrival", () => {
     const calls: readonly Call[] = ["x", "y", "z"].map((more, at) => ({ request: "execute", args: [at + 1, more] }));
-    const result = exhausted(
+    const result = exploreOneReplica(
       { limits: { expiryMs: 1, commandsMax: 2 }, replica: { passMs: 10, countMs: 10 } },
       { network: "multiset", timeoutsMax: 1 },
       calls,

@@ -2,12 +2,12 @@ import type { ErasedModule } from "../../model/index.ts";
 import type { Entry } from "../entry.ts";
 import type { ReplicaState } from "../replica/replica-state.ts";
 
-/** What a replica can have wrong beside its rules: each takes the correct module and returns a faulty one. */
+/** A known bug that is not a changed rule: takes the correct module and returns a faulty one. */
 type Fault = (correct: ErasedModule) => ErasedModule;
 
 type Replica = ReplicaState<unknown>;
 
-/** Something that is wrong after a handler ran; `find` looks at the state before it. */
+/** A fault applied after a handler. `find` records a value before the handler runs. */
 const afterHandler =
   <T>(table: string, name: string, find: (s: Replica) => T, afterwards: (s: Replica, before: T) => void): Fault =>
   (correct) => {
@@ -63,7 +63,7 @@ export const keepsRefusedCommands: Fault = afterHandler(
   },
 );
 
-/** Queries of a client that left stay counted. */
+/** Queries of a disconnected client stay counted. */
 export const keepsQueriesOfLost: Fault = afterHandler(
   "request",
   "left",
@@ -73,7 +73,7 @@ export const keepsQueriesOfLost: Fault = afterHandler(
   },
 );
 
-/** A host of the state machine that takes another offset for ids than the leader drew. */
+/** A state machine host that replaces the id offset of each epoch. */
 export const withIdOffset =
   (offsetOf: (drawn: number) => number): Fault =>
   (correct) => {

@@ -2,7 +2,6 @@ import type { AnyScenario } from "../../simulate/index.ts";
 import { replicate } from "../replicate.ts";
 import { additionsAndQueries, counterMachine } from "./counter.ts";
 
-/** The scenario `service/forwarded`. */
 export const forwardedScenario: AnyScenario = replicate(counterMachine).scenario({
   id: "service/forwarded",
   title: "Request forwarding: clients that cannot reach the leader",

@@ -3,17 +3,17 @@ import { replicate } from "../replicate.ts";
 import { additionsAndQueries, counterMachine } from "./counter.ts";
 import { replicaLimits, sessionLimits } from "./service-limits.ts";
 
-/** Limits so low that a few clients reach each of them. A message of one client must fit into each. */
+/** Limits low enough for a few clients to reach, but high enough for one message of one client. */
 const limits = {
   waitingMax: 3,
   queriesMax: 3,
   forwarding: { requestsMax: 2, bytesMax: 45 },
 } as const;
 
-/** Of the encoding of an addition; two in one message have 27. */
+/** The encoded size of one addition. Two in one message take 27 bytes. */
 const commandBytesMin = 23;
 
-/** Row 52, with the limits of a real service. */
+/** Reaches every limit on a replica's pending requests. */
 export const serviceLimitsScenario: AnyScenario = replicate(counterMachine, {
   limits: { commandsMax: 2 },
   replica: limits,
@@ -38,9 +38,9 @@ export const serviceLimitsScenario: AnyScenario = replicate(counterMachine, {
 
 const fewSessions = { sessionsMax: 2, commandsMax: 2 } as const;
 
-/** Row 52, with more clients than the service has sessions. */
+/** Has more clients than the service has sessions. */
 export const sessionLimitsScenario: AnyScenario = replicate(counterMachine, {
-  // A session makes room when its client was silent for a twelfth of this: longer than the faults last.
+  // A session may be evicted after a twelfth of `expiryMs`, which is longer than the fault window.
   limits: { ...fewSessions, expiryMs: 7_200 },
   replica: { passMs: 100 },
 }).scenario({

@@ -3,25 +3,27 @@ import { clone, describe } from "../../model/index.ts";
 import type { CommandOutcome, QueryOutcome } from "../outcome.ts";
 import type { StateMachine } from "../state-machine.ts";
 
-/** An operation on a machine, as a specification sees it. */
+/** A command or a query, as the input of a specification. */
 export type MachineInput<Command, Query> =
   | { readonly kind: "execute"; readonly command: Command }
   | { readonly kind: "query"; readonly query: Query };
 
-/** What a machine must look like from outside, whatever its own states are. */
+/**
+ * A sequential specification of a state machine's observable behaviour. Its state may differ from the state machine's.
+ */
 export type MachineSpecification<Command, Answer, Query, Result> = Specification<
   unknown,
   MachineInput<Command, Query>,
   Answer | Result
 >;
 
-/** An operation on a machine as a person reads it. */
+/** Formats a call and its output for reports. */
 export const describeMachineCall = (input: MachineInput<unknown, unknown>, output: unknown): string => {
   const call = `${input.kind}(${describe(input.kind === "query" ? input.query : input.command)})`;
   return output === undefined ? call : `${call} → ${describe(output)}`;
 };
 
-/** A state machine, one call after the other, as a specification: what its replicas must look like from outside. */
+/** Uses a state machine as its own sequential specification. */
 const specificationOfMachine = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
 ): Specification<State, MachineInput<Command, Query>, Answer | Result> =>
@@ -39,9 +41,9 @@ const specificationOfMachine = <State, Command, Answer, Query, Result>(
   });
 
 /**
- * LIN: the replicated machine looks to its clients as one machine that does their calls one after the other. Serializable
- * queries promise less and are left out; so must be machines whose answers depend on the turn. By default the machine is its
- * own specification, so that bugs of the machine itself don't show; an independent `specification` shows them.
+ * LIN: the service is linearizable. Serializable queries promise less and are not checked. The property does not suit
+ * state machines whose answers depend on the `Turn`. By default the state machine is its own specification, which hides
+ * its own bugs. An independent `specification` finds those too.
  */
 export const linearizableService = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,

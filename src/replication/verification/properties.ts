@@ -2,20 +2,21 @@ import { type AnyProperty, property } from "../../check/properties/property.ts";
 import { describe, type EventId, type NodeId } from "../../model/index.ts";
 import type { HashReports } from "../replica/hash-reports.ts";
 
-/**
- * Properties of a replicated service. Clients make requests `execute(call, command)` and `query(call, …)` at the top of
- * their stacks and hear `outcome(call, outcome)` and `result(call, outcome)`; replicas indicate `applied(index, place,
- * command, end)` for every command that has its turn, and after a restart again. Commands are told apart by what they say: of
- * those that say the same it counts how many were asked for, and how many had their turn.
+/*
+ * Properties of a replicated service. They watch the clients' requests `execute(call, command)` and `query(call, …)`,
+ * the clients' indications `outcome(call, outcome)` and `result(call, outcome)`, and the replicas' indication
+ * `applied(index, place, command, end)`. A replica repeats `applied` when it replays its log after a restart.
  */
+
+/** Counts for all commands with equal content, which the properties cannot tell apart. */
 interface Tally {
-  /** How often clients asked for it, and how often they were told that it took no effect, or that it did. */
+  /** The number of requests, of outcomes that report no effect, and of outcomes that report an effect. */
   asked: number;
   without: number;
   withEffect: number;
-  /** Where it had its turn, and the event of the first replica there. */
+  /** The log positions at which the command was applied, each with its first event. */
   readonly turns: Map<string, EventId>;
-  /** The event of the last claim that it took no effect. */
+  /** The event of the last outcome that reported no effect. */
   claim: EventId;
 }
 
@@ -31,34 +32,34 @@ const tallyOf = (tallies: Tallies, command: unknown): Tally => {
   return tally;
 };
 
-/** Where a command has its turn: at which index of the log, and which of the commands there it is. */
-const turnOf = ([index, place]: readonly unknown[]): string => `${String(index)}/${String(place)}`;
+/** The position of a command in the log, as "index/place". */
+const positionOf = ([index, place]: readonly unknown[]): string => `${String(index)}/${String(place)}`;
 
 const times = (count: number): string => (count === 1 ? "once" : `${count} times`);
 
-/** AMO1: no command takes effect more often than it was asked for, however often a client sends it. */
+/** AMO1: no command takes effect more often than it was requested, however often its client retries. */
 export const appliedAtMostOnce = (id = "AMO1"): AnyProperty =>
   property<{ readonly tallies: Tallies }>({
     id,
     kind: "safety",
-    text: "No command is applied at more places of the log than clients asked for it.",
+    text: "No command is applied more often than clients requested it.",
     init: () => ({ tallies: new Map() }),
     on(s, { kind, event, name, args }, report) {
       if (kind === "request" && name === "execute") tallyOf(s.tallies, args[1]).asked++;
       if (kind !== "indication" || name !== "applied") return;
       report.premise();
       const { turns, asked } = tallyOf(s.tallies, args[2]);
-      const turn = turnOf(args);
+      const turn = positionOf(args);
       if (turns.has(turn)) return;
       turns.set(turn, event);
       if (turns.size <= asked) return;
       const where = [...turns.keys()].join(" and ");
-      report.violated(`${describe(args[2])}, asked for ${times(asked)}, is applied at ${where}`, ...turns.values());
+      report.violated(`${describe(args[2])}, requested ${times(asked)}, is applied at ${where}`, ...turns.values());
     },
   });
 
-/** What a client hears of a command, booked. */
-const bookOutcome = (tally: Tally, outcome: { readonly happened?: string }, event: EventId): void => {
+/** Counts an outcome that a client received. */
+const countOutcome = (tally: Tally, outcome: { readonly happened?: string }, event: EventId): void => {
   if (outcome.happened === "no") {
     tally.without++;
     tally.claim = event;
@@ -66,8 +67,8 @@ const bookOutcome = (tally: Tally, outcome: { readonly happened?: string }, even
 };
 
 /**
- * OUT1: a failure says truly whether its command took effect. One that certainly did not has no turn at any replica, at
- * any time; one that certainly did, and every command that was answered, had its turn before.
+ * OUT1: outcomes are truthful. A command that failed with `happened: "no"` is never applied at any replica. A command
+ * that was answered, or failed with `happened: "yes"`, was applied before.
  */
 export const outcomesAreTrue = (id = "OUT1"): AnyProperty =>
   property<{ readonly tallies: Tallies; readonly open: Map<string, unknown> }>({
@@ -85,26 +86,26 @@ export const outcomesAreTrue = (id = "OUT1"): AnyProperty =>
         const tally = tallyOf(s.tallies, command);
         const { turns } = tally;
         if (name === "outcome") {
-          bookOutcome(tally, args[1] as { readonly happened?: string }, event);
+          countOutcome(tally, args[1] as { readonly happened?: string }, event);
           if (tally.without + tally.withEffect > 0) report.premise();
-        } else if (!turns.has(turnOf(args))) turns.set(turnOf(args), event);
+        } else if (!turns.has(positionOf(args))) turns.set(positionOf(args), event);
         const { asked, without, withEffect, claim } = tally;
         if (without > 0 && turns.size > asked - without)
           report.violated(
-            `${describe(command)}, asked for ${times(asked)}, failed ${times(without)} without effect, and is applied ${times(turns.size)}`,
+            `${describe(command)}, requested ${times(asked)}, failed ${times(without)} without effect, and is applied ${times(turns.size)}`,
             claim,
             ...turns.values(),
           );
         else if (turns.size < withEffect)
           report.violated(
-            `${describe(command)} took effect ${times(withEffect)} by what clients are told, and is applied ${times(turns.size)}`,
+            `${describe(command)} took effect ${times(withEffect)} according to its outcomes, but is applied ${times(turns.size)}`,
             event,
           );
       }
     },
   });
 
-/** OUT2: every call ends, and those are answered that no failure may excuse: none, unless `mayFail`. */
+/** OUT2: every call is eventually answered. With `mayFail`, a failure is an acceptable end too. */
 export const callsAreAnswered = (id = "OUT2", mayFail = false): AnyProperty =>
   property<{ readonly open: Map<string, { readonly node: NodeId; readonly what: string }> }>({
     id,
@@ -122,10 +123,10 @@ export const callsAreAnswered = (id = "OUT2", mayFail = false): AnyProperty =>
       } else if (kind === "indication" && (name === "outcome" || name === "result")) {
         const { kind: how, why } = args[1] as { readonly kind: string; readonly why?: string };
         const key = `${node}/${name === "outcome" ? "execute" : "query"}/${String(args[0])}`;
-        // No crash and no lost message excuses it, and no answer comes any more.
+        // Injected faults never cause this failure, and no answer can follow it.
         if (why === "machine failed" && !mayFail)
           report.violated(
-            `process ${node} hears of ${s.open.get(key)?.what} that the machine failed: it threw, or what it answered is not plain data`,
+            `process ${node} learns that the state machine failed on ${s.open.get(key)?.what}: it threw, or its answer is not plain data`,
             event,
           );
         if (how === "answer" || mayFail) s.open.delete(key);
@@ -139,8 +140,8 @@ export const callsAreAnswered = (id = "OUT2", mayFail = false): AnyProperty =>
   });
 
 /**
- * SMR2: after the same entries all replicas have the same state. Watches `hashed(index, hash)`: replicas that do not see
- * every entry, since they start from a snapshot, are compared by index. Schneider 1990.
+ * SMR2: all replicas have the same state after the same entries (Schneider 1990). Compares the indications
+ * `hashed(index, hash)` by index, since a replica that starts from a snapshot skips entries.
  */
 export const sameStateAtIndex = (id = "SMR2"): AnyProperty =>
   property<{
@@ -166,14 +167,14 @@ export const sameStateAtIndex = (id = "SMR2"): AnyProperty =>
   });
 
 /**
- * SMR3: no alarm. Watches `diverged(index, peer, ownHash, peerHash)`. Its premise is that a replica compared a hash, which
- * the state of the replica shows: it lies at the port path `replica`.
+ * SMR3: no replica indicates `diverged`. A case counts as checked when a replica has compared two hashes, which the
+ * property reads from the module at the path `replica`.
  */
 export const noAlarm = (id = "SMR3", replica = "replica"): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly comparedAt: (number | undefined)[] }>({
     id,
     kind: "safety",
-    text: "No replica notices that another one has another state after the same entries.",
+    text: "No replica detects that another one has a different state after the same entries.",
     init: ({ nodes }) => ({ nodes, comparedAt: [] }),
     on(_s, { kind, node, event, name, args }, report) {
       if (kind !== "indication" || name !== "diverged") return;

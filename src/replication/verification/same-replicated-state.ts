@@ -3,13 +3,13 @@ import { hashPlain53, type NodeId } from "../../model/index.ts";
 import {
   addChunk,
   beginRestore,
-  type Incoming,
+  type IncomingSnapshot,
   type ServiceData,
   type SnapshotChunk,
 } from "../apply/service-snapshot.ts";
 import { hashOf, hashOrFault, type StateMachine, slicingOf } from "../state-machine.ts";
 
-/** Where each replica hosts the machine. */
+/** The path of the module that hosts the state machine. */
 const path = "replica.machine";
 
 interface Seen {
@@ -20,25 +20,25 @@ interface Seen {
 
 interface Known<State> {
   readonly nodes: readonly NodeId[];
-  /** The state right after each index, as it was seen first. */
+  /** By index, the first state that was seen after it. */
   readonly states: Map<number, Seen>;
-  /** The index at which each replica was seen last. */
+  /** The last index at which each replica was inspected. */
   readonly at: Map<NodeId, number>;
-  /** Snapshots under way, by replica. */
-  readonly snapshots: Map<NodeId, Incoming<State, unknown>>;
+  /** Snapshots in progress, by replica. */
+  readonly snapshots: Map<NodeId, IncomingSnapshot<State, unknown>>;
 }
 
 /**
- * SMR4: everything that is replicated is the same right after the same index: the machine's state, the sessions of the
- * clients in their order, the addresses and the time of the service. A snapshot is compared when it is made, not only when
- * some replica restores it. Replicas exchange hashes of the machine's state alone, so SMR2 and SMR3 miss the rest.
+ * SMR4: the whole replicated state is the same right after the same index: the state machine's state, the sessions and
+ * their order, the addresses, the service time and the timeline. Snapshots are compared when they are taken, even if no
+ * replica restores them. SMR2 and SMR3 cover only the state machine's state.
  */
 export const sameReplicatedState = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
   id = "SMR4",
 ): AnyProperty => {
   const hashOfAll = ({ data, sessions, addresses, timeMs, timeline }: ServiceData<State, unknown>): number =>
-    // As lists, since the order of sessions decides which of them expire first.
+    // Hash the sessions as a list, since their order decides which expire first.
     hashPlain53([hashOf(machine, data), [...sessions], [...addresses].sort(([a], [b]) => a - b), timeMs, timeline]);
   const compare = (
     s: Known<State>,

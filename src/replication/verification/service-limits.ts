@@ -4,13 +4,13 @@ import type { ForwardingLimits } from "../replica/forwarding.ts";
 import type { ReplicaState } from "../replica/replica-state.ts";
 import type { ClientSessions, SessionLimits } from "../sessions/client-sessions.ts";
 
-/** Where each server has its replica, and the state that is replicated. */
+/** The paths of the replica's module and of the state machine's host. */
 const replicaPath = "replica";
 const machinePath = "replica.machine";
 
 type Replica = ReplicaState<unknown>;
 
-/** Limits of a replica, as its options have them. */
+/** The limits in a replica's options. */
 export interface ReplicaLimits {
   readonly waitingMax: number;
   readonly queriesMax: number;
@@ -25,7 +25,7 @@ const sumOf = <T>(all: Iterable<T>, amountOf: (one: T) => number): number => {
   return sum;
 };
 
-/** States at a path, of the process that took the last step or of all. Clients have none. */
+/** The module states at a path, of the process that took the last step or else of all processes. Clients have none. */
 const statesOf = function* <S>(
   look: Inspection,
   nodes: readonly NodeId[],
@@ -50,8 +50,8 @@ const queriesOf = ({ batch, reading }: Replica): number =>
 const forwardedBytesOf = ({ forwarding }: Replica): number => sumOf(forwarding.pending.values(), ({ bytes }) => bytes);
 
 /**
- * The sums by which a replica keeps its limits are those of what is really pending. A sum that is too high in the end refuses
- * every request, one that is too low refuses none.
+ * A replica's counters equal what is really pending. A counter that leaks would eventually reject every request, and
+ * one that is too low would disable its limit.
  */
 const countsAreRight = (): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[] }>({
@@ -73,7 +73,9 @@ const countsAreRight = (): AnyProperty =>
     },
   });
 
-/** Every forwarded request has its end, at the follower and at the leader. One that has none counts forever. */
+/**
+ * Every forwarded request ends, at the follower and at the leader. Otherwise it would count against the limit forever.
+ */
 const forwardedRequestsEnd = (): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly pending: number[] }>({
     id: "ForwardedRequestsEnd",
@@ -92,7 +94,7 @@ const forwardedRequestsEnd = (): AnyProperty =>
     },
   });
 
-/** What has a limit: how much of it there is in a state at a path, and how much one more adds at least. */
+/** A limited quantity in the module state at `path`. One more item adds at least `sizeMin`. */
 interface Measure<S> {
   readonly path: string;
   readonly max: number;
@@ -100,7 +102,9 @@ interface Measure<S> {
   readonly amountOf: (state: S) => number;
 }
 
-/** What has a limit never exceeds it. The premise is that there was no room for one more, and then there was again. */
+/**
+ * A quantity never exceeds its limit. A case counts as checked when the quantity falls again after reaching the limit.
+ */
 const limit = <S>(id: string, text: string, { path, max, sizeMin = 1, amountOf }: Measure<S>): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly before: number[] }>({
     id,
@@ -132,7 +136,7 @@ interface Sessions {
   readonly sessions: ClientSessions<unknown>;
 }
 
-/** Every limit of client sessions is kept, was reached, and was left again. */
+/** Properties for the limits of client sessions. */
 export const sessionLimits = ({
   sessionsMax,
   commandsMax,
@@ -149,7 +153,7 @@ export const sessionLimits = ({
   }),
 ];
 
-/** Every limit of a replica is kept, was reached, and was left again. */
+/** Properties for the limits of a replica. */
 export const replicaLimits = ({
   waitingMax,
   queriesMax,

@@ -1,15 +1,17 @@
 import type { Call, Draw, Script } from "../../simulate/index.ts";
 import type { Consistency } from "../service-messages.ts";
 
-/** What a client asks of a service. */
+/** A client's call: a command or a query. */
 export type ServiceCall<Command, Query> =
   | { readonly kind: "execute"; readonly command: Command }
   | { readonly kind: "query"; readonly query: Query; readonly consistency?: Consistency };
 
-/** Makes the calls of a client: `client` and `call` count from 1. */
+/** Generates a call of a client. `client` and `call` count from 1. */
 export type CallMaker<Command, Query> = (draw: Draw, client: number, call: number) => ServiceCall<Command, Query>;
 
-/** What ends a call: of a client that makes calls ahead the end of any of them, and nothing while it may make more. */
+/**
+ * The indications that a client waits for after a call. The first `ahead` calls wait for none, and later ones for any.
+ */
 const untilOf = ({ kind }: ServiceCall<unknown, unknown>, at: number, ahead: number): Pick<Call, "until"> => {
   if (at < ahead) return {};
   const ownEnd = kind === "execute" ? "outcome" : "result";
@@ -22,20 +24,19 @@ const callOf = (made: ServiceCall<unknown, unknown>, call: number, afterMs: numb
   return { request: kind, args, afterMs };
 };
 
-/** How much clients do. */
+/** The size and pace of a workload. */
 interface Clients {
   readonly replicas: number;
   readonly clients: number;
   readonly calls: number;
   readonly pauseMs: number;
   /**
-   * How many calls a client makes at most before it waits for the end of one. It then has one more than this pending at a
-   * time. With 0 it waits for each call.
+   * How many calls a client may be ahead, so that at most `aheadMax + 1` are pending. With 0 it waits for each call.
    */
   readonly aheadMax: number;
 }
 
-/** So many clients, behind so many replicas, each with so many calls. */
+/** The scripts of all clients. Their process ids follow those of the replicas. */
 export const clientsOf =
   ({ replicas, clients, calls, pauseMs, aheadMax }: Clients, make: CallMaker<unknown, unknown>) =>
   (draw: Draw): readonly Script[] =>

@@ -8,11 +8,11 @@ import { replicatedService } from "./replicated-service.ts";
 
 const quota = { small: 1_000, large: 100_000 };
 
-/** One process without a network and a disk, and what it says. */
+/** Boots a process without network or disk, and records its indications. */
 const processOf = (program: Program) => {
-  const said: (readonly [name: string, ...args: readonly unknown[]])[] = [];
+  const indications: (readonly [name: string, ...args: readonly unknown[]])[] = [];
   const gate = new OutputGate((output) => {
-    if (output.kind === "answer") said.push([output.name, ...output.args]);
+    if (output.kind === "answer") indications.push([output.name, ...output.args]);
   });
   const nothing = (): undefined => undefined;
   const host = { write: nothing, arm: nothing, disarm: nothing, wantSettled: nothing, clock: () => 0, mark: nothing };
@@ -25,10 +25,10 @@ const processOf = (program: Program) => {
     freeze: false,
   });
   process.boot();
-  return { process, said };
+  return { process, indications };
 };
 
-/** The log that a leader with this quota makes of puts of 100 bytes. */
+/** The log that a leader with this quota writes for puts of 100 bytes. */
 const logOf = (storeBytesMax: number, puts: number): Entry[] => {
   const log: Entry[] = [];
   const service = replicatedService(keyValueMachine({ storeBytesMax }));
@@ -54,34 +54,34 @@ const logOf = (storeBytesMax: number, puts: number): Entry[] => {
   return log;
 };
 
-/** What a replica with this quota makes of a log: what came of its entries, and the hash after each of them. */
-const madeOf = (storeBytesMax: number, log: readonly Entry[]) => {
+/** Applies a log at a replica with this quota. Returns each entry's outcome and the hash after it. */
+const replay = (storeBytesMax: number, log: readonly Entry[]) => {
   const limits = { expiryMs: 60_000, sessionsMax: 10, commandsMax: 100 };
-  const { process, said } = processOf(
+  const { process, indications } = processOf(
     programOf(stack(machineHost(keyValueMachine({ storeBytesMax }), { limits, hashEvery: 1 }), {})),
   );
   for (const [at, entry] of log.entries()) process.request("apply", [at + 1, entry]);
-  return said.map(([name, index, of, end]) => (name === "applied" ? [name, index, end] : [name, index, of]));
+  return indications.map(([name, index, of, end]) => (name === "applied" ? [name, index, end] : [name, index, of]));
 };
 
-const refusals = (made: ReturnType<typeof madeOf>): number =>
+const refusals = (made: ReturnType<typeof replay>): number =>
   made.filter((one) => JSON.stringify(one).includes("no space")).length;
 
-describe("replicas of the key-value store with unlike quotas", () => {
-  it("make the same of one log: each write is judged by the quota of the leader that put it there", () => {
+describe("replicas of the key-value store with different quotas", () => {
+  it("reach the same state, because each write is checked against the quota of its leader", () => {
     for (const [ofLeader, refused] of [
       [quota.small, 16],
       [quota.large, 0],
     ] as const) {
       const log = logOf(ofLeader, 20);
-      const [bySmall, byLarge] = [madeOf(quota.small, log), madeOf(quota.large, log)];
+      const [bySmall, byLarge] = [replay(quota.small, log), replay(quota.large, log)];
       expect(bySmall).toEqual(byLarge);
       expect(refusals(bySmall)).toBe(refused);
     }
   });
 
-  it("judge an entry of an older version, which says nothing of a quota, by their own, as that version did", () => {
+  it("use their own quota for entries of an older release, which record none", () => {
     const log = logOf(quota.large, 20).map(({ setting: _, ...older }: Entry & { setting?: number }) => older as Entry);
-    expect([quota.small, quota.large].map((own) => refusals(madeOf(own, log)))).toEqual([16, 0]);
+    expect([quota.small, quota.large].map((own) => refusals(replay(own, log)))).toEqual([16, 0]);
   });
 });

@@ -8,8 +8,8 @@ import type { HostIO, Settings } from "./host-options.ts";
 export const machineFailed = { kind: "machine failed" } as const;
 
 /**
- * What only the simulator throws through a state machine is no failure that replicas could agree on: the state machine is
- * at fault, and an answer in its place would hide that.
+ * Rethrows errors that reveal a defect of the state machine: a state that is not plain data, or a nondeterministic call
+ * that the simulator caught. A "machine failed" answer would hide them.
  */
 const rethrowFault = (name: string, error: unknown): void => {
   if (error instanceof MachineStateError) throw error;
@@ -18,11 +18,10 @@ const rethrowFault = (name: string, error: unknown): void => {
 };
 
 /**
- * What a handler of the state machine returns, or that it threw: the same at every replica, if the state machine is
- * deterministic. An answer that is not plain data could be neither sent nor kept in a snapshot: each replica that led would
- * end when the client retries.
+ * Calls a handler of the state machine and returns its answer, or "machine failed" if it throws. An answer that is not
+ * plain data fails too: it could be neither sent nor stored, so each retry would crash the next leader.
  */
-export const turnOf = <T>(
+export const callMachine = <T>(
   { name, answersArePlain }: Settings["machine"],
   io: Pick<HostIO, "note">,
   run: () => T,
@@ -31,11 +30,11 @@ export const turnOf = <T>(
   try {
     const answer = run();
     why = answersArePlain === true ? undefined : refusalOf(answer, "answer");
-    // The answer may be a part of the state, which goes on changing.
+    // Copy the answer, since it may refer to parts of the state that later commands change.
     if (why === undefined) return { kind: "answer", answer: answersArePlain === true ? answer : clone(answer) };
   } catch (error) {
     rethrowFault(name, error);
-    why = isError(error) ? String(error.message) : "what it threw is no Error";
+    why = isError(error) ? String(error.message) : "it threw a value that is not an Error";
   }
   io.note("the machine failed", why);
   return machineFailed;
