@@ -8,7 +8,13 @@ import { findScenario } from "./index.ts";
 
 const source = fileURLToPath(new URL("..", import.meta.url));
 const topics = readdirSync(`${source}/textbook`, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-const folders = [...topics.map(({ name }) => `textbook/${name}`), "consensus/raft", "consensus/pbft", "replication"];
+const folders = [
+  ...topics.map(({ name }) => `textbook/${name}`),
+  "consensus/raft",
+  "consensus/pbft",
+  "replication",
+  "store",
+];
 
 /** Throws where the scenario, a setting or the known bug does not exist. */
 const resolve = (command: string): void => {

@@ -9,15 +9,15 @@ import {
   newCall,
 } from "./coordinator-state.ts";
 
-/** The share of a lease that a client relies on: the clock of the leader may run 1 % faster. */
+/** The fraction of a lease that a client relies on, since the leader's clock may run 1% faster. */
 const trustedShare = 0.99;
 /** Renewals within one time to live. */
 const renewalsPerTtl = 4;
 
-/** The key with which a claim waits for its lock, and holds it. */
+/** The claim's key in the queue of its lock. */
 export const keyOf = ({ lock, lease }: Claim): Bytes => (lock === null ? "" : `${lock.prefix}${lease}`);
 
-/** Asks for the lease, or renews it. */
+/** Requests the lease, or renews it. */
 export const renew = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
   const claim = s.claims.get(id)!;
   const { lease, ttlMs } = claim;
@@ -25,24 +25,24 @@ export const renew = (s: CoordinatorState, io: CoordinatorIO, id: number): void 
   io.store.execute(newCall(s, id, "renew"), lease === 0 ? { kind: "grant", ttlMs } : { kind: "renew", lease });
 };
 
-/** Ends a claim and revokes its lease. A put of its key that is still under way is then refused, or undone. */
+/** Ends a claim and revokes its lease. A put of its key that is still in flight is then refused, or undone. */
 export const endClaim = (s: CoordinatorState, io: CoordinatorIO, id: number, ending: Ending): void => {
   const { lease, ttlMs } = s.claims.get(id)!;
   forget(s, io, id);
-  // A user that releases learns when the lease is gone. One that has lost it must know at once.
+  // A release is reported once the lease is revoked. A loss must be reported at once.
   const waits = lease !== 0 && ending.kind === "released";
   if (lease !== 0) io.store.execute(waits ? newCall(s, id, "revoke") : ++s.lastCall, { kind: "revoke", lease });
   if (waits) io.timers.expire.set(ttlMs, id);
   else io.up.ended(id, ending);
 };
 
-/** A released lease was revoked, or is left to expire. */
+/** Completes a release, after the lease was revoked or its time to live has passed. */
 export const onReleased = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
   forget(s, io, id);
   io.up.ended(id, { kind: "released" });
 };
 
-/** The lease was granted or renewed. False if the answer came too late: a claim that was lost never comes back. */
+/** Handles a confirmed grant or renewal. Returns false if it came too late: a lost claim is never revived. */
 export const extend = (
   s: CoordinatorState,
   io: CoordinatorIO,
@@ -66,8 +66,11 @@ export const extend = (
   return true;
 };
 
-/** Tells the user that the claim is held. After a pause of the process, an answer may be handled before the timer. */
-export const announce = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
+/**
+ * Reports a claim as acquired. Checks the deadline first, since after a pause an answer may be handled before the
+ * timer.
+ */
+export const reportAcquired = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
   const claim = s.claims.get(id)!;
   if (claim.isAcquired) return;
   if (io.clock("monotonic") >= claim.untilMs) return endClaim(s, io, id, { kind: "lost" });

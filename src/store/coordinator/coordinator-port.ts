@@ -2,7 +2,7 @@ import type { Port } from "../../model/index.ts";
 import type { CommandOutcome } from "../../replication/outcome.ts";
 import type { Bytes, ChangesRequest, KeyValueRefused, StoreAnswer, StoreCommand, StoreEvent } from "../index.ts";
 
-/** Asks for a lock. Contenders queue up as keys with a common prefix. */
+/** A request for a lock. Contenders form a queue of keys with a common prefix. */
 export interface LockRequest {
   readonly prefix: Bytes;
   readonly value: Bytes;
@@ -21,7 +21,7 @@ export interface Grant {
 
 /** Why a watch, lease or lock has ended. */
 export type Ending =
-  /** Its user released it. */
+  /** The caller released it. */
   | { readonly kind: "released" }
   /** It was revoked, or no renewal was confirmed in time. */
   | { readonly kind: "lost" }
@@ -30,14 +30,14 @@ export type Ending =
   | KeyValueRefused
   | Extract<CommandOutcome<never>, { readonly kind: "failed" }>;
 
-/** Watches, leases and locks of one client. The user gives each an id, and never reuses it. */
+/** Watches, leases and locks of one client. The caller gives each an id, and never reuses it. */
 export interface Coordinator extends Port {
   readonly requests: {
     /** Starts a watch. */
     readonly watch: (id: number, request: ChangesRequest) => void;
     /** Back-pressure: after each `changed`, the watch pauses until this request. */
     readonly pull: (id: number) => void;
-    /** Takes a lease, and a lock with it if one is given. The lease is renewed until it is released. */
+    /** Acquires a lease, and a lock if one is given. The lease is renewed until it is released. */
     readonly acquire: (id: number, ttlMs: number, lock: LockRequest | null) => void;
     /** Ends a watch, lease or lock, or the wait for one. */
     readonly release: (id: number) => void;
@@ -53,7 +53,7 @@ export interface Coordinator extends Port {
     readonly acquired: (id: number, grant: Grant) => void;
     /** The last indication for an id. */
     readonly ended: (id: number, ending: Ending) => void;
-    /** The end of a command. */
+    /** The outcome of a command. */
     readonly outcome: (id: number, outcome: CommandOutcome<StoreAnswer>) => void;
   };
 }

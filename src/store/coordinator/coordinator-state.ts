@@ -3,19 +3,20 @@ import type { Service } from "../../replication/client/client-options.ts";
 import type { Bytes, ChangesRequest, StoreAnswer, StoreCommand, StoreQuery, StoreResult } from "../index.ts";
 import type { Coordinator, LockRequest } from "./coordinator-port.ts";
 
-/** The decisions of a client that can be wrong by themselves. */
+/** The client's decisions that a known bug can change. */
 export interface CoordinatorRules {
-  /** After which revision a watch goes on, once it has all events up to `until`. */
+  /** The revision after which a watch resumes, once it has all events up to `until`. */
   readonly resumesAfter: (until: number) => number;
-  /** Whether a watch goes on although changes that it has not seen were compacted. */
+  /** Whether a watch continues although changes that it has not seen were compacted. */
   readonly skipsCompacted: () => boolean;
-  /** From when a renewal counts. The replicas may have applied it right after it was sent. */
+  /** The time from which a renewal counts. The replicas may have applied it right after it was sent. */
   readonly renewedAt: (sentMs: number, answeredMs: number) => number;
-  /** Whether a waiter reads the queue again when its predecessor is gone. That one may have been a waiter too. */
+  /**
+   * Whether a waiter rereads the queue when its predecessor is gone. The predecessor may have been only a waiter too.
+   */
   readonly rereadsQueue: () => boolean;
 }
 
-/** The correct decisions. */
 export const coordinatorRules: CoordinatorRules = {
   resumesAfter: (until) => until,
   skipsCompacted: () => false,
@@ -23,13 +24,13 @@ export const coordinatorRules: CoordinatorRules = {
   rereadsQueue: () => true,
 };
 
-/** A lease that this client holds or has asked for. */
+/** A lease that this client holds or has requested, with its lock if it has one. */
 export interface Claim {
   readonly ttlMs: number;
   readonly lock: LockRequest | null;
-  /** 0 until it is granted. */
+  /** 0 until the lease is granted. */
   lease: number;
-  /** 0 until the client is in the queue of the lock. */
+  /** The fencing token. 0 until the client has joined the lock's queue. */
   token: number;
   /** The key in the queue whose deletion the client waits for. */
   awaited: Bytes;
@@ -48,17 +49,17 @@ export interface PendingCall {
   readonly purpose: Purpose;
 }
 
-/** All that the module knows. */
+/** The state of the coordinator. */
 export interface CoordinatorState {
   /** The next query of each watch. */
   readonly watches: Map<number, ChangesRequest>;
   readonly claims: Map<number, Claim>;
-  /** Waiters that are on their way into a queue, and those that have not started yet, in their order. */
+  /** Waiters that are joining a queue, and waiters that have not started yet, oldest first. */
   readonly joining: Set<number>;
   readonly backlog: Set<number>;
   /** Pending calls to the store. */
   readonly calls: Map<number, PendingCall>;
-  /** Their numbers, by the id of the watch, claim or command. */
+  /** The numbers of the pending calls, by the id of their watch, claim or command. */
   readonly callsOf: Map<number, readonly number[]>;
   lastCall: number;
 }
@@ -66,7 +67,6 @@ export interface CoordinatorState {
 /** The store, as a client sees it. */
 export type StoreService = Service<StoreCommand, StoreAnswer, StoreQuery, StoreResult>;
 
-/** The types of the module. */
 export type CoordinatorSpec = {
   provides: Coordinator;
   uses: { store: StoreService };
@@ -74,20 +74,19 @@ export type CoordinatorSpec = {
   timers: { renew: [id: number]; expire: [id: number]; retry: [id: number]; admit: [] };
 };
 
-/** What its handlers get as `io`. */
 export type CoordinatorIO = IO<CoordinatorSpec>;
 
-/** Pause before a failed call is made again. Some fail at once, as with a full disk. */
+/** Back-off before a failed call is retried. Some calls fail at once, for example if the disk is full. */
 export const retryMs = 50;
 
-/** The number of a new call to the store. */
+/** Registers a call to the store, and returns its number. */
 export const newCall = (s: CoordinatorState, id: number, purpose: Purpose): number => {
   s.calls.set(++s.lastCall, { id, purpose });
   s.callsOf.set(id, [...(s.callsOf.get(id) ?? []), s.lastCall]);
   return s.lastCall;
 };
 
-/** Ends a call; undefined if it was cancelled. */
+/** Removes and returns a pending call. Undefined if it was cancelled. */
 export const endCall = (s: CoordinatorState, call: number): PendingCall | undefined => {
   const pending = s.calls.get(call);
   if (pending === undefined) return undefined;
@@ -98,7 +97,7 @@ export const endCall = (s: CoordinatorState, call: number): PendingCall | undefi
   return pending;
 };
 
-/** A waiter knows its place in the queue, or has ended: the next one may start. */
+/** A waiter has learned its position in the queue, or has ended. The next one from the backlog may start. */
 export const endJoining = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
   if (s.joining.delete(id) && s.backlog.size > 0) io.timers.admit.set(0);
 };

@@ -3,7 +3,7 @@ import { coordinator } from "./coordinator.ts";
 import type { CoordinatorIO } from "./coordinator-state.ts";
 import { admit } from "./locks.ts";
 
-it("waiters join a few at a time, in their order, and leave nothing behind", () => {
+it("admits 128 waiters at a time, in order, and keeps no state after their release", () => {
   const { init, upon } = coordinator();
   const s = (init as () => ReturnType<typeof init>)();
   const started: number[] = [];

@@ -1,7 +1,7 @@
 import type { Module } from "../../model/index.ts";
 import type { CommandOutcome, QueryOutcome } from "../../replication/outcome.ts";
 import type { StoreAnswer, StoreResult } from "../index.ts";
-import { announce, endClaim, extend, onReleased, renew } from "./claims.ts";
+import { endClaim, extend, onReleased, renew, reportAcquired } from "./claims.ts";
 import {
   type CoordinatorIO,
   type CoordinatorRules,
@@ -26,7 +26,7 @@ const onAnswer = (
   if (answer.kind === "done") return onEnqueued(s, io, id, answer.response);
   const { lease, lock } = s.claims.get(id)!;
   if (answer.kind !== "lease" || !extend(s, io, rules, id, answer.lease) || lease !== 0) return;
-  if (lock === null) announce(s, io, id);
+  if (lock === null) reportAcquired(s, io, id);
   else contend(s, io, id);
 };
 
@@ -44,7 +44,7 @@ const onOutcome = (
   else if (purpose === "revoke") onReleased(s, io, id);
   else if (outcome.kind === "answer") onAnswer(s, io, rules, id, outcome.answer);
   else if (s.claims.get(id)!.lease === 0 || outcome.why === "too large") endClaim(s, io, id, outcome);
-  // These retries end with the lease.
+  // The lease's expiry bounds these retries.
   else if (purpose === "renew") io.timers.renew.set(retryMs, id);
   else io.timers.retry.set(retryMs, id);
 };
@@ -66,8 +66,9 @@ const onResult = (
 };
 
 /**
- * The client's side of watches, leases and locks. A watch is a series of long polls. A lease is renewed through the log,
- * and the client gives it up before the replicas can. A lock is a queue of leased keys, of which the oldest holds it.
+ * The client's side of watches, leases and locks. A watch is a series of long polls. A lease is renewed through the
+ * log, and the client considers it lost before the replicas can expire it. A lock is a queue of leased keys, and the
+ * client with the oldest key holds it. Each waiter watches only its predecessor.
  *
  * Source: Gray and Cheriton 1989, Leases; Hunt et al. 2010, ZooKeeper, section 2.4.
  */

@@ -8,7 +8,7 @@ import type {
   StoreResult,
 } from "../index.ts";
 import { prefixKeys } from "../kv/prefix-keys.ts";
-import { announce, endClaim, keyOf, renew } from "./claims.ts";
+import { endClaim, keyOf, renew, reportAcquired } from "./claims.ts";
 import type { Grant } from "./coordinator-port.ts";
 import {
   type CoordinatorIO,
@@ -26,17 +26,17 @@ export const fenceOf = ({ key, token }: Grant): KeyValueCompare => ({
   value: token,
 });
 
-/** Reads the key of the holder of a lock: the oldest in its queue. */
+/** The request that reads a lock's holder: the oldest key in its queue. */
 export const holderRequest = (prefix: Bytes): RangeRequest => ({
   ...prefixKeys(prefix),
   sort: { by: "create", descending: false },
   limit: 1,
 });
 
-/** If thousands joined at once, their leases would expire behind each other's requests, and all would start again. */
+/** If thousands of waiters joined at once, their renewals would queue behind each other, expire, and all start over. */
 const joiningMax = 128;
 
-/** Starts the next waiters, as far as there is room. */
+/** Starts waiters from the backlog, up to the limit. */
 export const admit = (s: CoordinatorState, io: CoordinatorIO): void => {
   for (const id of s.backlog) {
     if (s.joining.size >= joiningMax) return;
@@ -46,14 +46,14 @@ export const admit = (s: CoordinatorState, io: CoordinatorIO): void => {
   }
 };
 
-/** Joins the queue of a lock, or reads the client's place in it. Both can be repeated. */
+/** Joins the queue of a lock, or reads the client's position if it has joined. Both are idempotent. */
 export const contend = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
   const claim = s.claims.get(id)!;
   const { prefix, value } = claim.lock!;
   if (claim.token === 0) {
     const put: KeyValueOperation = { kind: "put", key: keyOf(claim), value, lease: claim.lease };
     const read: KeyValueOperation = { kind: "range", key: put.key, keysOnly: true };
-    // A late copy must not overwrite a value that the holder has proclaimed since.
+    // A late retry must not overwrite a value that the holder has set since.
     const isNew: KeyValueCompare = { key: put.key, target: "create", relation: "=", value: 0 };
     return io.store.execute(newCall(s, id, "enqueue"), {
       kind: "transaction",
@@ -67,7 +67,7 @@ export const contend = (s: CoordinatorState, io: CoordinatorIO, id: number): voi
   io.store.query(newCall(s, id, "read queue"), request, "linearizable");
 };
 
-/** The client is in the queue. */
+/** The client has joined the queue. The revision that created its key is its fencing token. */
 export const onEnqueued = (s: CoordinatorState, io: CoordinatorIO, id: number, response: KeyValueResponse): void => {
   const read = response.kind === "transaction" ? response.responses.at(-1) : undefined;
   assert(read?.kind === "range", "the transaction ends with a read");
@@ -81,7 +81,7 @@ const waitForDeletion = (s: CoordinatorState, io: CoordinatorIO, id: number, aft
   io.store.query(newCall(s, id, "wait"), { kind: "changes", keys, after, only: "delete" }, "linearizable");
 };
 
-/** The client's own key and the one before it. */
+/** Handles a read of the client's own key and its predecessor. Without a predecessor, the client holds the lock. */
 export const onQueue = (s: CoordinatorState, io: CoordinatorIO, id: number, result: StoreResult): void => {
   assert(result.kind === "done", "the queue that a client has joined can be read");
   const claim = s.claims.get(id)!;
@@ -91,10 +91,10 @@ export const onQueue = (s: CoordinatorState, io: CoordinatorIO, id: number, resu
   if (predecessor !== undefined && !claim.lock!.waits) return endClaim(s, io, id, { kind: "taken" });
   claim.awaited = (predecessor ?? own).key;
   waitForDeletion(s, io, id, result.revision);
-  if (predecessor === undefined) announce(s, io, id);
+  if (predecessor === undefined) reportAcquired(s, io, id);
 };
 
-/** The awaited key was deleted, or is still there, or the history no longer tells. */
+/** A long poll for the awaited key has ended: the key was deleted, still exists, or its history was compacted. */
 export const onWaited = (
   s: CoordinatorState,
   io: CoordinatorIO,
@@ -104,5 +104,5 @@ export const onWaited = (
 ): void => {
   if (result.kind === "changes" && result.events.length === 0) waitForDeletion(s, io, id, result.until);
   else if (rules.rereadsQueue()) contend(s, io, id);
-  else announce(s, io, id);
+  else reportAcquired(s, io, id);
 };

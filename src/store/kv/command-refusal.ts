@@ -25,24 +25,24 @@ export const operationRefusal = (operation: KeyValueOperation, limits: KeyValueL
   return operation.value.length > limits.valueBytesMax ? "value too large" : null;
 };
 
-/** What a branch may write: keys that it puts, and spans that it deletes. */
+/** The keys that a branch may put, and the spans that it may delete. */
 interface Writes {
   readonly puts: Set<Bytes>;
   readonly deletes: ReturnType<typeof spanOf>[];
 }
 
-/** Adds what a nested transaction puts; false where something else of the same branch writes the same key. */
+/** Adds the writes of a nested transaction. Returns false if it puts a key that the enclosing branch already writes. */
 const addNested = (writes: Writes, success: Writes, failure: Writes): boolean => {
   const isDeleted = (key: Bytes): boolean => writes.deletes.some((span) => liesIn(key, span));
   for (const key of success.puts) if (writes.puts.has(key) || isDeleted(key)) return false;
-  // Only one of the two is done, so both may put the same key.
+  // Only one of the two branches runs, so both may put the same key.
   for (const key of failure.puts) if (writes.puts.has(key) || isDeleted(key)) return false;
   for (const key of [...success.puts, ...failure.puts]) writes.puts.add(key);
   writes.deletes.push(...success.deletes, ...failure.deletes);
   return true;
 };
 
-/** What a branch may write, or null where it may write a key twice. */
+/** The writes of a branch, or null if it may write a key twice. */
 const writesOf = (operations: readonly KeyValueOperation[]): Writes | null => {
   const deletes = operations.flatMap((operation) => (operation.kind === "delete" ? [spanOf(operation)] : []));
   const writes: Writes = { puts: new Set(), deletes };
@@ -74,7 +74,7 @@ const transactionRefusal = (transaction: KeyValueTransaction, limits: KeyValueLi
   return writesOf(success) === null || writesOf(failure) === null ? "duplicate key" : null;
 };
 
-/** An operation and all that are nested in it, on both branches. */
+/** Flattens an operation and those nested in it, on both branches. */
 export const operationsIn = (operation: KeyValueOperation, all: KeyValueOperation[] = []): KeyValueOperation[] => {
   all.push(operation);
   if (operation.kind !== "transaction") return all;
@@ -87,7 +87,10 @@ const freeOperations = 512;
 const operationWork = 512;
 const pairWork = 4;
 
-/** Nested transactions may hold very many operations, and `writesOf` compares each put with each deletion. */
+/**
+ * The cost of validating a large transaction. Nesting allows very many operations, and `writesOf` compares each put
+ * with each deletion.
+ */
 const nestingWork = (command: KeyValueOperation): number => {
   const all = operationsIn(command);
   if (all.length <= freeOperations) return 0;
@@ -95,14 +98,14 @@ const nestingWork = (command: KeyValueOperation): number => {
   return all.length * operationWork + count("put") * count("delete") * pairWork;
 };
 
-/** Why a command is refused whatever is in the store, or null. */
+/** Why a command is refused regardless of the stored keys, or null. */
 export const commandRefusal = (
   { coordination }: KeyValueState,
   command: KeyValueOperation,
   limits: KeyValueLimits,
   meter: Meter,
 ): KeyValueRefusal | null => {
-  // Until every replica knows the new fields, all refuse them alike.
+  // Until the coordination feature is enabled, reject its fields as older releases do, so that all replicas agree.
   if (!isKeyValueOperation(command) || (coordination === null && needsCoordination(command))) return "malformed";
   meter.spent += nestingWork(command);
   return isExhausted(meter) ? "too large" : operationRefusal(command, limits);

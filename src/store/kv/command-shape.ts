@@ -31,7 +31,7 @@ const rangeFields = {
   createRevisionMax: optional(number),
 };
 
-/** A value may come as it is, which costs least, or as text. */
+/** A value is an array, which is the cheapest form, or a byte string. */
 const isValue: Shape = (value) => isUint8Array(value) || isBytes(value);
 
 const compareFields: Shape = fieldsOf<KeyValueCompare>({
@@ -48,7 +48,7 @@ const compare: Shape = (value) => {
   return target === "value" ? isBytes(wanted) : number(wanted);
 };
 
-/** Transactions may stand inside one another so deep. */
+/** Maximum nesting depth of transactions. */
 export const depthMax = 8;
 
 const nothing: Shape = () => false;
@@ -63,10 +63,10 @@ const operationAround = (inner: Shape): Shape =>
 
 const operationWithin = (depth: number): Shape => operationAround(depth === 0 ? nothing : operationWithin(depth - 1));
 
-/** Whether something is a command, so far as its form goes. Commands come from clients, who may send anything. */
+/** Whether a value is a well-formed operation. Clients may send anything. */
 export const isKeyValueOperation: Shape = operationWithin(depthMax);
 
-/** Whether something is a put that asks for nothing: most commands are, and this is seen at one look. */
+/** A fast check for the most common command: a put without options. */
 export const isPlainPut: Shape = (value) => {
   const {
     kind,
@@ -78,13 +78,13 @@ export const isPlainPut: Shape = (value) => {
 
 const hasRangeFields = fieldsOf<RangeRequest>(rangeFields);
 
-/** Whether something is the query of `KeyValueClient.get`: most queries are, and this is seen at one look. */
+/** A fast check for the most common query: that of `KeyValueClient.get`. */
 const isPlainGet: Shape = (value) => {
   const { key, asArrays } = (value ?? {}) as { readonly key?: unknown; readonly asArrays?: unknown };
   return asArrays === true && isBytes(key) && Object.keys(value as object).length === 2;
 };
 
-/** Whether something is a range to read. */
+/** Whether a value is a well-formed range request. */
 export const isRangeRequest: Shape = (value) => isPlainGet(value) || hasRangeFields(value);
 
 /** Whether a well-formed operation has a field that release 0.1.0 refuses as malformed. */
@@ -95,7 +95,7 @@ export const needsCoordination = (operation: KeyValueOperation): boolean =>
       operation.failure.some(needsCoordination)
     : "lease" in operation || "revision" in operation;
 
-/** Whether something is a command on leases or on the history. */
+/** Whether a value is a well-formed command on leases or on the history. */
 export const isCoordinationCommand = kindsOf<CoordinationCommand>({
   grant: { ttlMs: number },
   renew: { lease: number },
@@ -103,7 +103,7 @@ export const isCoordinationCommand = kindsOf<CoordinationCommand>({
   compact: { revision: number },
 }) as (value: unknown) => value is CoordinationCommand;
 
-/** Whether something is a query on leases or on the history. */
+/** Whether a value is a well-formed query on leases or on the history. */
 export const isCoordinationQuery = kindsOf<CoordinationQuery>({
   changes: {
     keys: fieldsOf<Keys>({ key: isBytes, end: optional(isBytes) }),

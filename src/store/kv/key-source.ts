@@ -8,18 +8,30 @@ import type { KeyValueState } from "./key-value-state.ts";
 import type { Keys, RangeRequest } from "./key-value-types.ts";
 import { liesIn, type Span, spanOf } from "./span.ts";
 
-/** Receives keys until it returns false. `pastLease` is given for an entry from the history, 0 for no lease. */
+/*
+ * Reads keys at the current or at an earlier revision. The tree holds only current values, and the history holds the
+ * value that each change replaced. So a key's value at an earlier revision is the one that its first later change
+ * replaced, or the current one if it has not changed since. A read of the past merges both sources in key order.
+ */
+
+/**
+ * Receives keys until it returns false. `pastLease` is set only for an entry from the history, and is 0 if it had no
+ * lease.
+ */
 export type Visitor = (key: Bytes, values: LeafValues, at: number, pastLease?: number) => boolean;
 
-/** What to undo to see some keys at an earlier revision. */
+/** How a range of keys at an earlier revision differs from the current tree. */
 export interface Past {
-  /** Of each key that changed after the revision, its first change since. */
+  /** For each key that changed after the revision, its first such change. */
   readonly changes: ReadonlyMap<Bytes, readonly [segment: Segment, at: number]>;
-  /** Those of the keys that existed at the revision, ascending. */
+  /** The changed keys that existed at the revision, ascending. */
   readonly existing: readonly Bytes[];
 }
 
-/** Null for a request of the present. Scans the changes since its revision. */
+/**
+ * Scans the history for the changes after the request's revision. Returns null if the request reads the current
+ * revision.
+ */
 export const pastOf = ({ history }: KeyValueState, request: RangeRequest, meter: Meter): Past | null => {
   const { revision = 0 } = request;
   if (revision === 0) return null;
@@ -36,7 +48,7 @@ export const pastOf = ({ history }: KeyValueState, request: RangeRequest, meter:
   return { changes, existing: existing.sort() };
 };
 
-const isOne = ({ end }: Keys): boolean => end === undefined || end === "";
+const isSingleKey = ({ end }: Keys): boolean => end === undefined || end === "";
 
 const visitReplaced = ({ changes }: Past, key: Bytes, visit: Visitor): boolean => {
   const { value, createRevision, modRevision, version, lease = 0 } = replacedAt(...changes.get(key)!)!;
@@ -45,7 +57,7 @@ const visitReplaced = ({ changes }: Past, key: Bytes, visit: Visitor): boolean =
   return visit(key, values, 0, lease);
 };
 
-/** Calls `visit` for the keys of a span. For the past, it merges the unchanged keys with those from the history. */
+/** Calls `visit` for the keys of a span, as of the revision of `past` if that is given. */
 export const visitKeys = (
   { root }: KeyValueState,
   span: Span,
@@ -59,30 +71,30 @@ export const visitKeys = (
   const { changes, existing } = past;
   const behind = end === null ? existing.length : countBelow(existing, end);
   let next = descending ? behind - 1 : countBelow(existing, from);
-  let goesOn = true;
+  let continues = true;
   const visitReplacedUpTo = (last: Bytes | null): void => {
-    for (; goesOn; next += descending ? -1 : 1) {
+    for (; continues; next += descending ? -1 : 1) {
       const key = existing[next];
       if (key === undefined || !liesIn(key, span)) return;
       if (last !== null && (descending ? key < last : key > last)) return;
-      goesOn = visitReplaced(past, key, visit);
+      continues = visitReplaced(past, key, visit);
     }
   };
   visitTree(root, from, end, (key, values, at) => {
     visitReplacedUpTo(key);
-    if (goesOn && !changes.has(key)) goesOn = visit(key, values, at);
-    return goesOn;
+    if (continues && !changes.has(key)) continues = visit(key, values, at);
+    return continues;
   });
   visitReplacedUpTo(null);
 };
 
 const countPresent = ({ root }: KeyValueState, keys: Keys): number => {
-  if (isOne(keys)) return treeFind(root, keys.key) === null ? 0 : 1;
+  if (isSingleKey(keys)) return treeFind(root, keys.key) === null ? 0 : 1;
   const { from, end } = spanOf(keys);
   return Math.max(0, (end === null ? root.size : treeRank(root, end)) - treeRank(root, from));
 };
 
-/** How many of the keys exist, or existed in the past. */
+/** Counts the keys in a range, as of the revision of `past` if that is given. */
 export const countKeys = (state: KeyValueState, keys: Keys, past: Past | null): number => {
   let count = countPresent(state, keys);
   if (past !== null)

@@ -27,8 +27,8 @@ const done = (state: KeyValueState, command: KeyValueOperation): KeyValueRespons
   return answer.response;
 };
 
-describe("revisions, as etcd has them", () => {
-  it("an empty store has revision 1, and each command that writes makes one more", () => {
+describe("revisions, as in etcd", () => {
+  it("start at 1, and increase by one with each command that writes", () => {
     const state = machine.init();
     expect(state.revision).toBe(1);
     expect(apply(state, put("a", "1")).revision).toBe(2);
@@ -37,7 +37,7 @@ describe("revisions, as etcd has them", () => {
     expect(apply(state, { kind: "delete", key: "a" }).revision).toBe(3);
   });
 
-  it("a key remembers its first put, its last, and how many there were; a deletion ends that", () => {
+  it("of a key record its first put, its last put and the number of puts, until it is deleted", () => {
     const state = storeOf(put("a", "1"), put("a", "2"), put("b", "1"));
     expect(entries(state)).toEqual([
       { key: "a", value: "2", createRevision: 2, modRevision: 3, version: 2 },
@@ -48,7 +48,7 @@ describe("revisions, as etcd has them", () => {
     expect(entries(state)[0]).toEqual({ key: "a", value: "3", createRevision: 6, modRevision: 6, version: 1 });
   });
 
-  it("all that a transaction writes has one revision, and its operations see what came before in it", () => {
+  it("are shared by all writes of a transaction, whose later operations see the earlier ones", () => {
     const state = storeOf(put("a", "1"));
     const response = done(state, {
       kind: "transaction",
@@ -71,7 +71,7 @@ describe("ranges", () => {
     return result.kind === "done" ? result.response.entries.map(({ key }) => key) : [result.why];
   };
 
-  it("one key, a span, everything from a key on; an end below the key is empty and no error", () => {
+  it("select one key, a span or all keys from one on, and nothing if the end is below the key", () => {
     expect(keysOf({ key: "a" })).toEqual(["a"]);
     expect(keysOf({ key: "a", end: "b" })).toEqual(["a", "aa"]);
     expect(keysOf({ key: "aa", end: "\0" })).toEqual(["aa", "b", "c"]);
@@ -79,12 +79,12 @@ describe("ranges", () => {
     expect(keysOf({ key: "" })).toEqual(["empty key"]);
   });
 
-  it("the order is that of the bytes", () => {
+  it("return keys in byte order", () => {
     const high = storeOf(put("\xff", ""), put("a", ""), put("\x01", ""), put("a\0", ""), put("\x7f", ""));
     expect(entries(high).map(({ key }) => key)).toEqual(["\x01", "a", "a\0", "\x7f", "\xff"]);
   });
 
-  it("limit and bounds of revisions do not touch the count; more comes from the limit alone", () => {
+  it("count all keys despite limit and revision filters, and set more only because of the limit", () => {
     expect(machine.query(state, { ...all, limit: 3 })).toMatchObject({ response: { count: 4, more: true } });
     expect(machine.query(state, { ...all, limit: 4 })).toMatchObject({ response: { count: 4, more: false } });
     const bounded = machine.query(state, { ...all, modRevisionMin: 4 });
@@ -93,7 +93,7 @@ describe("ranges", () => {
     expect(machine.query(state, { ...all, countOnly: true })).toMatchObject({ response: { entries: [], count: 4 } });
   });
 
-  it("sorts by what is asked, and limits afterwards", () => {
+  it("sort before they apply the limit", () => {
     expect(keysOf({ ...all, limit: 2, sort: { by: "value", descending: false } })).toEqual(["c", "b"]);
     expect(keysOf({ ...all, sort: { by: "key", descending: true } })).toEqual(["c", "b", "aa", "a"]);
     expect(keysOf({ ...all, limit: 1, sort: { by: "mod", descending: true } })).toEqual(["c"]);
@@ -115,7 +115,7 @@ describe("long answers, in parts", () => {
     return { parts: parts.length, result: join(parts) };
   };
 
-  it("join to what a query gives whole", () => {
+  it("join to the same result as a query in one piece", () => {
     for (const request of [
       all,
       { ...all, limit: 7 },
@@ -131,7 +131,7 @@ describe("long answers, in parts", () => {
     expect(whole({ ...all, countOnly: true }).parts).toBe(1);
   });
 
-  it("show one moment, whatever is written between them", () => {
+  it("read one revision despite writes between the parts", () => {
     const before = machine.query(state, all);
     let written = 0;
     const { result } = whole(all, () => void done(state, { kind: "delete", key: `k${30 + written++}` }));
@@ -148,7 +148,7 @@ describe("transactions", () => {
     return response.kind === "transaction" && response.succeeded;
   };
 
-  it("compares revisions and versions of an absent key as 0, and its value as nothing at all", () => {
+  it("compare the revisions and version of an absent key as 0, and fail every comparison of its value", () => {
     const state = storeOf(put("a", "1"));
     expect(holds(state, { key: "x", target: "create", relation: "=", value: 0 })).toBe(true);
     expect(holds(state, { key: "x", target: "version", relation: "<", value: 1 })).toBe(true);
@@ -157,13 +157,13 @@ describe("transactions", () => {
     expect(holds(state, { key: "a", target: "mod", relation: ">", value: 1 })).toBe(true);
   });
 
-  it("with a range every key in it must hold", () => {
+  it("require a comparison to hold for every key of its range", () => {
     const state = storeOf(put("a", "1"), put("b", "2"));
     expect(holds(state, { ...all, target: "version", relation: "=", value: 1 })).toBe(true);
     expect(holds(state, { ...all, target: "value", relation: "=", value: "1" })).toBe(false);
   });
 
-  it("refuses a key that is written twice in one branch, also by a deletion, also in a nested one", () => {
+  it("are refused if a branch writes a key twice, including deletions and nested transactions", () => {
     const deletion: KeyValueOperation = { kind: "delete", key: "a", end: "c" };
     const inner: KeyValueOperation = { kind: "transaction", compare: [], success: [put("a", "1")], failure: [] };
     const both: KeyValueOperation = {
@@ -183,7 +183,7 @@ describe("transactions", () => {
       const answer = apply(storeOf(), { kind: "transaction", compare: [], success, failure: [] });
       expect(answer).toEqual({ kind: "refused", why: "duplicate key", revision: 1 });
     }
-    // Of two branches only one is done.
+    // Only one of the two branches runs.
     done(storeOf(), both);
     done(storeOf(), { kind: "transaction", compare: [], success: [both, put("b", "1")], failure: [] });
   });
@@ -196,7 +196,7 @@ describe("limits", () => {
     return answer.kind === "refused" ? answer.why : null;
   };
 
-  it("says what is too large, and what is no operation at all", () => {
+  it("refuse oversized and malformed commands, each with its reason", () => {
     expect(why(put("", "1"))).toBe("empty key");
     expect(why(put("12345", "1"))).toBe("key too large");
     expect(why(put("a", "123456789"))).toBe("value too large");
@@ -208,7 +208,7 @@ describe("limits", () => {
       expect(why(nonsense)).toBe("malformed");
   });
 
-  it("a full store refuses what makes it larger, wholly, and takes the rest", () => {
+  it("make a full store refuse commands that grow it, atomically, and accept the others", () => {
     const state = small.init();
     let written = 0;
     while (why(put(`k${written}`, "x"), state) === null) written++;
@@ -255,7 +255,7 @@ describe("snapshots and hashes", () => {
     },
   );
 
-  it("a restored store is the same, to its hash and size, whatever happened to either before", () => {
+  it("a restored store has the same entries, hash, size and revision", () => {
     fc.assert(
       fc.property(fc.array(command, { maxLength: 200 }), (commands) => {
         const state = storeOf(...commands);
@@ -268,7 +268,7 @@ describe("snapshots and hashes", () => {
     );
   });
 
-  it("slices show one moment, whatever is written between them", () => {
+  it("chunks show one revision despite writes between them", () => {
     const state = storeOf(
       ...Array.from({ length: 3_000 }, (_, at) => put(`k${String(at).padStart(5, "0")}`, "x".repeat(100))),
     );
@@ -291,7 +291,7 @@ describe("snapshots and hashes", () => {
     expect(seen).toEqual(before);
   });
 
-  it("a snapshot as version 1 wrote it is restored too", () => {
+  it("a snapshot of version 1 is restored", () => {
     const state = storeOf(put("a", "1"), put("a", "2"), put("b", "3"));
     const chunk = { revision: 4, entries: entries(state).flatMap((entry) => Object.values(entry)) };
     const copy = machine.slicing!.restore(machine.init(), chunk, 1);
@@ -299,7 +299,7 @@ describe("snapshots and hashes", () => {
     expect(machine.hash!(copy)).toBe(machine.hash!(state));
   });
 
-  it("a value may come as bytes: the store is the same, and keeps nothing of them", () => {
+  it("a value given as an array is copied, and hashes like the byte string", () => {
     const bytes = Uint8Array.from({ length: 300 }, (_, at) => (at * 7) % 256);
     const state = storeOf({ kind: "put", key: "a", value: bytes });
     const text = bytesOf(bytes);
@@ -308,7 +308,7 @@ describe("snapshots and hashes", () => {
     expect(entries(state).map(({ value }) => value)).toEqual([text]);
   });
 
-  it("values are given as arrays where that is asked for, also sorted, and later puts leave them as they were", () => {
+  it("asArrays returns arrays, also when sorted, that later puts do not change", () => {
     const state = storeOf(put("a", "2"), put("b", "1"), put("c", "x".repeat(2_000)));
     const asked = (more: Partial<RangeRequest>) => {
       const result = machine.query(state, { ...all, asArrays: true, ...more });
@@ -323,7 +323,7 @@ describe("snapshots and hashes", () => {
     expect(before).toEqual(values);
   });
 
-  it("two stores that differ anywhere have unlike hashes", () => {
+  it("different stores have different hashes", () => {
     const stores = [
       storeOf(),
       storeOf(put("a", "1")),
@@ -338,8 +338,8 @@ describe("snapshots and hashes", () => {
   });
 });
 
-describe("bytes as text", () => {
-  it("come back as they were, and sort as they do", () => {
+describe("byte strings", () => {
+  it("convert to arrays and back, and sort in byte order", () => {
     const bytes = Uint8Array.from({ length: 20_000 }, (_, at) => (at * 7) % 256);
     expect(arrayOf(bytesOf(bytes))).toEqual(bytes);
     expect(isBytes(bytesOf(bytes))).toBe(true);

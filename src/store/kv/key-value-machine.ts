@@ -40,13 +40,16 @@ import { applyOperation, applyPut } from "./transaction.ts";
 
 type Limits = KeyValueLimits & CoordinationLimits;
 
-/** The result of any query but a range that can be read; null for such a range. */
-const unlessRange = (state: KeyValueState, query: StoreQuery, limits: Limits): StoreResult | null => {
+/**
+ * Answers lease and history queries, and refuses invalid ranges. Returns null for a valid range, which the caller
+ * reads.
+ */
+const resultUnlessRange = (state: KeyValueState, query: StoreQuery, limits: Limits): StoreResult | null => {
   if (state.coordination !== null && isCoordinationQuery(query)) {
     const why = query.kind === "changes" ? keysRefusal(query.keys, limits) : null;
     return why === null ? queryCoordination(state, query, limits) : refusal(state, why);
   }
-  // Clients enable the feature before they watch, so this position is one of a store that was lost.
+  // Clients enable the feature before they watch. So this watch began on an earlier store, whose history is lost.
   if (isCoordinationQuery(query) && query.kind === "changes" && state.history !== null)
     return compactedBefore(state, state.revision + 1);
   const why = isRangeRequest(query) ? keysRefusal(query as RangeRequest, limits) : "malformed";
@@ -63,7 +66,7 @@ const partOf = (
   limits: Limits,
 ): Part<StoreResult> => {
   // Only the first part may be a refusal: released clients would take a later one for the end of the range.
-  const result = cursor === null ? unlessRange(state, query, limits) : null;
+  const result = cursor === null ? resultUnlessRange(state, query, limits) : null;
   if (result !== null) {
     const scanned = result.kind === "changes" ? scanWork(state.history!, (query as ChangesRequest).after) : 0;
     return { result, next: null, work: scanned + plainBytes(result) };
@@ -81,8 +84,8 @@ const restore = (state: KeyValueState, chunk: unknown, version: number): KeyValu
   return state;
 };
 
-/** The parts of one range, one after the other. */
-const joined = (parts: readonly StoreResult[]): StoreResult => {
+/** Joins the parts of a range result. */
+const joinParts = (parts: readonly StoreResult[]): StoreResult => {
   const responses = parts.map((part) => (part.kind === "done" ? part.response : null));
   const [first] = parts;
   const [counted] = responses;
@@ -92,7 +95,7 @@ const joined = (parts: readonly StoreResult[]): StoreResult => {
   return { kind: "done", revision: first.revision, response: { kind: "range", entries, count: counted.count, more } };
 };
 
-/** The key-value store, typed with its commands and queries on leases and on the history. */
+/** `keyValueMachine`, with types that include the commands and queries on leases and on the history. */
 export const storeMachine = (
   limits: Partial<Limits> = {},
 ): StateMachine<KeyValueState, StoreCommand, StoreAnswer, StoreQuery, StoreResult> => {
@@ -112,20 +115,23 @@ export const storeMachine = (
     passTime: expireLeases,
     dueMs: ({ coordination }) => (coordination === null ? Number.MAX_SAFE_INTEGER : nextExpiryMs(coordination.leases)),
     apply(state, command, { setting: storeBytesMax = bounds.storeBytesMax, meter, idOffset = 0 }) {
-      const terms = { limits: bounds, storeBytesMax, meter: meter ?? newMeter(), isMetered: meter !== undefined };
-      terms.meter.spent += visitWork;
-      if (command?.kind === "put") return applyPut(state, command, terms);
+      const context = { limits: bounds, storeBytesMax, meter: meter ?? newMeter(), isMetered: meter !== undefined };
+      context.meter.spent += visitWork;
+      if (command?.kind === "put") return applyPut(state, command, context);
       if (state.coordination !== null && isCoordinationCommand(command))
         return applyCoordination(state, command, bounds, idOffset);
-      return applyOperation(state, command as KeyValueOperation, terms);
+      return applyOperation(state, command as KeyValueOperation, context);
     },
     query: (state, query) =>
-      unlessRange(state, query, bounds) ?? {
+      resultUnlessRange(state, query, bounds) ?? {
         kind: "done",
         revision: state.revision,
         response: range(state, query as RangeRequest, newMeter()),
       },
-    parts: { part: (state, query, cursor) => partOf(state, query, cursor as RangeCursor | null, bounds), join: joined },
+    parts: {
+      part: (state, query, cursor) => partOf(state, query, cursor as RangeCursor | null, bounds),
+      join: joinParts,
+    },
     polling: watchPolling,
     slicing: { view: viewOf, slice: nextSlice, restore },
     size: ({ root }) => ({ entries: root.size, bytes: root.bytes, bytesMax: bounds.storeBytesMax }),
@@ -134,12 +140,12 @@ export const storeMachine = (
 };
 
 /**
- * A key-value store with revisions, as a state machine: put, delete, ranges in the order of the bytes, and transactions
- * that compare and then do one thing or the other. Commands and their order of revisions are those of etcd. Snapshots go
- * in slices, and hash and size are kept up to date by every write, so no step takes long because the store is large.
+ * A key-value store with revisions, as a state machine. It offers put, delete, ranges in byte order, and transactions
+ * that choose a branch by comparisons. Commands and revisions follow etcd. Snapshots are taken in chunks, and every
+ * write updates the hash and the size, so no step takes longer because the store is large.
  */
 export const keyValueMachine = (
   limits: Partial<KeyValueLimits & CoordinationLimits> = {},
 ): StateMachine<KeyValueState, KeyValueOperation, KeyValueAnswer, RangeRequest, KeyValueResult> =>
-  // Operations and ranges have only these answers and results.
+  // Key-value operations and ranges never produce the other kinds of answers.
   storeMachine(limits) as ReturnType<typeof keyValueMachine>;

@@ -15,11 +15,11 @@ import { queueOf, withoutQueued, withQueued } from "../leases/queue-index.ts";
 import type { Bytes } from "./bytes.ts";
 import type { KeyValue } from "./key-value-types.ts";
 
-/** What a store has besides its keys, once every replica knows leases and watches. */
+/** The state of leases and compaction, which exists once the coordination feature is enabled. */
 export interface Coordination {
   readonly leases: Leases;
   lastLease: number;
-  /** The service's time, in whole milliseconds. */
+  /** The service time, in whole milliseconds. */
   timeMs: number;
   /** The revision of the last manual compaction. */
   compacted: number;
@@ -29,20 +29,20 @@ export interface Coordination {
 
 /** The state of a store. */
 export interface KeyValueState {
-  /** All keys; the sums over them are its hash and its size. */
+  /** The tree of all keys. Its nodes keep the sums from which hash and size are computed. */
   root: TreeNode;
   /** The index of the keys of locks and elections. */
   queues: TreeNode;
   /** The revision of the last write; an empty store has 1. */
   revision: number;
-  /** Which nodes of the tree writes may change in place: those that were made in this edition. */
+  /** The generation for copy-on-write. Writes change nodes of this edition in place, and copy older ones. */
   edition: number;
   /**
-   * Null on PBFT. Snapshots include it only with `coordination`, so replicas may differ in what they remember up to
-   * `enabledAt`. Queries may use that part, commands must not.
+   * Null on PBFT. Snapshots include the history only once `coordination` is enabled, so replicas may differ in its part
+   * up to `enabledAt`. Queries may read that part, but commands must not.
    */
   history: History | null;
-  /** Null until a client uses it. */
+  /** Null until the coordination feature is enabled. */
   coordination: Coordination | null;
 }
 
@@ -56,10 +56,10 @@ export const emptyStore = (history: History | null = null): KeyValueState => ({
   coordination: null,
 });
 
-/** A view that later writes leave as it is, and that leaves the state as it is when it is written itself. */
+/** A copy-on-write copy of the state. Writes to either one do not affect the other. */
 export const viewOf = (state: KeyValueState): KeyValueState => {
   const { root, queues, revision, history, coordination } = state;
-  // Of two editions ahead one is for the view and one for the state: neither changes what both have.
+  // Both get a new edition, so neither changes a shared node in place.
   const edition = state.edition + 1;
   state.edition = edition + 1;
   return {
@@ -76,19 +76,19 @@ export const viewOf = (state: KeyValueState): KeyValueState => {
 export const leaseOfKey = ({ coordination }: KeyValueState, key: Bytes): number =>
   coordination === null ? 0 : leaseOf(coordination.leases, key);
 
-/** A current entry with its lease, if it has one. */
+/** Adds to a current entry its lease, if it has one. */
 export const withLease = (state: KeyValueState, entry: KeyValue): KeyValue => {
   const lease = leaseOfKey(state, entry.key);
   return lease === 0 ? entry : { ...entry, lease };
 };
 
-/** Sets the lease of the key that was changed last. */
+/** Sets the lease of the key that was just changed, and records its previous lease in the history. */
 const setLeaseOfKey = ({ coordination, history }: KeyValueState, key: Bytes, lease: number): void => {
   const before = coordination === null ? 0 : attachKey(coordination.leases, key, lease);
   if (before !== 0) recordLease(history!, before);
 };
 
-/** A put at the next revision. */
+/** Writes a key at the next revision. */
 export const put = (state: KeyValueState, key: Bytes, value: Bytes | Uint8Array, lease: number): void => {
   const written: Written = { key, value, modRevision: state.revision + 1, createRevision: null, version: null };
   state.root = treeWrite(state.root, written, state.edition, state.history);
@@ -96,7 +96,10 @@ export const put = (state: KeyValueState, key: Bytes, value: Bytes | Uint8Array,
   setLeaseOfKey(state, key, lease);
 };
 
-/** Replaces the tree by one without the keys of a range. Returns how many there were. */
+/**
+ * Replaces the tree by `root`, which lacks the keys of a range, and updates queues, history and leases. Returns the
+ * number of deleted keys.
+ */
 const shrinkTo = (state: KeyValueState, root: TreeNode, from: Bytes, end: Bytes | null): number => {
   const { root: before, history, coordination } = state;
   const count = before.size - root.size;
@@ -106,7 +109,7 @@ const shrinkTo = (state: KeyValueState, root: TreeNode, from: Bytes, end: Bytes 
   if (history === null) return count;
   const revision = state.revision + 1;
   if (count > history.changesMax || before.bytes - root.bytes - count * keyBytes > history.bytesMax) {
-    // The history could not keep this revision, so its keys need not be visited.
+    // This deletion would overflow the history, so clear the history without visiting each key.
     clearHistory(history, revision + 1);
     if (coordination !== null) detachRange(coordination.leases, from, end);
     return count;
@@ -119,15 +122,15 @@ const shrinkTo = (state: KeyValueState, root: TreeNode, from: Bytes, end: Bytes 
   return count;
 };
 
-/** Deletes a key at the next revision. Returns how many there were. */
+/** Deletes a key at the next revision. Returns the number of deleted keys. */
 export const remove = (state: KeyValueState, key: Bytes): number =>
   shrinkTo(state, treeDelete(state.root, key), key, `${key}\0`);
 
-/** Deletes the keys of a range at the next revision. Returns how many there were. */
+/** Deletes a range at the next revision. Returns the number of deleted keys. */
 export const removeRange = (state: KeyValueState, from: Bytes, end: Bytes | null): number =>
   shrinkTo(state, treeDeleteRange(state.root, from, end), from, end);
 
-/** All writes of the next revision are done. */
+/** Advances the revision, after all writes of a command. */
 export const endRevision = (state: KeyValueState): void => {
   state.revision++;
   if (state.history !== null) trimHistory(state.history);
@@ -137,14 +140,16 @@ export const endRevision = (state: KeyValueState): void => {
 export const oldestAgreed = ({ history, coordination }: KeyValueState): number =>
   Math.max(history!.oldest, coordination!.enabledAt + 1);
 
-/** The oldest revision that a command may read. To read the one of `enabledAt`, only later changes are needed. */
+/**
+ * The oldest revision that a command may read. `enabledAt` itself is readable, since that takes only the later changes.
+ */
 export const oldestReadable = (state: KeyValueState): number => {
   const { enabledAt, compacted } = state.coordination!;
   const oldest = oldestAgreed(state);
   return oldest === enabledAt + 1 ? Math.max(enabledAt, compacted) : oldest;
 };
 
-/** The hash of a store: 53 bits, made of sums that every write keeps up to date. */
+/** A 53-bit hash of the store, in constant time, from sums that every write updates. */
 export const storeHash = (state: KeyValueState): number => {
   const { root, revision, coordination } = state;
   const ofKeys =

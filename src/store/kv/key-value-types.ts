@@ -1,72 +1,72 @@
 import type { Bytes } from "./bytes.ts";
 
-/** A key with its value and the revisions that it went through. */
+/** A key with its value and its revisions. */
 export interface KeyValue {
   readonly key: Bytes;
-  /** As an array where that was asked for. */
+  /** An array if the request set `asArrays`. */
   readonly value: Bytes | Uint8Array;
-  /** The revision of the put that created it, after its last deletion. */
+  /** The revision of the put that created the key. A deletion resets it. */
   readonly createRevision: number;
   /** The revision of the last put. */
   readonly modRevision: number;
-  /** How many puts since it was created: 1 for the first. */
+  /** The number of puts since the key was created, starting at 1. */
   readonly version: number;
-  /** The lease with which the key ends, if any. */
+  /** The key's lease, if it has one. The key is deleted when the lease ends. */
   readonly lease?: number;
 }
 
 /**
- * Keys of an operation: one where `end` is absent or empty, else all from `key` on that are below `end`. An `end` of one
- * zero byte is above all keys.
+ * One key or a range of keys. If `end` is absent or empty, it is only `key`. Otherwise it is all keys from `key` up to
+ * but excluding `end`. An `end` of one zero byte means no upper bound.
  */
 export interface Keys {
   readonly key: Bytes;
   readonly end?: Bytes;
 }
 
-/** What keys can be sorted by. */
+/** A field by which a range can be sorted. */
 export type SortTarget = "key" | "value" | "create" | "mod" | "version";
 
-/** Which keys are read, and what of them. */
+/** A read of one key or a range. */
 export interface RangeRequest extends Keys {
-  /** Reads the store as it was at this revision; 0 and absent for the present. */
+  /** Reads the store as it was at this revision. The default, 0, reads the current revision. */
   readonly revision?: number;
-  /** The most keys in the answer; 0 and absent for all. */
+  /** Maximum keys in the answer. The default, 0, means no limit. */
   readonly limit?: number;
   readonly countOnly?: boolean;
   readonly keysOnly?: boolean;
-  /** Values come as arrays and not as text: whoever takes them apart again saves both ways. */
+  /** Returns values as arrays instead of byte strings, which saves two conversions if the caller needs arrays. */
   readonly asArrays?: boolean;
-  /** By key, ascending, when absent. */
+  /** The default is by key, ascending. */
   readonly sort?: { readonly by: SortTarget; readonly descending: boolean };
-  /** Keys whose last put, or first, was outside these are left out of the entries, not out of the count. */
+  /** This and the next three fields filter the entries by revision. They do not affect `count`. */
   readonly modRevisionMin?: number;
   readonly modRevisionMax?: number;
   readonly createRevisionMin?: number;
   readonly createRevisionMax?: number;
 }
 
-/** A condition of a transaction. With a range all keys in it must fulfil it. A key that is absent has revisions 0. */
+/** A condition of a transaction. For a range it must hold for every key. An absent key has revisions and version 0. */
 export type KeyValueCompare = Keys & { readonly relation: "=" | "!=" | "<" | ">" } & (
     | { readonly target: "value"; readonly value: Bytes }
     | { readonly target: "create" | "mod" | "version" | "lease"; readonly value: number }
   );
 
-/** One thing to do. With `previous` the answer holds what was there before. */
+/** An operation on the store. With `previous`, the response includes the entries that it replaced or deleted. */
 export type KeyValueOperation =
   | {
       readonly kind: "put";
       readonly key: Bytes;
       readonly value: Bytes | Uint8Array;
       readonly previous?: boolean;
-      /** The lease with which the key ends. Without it the key belongs to no lease. */
+      /** Attaches the key to a lease, so that it is deleted when the lease ends. By default the key has no lease. */
       readonly lease?: number;
     }
   | ({ readonly kind: "delete"; readonly previous?: boolean } & Keys)
   | ({ readonly kind: "range" } & RangeRequest)
   | KeyValueTransaction;
 
-/** If all conditions hold the operations of `success`, else those of `failure`, at one revision and all or none. */
+/** Runs `success` if all conditions hold, and `failure` otherwise. The branch runs atomically, at one revision. */
 export interface KeyValueTransaction {
   readonly kind: "transaction";
   readonly compare: readonly KeyValueCompare[];
@@ -74,20 +74,20 @@ export interface KeyValueTransaction {
   readonly failure: readonly KeyValueOperation[];
 }
 
-/** What an operation gives. */
+/** The response to an operation. */
 export type KeyValueResponse =
   | { readonly kind: "put"; readonly previous?: KeyValue | null }
   | { readonly kind: "delete"; readonly deleted: number; readonly previous?: readonly KeyValue[] }
   | RangeResponse
   | { readonly kind: "transaction"; readonly succeeded: boolean; readonly responses: readonly KeyValueResponse[] };
 
-/** Keys that were read. */
+/** The response to a range request. */
 export interface RangeResponse {
   readonly kind: "range";
   readonly entries: readonly KeyValue[];
-  /** How many keys there are in the range, whatever the limit and the bounds of revisions. */
+  /** The number of keys in the range, regardless of the limit and the revision filters. */
   readonly count: number;
-  /** Whether the limit left some out. */
+  /** Whether the limit cut off further entries. */
   readonly more: boolean;
 }
 
@@ -98,7 +98,7 @@ export type KeyValueRefusal =
   | "key too large"
   | "value too large"
   | "too many operations"
-  /** A command reads too much, or a range has too much to sort. */
+  /** The command would read more than its work budget allows. */
   | "too large"
   /** A transaction writes a key twice in one branch. */
   | "duplicate key"
@@ -108,7 +108,7 @@ export type KeyValueRefusal =
   /** The revision is no longer in the history. */
   | "compacted"
   | "future revision"
-  /** The store is full. Deletions still work, and so does every write that makes it no larger. */
+  /** The store is full. Deletions still work, and so do writes that do not grow it. */
   | "no space";
 
 /** A command or query was refused. */
@@ -130,22 +130,23 @@ export type KeyValueResult =
   | { readonly kind: "done"; readonly revision: number; readonly response: RangeResponse }
   | KeyValueRefused;
 
-/** How large a store and what is put into it may be. The same at every replica, but for `storeBytesMax`. */
+/** Size limits of a store. All but `storeBytesMax` must be the same at every replica. */
 export interface KeyValueLimits {
   readonly keyBytesMax: number;
   readonly valueBytesMax: number;
-  /** Operations of one branch of a transaction, and conditions. */
+  /** Maximum operations in each branch of a transaction, and maximum conditions. */
   readonly operationsMax: number;
   /**
-   * Bytes of all keys and values, with some for each key. Replicas may be set unlike: a write is judged by what it is at the
-   * leader that put it into the log; one of an older version, which says nothing, by what it is here.
+   * The quota: bytes of all keys and values, plus an overhead for each key. It may differ between replicas, because a
+   * write is checked against the quota of the leader that logged it. Entries of older releases record no quota, and are
+   * checked against the local one.
    */
   readonly storeBytesMax: number;
-  /** Keys of one part of a long answer. */
+  /** Maximum keys in one part of a long answer. */
   readonly partEntriesMax: number;
 }
 
-/** Those of etcd, but for a bound of its own on keys, which etcd has only for requests. */
+/** The defaults. They follow etcd, except that etcd limits keys only through the size of a request. */
 export const keyValueLimits: KeyValueLimits = {
   keyBytesMax: 65_536,
   valueBytesMax: 1_572_864,

@@ -1,7 +1,9 @@
 import type { Bytes } from "./bytes.ts";
 import type { Keys } from "./key-value-types.ts";
 
-/** The first key above all that begin with the prefix; one zero byte, which means no end, where there is none. */
+/**
+ * The lowest key above all keys with this prefix. If there is none, returns one zero byte, which means no upper bound.
+ */
 const endOf = (prefix: Bytes): Bytes => {
   for (let at = prefix.length - 1; at >= 0; at--) {
     const byte = prefix.charCodeAt(at);
@@ -10,6 +12,6 @@ const endOf = (prefix: Bytes): Bytes => {
   return "\0";
 };
 
-/** All keys that begin with a prefix; the empty prefix for all keys. */
+/** The range of all keys with a prefix. The empty prefix selects all keys. */
 export const prefixKeys = (prefix: Bytes): Keys =>
   prefix === "" ? { key: "\0", end: "\0" } : { key: prefix, end: endOf(prefix) };

@@ -17,7 +17,13 @@ import type { KeyValue, RangeRequest, RangeResponse } from "./key-value-types.ts
 import { emptyHeap, keyComparisonWork, popKey, pushKey, type SortHeap, sortKeys } from "./sort-heap.ts";
 import { type Span, spanOf } from "./span.ts";
 
-const isWithin = (request: RangeRequest, values: LeafValues, at: number): boolean => {
+/*
+ * Reads a range in parts of bounded work. In key order, a part scans the tree from where the previous part stopped. In
+ * any other order, the scan feeds a bounded heap that keeps the first keys, and the parts then return those. If the
+ * heap has overflowed, another pass over the range selects the next keys.
+ */
+
+const passesFilters = (request: RangeRequest, values: LeafValues, at: number): boolean => {
   const modRevision = modRevisionAt(values, at);
   const createRevision = createRevisionAt(values, at);
   const { modRevisionMin = 0, modRevisionMax = 0, createRevisionMin = 0, createRevisionMax = 0 } = request;
@@ -32,7 +38,7 @@ const isWithin = (request: RangeRequest, values: LeafValues, at: number): boolea
 const formOf = ({ keysOnly, asArrays }: RangeRequest): ValueForm =>
   keysOnly === true ? "none" : asArrays === true ? "array" : "text";
 
-/** How far a range has been read. */
+/** The progress of a range read. */
 export interface RangeCursor {
   readonly past: Past | null;
   /** The keys that were not visited yet; null after the last. */
@@ -43,8 +49,8 @@ export interface RangeCursor {
   left: number;
 }
 
-/** One part that is being read. */
-interface Reading {
+/** The part that is being read. */
+interface PartReader {
   readonly state: KeyValueState;
   readonly request: RangeRequest;
   readonly meter: Meter;
@@ -56,10 +62,11 @@ interface Reading {
 /** The work of looking at a key without returning it. */
 export const visitWork = 32;
 
-const isFull = ({ entries, entriesMax, meter }: Reading): boolean => entries.length >= entriesMax || isExhausted(meter);
+const isFull = ({ entries, entriesMax, meter }: PartReader): boolean =>
+  entries.length >= entriesMax || isExhausted(meter);
 
 const addEntry = (
-  { state, request, meter, entries }: Reading,
+  { state, request, meter, entries }: PartReader,
   key: Bytes,
   values: LeafValues,
   at: number,
@@ -70,19 +77,19 @@ const addEntry = (
   return entries.push(lease === 0 ? entry : { ...entry, lease }) > 0;
 };
 
-/** One key as it is now, with one search of the tree: for the rows "gets per second" of `npm run bench`. */
-const oneKey = (reading: Reading): RangeResponse => {
+/** A fast path for one key at the current revision: a single search of the tree. */
+const readSingleKey = (reading: PartReader): RangeResponse => {
   const { state, request, entries } = reading;
   const place = treeFind(state.root, request.key);
   if (place === null) return { kind: "range", entries, count: 0, more: false };
-  if (isWithin(request, place.values, place.at)) addEntry(reading, request.key, place.values, place.at);
+  if (passesFilters(request, place.values, place.at)) addEntry(reading, request.key, place.values, place.at);
   return { kind: "range", entries, count: 1, more: false };
 };
 
 /** One pass of a sort selects the keys of at most this many parts. That bounds its memory. */
 const partsPerPass = 1_024;
 
-const firstCursor = ({ state, request, meter, entriesMax }: Reading): RangeCursor => {
+const firstCursor = ({ state, request, meter, entriesMax }: PartReader): RangeCursor => {
   const { sort, limit = 0 } = request;
   const past = pastOf(state, request, meter);
   const left = limit === 0 ? Number.MAX_SAFE_INTEGER : limit;
@@ -98,14 +105,14 @@ const firstCursor = ({ state, request, meter, entriesMax }: Reading): RangeCurso
   return { past, span: candidates === null ? spanOf(request) : null, heap, left };
 };
 
-/** Visits keys until the part is full. They go into the part, or into the heap. */
-const scan = (reading: Reading, cursor: RangeCursor, span: Span): void => {
+/** Visits keys until the part is full, and adds them to the part or to the heap. */
+const scan = (reading: PartReader, cursor: RangeCursor, span: Span): void => {
   const { state, request, meter } = reading;
   const { heap, past } = cursor;
   const descending = heap === null && request.sort?.descending === true;
   cursor.span = null;
   visitKeys(state, span, past, descending, (key, values, at, pastLease) => {
-    const isWanted = isWithin(request, values, at);
+    const isWanted = passesFilters(request, values, at);
     reading.more = isWanted && cursor.left === 0;
     if (reading.more) return false;
     if (isFull(reading)) {
@@ -124,7 +131,7 @@ const scan = (reading: Reading, cursor: RangeCursor, span: Span): void => {
 };
 
 /** Moves sorted keys into the part until it is full. After the last one, starts the next pass if one is needed. */
-const takeSorted = (reading: Reading, cursor: RangeCursor, heap: SortHeap): void => {
+const takeSorted = (reading: PartReader, cursor: RangeCursor, heap: SortHeap): void => {
   const add: Visitor = (...entry) => addEntry(reading, ...entry);
   if (!sortKeys(heap, reading.meter)) return;
   for (; heap.sorted.length > 0 && cursor.left > 0 && !isFull(reading); cursor.left--)
@@ -136,8 +143,8 @@ const takeSorted = (reading: Reading, cursor: RangeCursor, heap: SortHeap): void
 };
 
 /**
- * Reads keys until the meter is exhausted, and advances the cursor in place. The first part has the count, the last one
- * tells whether the limit left some out. A part has no entries while keys are only filtered or sorted.
+ * Reads the next part, until it is full or the meter is exhausted, and advances the cursor in place. The first part has
+ * `count`, and the last one has `more`. A part is empty if all its work went into filtering or sorting.
  */
 export const rangePart = (
   state: KeyValueState,
@@ -146,9 +153,9 @@ export const rangePart = (
   meter: Meter,
   entriesMax: number,
 ): { readonly response: RangeResponse; readonly next: RangeCursor | null } => {
-  const reading: Reading = { state, request, meter, entriesMax, entries: [], more: false };
+  const reading: PartReader = { state, request, meter, entriesMax, entries: [], more: false };
   if (request.end === undefined && !request.revision && request.countOnly !== true)
-    return { response: oneKey(reading), next: null };
+    return { response: readSingleKey(reading), next: null };
   const cursor = from ?? firstCursor(reading);
   const { heap, past } = cursor;
   const count = from === null ? countKeys(state, request, past) : 0;
@@ -159,7 +166,7 @@ export const rangePart = (
   return { response: { kind: "range", entries, count, more }, next: isDone ? null : cursor };
 };
 
-/** Reads keys at once. If the meter is exhausted afterwards, the response may be incomplete. */
+/** Reads a range in one piece. If the meter is exhausted afterwards, the response may be incomplete. */
 export const range = (state: KeyValueState, request: RangeRequest, meter: Meter): RangeResponse =>
   rangePart(state, request, null, meter, Number.MAX_SAFE_INTEGER).response;
 

@@ -1,14 +1,13 @@
 import type { KeyValueState } from "./key-value-state.ts";
 import type { KeyValueRefusal, KeyValueRefused } from "./key-value-types.ts";
 
-/** The answer to a request that is refused. */
 export const refusal = ({ revision }: KeyValueState, why: KeyValueRefusal): KeyValueRefused => ({
   kind: "refused",
   why,
   revision,
 });
 
-/** The answer to a request for a revision before the oldest one. */
+/** The refusal of a request for a revision that was compacted. */
 export const compactedBefore = (state: KeyValueState, oldest: number): KeyValueRefused => ({
   ...refusal(state, "compacted"),
   oldest,

@@ -4,7 +4,7 @@ import type { Bytes } from "./bytes.ts";
 import type { SortTarget } from "./key-value-types.ts";
 import { compareValues, valueRankAt } from "./value-order.ts";
 
-/** A key, and what it is sorted by. Its value stays in its leaf, which does not change while the range is read. */
+/** A key and its sort rank. The value is not copied, since its leaf does not change while the range is read. */
 interface Row {
   readonly key: Bytes;
   readonly rank: number;
@@ -13,23 +13,22 @@ interface Row {
 }
 
 /**
- * A heapsort in bounded memory, which can stop after any key and go on in a later step. Each pass over the range selects
- * the first keys that were not returned yet.
+ * An incremental heapsort in bounded memory. Each pass over the range selects the first `rowsMax` keys after the last
+ * one returned. The sort can pause after any key and continue in a later step.
  */
 export interface SortHeap {
   readonly by: Exclude<SortTarget, "key">;
   readonly descending: boolean;
   readonly rowsMax: number;
-  /** A binary heap, with the last row at its root. */
+  /** A binary max-heap: its root is the row that sorts last. */
   readonly rows: Row[];
-  /** The rows that were taken from the heap, the last one first. */
+  /** The rows taken from the heap, in reverse order. */
   readonly sorted: Row[];
   lastReturned: Row | null;
   /** Whether this pass has left keys for the next one. */
   hasOverflowed: boolean;
 }
 
-/** A sort before its first pass. */
 export const emptyHeap = (by: SortHeap["by"], descending: boolean, rowsMax: number): SortHeap => ({
   by,
   descending,
@@ -44,10 +43,13 @@ const rankAt = { value: valueRankAt, create: createRevisionAt, mod: modRevisionA
 
 const comparisonWork = 2;
 
-/** Long keys may share all but their last byte. Comparing bytes is far cheaper than returning them. */
+/**
+ * The cost of comparing a key. Long keys may differ only in their last byte, but comparing is far cheaper than
+ * returning.
+ */
 export const keyComparisonWork = (key: Bytes): number => key.length >>> 5;
 
-/** Keys of equal rank ascend in both directions. */
+/** Whether one row sorts before the other. Ties are broken by ascending key, even in a descending sort. */
 const precedes = ({ by, descending }: SortHeap, one: Row, other: Row, meter: Meter): boolean => {
   meter.spent += comparisonWork;
   const order = one.rank - other.rank || (by === "value" ? compareValues(one, other, meter) : 0);

@@ -5,7 +5,7 @@ import { withQueued } from "../leases/queue-index.ts";
 import type { Bytes } from "./bytes.ts";
 import type { KeyValueState } from "./key-value-state.ts";
 
-/** A slice of a store: some leaves, ascending. */
+/** A snapshot chunk of a store: consecutive leaves of its tree. */
 export interface StoreChunk {
   readonly revision: number;
   readonly leaves: readonly StoreLeaf[];
@@ -13,7 +13,7 @@ export interface StoreChunk {
 
 const sliceBytesMax = 65_536;
 
-/** The leaves from a cursor on, as many as make a slice, and where the next one begins. */
+/** The chunk of leaves that starts at a cursor, and the cursor of the next chunk. */
 export const sliceOf = (
   { root, revision }: KeyValueState,
   cursor: Bytes | null,
@@ -33,7 +33,7 @@ export const sliceOf = (
   return { chunk: { revision, leaves }, next };
 };
 
-/** A store with a slice behind what it has. */
+/** Appends a chunk, whose keys follow all keys of the store. */
 export const addSlice = (state: KeyValueState, { revision, leaves }: StoreChunk): KeyValueState => {
   for (const leaf of leaves) state.root = treeAppend(state.root, leaf, state.edition);
   if (leaves.length > 0) state.queues = withQueued(state.queues, state.root, leaves[0]!.keys[0]!, null);
@@ -41,13 +41,13 @@ export const addSlice = (state: KeyValueState, { revision, leaves }: StoreChunk)
   return state;
 };
 
-/** A slice as version 1 of the store had it: some keys, ascending, with values as text. */
+/** A snapshot chunk of version 1: keys in ascending order, with values as byte strings. */
 export interface TextChunk {
   readonly revision: number;
   readonly entries: TextEntries;
 }
 
-/** Few keys fill the last leaf up. */
+/** Inserts the keys one by one, so that a small chunk fills up the last leaf instead of adding a nearly empty one. */
 const writeTexts = (state: KeyValueState, entries: TextEntries): void => {
   for (let at = 0; at < entries.length; at += textEntryWidth) {
     const [key, value] = entries.slice(at, at + 2) as [Bytes, Bytes];
@@ -60,10 +60,7 @@ const writeTexts = (state: KeyValueState, entries: TextEntries): void => {
   }
 };
 
-/**
- * A store with a slice of version 1 behind what it has: leaves are made whole. Written one by one, each value would be put
- * between others, and its leaf looked for, which took six times as long.
- */
+/** Appends a chunk of version 1. It builds whole leaves, which is six times as fast as inserting each key. */
 export const addTextSlice = (state: KeyValueState, { revision, entries }: TextChunk): KeyValueState => {
   const lengths: number[] = [];
   for (let index = 0; index * textEntryWidth < entries.length; index++) lengths.push(textLengthAt(entries, index));

@@ -34,21 +34,30 @@ import { refusal as refusalFor, revisionRefusal } from "./refusal.ts";
 import { keyComparisonWork } from "./sort-heap.ts";
 import { spanOf } from "./span.ts";
 
-/** The conditions under which a command is applied. */
-export interface Terms {
+/*
+ * Applies operations and transactions atomically. Most commands can be shown in advance not to fail, and write the tree
+ * in place. A command that might be refused halfway runs on a copy-on-write draft of the state, which replaces the
+ * state only if the command succeeds.
+ */
+
+/** The limits and the meter for one command. */
+export interface CommandContext {
   readonly limits: KeyValueLimits;
   readonly storeBytesMax: number;
   readonly meter: Meter;
-  /** False for an entry that older releases may apply too: the meter has no limit, and queues have no special rules. */
+  /**
+   * False for an entry that older releases may apply too. Then the meter has no limit, and queues have no special
+   * rules.
+   */
   readonly isMetered: boolean;
 }
 
-/** A key that exists. */
+/** The position and the lease of an existing key. */
 type Found = Place & { readonly lease: number };
 
-const fulfils = (compare: KeyValueCompare, found: Found | null): boolean => {
+const matches = (compare: KeyValueCompare, found: Found | null): boolean => {
   const { relation, value } = compare;
-  // An absent key has no value to compare, not even to differ from.
+  // Every comparison with the value of an absent key fails, even "!=".
   if (compare.target === "value" && found === null) return false;
   const is = found === null ? 0 : actual(compare.target, found);
   if (relation === "=") return is === value;
@@ -63,7 +72,7 @@ const actual = (target: KeyValueCompare["target"], { values, at, lease }: Found)
   return target === "mod" ? modRevisionAt(values, at) : versionAt(values, at);
 };
 
-/** Meaningless if the meter is exhausted afterwards. */
+/** Whether a condition holds for all its keys. The result is meaningless if the meter is exhausted afterwards. */
 const holds = (state: KeyValueState, compare: KeyValueCompare, meter: Meter): boolean => {
   let found = false;
   let all = true;
@@ -71,13 +80,13 @@ const holds = (state: KeyValueState, compare: KeyValueCompare, meter: Meter): bo
     found = true;
     meter.spent += visitWork + keyComparisonWork(key) + (compare.target === "value" ? lengthAt(values, at) : 0);
     const lease = compare.target === "lease" ? leaseOfKey(state, key) : 0;
-    all = !isExhausted(meter) && fulfils(compare, { values, at, lease });
+    all = !isExhausted(meter) && matches(compare, { values, at, lease });
     return all;
   });
-  return found ? all : fulfils(compare, null);
+  return found ? all : matches(compare, null);
 };
 
-/** Takes keys out; returns how many there were. */
+/** Deletes a key or a range. Returns the number of deleted keys. */
 const removeAll = (state: KeyValueState, keys: Keys): number => {
   if (keys.end === undefined || keys.end === "") return remove(state, keys.key);
   const { from, end } = spanOf(keys);
@@ -88,14 +97,17 @@ type Put = KeyValueOperation & { readonly kind: "put" };
 
 const putDone: KeyValueResponse = { kind: "put" };
 
-const performPut = (state: KeyValueState, command: Put, { meter, isMetered }: Terms): KeyValueResponse => {
+const performPut = (state: KeyValueState, command: Put, { meter, isMetered }: CommandContext): KeyValueResponse => {
   const { key, value, lease = 0 } = command;
   const previous = command.previous === true ? (range(state, { key }, meter).entries[0] ?? null) : undefined;
   put(state, key, value, isMetered ? leaseAfter(state, command) : lease);
   return previous === undefined ? putDone : { kind: "put", previous };
 };
 
-/** The history records each deleted key, unless there are more than it holds. */
+/**
+ * Caps the cost of a deletion. The history records each deleted key, but is simply cleared if there are more than it
+ * holds.
+ */
 const deletedKeysCountedMax = 100_000;
 
 const performDelete = (
@@ -126,11 +138,11 @@ const performRange = (
 const hasEndedLease = ({ coordination }: KeyValueState, { lease = 0 }: Put): boolean =>
   lease !== 0 && ttlOf(coordination!.leases, lease) === 0;
 
-/** Why a put by itself is refused, or null: nothing is written before that is known. */
+/** Why a single put is refused, or null. */
 const putRefusal = (
   state: KeyValueState,
   command: Put,
-  { limits, storeBytesMax, meter, isMetered }: Terms,
+  { limits, storeBytesMax, meter, isMetered }: CommandContext,
 ): KeyValueRefusal | null => {
   const refusal = isPlainPut(command)
     ? operationRefusal(command, limits)
@@ -138,7 +150,7 @@ const putRefusal = (
   if (refusal !== null) return refusal;
   if (hasEndedLease(state, command)) return "lease ended";
   const { key, value } = command;
-  // Only a store that is nearly full looks at what the put replaces.
+  // Look up the old value only if the store is nearly full.
   if (state.root.bytes + key.length + value.length + keyBytes <= storeBytesMax) return null;
   if (isMetered && fitsReserve(state, command)) return null;
   const before = treeFind(state.root, key);
@@ -147,23 +159,23 @@ const putRefusal = (
   return grows > 0 && state.root.bytes + grows > storeBytesMax ? "no space" : null;
 };
 
-/** Does an operation at the next revision. Later operations of the same command see what it writes. */
+/** Performs an operation at the next revision. Later operations of the same command see its writes. */
 const perform = (
   state: KeyValueState,
   operation: KeyValueOperation,
-  terms: Terms,
+  context: CommandContext,
 ): KeyValueResponse | KeyValueRefused => {
-  const { meter } = terms;
+  const { meter } = context;
   if (isExhausted(meter)) return refusalFor(state, "too large");
   if (operation.kind === "range") return performRange(state, operation, meter);
   if (operation.kind === "put")
-    return hasEndedLease(state, operation) ? refusalFor(state, "lease ended") : performPut(state, operation, terms);
+    return hasEndedLease(state, operation) ? refusalFor(state, "lease ended") : performPut(state, operation, context);
   if (operation.kind === "delete") return performDelete(state, operation, meter);
   const succeeded = operation.compare.every((compare) => holds(state, compare, meter));
   if (isExhausted(meter)) return refusalFor(state, "too large");
   const responses: KeyValueResponse[] = [];
   for (const each of succeeded ? operation.success : operation.failure) {
-    const response = perform(state, each, terms);
+    const response = perform(state, each, context);
     if (response.kind === "refused") return response;
     responses.push(response);
   }
@@ -177,7 +189,7 @@ const hasWritten = (response: KeyValueResponse): boolean => {
 };
 
 /** Whether an operation may exhaust its meter after it has written something. */
-const mayBeTooLarge = (command: KeyValueOperation, { limits, meter }: Terms): boolean => {
+const mayBeTooLarge = (command: KeyValueOperation, { limits, meter }: CommandContext): boolean => {
   if (command.kind !== "transaction") return false;
   const readWorkMax = limits.keyBytesMax + limits.valueBytesMax + 2 * keyBytes;
   let work = meter.spent;
@@ -197,7 +209,7 @@ const mayBeRefused = (state: KeyValueState, operation: KeyValueOperation): boole
   return [...operation.success, ...operation.failure].some((each) => mayBeRefused(state, each));
 };
 
-/** How much larger a command makes a store at most. */
+/** An upper bound of the bytes that a command adds to the store. */
 const growthMax = (operation: KeyValueOperation): number => {
   if (operation.kind === "put") return operation.key.length + operation.value.length + keyBytes;
   if (operation.kind !== "transaction") return 0;
@@ -206,21 +218,25 @@ const growthMax = (operation: KeyValueOperation): number => {
   return Math.max(sum(operation.success), sum(operation.failure));
 };
 
-/** A put by itself: whether it is refused is known before anything is written, and the tree is written in place. */
-export const applyPut = (state: KeyValueState, command: Put, terms: Terms): KeyValueAnswer => {
-  const why = putRefusal(state, command, terms);
+/** A fast path for a single put. It is validated before anything is written, so it needs no draft. */
+export const applyPut = (state: KeyValueState, command: Put, context: CommandContext): KeyValueAnswer => {
+  const why = putRefusal(state, command, context);
   if (why !== null) return refusalFor(state, why);
-  const response = performPut(state, command, terms);
+  const response = performPut(state, command, context);
   endRevision(state);
   return { kind: "done", revision: state.revision, response };
 };
 
 /**
- * Does a command, wholly or not at all. A command that writes makes a new revision, one for all that it writes; one that
- * deletes nothing, or only reads, makes none. One that may be refused halfway is done on a view.
+ * Applies a command atomically. All its writes share one new revision. A command that only reads, or deletes nothing,
+ * leaves the revision unchanged.
  */
-export const applyOperation = (state: KeyValueState, command: KeyValueOperation, terms: Terms): KeyValueAnswer => {
-  const { limits, storeBytesMax, meter, isMetered } = terms;
+export const applyOperation = (
+  state: KeyValueState,
+  command: KeyValueOperation,
+  context: CommandContext,
+): KeyValueAnswer => {
+  const { limits, storeBytesMax, meter, isMetered } = context;
   const why = commandRefusal(state, command, limits, meter);
   if (why !== null) return refusalFor(state, why);
   const { edition } = state;
@@ -228,9 +244,9 @@ export const applyOperation = (state: KeyValueState, command: KeyValueOperation,
   const isSafe =
     bytes + growthMax(command) <= storeBytesMax &&
     !mayBeRefused(state, command) &&
-    !(isMetered && mayBeTooLarge(command, terms));
+    !(isMetered && mayBeTooLarge(command, context));
   const draft = isSafe ? state : viewOf(state);
-  const response = perform(draft, command, terms);
+  const response = perform(draft, command, context);
   const lacksSpace = draft.root.bytes > Math.max(storeBytesMax, bytes) && !(isMetered && fitsReserve(state, command));
   if (response.kind === "refused" || lacksSpace) {
     state.edition = edition;

@@ -1,14 +1,16 @@
 import type { Meter } from "../../replication/apply/work.ts";
 import { arrayAt, type LeafValues, lengthAt, offsetAt } from "../backend/leaf-values.ts";
 
-/* Values are compared in their leaves, so a sort takes no memory for them. */
+/*
+ * Compares values in place in their leaves, so that a sort need not copy them.
+ */
 
 interface Place {
   readonly values: LeafValues;
   readonly at: number;
 }
 
-/** As many bytes as a number holds exactly. */
+/** The most bytes that a number can hold exactly. */
 const rankBytes = 6;
 
 /** The first bytes of a value as a number. If two ranks differ, they are in the order of their values. */
@@ -31,7 +33,7 @@ const equalWords = (one: DataView, other: DataView, length: number): number => {
   return equal;
 };
 
-/** For shorter values, views cost more time than they save. */
+/** For shorter values, creating a `DataView` costs more time than it saves. */
 const viewBytesMin = 256;
 /** Comparing a byte is cheaper than returning it. */
 const bytesPerWork = 8;

@@ -14,19 +14,19 @@ import { emptyStore, type KeyValueState } from "./key-value-state.ts";
 import { addTextSlice } from "./store-slices.ts";
 
 /**
- * A whole store in one array. Equal stores have equal arrays, however their trees grew, so replicas can compare
- * cryptographic hashes of them.
+ * A canonical encoding of a whole store. Equal stores have equal bytes, whatever the shapes of their trees, so replicas
+ * can compare cryptographic hashes of them.
  */
 export interface WholeStore {
   readonly revision: number;
-  /** Of each key in ascending order: the lengths of key and value, three numbers, the key, the value. */
+  /** For each key in ascending order: the lengths of key and value, both revisions, the version, the key, the value. */
   readonly entries: Uint8Array;
 }
 
-/** Two lengths of 4 bytes, and three revisions of 8. */
+/** Two lengths of 4 bytes, and three numbers of 8. */
 const headBytes = 32;
 
-/** The content of a store. */
+/** Encodes a store. */
 export const wholeStoreOf = ({ root, revision }: KeyValueState): WholeStore => {
   let length = 0;
   treeLeaves(root, "", ({ keys, values }) => {
@@ -54,7 +54,7 @@ export const wholeStoreOf = ({ root, revision }: KeyValueState): WholeStore => {
   return { revision, entries };
 };
 
-/** The store with this content. */
+/** Decodes a store. */
 export const storeOfWhole = ({ revision, entries }: WholeStore): KeyValueState => {
   const view = new DataView(entries.buffer, entries.byteOffset, entries.length);
   const texts: TextEntries[number][] = [];

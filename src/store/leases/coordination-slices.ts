@@ -4,7 +4,7 @@ import type { Coordination, KeyValueState } from "../kv/key-value-state.ts";
 import { type StoreChunk, sliceOf } from "../kv/store-slices.ts";
 import { type LeaseTable, leaseTables, noLeases } from "./leases.ts";
 
-/** A slice of leases or history. These come after the keys. */
+/** A snapshot chunk with leases or history. These chunks follow those with the keys. */
 export interface CoordinationChunk {
   readonly coordination:
     | { readonly kind: "head"; readonly numbers: Omit<Coordination, "leases">; readonly oldest: number }
@@ -17,10 +17,10 @@ interface StoreSlice {
   readonly next: string | null;
 }
 
-/** No key has this letter. In a cursor it separates the number of a section from a key in that section. */
+/** Separates the section number of a cursor from the key within that section. No key contains this character. */
 const separator = "\u0100";
 
-/** The sections are: the head, each table that has rows, each segment. */
+/** A chunk of one section. The sections are the head, each nonempty lease table, and each history segment. */
 const sectionSlice = (state: KeyValueState, section: number, key: string): StoreSlice => {
   const { leases, ...numbers } = state.coordination!;
   const { segments, oldest } = state.history!;
@@ -37,7 +37,7 @@ const sectionSlice = (state: KeyValueState, section: number, key: string): Store
   };
 };
 
-/** The next slice of a store: its keys, then leases and history if they are enabled. */
+/** The next snapshot chunk of a store: first its keys, then leases and history if they are enabled. */
 export const nextSlice = (state: KeyValueState, cursor: string | null): StoreSlice => {
   const [section, key] = cursor?.split(separator) ?? [];
   if (key !== undefined) return sectionSlice(state, Number(section), key);
@@ -45,7 +45,7 @@ export const nextSlice = (state: KeyValueState, cursor: string | null): StoreSli
   return { chunk, next: next === null && state.coordination !== null ? `0${separator}` : next };
 };
 
-/** Adds a slice of leases or history. */
+/** Restores a chunk with leases or history. */
 export const addCoordination = (state: KeyValueState, { coordination: part }: CoordinationChunk): KeyValueState => {
   if (part.kind === "head") {
     state.coordination = { leases: noLeases(), ...part.numbers };

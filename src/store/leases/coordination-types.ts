@@ -8,12 +8,12 @@ import type {
   RangeRequest,
 } from "../kv/key-value-types.ts";
 
-/** Commands on leases and on the history. When a lease ends, the keys that were put with it are deleted. */
+/** Commands on leases and on the history. When a lease ends, its keys are deleted. */
 export type CoordinationCommand =
   | { readonly kind: "grant"; readonly ttlMs: number }
   | { readonly kind: "renew"; readonly lease: number }
   | { readonly kind: "revoke"; readonly lease: number }
-  /** Forgets the revisions before this one. */
+  /** Discards the history before this revision. */
   | { readonly kind: "compact"; readonly revision: number };
 
 /** Any command of the store. */
@@ -30,13 +30,13 @@ export type StoreAnswer =
 export interface StoreEvent {
   readonly revision: number;
   readonly key: Bytes;
-  /** The key after a put; null for a deletion. */
+  /** The entry after a put, or null for a deletion. */
   readonly entry: KeyValue | null;
-  /** The key before the change, if the request asked for it. */
+  /** The entry before the change, if the request asked for it. */
   readonly previous?: KeyValue | null;
 }
 
-/** Asks for the changes of some keys after a revision. If there are none yet, the replica holds the query for a while. */
+/** A long poll for the changes of some keys after a revision. If there are none yet, the replica holds the query. */
 export interface ChangesRequest {
   readonly kind: "changes";
   readonly keys: Keys;
@@ -67,17 +67,17 @@ export interface CoordinationLimits {
   readonly leasesMax: number;
   readonly ttlMsMin: number;
   readonly ttlMsMax: number;
-  /** Added to every lease. The service's time advances in steps, and the first may come right after a renewal. */
+  /** Added to every lease. The service time advances in steps, and the next step may come right after a renewal. */
   readonly graceMs: number;
-  /** Changes that the store remembers. */
+  /** Maximum changes in the history. */
   readonly changesMax: number;
-  /** Bytes of their keys and of the values that they replaced. */
+  /** Maximum bytes in the history: the changed keys and the values that were replaced. */
   readonly historyBytesMax: number;
-  /** Events in one result, except that those of one revision stay together. */
+  /** Maximum events in one result. The events of one revision are never split, so they may exceed it. */
   readonly eventsMax: number;
 }
 
-/** The limits of the key-value store. */
+/** The defaults. */
 export const coordinationLimits: CoordinationLimits = {
   leasesMax: 100_000,
   ttlMsMin: 500,

@@ -11,11 +11,16 @@ import type {
 } from "./coordination-types.ts";
 import { allLeases, expiredLeases, expiryOf, keysOf, noLeases, removeLease, setLease, ttlOf } from "./leases.ts";
 
-/** Every replica knows leases and watches from here on. */
+/*
+ * Leases expire by the service time in the log. Before each entry, the store ends the leases whose time has passed and
+ * deletes their keys. So every replica expires a lease at the same entry, without reading a clock.
+ */
+
+/** Enables leases and watches. The log does this once every replica supports them. */
 export const enableCoordination = (state: KeyValueState): void => {
   if (state.coordination !== null) return;
   state.coordination = { leases: noLeases(), lastLease: 0, timeMs: 0, compacted: 0, enabledAt: state.revision };
-  // From now on all replicas have the same segments, so they compact alike.
+  // Start a new segment. From here on all replicas have the same segments, so they trim their histories alike.
   appendSegment(state.history!);
 };
 
@@ -28,7 +33,7 @@ const endLease = (state: KeyValueState, lease: number): void => {
   removeLease(leases, lease);
 };
 
-/** Leases that expire at one entry of the log. The others wait for the next one, so that no step takes long. */
+/** Maximum leases that expire at one log entry. The rest expire at later entries, so that no step takes long. */
 const expiriesMax = 1_000;
 
 /** Ends the leases that were not renewed in time. */
@@ -40,8 +45,8 @@ export const expireLeases = (state: KeyValueState, timeMs: number): void => {
 };
 
 /**
- * After a restore no lease is left, and the store continues above every revision that clients have seen. Its history
- * begins there, so every watch ends as compacted.
+ * After a restore from a backup: ends all leases, and raises the revision above any that clients have seen. The history
+ * restarts there, so every earlier watch ends as "compacted".
  */
 export const restartAbove = (state: KeyValueState, floor: number): void => {
   enableCoordination(state);

@@ -2,20 +2,17 @@ import { digits, keysIn, numberIn, rowOf, sortable, withRow } from "../backend/t
 import { emptyTree, type TreeNode, treeDelete } from "../backend/tree.ts";
 import type { Bytes } from "../kv/bytes.ts";
 
-/** The names of the tables. */
 export const leaseTables = ["ttlMs", "expiryMs", "byExpiry", "ofKey", "keys"] as const;
 
-/** The name of a table. */
 export type LeaseTable = (typeof leaseTables)[number];
 
 /**
- * All leases, as ordered tables of positive numbers. They are trees like that of the keys, so a view or a hash takes
- * constant time. `ttlMs` and `expiryMs` are indexed by lease. The others hold leases: `byExpiry` by expiry and lease,
- * `ofKey` by key, `keys` by lease and key.
+ * All leases, as ordered tables of positive numbers. The tables are trees like that of the keys, so a view or a hash
+ * takes constant time. `ttlMs` and `expiryMs` are keyed by lease. The others have lease ids as values: `byExpiry` is
+ * keyed by expiry and lease, `ofKey` by key, and `keys` by lease and key.
  */
 export type Leases = Record<LeaseTable, TreeNode>;
 
-/** No leases. */
 export const noLeases = (): Leases => ({
   ttlMs: emptyTree(),
   expiryMs: emptyTree(),
@@ -27,7 +24,7 @@ export const noLeases = (): Leases => ({
 /** The time to live of a lease; 0 if it has ended. */
 export const ttlOf = (leases: Leases, lease: number): number => rowOf(leases.ttlMs, sortable(lease));
 
-/** The service's time at which a lease expires. */
+/** The service time at which a lease expires. */
 export const expiryOf = (leases: Leases, lease: number): number => rowOf(leases.expiryMs, sortable(lease));
 
 /** The lease of a key; 0 if it has none. */
@@ -44,7 +41,7 @@ export const allLeases = (leases: Leases): number[] => keysIn(leases.ttlMs, "", 
 export const nextExpiryMs = ({ byExpiry }: Leases): number =>
   byExpiry.size === 0 ? Number.MAX_SAFE_INTEGER : numberIn(keysIn(byExpiry, "", null, 1)[0]!);
 
-/** The first leases that have expired by a time. */
+/** Up to `limit` leases that have expired by `nowMs`, earliest first. */
 export const expiredLeases = ({ byExpiry }: Leases, nowMs: number, limit: number): number[] =>
   keysIn(byExpiry, "", sortable(nowMs + 1), limit).map((key) => numberIn(key.slice(digits)));
 
@@ -67,7 +64,7 @@ export const removeLease = (leases: Leases, lease: number): void => {
   leases.expiryMs = treeDelete(leases.expiryMs, sortable(lease));
 };
 
-/** Attaches a key to a lease, or to none with 0. Returns the lease that it had. */
+/** Attaches a key to a lease, or detaches it if the lease is 0. Returns its previous lease. */
 export const attachKey = (leases: Leases, key: Bytes, lease: number): number => {
   const before = leaseOf(leases, key);
   if (before === lease) return before;

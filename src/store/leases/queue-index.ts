@@ -6,8 +6,8 @@ import type { RangeRequest } from "../kv/key-value-types.ts";
 import { prefixKeys } from "../kv/prefix-keys.ts";
 
 /*
- * The keys of each lock and election in the order of their creation, so that a waiter finds its predecessor in
- * logarithmic time. The index is derived from the keys and changes no result, so hashes and snapshots leave it out.
+ * An index of the keys of each lock and election by creation revision, so that a waiter finds its predecessor in
+ * logarithmic time. It is derived from the keys and changes no result, so hashes and snapshots omit it.
  */
 
 const folders = ["_elections/", "_locks/"].map(prefixKeys);
@@ -20,7 +20,7 @@ export const queueOf = (key: Bytes): Bytes | null => {
   return slash < 0 ? null : key.slice(0, slash + 1);
 };
 
-/** The rows for the keys that a tree has in a range. */
+/** The index rows for the queue keys that a tree has in a range. */
 const rowsIn = (root: TreeNode, from: Bytes, end: Bytes | null): Bytes[] => {
   const rows: Bytes[] = [];
   for (const folder of folders) {
@@ -36,13 +36,16 @@ const rowsIn = (root: TreeNode, from: Bytes, end: Bytes | null): Bytes[] => {
   return rows;
 };
 
-/** The index with the keys that `root` has in a range. */
+/** Adds to the index the queue keys that `root` has in a range. */
 export const withQueued = (index: TreeNode, root: TreeNode, from: Bytes, end: Bytes | null): TreeNode =>
   rowsIn(root, from, end).reduce((table, row) => withRow(table, row, 1), index);
 
 const splitsQueue = (bound: Bytes | null): boolean => bound !== null && (queueOf(bound) ?? bound) !== bound;
 
-/** The index without the keys that `root` has in a range. Whole queues are cut out without a visit to their keys. */
+/**
+ * Removes from the index the queue keys that `root` has in a range. Whole queues are removed without visiting their
+ * keys.
+ */
 export const withoutQueued = (index: TreeNode, root: TreeNode, from: Bytes, end: Bytes | null): TreeNode => {
   if (splitsQueue(from) || splitsQueue(end)) return rowsIn(root, from, end).reduce(treeDelete, index);
   return keysIn(index, from, end, 1).length === 0 ? index : treeDeleteRange(index, from, end);
@@ -51,7 +54,10 @@ export const withoutQueued = (index: TreeNode, root: TreeNode, from: Bytes, end:
 /** Longer reads of a queue are sorted like any other range. */
 const candidatesMax = 256;
 
-/** Keys that include the result of a request and the key after it; null if the index does not serve the request. */
+/**
+ * A superset of the keys that a request returns, including the first one beyond its limit. Null if the index cannot
+ * serve the request.
+ */
 export const queueCandidates = (index: TreeNode, request: RangeRequest): Bytes[] | null => {
   const { key: queue, end, sort, limit = 0, createRevisionMin = 0, createRevisionMax = 0 } = request;
   if (sort?.by !== "create" || limit === 0 || queueOf(queue) !== queue || end !== prefixKeys(queue).end) return null;

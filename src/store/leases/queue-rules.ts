@@ -3,17 +3,23 @@ import { type KeyValueState, leaseOfKey } from "../kv/key-value-state.ts";
 import type { KeyValueOperation } from "../kv/key-value-types.ts";
 import { queueOf } from "./queue-index.ts";
 
-/* How the keys of locks and elections differ from others. These rules hold for metered commands only. */
+/*
+ * Special rules for the keys of locks and elections. They apply only to metered commands, which older releases never
+ * see.
+ */
 
 type Put = KeyValueOperation & { readonly kind: "put" };
 
-/** The lease of a key after a put. A key in a queue keeps its own: without one it would block the queue forever. */
+/**
+ * The lease of a key after a put. A queue key keeps its lease if the put names none, or it would block the queue
+ * forever.
+ */
 export const leaseAfter = (state: KeyValueState, { key, lease = 0 }: Put): number =>
   lease === 0 && queueOf(key) !== null ? leaseOfKey(state, key) : lease;
 
-/** Holders and waiters that a full store takes. */
+/** A full store still accepts up to this many holders and waiters. */
 const reservedKeysMax = 10_000;
-/** Bytes of the key and value of each. */
+/** Maximum bytes of key and value for each of them. */
 const reservedKeyBytesMax = 4_096;
 
 /** Whether a command may exceed the quota because it only joins a queue: a job that frees space may need a lock. */

@@ -15,7 +15,7 @@ const limits: KeyValueLimits = {
 const machine = keyValueMachine(limits);
 const turn = { index: 0, place: 0, timeMs: 0, setting: limits.storeBytesMax };
 
-// Few keys close to each other, so that bounds of ranges meet them: each border case is frequent.
+// Few keys, close to each other, so that they often fall exactly on the bounds of ranges.
 const mostly = <T>(usual: fc.Arbitrary<T>, ...refused: readonly T[]): fc.Arbitrary<T> =>
   fc.oneof({ weight: 60, arbitrary: usual }, { weight: 1, arbitrary: fc.constantFrom(...refused) });
 const key = mostly(fc.constantFrom("a", "a\0", "b", "c", "c\xff"), "", "long");
@@ -78,7 +78,7 @@ const { operation } = fc.letrec<{ operation: KeyValueOperation }>((tie) => {
   };
 });
 
-/** The answer of the machine to a query that goes out in parts, joined again. */
+/** Reads a query in parts, and joins them. */
 const inParts = (state: ReturnType<typeof machine.init>, request: RangeRequest): unknown => {
   const results = [];
   let cursor: unknown = null;
@@ -91,7 +91,7 @@ const inParts = (state: ReturnType<typeof machine.init>, request: RangeRequest):
 };
 
 describe("the key-value store", () => {
-  it("answers every command and every query as its independent model does", () => {
+  it("answers random commands and queries like its reference model", () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(operation, range), { minLength: 10, maxLength: 30 }), (calls) => {
         const state = machine.init();

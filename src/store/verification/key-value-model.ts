@@ -21,7 +21,7 @@ export interface ModelStore {
   readonly entries: readonly KeyValue[];
 }
 
-/** What a key counts for in the size of a store, beside its own length and that of its value. */
+/** The overhead of a key in the size of a store. */
 const bytesPerKey = 128;
 
 const contains = ({ key, end = "" }: Keys, other: string): boolean => {
@@ -139,8 +139,8 @@ interface Writes {
 }
 
 /**
- * What a branch may write; null if it may write a key twice. As in etcd, a branch may delete in a nested transaction what
- * an earlier nested transaction put, and nothing else.
+ * The writes of a branch, or null if it may write a key twice. As in etcd, there is one exception: a nested transaction
+ * may delete a key that an earlier nested transaction put.
  */
 const writesOf = (branch: readonly KeyValueOperation[]): Writes | null => {
   const deletes: Keys[] = branch.filter((operation) => operation.kind === "delete");
@@ -212,8 +212,8 @@ export const queryModel = (store: ModelStore, request: RangeRequest, limits: Lim
 export const emptyModel: ModelStore = { revision: 1, entries: [] };
 
 /**
- * The key-value store as its documentation describes it, on a sorted list and without any of the store's own code: it is
- * what histories are checked against, so a bug in the rules of the store shows as well. Commands must be well-formed.
+ * A reference model of the key-value store, on a sorted list. It shares no code with the store, so histories that are
+ * checked against it also reveal bugs in the store's commands. Commands must be well-formed.
  */
 export const keyValueModel = (
   limits: Limits,

@@ -14,7 +14,7 @@ const versionBelow = (key: string, value: number): KeyValueOperation & { readonl
   failure: [{ kind: "delete", key }],
 });
 
-/** Reads, writes and transactions. What is written names its client and call, so no two puts are the same. */
+/** Reads, writes and transactions. Each value names its client and call, so all puts are distinct. */
 const calls: CallMaker<KeyValueOperation, RangeRequest> = (draw: Draw, client, call) => {
   const key = draw.pick("key", keys);
   const put = { kind: "put", key, value: `${client}.${call}`, previous: draw.chance("previous", 0.5) } as const;
@@ -27,7 +27,7 @@ const calls: CallMaker<KeyValueOperation, RangeRequest> = (draw: Draw, client, c
     case 2:
       return { kind: "query", query: { key: "a", end: "\0", limit: draw.between("limit", 0, 2) } };
     case 3:
-      // The end of the deleted range is not part of it, so the put in the same transaction is no second write.
+      // A range excludes its end, so the put does not write a key that this transaction deletes.
       return {
         kind: "execute",
         command: { kind: "transaction", compare: [], success: [{ kind: "delete", ...upTo }, put], failure: [] },
@@ -40,7 +40,6 @@ const calls: CallMaker<KeyValueOperation, RangeRequest> = (draw: Draw, client, c
   }
 };
 
-/** The scenario `service/key-value`. */
 export const keyValueScenario: AnyScenario = replicate(keyValueMachine({ partEntriesMax: 1 }), {
   limits: { expiryMs: 40 },
   replica: { passMs: 20, snapshotEvery: 6 },

@@ -25,7 +25,7 @@ export type CoordinationRules = CoordinatorRules & UsageRules;
 
 /** How the store is configured and used. */
 export interface UsageRules {
-  /** What is added to a lease if the leader counts time in steps. The first step may come right after the grant. */
+  /** The grace period of a lease if the leader counts time in steps. The next step may come right after the grant. */
   readonly graceMs: (stepMs: number) => number;
   /** The conditions of a write under a lock. */
   readonly conditionsOfWrite: (fence: KeyValueCompare) => readonly KeyValueCompare[];
@@ -35,7 +35,6 @@ export interface UsageRules {
   readonly raisesRevisions: () => boolean;
 }
 
-/** The correct decisions. */
 export const usageRules: UsageRules = {
   graceMs: (stepMs) => stepMs,
   conditionsOfWrite: (fence) => [fence],
@@ -43,19 +42,19 @@ export const usageRules: UsageRules = {
   raisesRevisions: () => true,
 };
 
-/** What the clients of a scenario are, do and check. */
+/** The clients of a scenario, their workload, and the properties to check. */
 interface Clients {
   readonly replicas: number;
   readonly clients: number;
   readonly clientOn: (coordinator: Bound<Coordinator>) => AnyBound;
   readonly calls: (draw: Draw, client: number) => readonly Call[];
   readonly properties: readonly AnyProperty[];
-  /** All disks may be set back once. */
+  /** Whether all disks may be restored from a backup, once. */
   readonly isRestored?: boolean;
 }
 
-/** For indications that a client never causes. */
-export const unused: Record<keyof Coordinator["indications"], () => void> = {
+/** Default handlers that ignore the coordinator's indications. */
+export const coordinatorIgnored: Record<keyof Coordinator["indications"], () => void> = {
   changed: () => undefined,
   renewed: () => undefined,
   acquired: () => undefined,
@@ -67,7 +66,7 @@ const countMs = 50;
 const snapshotEvery = 10;
 const windowMs = 1_200;
 
-/** Replicas of the store with a short history, and clients with the modules of a real client. */
+/** Replicas of the store with a short history, and clients that run the production modules. */
 export const coordinationSetup = (
   rules: Partial<CoordinationRules>,
   { replicas, clients, clientOn, calls, properties, isRestored = false }: Clients,

@@ -2,7 +2,7 @@ import { conformance } from "../../../../test/conformance/suite.ts";
 import { runsOf } from "../../../../test/support/scale.ts";
 import { coordinationScenarios } from "../scenarios.ts";
 
-// The rare paths of the modules below are taken by the other scenarios of the service.
+// The other service scenarios cover the rare paths of these modules.
 conformance(coordinationScenarios, {
   elsewhere: ["Raft", "machine host", "replica of a service", "client of a service"],
   seeds: runsOf(10, 1_000),

@@ -2,13 +2,13 @@ import { type IO, type Module, stack } from "../../../model/index.ts";
 import { weakest } from "../../../replication/replicate.ts";
 import { type AnyScenario, integer, scenario } from "../../../simulate/index.ts";
 import type { Coordinator } from "../../coordinator/coordinator-port.ts";
-import { type CoordinationRules, coordinationSetup, unused } from "./cluster.ts";
+import { type CoordinationRules, coordinationSetup, coordinatorIgnored } from "./cluster.ts";
 import { guarantee, type Observations, requestsEnd } from "./observations.ts";
 
 type Spec = {
   provides: {
     readonly requests: {
-      /** Takes a lease, renews it once, and puts a key with it until that has failed twice. */
+      /** Acquires a lease, renews it once, and puts a key with it until two calls were refused. */
       readonly abandon: (ttlMs: number, pauseMs: number) => void;
     };
     readonly indications: Observations;
@@ -42,7 +42,7 @@ const prober: Module<Spec> = {
       },
     },
     coordinator: {
-      ...unused,
+      ...coordinatorIgnored,
       outcome(s, io, _id, outcome) {
         const answer = outcome.kind === "answer" ? outcome.answer : null;
         if (answer?.kind === "lease") {
@@ -58,7 +58,6 @@ const prober: Module<Spec> = {
   },
 };
 
-/** The scenario `service/lease`. */
 export const leaseScenario: AnyScenario = scenario({
   id: "service/lease",
   rows: [52],

@@ -3,7 +3,13 @@ import { weakest } from "../../../replication/replicate.ts";
 import { type AnyScenario, integer, scenario } from "../../../simulate/index.ts";
 import type { Coordinator, Grant } from "../../coordinator/coordinator-port.ts";
 import { fenceOf } from "../../coordinator/locks.ts";
-import { type CoordinationRules, coordinationSetup, type UsageRules, unused, usageRules } from "./cluster.ts";
+import {
+  type CoordinationRules,
+  coordinationSetup,
+  coordinatorIgnored,
+  type UsageRules,
+  usageRules,
+} from "./cluster.ts";
 import { guarantee, type Observations, requestsEnd } from "./observations.ts";
 
 type Spec = {
@@ -39,7 +45,7 @@ const worker = (ttlMs: number, { conditionsOfWrite }: UsageRules): Module<Spec> 
       },
     },
     coordinator: {
-      ...unused,
+      ...coordinatorIgnored,
       renewed(s, _io, _id, _lease, untilMs) {
         s.untilMs = untilMs;
       },
@@ -66,7 +72,7 @@ const worker = (ttlMs: number, { conditionsOfWrite }: UsageRules): Module<Spec> 
       },
     },
     timer: {
-      // It writes even if the lock is lost by now, as a process does that was paused after its last check.
+      // Write even if the lock is lost by now, like a process that was paused after its last check.
       write: (s, io) =>
         io.coordinator.execute(writeId, {
           kind: "transaction",
@@ -82,7 +88,6 @@ const worker = (ttlMs: number, { conditionsOfWrite }: UsageRules): Module<Spec> 
   },
 });
 
-/** The scenario `service/lock`. */
 export const lockScenario: AnyScenario = scenario({
   id: "service/lock",
   rows: [52],

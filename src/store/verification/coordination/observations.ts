@@ -7,9 +7,9 @@ type Untimed<Record> = Record extends unknown ? Omit<Record, "startMs" | "endMs"
 
 /** What a simulated client reports. The simulator supplies the times, since the clocks of clients differ. */
 export type Observations = {
-  /** A call is made, or a lock is acquired. */
+  /** Starts the interval of the next observation: a call is made, or a lock is acquired. */
   readonly begins: () => void;
-  /** What the client saw since. A lock is reported repeatedly while it is held. */
+  /** An observation since `begins`. A lock is reported repeatedly while it is held. */
   readonly observed: (record: Untimed<CoordinationRecord>) => void;
   /** The client is ready for its next request. */
   readonly done: () => void;
@@ -22,16 +22,19 @@ interface Recording {
   checked: number;
 }
 
-/** Short histories are checked after each record, so that a counterexample ends at the violation. Longer ones at the end. */
+/**
+ * Short histories are checked after each record, so that a counterexample ends at the violation. Longer ones are
+ * checked at the end.
+ */
 const eagerRecordsMax = 100;
 
-const judge = (id: GuaranteeId, s: Recording, report: Report): void => {
+const check = (id: GuaranteeId, s: Recording, report: Report): void => {
   const { why, kind, checked } = checkCoordination([...s.records.values()]).find((verdict) => verdict.id === id)!;
   for (; s.checked < checked; s.checked++) report.premise();
   if (kind === "violated") report.violated(why!, s.last);
 };
 
-/** A guarantee, judged by the checker of recorded histories. */
+/** A property that runs the checker for recorded histories on the clients' observations. */
 export const guarantee = (id: GuaranteeId, name: string): AnyProperty =>
   property<Recording>({
     id,
@@ -45,10 +48,10 @@ export const guarantee = (id: GuaranteeId, name: string): AnyProperty =>
       const record = { ...(args[0] as object), startMs: s.beganMs.get(node) ?? at, endMs: at } as CoordinationRecord;
       s.records.set(record.kind === "lock held" ? `${node} ${record.token}` : `${s.records.size}`, record);
       s.last = event;
-      if (s.records.size <= eagerRecordsMax) judge(id, s, report);
+      if (s.records.size <= eagerRecordsMax) check(id, s, report);
     },
     end(s, _prospect, report) {
-      if (s.records.size > eagerRecordsMax) judge(id, s, report);
+      if (s.records.size > eagerRecordsMax) check(id, s, report);
     },
   });
 

@@ -3,16 +3,18 @@ import type { NodeId } from "../../../model/index.ts";
 import type { HostState } from "../../../replication/apply/host-options.ts";
 import { type KeyValueState, storeHash } from "../../kv/key-value-state.ts";
 
-/** What a client sees of a cluster that may be restored. */
-export type Sighting =
+/** An observation of a client while the cluster may be restored. */
+export type Observation =
   | { readonly kind: "lock"; readonly lease: number; readonly token: number }
-  /** `stored` is what the same transaction read back; null if the answer is that of another kind of command. */
+  /**
+   * `stored` is the value that the same transaction read back. Null if the answer belongs to another kind of command.
+   */
   | { readonly kind: "write"; readonly value: string; readonly stored: string | null }
   | { readonly kind: "fenced write"; readonly isApplied: boolean }
   | { readonly kind: "changes"; readonly watch: number; readonly until: number }
   | { readonly kind: "watch ended"; readonly why: string };
 
-type Timed<Kind = Sighting["kind"]> = Extract<Sighting, { kind: Kind }> & {
+type Timed<Kind = Observation["kind"]> = Extract<Observation, { kind: Kind }> & {
   readonly node: NodeId;
   readonly startMs: number;
   readonly endMs: number;
@@ -24,10 +26,12 @@ interface Recording {
   restoredAtUs: number;
 }
 
-/** A violation, null for a case that is right, or undefined for a sighting that is no case. */
-type Judge = (sighting: Timed, before: Recording) => string | null | undefined;
+/**
+ * Returns the text of a violation, null if the observation is correct, or undefined if the check does not apply to it.
+ */
+type Check = (observation: Timed, before: Recording) => string | null | undefined;
 
-const guarantee = (id: string, name: string, text: string, judge: Judge): AnyProperty =>
+const guarantee = (id: string, name: string, text: string, check: Check): AnyProperty =>
   property<Recording>({
     id,
     name,
@@ -38,9 +42,9 @@ const guarantee = (id: string, name: string, text: string, judge: Judge): AnyPro
       if (what === "markRestored") s.restoredAtUs = args[1] as number;
       if (what === "begins") s.beganMs.set(node, at);
       if (what !== "saw") return;
-      const sighting = { ...(args[0] as Sighting), node, startMs: s.beganMs.get(node) ?? at, endMs: at };
-      const clause = judge(sighting, s);
-      s.seen.push(sighting);
+      const observation = { ...(args[0] as Observation), node, startMs: s.beganMs.get(node) ?? at, endMs: at };
+      const clause = check(observation, s);
+      s.seen.push(observation);
       if (clause !== undefined) report.premise();
       if (typeof clause === "string") report.violated(clause, event);
     },
@@ -48,23 +52,23 @@ const guarantee = (id: string, name: string, text: string, judge: Judge): AnyPro
 
 const locksIn = ({ seen }: Recording): readonly Timed<"lock">[] => seen.filter((one) => one.kind === "lock");
 
-const ownAnswer: Judge = (write) => {
+const ownAnswer: Check = (write) => {
   if (write.kind !== "write") return undefined;
   return write.stored === write.value ? null : `the write of "${write.value}" gets the answer to another command`;
 };
 
-const newLease: Judge = (lock, before) => {
+const newLease: Check = (lock, before) => {
   if (lock.kind !== "lock") return undefined;
   return locksIn(before).some(({ lease }) => lease === lock.lease) ? `lease ${lock.lease} is granted twice` : null;
 };
 
-const greaterToken: Judge = (lock, before) => {
+const greaterToken: Check = (lock, before) => {
   if (lock.kind !== "lock") return undefined;
   const earlier = locksIn(before).find(({ endMs, token }) => endMs < lock.startMs && token >= lock.token);
   return earlier === undefined ? null : `token ${lock.token} is given out after token ${earlier.token}`;
 };
 
-const oldHolderRefused: Judge = (write, before) => {
+const oldHolderRefused: Check = (write, before) => {
   if (write.kind !== "fenced write") return undefined;
   const { endMs, token } = locksIn(before).findLast(({ node }) => node === write.node)!;
   const restoredMs = before.restoredAtUs / 1_000;
@@ -72,10 +76,10 @@ const oldHolderRefused: Judge = (write, before) => {
   return write.isApplied ? `a write under token ${token}, from before the restore, is applied` : null;
 };
 
-const oldWatchEnds: Judge = (news, { seen, restoredAtUs }) => {
+const oldWatchEnds: Check = (news, { seen, restoredAtUs }) => {
   if (news.kind === "watch ended") return news.why === "compacted" ? null : `a watch ends with "${news.why}"`;
   if (news.kind !== "changes") return undefined;
-  // The floor of the restore is its time.
+  // In the simulation, the floor of a restore is its time in microseconds.
   const isOld = seen.some(
     (one) => one.kind === "changes" && one.node === news.node && one.watch === news.watch && one.until < restoredAtUs,
   );
@@ -84,7 +88,7 @@ const oldWatchEnds: Judge = (news, { seen, restoredAtUs }) => {
     : null;
 };
 
-/** What running clients may rely on across a restore. */
+/** The guarantees for clients that keep running through a restore. */
 export const restoreProperties = (): readonly AnyProperty[] => [
   guarantee("RESTORE1", "No shared session", "An acknowledged write was applied.", ownAnswer),
   guarantee("RESTORE2", "Unique leases", "No id of a lease is given out twice.", newLease),
@@ -93,7 +97,7 @@ export const restoreProperties = (): readonly AnyProperty[] => [
   guarantee("RESTORE5", "Watches end", "A watch from before the restore ends as compacted.", oldWatchEnds),
 ];
 
-/** A restored log uses its indexes again, so states are compared within an epoch. */
+/** A restored log reuses its indexes, so states are compared only within an epoch. */
 export const sameStateInEpoch = (): AnyProperty =>
   property<Map<string, number>>({
     id: "RESTORE7",
@@ -114,6 +118,6 @@ export const sameStateInEpoch = (): AnyProperty =>
       if (first === undefined) return void hashes.set(place, hash);
       report.premise();
       if (first !== hash)
-        report.violated(`process ${look.node} has another state after index ${host.index}`, look.event);
+        report.violated(`process ${look.node} has a different state after index ${host.index}`, look.event);
     },
   });

@@ -4,9 +4,9 @@ import { type AnyScenario, integer, scenario } from "../../../simulate/index.ts"
 import type { Coordinator, Grant } from "../../coordinator/coordinator-port.ts";
 import { fenceOf } from "../../coordinator/locks.ts";
 import type { StoreAnswer } from "../../index.ts";
-import { type CoordinationRules, coordinationSetup, unused } from "./cluster.ts";
+import { type CoordinationRules, coordinationSetup, coordinatorIgnored } from "./cluster.ts";
 import { type Observations, requestsEnd } from "./observations.ts";
-import { restoreProperties, type Sighting } from "./restore-properties.ts";
+import { type Observation, restoreProperties } from "./restore-properties.ts";
 
 type Spec = {
   provides: {
@@ -14,7 +14,7 @@ type Spec = {
       /** Waits for the lock, works, writes a value under the lock, and releases it. */
       readonly work: (workMs: number, value: string) => void;
     };
-    readonly indications: Omit<Observations, "observed"> & { readonly saw: (sighting: Sighting) => void };
+    readonly indications: Omit<Observations, "observed"> & { readonly saw: (observation: Observation) => void };
   };
   uses: { coordinator: Coordinator };
   state: { lastId: number; claim: number; watch: number; workMs: number; value: string; grant: Grant | null };
@@ -60,7 +60,7 @@ const worker: Module<Spec> = {
       },
     },
     coordinator: {
-      ...unused,
+      ...coordinatorIgnored,
       acquired(s, io, _id, grant) {
         s.grant = grant;
         io.up.saw({ kind: "lock", lease: grant.lease, token: grant.token });
@@ -99,13 +99,12 @@ const worker: Module<Spec> = {
   },
 };
 
-/** The scenario `service/restore`. */
 export const restoreScenario: AnyScenario = scenario({
   id: "service/restore",
   rows: [52],
   title: "Clients run through a restore from a backup",
   about:
-    "The disks of all replicas are set back to an earlier copy, while clients hold sessions, locks and watches. The log gives its numbers out again, and no client may mistake a new one for its old one.",
+    "The disks of all replicas are restored from an earlier copy, while clients hold sessions, locks and watches. The log reuses its indexes, but no client may mistake a new session, lease or revision for an old one.",
   model: weakest,
   parameters: {
     replicas: integer("replicas", 3, 1, 7),

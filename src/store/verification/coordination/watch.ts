@@ -5,13 +5,13 @@ import { type AnyScenario, integer, scenario } from "../../../simulate/index.ts"
 import type { Coordinator } from "../../coordinator/coordinator-port.ts";
 import { bytesOf } from "../../kv/bytes.ts";
 import { prefixKeys } from "../../kv/prefix-keys.ts";
-import { type CoordinationRules, coordinationSetup, unused } from "./cluster.ts";
+import { type CoordinationRules, coordinationSetup, coordinatorIgnored } from "./cluster.ts";
 import { guarantee, type Observations, requestsEnd } from "./observations.ts";
 
 type Spec = {
   provides: {
     readonly requests: {
-      /** Puts keys in one transaction, and waits until the client's own watch has come as far. */
+      /** Puts keys in one transaction, and waits until the client's watch has reached that revision. */
       readonly write: (keys: readonly string[], value: string) => void;
     };
     readonly indications: Observations;
@@ -51,7 +51,7 @@ const watcher: Module<Spec> = {
       },
     },
     coordinator: {
-      ...unused,
+      ...coordinatorIgnored,
       outcome(s, io, _id, outcome) {
         s.awaited = outcome.kind === "answer" ? outcome.answer.revision : 0;
         if (s.awaited > 0) io.up.observed({ kind: "write", revision: s.awaited, changes: s.changes });
@@ -75,7 +75,6 @@ const watcher: Module<Spec> = {
   },
 };
 
-/** The scenario `service/watch`. */
 export const watchScenario: AnyScenario = scenario({
   id: "service/watch",
   rows: [52],
