@@ -43,5 +43,5 @@ const passed =
   build() &&
   compile(["-p", "tsconfig.test.json"]) &&
   tool("vitest/vitest.mjs", "run", ...tests);
-if (unreached.length > 0) console.log(`No test imports: ${unreached.map(shown).join(", ")}`);
+if (unreached.length > 0) console.log(`These tests did not load: ${unreached.map(shown).join(", ")}`);
 process.exitCode = passed ? 0 : 1;

@@ -1,12 +1,14 @@
-// `npm run docs:screenshots [-- VIEW…]`: the pictures of docs/guides/studio.md, taken in the system's Chromium.
+// `npm run docs:screenshots [-- VIEW…]`: pictures of each view of the studio in the system's Chromium, in two sizes and
+// both themes, in .cache/screenshots. Those that the manual shows are also copied to docs/images.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { chromium } from "playwright-core";
 import { ensureReady, root } from "../build/setup.mjs";
 
-const folder = join(root, "docs", "images");
+const folder = join(root, ".cache", "screenshots");
+const published = join(root, "docs", "images");
 const sizes = { "": { width: 1440, height: 900 }, "-phone": { width: 390, height: 1100 } };
 
 const click = async (page, name) => {
@@ -76,10 +78,12 @@ const takePictures = async (page, view) => {
       await page.evaluate(
         "scrollTo(0, 0), document.querySelector('.compared')?.parentElement.scrollIntoView(false), new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))",
       );
-      await page.screenshot({ path: join(folder, `${view}${suffix}-${colorScheme}.png`) });
+      const name = `${view}${suffix}-${colorScheme}.png`;
+      await page.screenshot({ path: join(folder, name) });
+      if (existsSync(join(published, name))) copyFileSync(join(folder, name), join(published, name));
     }
   }
-  console.log(`docs/images/${view}-*.png`);
+  console.log(`.cache/screenshots/${view}-*.png`);
 };
 
 ensureReady();

@@ -88,24 +88,25 @@ const isNamedAfter = (test, file) =>
   [basename(file).split(".")[0], basename(dirname(file))].some((name) => basename(test).startsWith(name));
 
 /**
- * Selects the tests among `files`, and for each other file that those do not reach, the nearest of `allTests`.
- * `unreached` are the files that no test reaches. All paths are absolute.
+ * Selects the tests among `files`, and for each file that those do not reach, the tests of `allTests` that are named
+ * after it. If `files` has no tests, a file without a namesake gets its nearest tests. `unreached` are the files with
+ * code that no selected test reaches. All paths are absolute.
  */
 export function relatedTests(files, allTests) {
   const distances = new Map(allTests.map((test) => [test, distancesFrom(test)]));
+  const reaching = (file, tests) => tests.filter((test) => distances.get(test).has(file));
+  const nearest = (file, tests) => {
+    const least = Math.min(...tests.map((test) => distances.get(test).get(file)));
+    return tests.filter((test) => distances.get(test).get(file) === least);
+  };
   const own = files.filter((file) => distances.has(file));
-  const tests = new Set(own);
-  const unreached = [];
-  for (const file of files) {
-    const reaching = allTests.filter((test) => distances.get(test).has(file));
-    if (reaching.some((test) => own.includes(test))) continue;
-    // An index has no code of its own, and types have no behaviour.
-    if (own.length > 0 && moduleAt(file).declared.size === 0) continue;
-    const least = Math.min(...reaching.map((test) => distances.get(test).get(file)));
-    const named = reaching.filter((test) => isNamedAfter(test, file));
-    const nearest = reaching.filter((test) => distances.get(test).get(file) === least);
-    for (const test of named.length > 0 ? named : nearest) tests.add(test);
-    if (reaching.length === 0 && moduleAt(file).declared.size > 0) unreached.push(file);
-  }
-  return { tests: [...tests].sort(), unreached };
+  const others = files.flatMap((file) => {
+    if (reaching(file, own).length > 0) return [];
+    const candidates = reaching(file, allTests);
+    const named = candidates.filter((test) => isNamedAfter(test, file));
+    return named.length > 0 || own.length > 0 ? named : nearest(file, candidates);
+  });
+  const tests = [...new Set([...own, ...others])].sort();
+  const unreached = files.filter((file) => moduleAt(file).declared.size > 0 && reaching(file, tests).length === 0);
+  return { tests, unreached };
 }

@@ -1,57 +1,64 @@
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
-import { coursePage } from "../../scripts/docs/course-page.ts";
-import { bugsOf } from "../../src/lab/catalog/bugs.ts";
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { commandOf, coursePage } from "../../scripts/docs/course-page.ts";
 import { course } from "../../src/lab/course/index.ts";
 import { findScenario } from "../../src/lab/index.ts";
-import { prepare, runOnce } from "../../src/simulate/index.ts";
-import { quorateHere, scratchFolder } from "../e2e/cli/command.ts";
+import { searchAndReport } from "../../src/search/campaign-report.ts";
+import { bugNamed } from "../../src/search/find-bug.ts";
+import { outcomeOf } from "../../src/search/outcome.ts";
+import { prepare } from "../../src/simulate/index.ts";
+import { quorateHere } from "../e2e/cli/command.ts";
 import { readCommand } from "../support/read-command.ts";
-import { isCampaign } from "../support/scale.ts";
+import { isCampaign, runsOf } from "../support/scale.ts";
 
 const page = readFileSync(new URL("../../docs/guides/course.md", import.meta.url), "utf8");
 const commands = [...page.matchAll(/`npx quorate (\w+ [^`]+|models)`/g)].map(([, command]) => command!);
 
-const folder = scratchFolder();
-afterAll(() => rmSync(folder, { recursive: true }));
-
-const event = (type: string, f: string, value: unknown): string =>
-  `${JSON.stringify({ process: 1, type, f, value })}\n`;
-const registerFile = join(folder, "register.jsonl");
-writeFileSync(registerFile, event("invoke", "write", 1) + event("ok", "write", 1));
-const transactionsFile = join(folder, "transactions.jsonl");
-const append = [["append", "x", 1]];
-writeFileSync(transactionsFile, event("invoke", "txn", append) + event("ok", "txn", append));
-
-/** Runs what the command asks for once, without shrinking a violation. */
-const runOnceAsAsked = (command: string): void => {
+/** The verdicts of a `run` command, by the command's own driver, without shrinking. */
+const verdictsOf = (command: string, runsMax: number, wanted: string | undefined) => {
   const { words, model, parameters, bug } = readCommand(command);
-  const scenario = findScenario(words[1]!);
-  if (scenario === undefined) throw new Error(`there is no scenario ${words[1]}`);
-  const known = bugsOf(scenario).find(({ name }) => name === bug);
-  if (bug !== undefined && known === undefined) throw new Error(`${words[1]} has no known bug ${bug}`);
+  const options = new Set(["--set", "--bug", "--network", "--nodes", "--timing", "--seed", "--runs"]);
+  expect(words.filter((word) => word.startsWith("--") && !options.has(word))).toEqual([]);
+  const scenario = findScenario(words[1]!)!;
+  const known = bug === undefined ? undefined : bugNamed(scenario as never, bug);
   const prepared = prepare(
     scenario,
     { ...known?.parameters, ...parameters },
     { ...known?.model, ...model },
     { rules: known?.rules ?? {} },
   );
-  const options = new Set(["--set", "--bug", "--network", "--nodes", "--timing", "--seed", "--runs"]);
-  expect(words.filter((word) => word.startsWith("--") && !options.has(word))).toEqual([]);
-  expect(runOnce(prepared, { kind: "seed", seed: 1, edits: [] }).hash).not.toBe("");
+  const numberOf = (option: string, normal: number): number =>
+    words.includes(option) ? Number(words[words.indexOf(option) + 1]) : normal;
+  const search = {
+    seed: numberOf("--seed", 1),
+    runs: numberOf("--runs", runsMax),
+    shrinkRunsMax: 0,
+    laws: { rebuild: false, freeze: false },
+    until: { isWanted: (property: string) => property === wanted, runsAfter: 0 },
+  };
+  const task = { drawing: { width: 80, colour: false, ascii: false }, code: "test", exhaustive: false };
+  return searchAndReport(prepared, search, task).report.verdicts;
 };
 
-/** With a file of its own, or without any time. */
-const runQuickly = async (command: string): Promise<void> => {
-  const file = command.includes("serializable") ? transactionsFile : registerFile;
-  const words = readCommand(command).words.map((word) => (word === "FILE" ? file : word));
-  const limits = words[0] === "matrix" ? ["--seconds", "0.001", "--no-cache"] : [];
-  // The hexagon is only a picture.
-  const format = words.includes("--hexagon") ? [] : ["--json"];
-  const { status, stderr } = await quorateHere([...words, ...limits, ...format]);
-  expect(stderr).toBe("");
-  expect([0, 2]).toContain(status);
+/** As many as the command makes. */
+const runsDefault = 1_000;
+
+const expectVerdict = (command: string, violates: string | undefined): void => {
+  if (violates !== undefined) {
+    const verdicts = verdictsOf(command, runsDefault, violates);
+    return expect(verdicts).toContainEqual(expect.objectContaining({ property: violates, verdict: "violated" }));
+  }
+  const few = verdictsOf(command, runsOf(20, runsDefault), undefined);
+  // The premise of a property may be rare.
+  const verdicts = outcomeOf({ verdicts: few }) === "unknown" ? verdictsOf(command, runsDefault, undefined) : few;
+  expect(verdicts.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
+};
+
+const expectSuccess = async (command: string): Promise<void> => {
+  const { words } = readCommand(command);
+  const limits = words[0] === "matrix" ? ["--no-cache"] : [];
+  const { status, stderr } = await quorateHere([...words, ...limits]);
+  expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
 };
 
 describe("docs/guides/course.md", () => {
@@ -67,7 +74,10 @@ describe("docs/guides/course.md", () => {
 
   // `models` takes long: course/minimum-models.long.test.ts runs it. Other long ones wait for the campaign.
   const elsewhere = isCampaign ? /^(lab|models)/ : /^(lab|models|measure (gossip|sharding)|bounds --broadcasts)/;
-  it.each(commands.filter((command) => !elsewhere.test(command)))("%s", async (command) => {
-    await (command.startsWith("run") ? runOnceAsAsked(command) : runQuickly(command));
-  });
+  const lessons = course
+    .flatMap((chapter) => chapter.concepts)
+    .map((concept) => [commandOf(concept) ?? "lab", concept.violates] as const);
+  it.each(lessons.filter(([command]) => !elsewhere.test(command)))("%s gives its verdict", async (command, violates) =>
+    command.startsWith("run") ? expectVerdict(command, violates) : expectSuccess(command),
+  );
 });

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { knownBugsPage } from "../../scripts/docs/known-bugs-page.ts";
 import { idsHeading, isOfTheBook, lab, scenariosPage } from "../../scripts/docs/lab-pages.ts";
 
 // docs/reference/scenarios.md must be what the lab says today: `npm run docs:lab` writes it again.
@@ -9,6 +10,10 @@ import { idsHeading, isOfTheBook, lab, scenariosPage } from "../../scripts/docs/
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const page = readFileSync(join(root, "docs", "reference", "scenarios.md"), "utf8");
 const scenarios = lab();
+
+it("docs/reference/known-bugs.md is not stale", () => {
+  expect(readFileSync(join(root, "docs", "reference", "known-bugs.md"), "utf8")).toBe(knownBugsPage());
+});
 
 describe("docs/reference/scenarios.md", () => {
   it("is not stale", () => {

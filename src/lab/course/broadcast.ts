@@ -9,6 +9,7 @@ export const broadcast: Chapter = {
       text: "If the sender crashes while sending, only some processes get the message.",
       scenarios: ["broadcast/best-effort"],
       command: "run broadcast/best-effort --network reliable --set asReliable=true",
+      violates: "RB4",
       keywords: ["multicast"],
     },
     {
@@ -16,6 +17,7 @@ export const broadcast: Chapter = {
       text: "All correct processes deliver a message, or none does.",
       scenarios: ["broadcast/eager-reliable", "broadcast/lazy-reliable"],
       command: "run broadcast/eager-reliable --bug no-relay",
+      violates: "RB4",
       keywords: ["multicast"],
     },
     {
@@ -23,18 +25,21 @@ export const broadcast: Chapter = {
       text: "What even a crashed process delivered, all correct ones deliver.",
       scenarios: ["broadcast/uniform-all-ack", "broadcast/uniform-majority-ack"],
       command: "run broadcast/uniform-majority-ack --bug on-first-receipt",
+      violates: "URB4",
     },
     {
       name: "FIFO broadcast",
       text: "Messages of one sender arrive in the order in which it sent them.",
       scenarios: ["broadcast/fifo"],
       command: "run broadcast/fifo --bug delivers-over-gaps",
+      violates: "FRB5",
     },
     {
       name: "Causal broadcast",
       text: "No message is delivered before one that led to it, such as a reply before its question.",
       scenarios: ["broadcast/causal-waiting", "broadcast/causal-no-waiting", "broadcast/causal-garbage-collecting"],
       command: "run broadcast/causal-waiting --bug no-wait",
+      violates: "CRB5",
     },
     {
       name: "Total-order broadcast",
@@ -56,6 +61,7 @@ export const broadcast: Chapter = {
       text: "Each process tells a few others, and nearly every process is reached.",
       scenarios: ["broadcast/gossip-eager", "broadcast/gossip-lazy", "broadcast/rumour-mongering"],
       command: "run broadcast/gossip-eager --set fanOut=1",
+      violates: "PB1",
       keywords: ["epidemic protocol", "probabilistic broadcast", "rumor"],
     },
     {
@@ -69,6 +75,7 @@ export const broadcast: Chapter = {
       text: "Broadcast among processes that crash and recover.",
       scenarios: ["broadcast/logged-uniform", "broadcast/logged-best-effort"],
       command: "run broadcast/logged-best-effort --bug reuses-broadcast-ids",
+      violates: "LBEB1",
       keywords: ["fail-recovery broadcast", "stubborn broadcast"],
     },
     {
@@ -76,6 +83,7 @@ export const broadcast: Chapter = {
       text: "No two correct processes deliver different messages, but some may deliver none.",
       scenarios: ["byzantine/consistent-broadcast"],
       command: "run byzantine/consistent-broadcast --set asReliable=true",
+      violates: "BRB5",
       keywords: ["authenticated echo", "signed echo"],
     },
     {

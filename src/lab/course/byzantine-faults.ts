@@ -21,6 +21,7 @@ export const byzantineFaults: Chapter = {
       text: "With signatures three generals tolerate one traitor, if messages arrive in time.",
       scenarios: ["byzantine/signed-messages", "byzantine/signed-broadcast"],
       command: "run byzantine/signed-messages --timing eventually-synchronous",
+      violates: "IC2",
       keywords: ["signatures", "dolev-strong"],
     },
     {

@@ -10,6 +10,8 @@ export interface Concept {
   readonly alsoIn?: readonly string[];
   /** What shows it best, without `npx quorate`; `run` with the first scenario when absent. */
   readonly command?: string;
+  /** The id of the property that the command shows to be violated. Absent: all properties hold. */
+  readonly violates?: string;
   /** Other words for it, for `quorate lab WORDS`. */
   readonly keywords?: readonly string[];
 }

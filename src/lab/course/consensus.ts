@@ -8,12 +8,14 @@ export const consensus: Chapter = {
       name: "Consensus",
       text: "All processes decide the same value, one that was proposed.",
       command: "run consensus/paxos-safety --bug own-value",
+      violates: "C4",
       keywords: ["agreement"],
     },
     {
       name: "FLP impossibility",
       text: "Without timing, no deterministic algorithm decides in every run if one process may crash.",
       scenarios: ["consensus/flp"],
+      violates: "C1",
       keywords: ["fischer lynch paterson", "bivalence", "bivalent", "valency", "adversary"],
     },
     {
@@ -28,6 +30,7 @@ export const consensus: Chapter = {
       text: "Uniform agreement also binds a process that decides and then crashes.",
       scenarios: ["consensus/flooding-uniform", "consensus/hierarchical-uniform"],
       command: "run consensus/hierarchical --set uniform=true",
+      violates: "UC4",
       keywords: ["uniform agreement", "non-uniform", "floodset", "f+1 rounds"],
     },
     {
@@ -54,6 +57,7 @@ export const consensus: Chapter = {
       text: "At most one leader in each term.",
       scenarios: ["consensus/raft-figure-2"],
       command: "run consensus/raft-safety --bug volatile-vote",
+      violates: "ElectionSafety",
       keywords: ["raft", "term", "vote", "candidate"],
     },
     {
@@ -61,6 +65,7 @@ export const consensus: Chapter = {
       text: "The leader copies its log, and committed entries are never lost.",
       scenarios: ["consensus/raft", "consensus/raft-safety"],
       command: "run consensus/raft-safety --bug figure-8",
+      violates: "ElectableIsComplete",
       keywords: ["raft", "commit index", "figure 8"],
     },
     {

@@ -9,6 +9,7 @@ export const failuresAndLeaders: Chapter = {
       text: "With bounded delays a timeout tells a crashed process from a slow one.",
       scenarios: ["detectors/perfect"],
       command: "run detectors/perfect --timing eventually-synchronous",
+      violates: "PFD2",
       keywords: ["heartbeat", "timeout", "crash detection"],
     },
     {
@@ -60,6 +61,7 @@ export const failuresAndLeaders: Chapter = {
       scenarios: ["clocks/lease", "mutex/fencing"],
       alsoIn: ["detectors/leader-election", "consensus/raft-lease"],
       command: 'run clocks/lease --set "clock=time of day"',
+      violates: "LEASE1",
       keywords: ["two leaders", "stale leader", "fencing token", "distributed lock"],
     },
     {
@@ -74,6 +76,7 @@ export const failuresAndLeaders: Chapter = {
         "mutex/suzuki-kasami",
       ],
       command: "run mutex/maekawa --set inquire=false",
+      violates: "ME2",
       keywords: [
         "mutex",
         "deadlock",

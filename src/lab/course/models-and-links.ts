@@ -113,6 +113,7 @@ export const modelsAndLinks: Chapter = {
       text: "What a retry may do to a request.",
       scenarios: ["rpc/at-most-once", "rpc/at-least-once", "rpc/exactly-once", "rpc/deadlines"],
       command: "run rpc/at-least-once --set service=counter",
+      violates: "one-like-each",
       keywords: ["retry semantics", "delivery semantics", "deadline"],
     },
     {
@@ -120,6 +121,7 @@ export const modelsAndLinks: Chapter = {
       text: "A request that may safely be executed twice, and when that is not enough.",
       scenarios: ["rpc/idempotent-retry", "rpc/add-remove"],
       command: 'run rpc/add-remove --set "set=elements only"',
+      violates: "removed-stays-removed",
       keywords: ["idempotent", "retry", "deduplication"],
     },
     {
@@ -127,6 +129,7 @@ export const modelsAndLinks: Chapter = {
       text: "Over a lossy link no protocol makes two parties sure of each other.",
       scenarios: ["generals/two"],
       command: "run generals/two --network fair-loss",
+      violates: "TG1",
       keywords: ["two armies", "common knowledge", "coordinated attack"],
     },
     {

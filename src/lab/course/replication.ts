@@ -9,6 +9,7 @@ export const replication: Chapter = {
       text: "A read sees the latest write only if their quorums intersect.",
       scenarios: ["registers/quorums"],
       command: "run registers/quorums --set n=2 --set R=1 --set W=1 --set writes=1",
+      violates: "ONRR2",
       keywords: ["majority", "read quorum", "write quorum", "stale read", "dynamo"],
     },
     {
@@ -22,6 +23,7 @@ export const replication: Chapter = {
       text: "What a read may return while a write is running.",
       scenarios: ["registers/majority-voting", "registers/read-one-write-all"],
       command: "run registers/majority-voting --set claim=atomic --set writes=1",
+      violates: "ONAR3",
       keywords: ["new-old inversion", "rowa"],
     },
     {
@@ -29,6 +31,7 @@ export const replication: Chapter = {
       text: "Linearizable reads and writes by quorums, without consensus.",
       scenarios: ["registers/abd-one-writer", "registers/abd", "registers/abd-logged"],
       command: "run registers/abd --bug no-write-back",
+      violates: "LIN",
       keywords: ["atomic register", "write-back", "attiya bar-noy dolev", "linearizability"],
     },
     {
@@ -36,6 +39,7 @@ export const replication: Chapter = {
       text: "Registers whose replicas may lie.",
       scenarios: ["registers/byzantine-masking", "registers/byzantine-signed"],
       command: "run registers/byzantine-masking --bug believes-f-replies",
+      violates: "BONSR2",
       keywords: ["masking quorum", "byzantine quorum", "authenticated data", "safe register"],
     },
     {
@@ -43,6 +47,7 @@ export const replication: Chapter = {
       text: "Operations take effect in one order that may lag behind real time.",
       scenarios: ["registers/sequential-consistency", "registers/ivy"],
       command: "run registers/sequential-consistency --set claim=linearizable",
+      violates: "LIN",
       keywords: [
         "dsm",
         "consistency model",
@@ -59,6 +64,7 @@ export const replication: Chapter = {
       text: "Only one of several clients wins, which a register cannot guarantee.",
       scenarios: ["replication/compare-and-set", "replication/compare-and-set-consensus"],
       command: "run replication/compare-and-set --set on=register --set workload=race",
+      violates: "LIN",
       keywords: ["cas", "compare and swap"],
     },
     {
@@ -66,6 +72,7 @@ export const replication: Chapter = {
       text: "Replicas that apply the same commands in the same order stay equal.",
       scenarios: ["replication/account", "service/counter", "service/key-value"],
       command: "run replication/account --set order=FIFO",
+      violates: "RSM1",
       keywords: ["smr", "replicated log", "replicated state machine", "deterministic", "key-value store"],
     },
     {
@@ -80,6 +87,7 @@ export const replication: Chapter = {
       text: "A replicated store gives its clients watches, leases, and locks with fencing tokens.",
       scenarios: ["service/watch", "service/lease", "service/lock", "service/restore"],
       command: "run service/lock --bug unfenced-write",
+      violates: "LOCK3",
       keywords: ["etcd", "zookeeper", "chubby", "distributed lock"],
     },
     {
@@ -94,6 +102,7 @@ export const replication: Chapter = {
       text: "One replica decides, another copies it and takes over if it fails.",
       scenarios: ["replication/primary-backup"],
       command: "run replication/primary-backup --bug primary-reads-locally",
+      violates: "LIN",
       keywords: ["passive", "view service", "view server", "failover"],
     },
     {
@@ -105,7 +114,7 @@ export const replication: Chapter = {
     {
       name: "Log compaction and snapshots",
       text: "A snapshot replaces the beginning of the log.",
-      command: "run raft/course/snapshot-install --runs 10",
+      command: "run raft/course/snapshot-all-crash --runs 10",
       keywords: ["state transfer", "install snapshot"],
     },
   ],

@@ -9,6 +9,7 @@ export const timeAndClocks: Chapter = {
       text: "Whether message delays have a bound, and who knows it.",
       scenarios: ["links/synchronous", "links/eventually-synchronous", "links/unknown-bound"],
       command: "run links/synchronous --set pauseMs=100",
+      violates: "SYN1",
       keywords: ["timing model", "synchrony", "partial synchrony", "gst", "garbage collection pause"],
     },
     {
@@ -16,6 +17,7 @@ export const timeAndClocks: Chapter = {
       text: "A clock that is set back measures a negative duration.",
       scenarios: ["clocks/stopwatch"],
       command: 'run clocks/stopwatch --set "clock=time of day"',
+      violates: "MC1",
       keywords: ["wall clock", "physical clock", "elapsed time"],
     },
     {
@@ -42,6 +44,7 @@ export const timeAndClocks: Chapter = {
       text: "Numbers that respect happens-before.",
       scenarios: ["clocks/lamport", "clocks/ticking"],
       command: "run clocks/lamport --set converse=true",
+      violates: "LC1-converse",
       keywords: ["logical clock", "lamport timestamps"],
     },
     {
@@ -49,6 +52,7 @@ export const timeAndClocks: Chapter = {
       text: "Timestamps that also show which events are concurrent.",
       scenarios: ["clocks/vector", "clocks/moon"],
       command: "run clocks/vector --bug receive-without-increment",
+      violates: "VC1",
       keywords: ["logical clock", "version vector", "moon is made of cheese"],
     },
     {
@@ -56,6 +60,7 @@ export const timeAndClocks: Chapter = {
       text: "Timestamps close to real time, and waiting out the uncertainty of clocks.",
       scenarios: ["clocks/hybrid", "clocks/commit-wait"],
       command: "run clocks/commit-wait --bug no-wait",
+      violates: "EC1",
       keywords: ["hlc", "spanner", "commit wait", "external consistency", "gps clock"],
     },
     {

@@ -10,6 +10,7 @@ export const transactions: Chapter = {
       scenarios: ["commit/two-phase", "commit/cooperative-termination"],
       command:
         "run commit/two-phase --nodes crash-stop --set nonBlocking=true --set transactions=1 --set noOneIn=0 --set doubtMs=4000",
+      violates: "NBAC1",
       keywords: ["2pc", "atomic commit", "distributed transaction", "coordinator", "in doubt"],
     },
     {
@@ -17,6 +18,7 @@ export const transactions: Chapter = {
       text: "Commit without blocking, if delays are bounded.",
       scenarios: ["commit/three-phase"],
       command: "run commit/three-phase --set participants=2 --set transactions=1 --set f=0 --set partitionAtMs=15",
+      violates: "NBAC5",
       keywords: ["3pc", "precommit", "skeen"],
     },
     {
@@ -29,6 +31,7 @@ export const transactions: Chapter = {
       name: "Linearizability",
       text: "Every operation seems to take effect at one moment between its call and its reply.",
       command: "run registers/abd-one-writer --bug no-write-back",
+      violates: "LIN",
       keywords: ["linearizable", "strong consistency", "atomic consistency"],
     },
     {
@@ -36,6 +39,7 @@ export const transactions: Chapter = {
       text: "Transactions seem to run one after the other.",
       scenarios: ["transactions/two-phase-locking"],
       command: "run transactions/two-phase-locking --bug releases-read-locks-early",
+      violates: "TX1",
       keywords: [
         "serializable",
         "isolation level",
@@ -51,6 +55,7 @@ export const transactions: Chapter = {
       text: "Transactions read old versions instead of waiting, which allows write skew.",
       scenarios: ["transactions/snapshot-isolation"],
       command: "run transactions/snapshot-isolation --set claim=serializable",
+      violates: "TX1",
       keywords: ["write skew", "mvcc", "lost update", "isolation level", "optimistic concurrency control", "occ"],
     },
     {
@@ -58,6 +63,7 @@ export const transactions: Chapter = {
       text: "During a partition a service gives up either consistency or availability.",
       scenarios: ["replication/cap"],
       command: "run replication/cap --set both=true --set choice=answer",
+      violates: "LIN",
       keywords: ["brewer", "partition tolerance"],
     },
     {
@@ -95,6 +101,7 @@ export const transactions: Chapter = {
       text: "Without a mark for what was deleted, it comes back.",
       scenarios: ["convergence/observed-remove-set"],
       command: "run convergence/observed-remove-set --bug early-collection",
+      violates: "CRDT1",
       keywords: ["crdt", "or-set", "deletion"],
     },
     {
@@ -107,6 +114,7 @@ export const transactions: Chapter = {
         "convergence/writes-follow-reads",
       ],
       command: "run convergence/read-your-writes --set enforce=none",
+      violates: "RYW",
       keywords: ["client-centric consistency", "bayou", "replication lag"],
     },
     {
@@ -128,6 +136,7 @@ export const transactions: Chapter = {
       text: "Data is split over several groups of replicas.",
       scenarios: ["sharding/moving-ranges", "sharding/transactions"],
       command: "run sharding/moving-ranges --bug two-owners",
+      violates: "LIN",
       keywords: ["partitioning", "resharding", "cross-shard transaction"],
     },
     {

@@ -234,13 +234,13 @@ describe("quorate check", () => {
     expect((await quorateHere(["check", skew, "--consistency", "snapshot-isolation"])).status).toBe(0);
   });
 
-  it("a recorded run of ours keeps the order properties of its broadcast, or is not said to", async () => {
+  it("a recorded run of ours keeps the order of its broadcast", async () => {
     const trace = join(folder, "trace.jsonl");
     await quorateHere(["run", "broadcast/fifo", "--runs", "1", "--trace", trace]);
     expect(existsSync(trace)).toBe(true);
     const { status, stdout } = await quorateHere(["check", trace, "--consistency", "FRB5", "--json"]);
-    expect(JSON.parse(stdout)).toMatchObject({ verdicts: [{ property: "FRB5", kind: "safety" }] });
-    expect([0, 2]).toContain(status);
+    expect(JSON.parse(stdout)).toMatchObject({ verdicts: [{ property: "FRB5", kind: "safety", verdict: "holds" }] });
+    expect(status).toBe(0);
   });
 
   it("writes a page that needs nothing else, in which nothing of the history is markup", async () => {

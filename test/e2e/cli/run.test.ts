@@ -123,9 +123,9 @@ describe("quorate run", () => {
     expect(verdicts.map(({ property }) => property)).toEqual(["PL1", "PL2", "PL3"]);
   });
 
-  it("ends after its seconds, without a limit of runs", () => {
-    const { runs } = report("run", "links/perfect", "--seconds", "1");
-    expect(runs).toBeGreaterThan(0);
+  it("starts no further run when its seconds are over", () => {
+    // The first run is always made, and takes longer than a microsecond.
+    expect(report("run", "links/perfect", "--seconds", "0.000001").runs).toBe(1);
   });
 });
 
