@@ -22,17 +22,18 @@ const unknownClause = (
 ): { readonly clause?: string } => {
   if (exercised === 0 && unjudged)
     return {
-      clause:
-        "never checked: each run in which its premise occurred ended early, or more processes failed than the scenario survives",
+      clause: "never checked: every run in which its premise occurred ended early or had more than f failed processes",
     };
   if (exercised === 0) return { clause: "never checked: its premise did not occur" };
   if (overdue === undefined)
     return enumeration === null
-      ? { clause: "some runs used up their events before their end" }
+      ? { clause: "some runs reached the event limit before they finished" }
       : { clause: "the search ended before it had tried every run without faults" };
   if (overdue.clause.startsWith(tooHard)) return { clause: overdue.clause };
   const runs = overdue.runs === 1 ? "one run" : `${overdue.runs} runs`;
-  return { clause: `the liveness timeout ended ${runs} too early to tell, and longer runs may: ${overdue.clause}` };
+  return {
+    clause: `the liveness timeout ended ${runs} too early to tell, but a longer timeout may decide it: ${overdue.clause}`,
+  };
 };
 
 /** The verdict on one property, given the runs of a campaign. */
@@ -67,7 +68,7 @@ export const verdictOn = (
       exercised,
       clause:
         violation?.clause ??
-        "broken in a run that does not come again from its choices: the protocol or the property depends on something else",
+        "violated in a run that cannot be reproduced: the protocol or the property is not deterministic",
       replay,
     };
   }
@@ -102,7 +103,9 @@ const levelText = ({ level, isWhole }: Enumeration): string | null => {
   const { crashes, messages } = level;
   const parts = [
     ...(crashes > 0 ? [upTo(crashes, "crash", "crashes")] : []),
-    ...(messages > 0 ? [upTo(messages, "lost, repeated or forged message", "lost, repeated or forged messages")] : []),
+    ...(messages > 0
+      ? [upTo(messages, "lost, duplicated or forged message", "lost, duplicated or forged messages")]
+      : []),
   ];
   return parts.length === 0 ? "no fault" : parts.join(" and ");
 };
@@ -112,7 +115,7 @@ const isSurvivalUnsaid = ({ setup, model }: Prepared): boolean =>
   model.nodes === "crash-stop" && setup.f === undefined && setup.faults?.crashes === undefined;
 
 const survivalUnsaid =
-  "a crash: only runs in which no process crashed count here, since the scenario does not say how many it survives (f)";
+  "crashes: only runs without a crash were checked, because the scenario does not declare how many it tolerates (f)";
 
 /** The caveats on a liveness property that held in every run. */
 const beyondLiveness = (
@@ -123,6 +126,6 @@ const beyondLiveness = (
   if (enumeration !== null || prepared.model.timing !== "asynchronous") return {};
   // With unbounded delays, an adversarial schedule may prevent progress that every random schedule makes.
   const { adversaryIn } = prepared.setup;
-  const notTried = "schedules of an adversary, which may delay each message for any time";
+  const notTried = "adversarial schedules, which may delay any message for arbitrarily long";
   return adversaryIn === undefined ? { notTried } : { notTried, adversaryIn };
 };

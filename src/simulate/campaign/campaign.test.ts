@@ -10,7 +10,7 @@ import { runCampaign } from "./campaign.ts";
 
 const fairLoss: SystemModel = { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" };
 
-/** Claims that "b" is never heard before "a": a fair-loss network breaks it at once. */
+/** Claims that "b" is never delivered before "a", which a fair-loss network easily violates. */
 const aBeforeB: AnyProperty = property<{ heardA: boolean }>({
   id: "A-BEFORE-B",
   kind: "safety",
@@ -25,7 +25,7 @@ const aBeforeB: AnyProperty = property<{ heardA: boolean }>({
   },
 });
 
-/** Claims something about a word that nobody says. */
+/** A property whose premise never occurs. */
 const neverAsked: AnyProperty = property<object>({
   id: "NEVER-ASKED",
   kind: "safety",
@@ -52,7 +52,7 @@ describe("a campaign", () => {
   const result = runCampaign(prepare(noisy), { runs: 200 });
   const [broken, unasked] = result.verdicts;
 
-  it("finds the violation and shrinks it to what matters: two calls, one loss, one delivery", () => {
+  it("finds a violation and shrinks it to at most three events", () => {
     expect(broken).toMatchObject({
       property: "A-BEFORE-B",
       verdict: "violated",
@@ -62,11 +62,11 @@ describe("a campaign", () => {
     expect(broken!.strength.events).toBeLessThanOrEqual(3);
   });
 
-  it("calls a property unknown whose premise never occurred", () => {
+  it("reports unknown for a property whose premise never occurred", () => {
     expect(unasked).toMatchObject({ property: "NEVER-ASKED", verdict: "unknown", exercised: 0 });
   });
 
-  it("calls a property unknown whose check gave up on a run", () => {
+  it("reports unknown for a property whose check gave up", () => {
     const hard: AnyProperty = property<object>({
       ...neverAsked,
       init: () => ({}),
@@ -81,7 +81,7 @@ describe("a campaign", () => {
     ]);
   });
 
-  it("gives a short string that shows exactly that run again", () => {
+  it("returns a short replay string that reproduces the counterexample", () => {
     expect(broken!.replay!.length).toBeLessThan(300);
     const { source, property: id } = parseReplay(broken!.replay!);
     const again = runOnce(prepare(noisy), source);
@@ -90,7 +90,7 @@ describe("a campaign", () => {
     expect(again.hash).toBe(result.counterexamples.get("A-BEFORE-B")!.result.hash);
   });
 
-  it("counts how often each fault struck", () => {
+  it("counts the injected faults", () => {
     for (const fault of ["loss", "duplicate", "crash"]) expect(result.struck.get(fault), fault).toBeGreaterThan(0);
   });
 
@@ -103,7 +103,7 @@ describe("a campaign", () => {
     );
   });
 
-  it("stops when its time is over and says how far it came", () => {
+  it("stops early when `expired` returns true, and still gives verdicts", () => {
     let asked = 0;
     const { runs, verdicts } = runCampaign(prepare(noisy), {
       runs: 1_000,
@@ -120,7 +120,7 @@ describe("an exhaustive campaign", () => {
     aBeforeB,
   ]);
 
-  it("is complete: every order of two messages, and says so", () => {
+  it("is complete if it tried every schedule, and incomplete if it stopped at a violation", () => {
     const exactly = talking({ ...fairLoss, network: "reliable" }, [calls(0, ["tell", 1, "b"])], {}, [aBeforeB]);
     const { complete, runs, verdicts } = runCampaign(prepare(exactly), { exhaustive: true, crashesMax: 0 });
     expect([complete, runs]).toEqual([false, 1]);
@@ -134,7 +134,7 @@ describe("an exhaustive campaign", () => {
     expect(runCampaign(prepare(safe), { exhaustive: true, crashesMax: 0 })).toMatchObject({ complete: true });
   });
 
-  it("finds the reordering, and its path replays", () => {
+  it("finds a reordering, and its replay string reproduces it", () => {
     const { verdicts } = runCampaign(prepare(pair), { exhaustive: true, crashesMax: 0 });
     expect(verdicts[0]).toMatchObject({ verdict: "violated", strength: { events: 3 } });
     expect(runOnce(prepare(pair), parseReplay(verdicts[0]!.replay!).source).violations.length).toBe(1);
@@ -164,8 +164,8 @@ const poking = (poke: (io: { poke(): void }) => void) => {
   );
 };
 
-describe("a protocol at fault", () => {
-  it("that throws is a verdict with a sentence, not a crash of ours", () => {
+describe("a faulty protocol", () => {
+  it("gets a violated verdict with the error message if a handler throws", () => {
     const throwing = poking(() => {
       throw new Error("no such ballot");
     });
@@ -176,7 +176,7 @@ describe("a protocol at fault", () => {
     });
   });
 
-  it("that never stops ends with its budget, and liveness is unknown then", () => {
+  it("is stopped by the event budget if it never terminates", () => {
     const result = runOnce(
       prepare(poking((io) => io.poke())),
       { kind: "seed", seed: 1, edits: [] },
@@ -186,22 +186,25 @@ describe("a protocol at fault", () => {
   });
 });
 
-describe("wrong use", () => {
+describe("invalid input", () => {
   it.each([
     [() => prepare(noisy, { nonsense: 1 }), /has no parameter "nonsense"; it has .*loss/],
-    [() => prepare(noisy, { loss: 2 }), /loss is from 0 to 1, not 2/],
-    [() => prepare(noisy, { loss: "much" }), /loss is a number, not "much"/],
+    [() => prepare(noisy, { loss: 2 }), /loss must be from 0 to 1, not 2/],
+    [() => prepare(noisy, { loss: "much" }), /loss must be a number, not "much"/],
     [() => prepare(noisy, { delayMsMin: 5, delayMsMax: 1 }), /delayMsMin \(5\) is above delayMsMax \(1\)/],
-    [() => prepare(noisy, {}, { timing: "sometimes" as never }), /timing is one of synchronous, .*not "sometimes"/],
+    [
+      () => prepare(noisy, {}, { timing: "sometimes" as never }),
+      /timing must be one of synchronous, .*not "sometimes"/,
+    ],
     [() => parseReplay("hello"), /starts with "q1:"/],
     [() => parseReplay("q1:AAAA"), /damaged or truncated/],
-    [() => parseReplay("q1:A*"), /"\*" is none of them/],
-  ])("is refused with the remedy (%#)", (use, message) => {
+    [() => parseReplay("q1:A*"), /but found "\*"/],
+  ])("throws UsageError with an explanation (%#)", (use, message) => {
     expect(use).toThrow(UsageError);
     expect(use).toThrow(message);
   });
 
-  it("of a replay string that was cut anywhere is noticed", () => {
+  it("includes a replay string truncated at any position", () => {
     const whole = replayString({
       scenario: "a/b",
       code: "c",

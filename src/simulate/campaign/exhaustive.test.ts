@@ -8,7 +8,7 @@ import { runCampaign } from "./campaign.ts";
 const reliable: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" };
 const noFaults = { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 };
 
-/** Liveness: what process 0 is asked to tell is heard by process 1. */
+/** Liveness: every message that a client asks to send is delivered. */
 const heard: AnyProperty = property<{ told: number; heard: number }>({
   id: "HEARD",
   kind: "liveness",
@@ -23,8 +23,8 @@ const heard: AnyProperty = property<{ told: number; heard: number }>({
   pending: ({ told, heard: count }) => (count < told ? "something told is not heard" : null),
 });
 
-describe("an exhaustive verdict", () => {
-  it("draws nothing that an order does not depend on: the time of stabilisation, the unknown bound", () => {
+describe("an exhaustive campaign", () => {
+  it("does not branch on the stabilisation time or on the unknown delay bound", () => {
     const runsIn = (timing: SystemModel["timing"]): number =>
       runCampaign(
         prepare(talking({ ...reliable, timing }, [calls(0, ["tell", 1, "a"])], { faults: noFaults }, [heard])),
@@ -37,7 +37,7 @@ describe("an exhaustive verdict", () => {
     expect(runsIn("unknown-bound")).toBe(runsIn("asynchronous"));
   });
 
-  it("fires a timer whose delay is a range before and after whatever happens within it, where timing is synchronous", () => {
+  it("fires a timer with a delay range both before and after a timer inside that range, under synchronous timing", () => {
     const waiting = (): Module<{
       provides: { requests: Record<never, never>; indications: { readonly woke: () => void } };
       uses: Record<never, never>;
@@ -71,7 +71,7 @@ describe("an exhaustive verdict", () => {
     expect(runCampaign(prepare(scenario), { exhaustive: true, crashesMax: 0 }).verdicts[0]?.verdict).toBe("violated");
   });
 
-  it("counts a message that comes twice among what a fair-loss network may do", () => {
+  it("duplicates messages on a fair-loss network, unless duplication is 0", () => {
     const once = property<{ count: number }>({
       id: "ONCE",
       kind: "safety",
@@ -91,7 +91,7 @@ describe("an exhaustive verdict", () => {
     expect(violatedWith({ duplication: 0 })).toBe("holds");
   });
 
-  it("loses nothing where the dial says that nothing is lost", () => {
+  it("loses messages on a fair-loss network, unless loss is 0", () => {
     const model: SystemModel = { ...reliable, network: "fair-loss" };
     const scenario = talking(model, [calls(0, ["tell", 1, "a"])], { faults: noFaults }, [heard]);
     const verdictWith = (set: Readonly<Record<string, number>>): string | undefined =>
@@ -100,7 +100,7 @@ describe("an exhaustive verdict", () => {
     expect(verdictWith({ loss: 0 })).toBe("holds");
   });
 
-  it("counts a forged message among what an arbitrary network may do", () => {
+  it("forges messages on an arbitrary network", () => {
     const model: SystemModel = { ...reliable, network: "arbitrary" };
     const fromTwo = property<object>({
       id: "NOT-FROM-2",

@@ -10,7 +10,7 @@ const reliable: SystemModel = { network: "reliable", nodes: "crash-stop", timing
 const seedOne = { kind: "seed", seed: 1, edits: [] } as const;
 const noFaults = { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 };
 
-/** Liveness: what process 0 is asked to tell is heard by process 1. */
+/** Liveness: every message that a client asks to send is delivered. */
 const heard: AnyProperty = property<{ told: number; heard: number }>({
   id: "HEARD",
   kind: "liveness",
@@ -26,7 +26,7 @@ const heard: AnyProperty = property<{ told: number; heard: number }>({
 });
 
 describe("a verdict on liveness", () => {
-  it("is unknown where no run was fair: more nodes stop than the scenario survives", () => {
+  it("is unknown if more than f nodes crash in every run", () => {
     const scenario = talking(
       reliable,
       [calls(0, ["tell", 1, "a"])],
@@ -37,7 +37,7 @@ describe("a verdict on liveness", () => {
     expect(verdict).toMatchObject({ verdict: "unknown", exercised: 0 });
   });
 
-  it("is unknown where every run that put it to the test was over its budget", () => {
+  it("is unknown if every run exceeds the event budget", () => {
     const scenario = talking(reliable, [calls(0, ["tell", 1, "a"])], { faults: noFaults }, [heard]);
     const [verdict] = runCampaign(prepare(scenario), { runs: 5, eventsMax: 1 }).verdicts;
     expect(verdict?.verdict).toBe("unknown");
@@ -45,7 +45,7 @@ describe("a verdict on liveness", () => {
 });
 
 describe("a verdict", () => {
-  it("is the same whether a trace is kept or not, also where the budget ends the run", () => {
+  it("does not depend on tracing, even if the event budget ends the run", () => {
     const scenario = talking(
       reliable,
       [calls(0, ...Array.from({ length: 100 }, () => ["tell", 1, "a"] as const))],
@@ -59,7 +59,7 @@ describe("a verdict", () => {
     }
   });
 
-  it("is violated, and says why, where a violation cannot be shown again", () => {
+  it("is violated, with an explanation, if the violation cannot be reproduced", () => {
     let runs = 0;
     const fickle = property<object>({
       id: "FICKLE",
@@ -74,10 +74,10 @@ describe("a verdict", () => {
     const scenario = talking(reliable, [calls(0, ["tell", 1, "a"])], { faults: noFaults }, [fickle]);
     const [verdict] = runCampaign(prepare(scenario), { runs: 3 }).verdicts;
     expect(verdict?.verdict).toBe("violated");
-    expect(verdict?.clause).toMatch(/does not come again/);
+    expect(verdict?.clause).toMatch(/cannot be reproduced/);
   });
 
-  it("stops a run at the first handler that throws: what a broken node does next says nothing", () => {
+  it("reports only the first exception from a handler, which ends the run", () => {
     const throwing = (): Module<{
       provides: Nothing;
       uses: { links: Links<string> };
@@ -133,7 +133,7 @@ const ticking = (): Module<{
 });
 
 describe("an exhaustive verdict", () => {
-  it("covers a crash inside a step: some of its messages have left, the others never will", () => {
+  it("covers a crash between two sends of one step", () => {
     const both: AnyProperty = property<{ heard: number[] }>({
       id: "BOTH",
       kind: "safety",
@@ -181,8 +181,8 @@ describe("an exhaustive verdict", () => {
 
   const ticks = { stack: stack(ticking(), { links: network() }), faults: noFaults, windowMs: 100, patienceMs: 300 };
 
-  it("is not cut short while messages are under way", () => {
-    // The client is through, nothing is owed, 100 ms have passed: and yet the word may still come.
+  it("covers a late delivery, because a run does not end while messages are in transit", () => {
+    // After 100 ms the client has finished and no obligation is pending, but the message can still arrive.
     const inTime = property<object>({
       id: "IN-TIME",
       kind: "safety",
@@ -199,14 +199,14 @@ describe("an exhaustive verdict", () => {
     expect(verdicts[0]?.verdict).toBe("violated");
   });
 
-  it("owes nothing at the end of the time that it looks at, while messages are under way", () => {
+  it("reports no liveness violation if messages are still in transit at the timeout", () => {
     const scenario = talking(reliable, [calls(0, ["tell", 1, "late"])], ticks, [heard]);
     const { verdicts } = runCampaign(prepare(scenario), { exhaustive: true, crashesMax: 0, runs: 2_000 });
     expect(verdicts[0]?.verdict).not.toBe("violated");
   });
 
   it.each(["eventually-synchronous", "unknown-bound"] as const)(
-    "lets messages be late where timing is %s",
+    "covers arbitrarily late messages under %s timing",
     (timing) => {
       const scenario = talking(
         { ...reliable, timing },
@@ -233,7 +233,7 @@ describe("an exhaustive verdict", () => {
     },
   );
 
-  it("is not given where one run had more at hand than a run may have, and that is no fault of the protocol", () => {
+  it("is unknown, not violated, if a run has too many pending events", () => {
     const bursting = (): Module<{
       provides: Nothing;
       uses: { links: Links<number> };

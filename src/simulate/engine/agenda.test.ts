@@ -26,7 +26,7 @@ const timer = (node = 0): TimerItem => {
 const arm = (agenda: Agenda, time: number, until: number, { node, incarnation, box }: TimerItem): void =>
   agenda.arm(time, until, node, incarnation, box);
 
-/** Takes the last alternative wherever there is one, and counts how often it was asked. */
+/** Always picks the last alternative, and records the number of alternatives of each choice. */
 const greedy = (asked: number[]): Choices => ({
   ...harmless,
   below: (_name, _which, _count, alternatives) => {
@@ -41,8 +41,8 @@ const kindsOf = (agenda: Agenda): string[] => {
   return kinds;
 };
 
-describe("the agenda of runs by time", () => {
-  it("lets a timer that was put off keep its place, and go off once, when it is due", () => {
+describe("TimedAgenda: timers", () => {
+  it("keeps one entry for a postponed timer and fires it once, at its latest expiry", () => {
     const agenda = new TimedAgenda();
     const one = timer();
     arm(agenda, 10, 10, one);
@@ -57,7 +57,7 @@ describe("the agenda of runs by time", () => {
     ]);
   });
 
-  it("lets a timer that was set to an earlier time go off then, and no more at its old time", () => {
+  it("fires a timer that was reset to an earlier time only at that time", () => {
     const agenda = new TimedAgenda();
     const one = timer();
     arm(agenda, 30, 30, one);
@@ -66,7 +66,7 @@ describe("the agenda of runs by time", () => {
     expect(due).toEqual([true, false]);
   });
 
-  it("keeps the order of setting among what is due at one time, however long it was put off", () => {
+  it("fires simultaneous timers in the order in which they were last set", () => {
     const agenda = new TimedAgenda();
     const [first, second] = [timer(), timer(1)];
     arm(agenda, 5, 5, second);
@@ -79,12 +79,12 @@ describe("the agenda of runs by time", () => {
   });
 });
 
-describe("what is pushed for the present moment", () => {
+describe("TimedAgenda: an item pushed for the current instant", () => {
   const settle = (node: number): Item => ({ kind: "settle", node, incarnation: 0 });
   const nodesOf = (agenda: Agenda, count: number): number[] =>
     Array.from({ length: count }, () => (agenda.pop() as { readonly node: number }).node);
 
-  it("comes after all that was pushed for it before, and before what is later", () => {
+  it("comes after older items of that instant and before later items", () => {
     const agenda = new TimedAgenda();
     for (const node of [1, 2]) agenda.push(10, settle(node));
     agenda.push(11, settle(6));
@@ -104,15 +104,15 @@ describe("what is pushed for the present moment", () => {
   });
 });
 
-describe("the agenda of exhaustive runs", () => {
-  it("lets no timer overtake a message whose bound passes before it, where timing is synchronous", () => {
+describe("OrderedAgenda", () => {
+  it("delivers a message before a timer that expires after the delay bound, under synchronous timing", () => {
     const agenda = new OrderedAgenda(greedy([]), model("synchronous"), 10, 1);
     agenda.push(0, message(0, 1));
     agenda.push(11, timer());
     expect(kindsOf(agenda)).toEqual(["message", "timer"]);
   });
 
-  it("lets no message come before its shortest time, where timing is synchronous", () => {
+  it("does not deliver a message before the minimum delay, under synchronous timing", () => {
     const asked: number[] = [];
     const agenda = new OrderedAgenda(greedy(asked), model("synchronous"), 10, 1);
     agenda.push(0, message(0, 1));
@@ -121,7 +121,7 @@ describe("the agenda of exhaustive runs", () => {
     expect(asked).toEqual([]);
   });
 
-  it("leaves both orders to choose where a timer is due between the shortest and the longest time", () => {
+  it("offers both orders if a timer expires between the minimum and the maximum delay", () => {
     const asked: number[] = [];
     const agenda = new OrderedAgenda(greedy(asked), model("synchronous"), 10, 1);
     agenda.push(0, message(0, 1));
@@ -130,14 +130,14 @@ describe("the agenda of exhaustive runs", () => {
     expect(asked).toEqual([2]);
   });
 
-  it("lets a timer overtake anything where there is no bound", () => {
+  it("lets a timer overtake a message under asynchronous timing", () => {
     const agenda = new OrderedAgenda(greedy([]), model("asynchronous"), 10, 1);
     agenda.push(0, message(0, 1));
     agenda.push(1_000_000, timer());
     expect(kindsOf(agenda)).toEqual(["timer", "message"]);
   });
 
-  it("lets a timer whose delay is a range come at any time in it, where timing is synchronous", () => {
+  it("lets a timer fire anywhere in its delay range, under synchronous timing", () => {
     const asked: number[] = [];
     const agenda = new OrderedAgenda(greedy(asked), model("synchronous"), 10, 1);
     arm(agenda, 20, 40, timer());
@@ -146,7 +146,7 @@ describe("the agenda of exhaustive runs", () => {
     expect(asked).toEqual([2]);
   });
 
-  it("keeps the timers of one node in the order in which they are due, whatever the timing", () => {
+  it("fires the timers of one node in order of expiry, under any timing", () => {
     for (const timing of ["synchronous", "asynchronous"] as const) {
       const agenda = new OrderedAgenda(greedy([]), model(timing), 10, 1);
       const [late, early] = [timer(), timer()];
@@ -156,14 +156,17 @@ describe("the agenda of exhaustive runs", () => {
     }
   });
 
-  it.each(["eventually-synchronous", "unknown-bound"] as const)("lets a timer overtake anything: %s", (timing) => {
-    const agenda = new OrderedAgenda(greedy([]), model(timing), 10, 1);
-    agenda.push(0, message(0, 1));
-    agenda.push(1_000_000, timer());
-    expect(kindsOf(agenda)).toEqual(["timer", "message"]);
-  });
+  it.each(["eventually-synchronous", "unknown-bound"] as const)(
+    "lets a timer overtake a message under %s timing",
+    (timing) => {
+      const agenda = new OrderedAgenda(greedy([]), model(timing), 10, 1);
+      agenda.push(0, message(0, 1));
+      agenda.push(1_000_000, timer());
+      expect(kindsOf(agenda)).toEqual(["timer", "message"]);
+    },
+  );
 
-  it("leaves nothing to choose where delays are exact", () => {
+  it("makes no choice if all delays are equal", () => {
     const asked: number[] = [];
     const agenda = new OrderedAgenda(greedy(asked), model("synchronous"), 10, 10);
     agenda.push(0, message(0, 1));

@@ -3,7 +3,7 @@ import { seeded } from "../../model/index.ts";
 import { EventHeap } from "./event-heap.ts";
 
 describe("the event heap", () => {
-  it("gives events by time, and within one time in the order in which they came: a total order", () => {
+  it("pops events by time, with ties in insertion order", () => {
     const choices = seeded(5);
     const heap = new EventHeap<number>();
     const reference: { readonly time: number; readonly item: number }[] = [];
@@ -24,7 +24,7 @@ describe("the event heap", () => {
     expect(popped).toEqual(expected);
   });
 
-  it("grows past its first size", () => {
+  it("grows beyond its initial capacity", () => {
     const heap = new EventHeap<number>();
     for (let at = 5_000; at > 0; at--) heap.push(at, at);
     expect(heap.size).toBe(5_000);

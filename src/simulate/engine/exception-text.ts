@@ -37,7 +37,7 @@ export const sourceLineOf = (trace: string): string => {
 /** Whether a text from `thrownText` reports the mutation of a sent, written or indicated value. */
 export const isChangeAfterSending = (clause: string): boolean => clause.endsWith(changeAfterSending);
 
-const changeAfterSending = "what was sent, written or indicated must not change, so change a copy of it";
+const changeAfterSending = "what was sent, written or indicated must not change; modify a copy instead";
 
 /** Describes an exception from a handler, with the line of user code that threw it. */
 export const thrownText = (thrown: unknown): string => {

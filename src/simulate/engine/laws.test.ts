@@ -9,7 +9,7 @@ import { runOnce } from "./run.ts";
 const reliable: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" };
 const source = { kind: "seed", seed: 1, edits: [] } as const;
 
-/** A talker whose request `tell` is what the test says. */
+/** A scenario whose module handles the `tell` request with the given function. */
 const teller = (
   tell: (s: { list: string[] }, io: { readonly links: Links<unknown>["requests"] }, to: number, text: string) => void,
 ) => {
@@ -27,9 +27,9 @@ const teller = (
   });
 };
 
-describe("the law of no hidden state", () => {
+describe("the check for hidden state", () => {
   it("fails a module that keeps a field in a closure", () => {
-    // One object for all nodes and all runs: the second run does not start where the first did.
+    // The counter is shared by all runs, so the second run starts from a different value.
     let sent = 0;
     const hidden = teller((_s, io, to) => io.links.send(to, ++sent));
     const plain = runOnce(prepare(hidden), source);
@@ -57,7 +57,7 @@ describe("the law of no hidden state", () => {
 });
 
 describe("frozen messages", () => {
-  it("fail a module that changes what it sent, at the faulty line", () => {
+  it("report a module that mutates a value after sending it", () => {
     const leaky = teller((s, io, to, text) => {
       s.list.push(text);
       io.links.send(to, s.list);
@@ -68,7 +68,7 @@ describe("frozen messages", () => {
     );
   });
 
-  it("fail it under every seed, in exhaustive runs, and in a search of states when it happens within one step", () => {
+  it("report a mutation within the sending step in random runs, exhaustive runs and state-space search", () => {
     const atOnce = teller((s, io, to, text) => {
       io.links.send(to, s.list);
       s.list.push(text);
@@ -80,8 +80,8 @@ describe("frozen messages", () => {
   });
 });
 
-describe("a draw", () => {
-  it.each([[0], [-1], [1.5], [Number.NaN]])("below %s is the protocol's fault, and no silent 0", (below) => {
+describe("io.random", () => {
+  it.each([[0], [-1], [1.5], [Number.NaN]])("with the bound %s is reported as a protocol error", (below) => {
     const drawing = teller((_s, io) =>
       (io as unknown as { random(name: string, below: number): number }).random("coin", below),
     );

@@ -12,7 +12,7 @@ const reliable: SystemModel = { network: "reliable", nodes: "crash-stop", timing
 const patienceMs = 100;
 const seed = { kind: "seed", seed: 1, edits: [] } as const;
 
-/** Whoever starts to wait is through with it in the end. */
+/** Liveness: every `wait` request eventually completes. */
 const endsWaiting: AnyProperty = property<{ open: number }>({
   id: "ENDS",
   kind: "liveness",
@@ -26,7 +26,7 @@ const endsWaiting: AnyProperty = property<{ open: number }>({
   pending: (s) => (s.open > 0 ? "process 0 waits" : null),
 });
 
-/** From some time on nobody waits: what was met at one time may be owed again. */
+/** Eventually no wait is outstanding, and it stays so. The obligation can recur after it was met. */
 const inPeace: AnyProperty = { ...endsWaiting, id: "PEACE", lasting: true };
 
 const waiting = (delaysMs: readonly number[], properties: readonly AnyProperty[], more: Partial<Setup> = {}) =>
@@ -49,8 +49,8 @@ const run = (delaysMs: readonly number[], properties: readonly AnyProperty[] = [
 const campaign = (delaysMs: readonly number[], properties: readonly AnyProperty[] = [endsWaiting]): CampaignResult =>
   runCampaign(waiting(delaysMs, properties), { runs: 3 });
 
-describe("what is owed when patience is over", () => {
-  it("and comes within eight times the patience has no verdict", () => {
+describe("a liveness obligation", () => {
+  it("gets no verdict if it is met after the timeout, but within eight times the timeout", () => {
     const { overdue, violations, ended } = run([500]);
     expect([overdue, violations, ended]).toEqual([[{ property: "ENDS", clause: "process p0 waits" }], [], "patience"]);
     const [verdict] = campaign([500]).verdicts;
@@ -58,7 +58,7 @@ describe("what is owed when patience is over", () => {
     expect(verdict?.clause).toMatch(/^the liveness timeout ended 3 runs too early.*process p0 waits$/);
   });
 
-  it("and does not come then either is broken, with a counterexample", () => {
+  it("is violated, with a counterexample, if it is still pending after eight times the timeout", () => {
     expect(run([5_000])).toMatchObject({ overdue: [], ended: "violated" });
     expect(campaign([5_000]).verdicts[0]).toMatchObject({
       verdict: "violated",
@@ -67,20 +67,20 @@ describe("what is owed when patience is over", () => {
     });
   });
 
-  it("is not asked where it came in time", () => {
+  it("holds if it is met before the timeout", () => {
     expect(run([50])).toMatchObject({ overdue: [], violations: [], ended: "quiet" });
     expect(campaign([50]).verdicts[0]?.verdict).toBe("holds");
   });
 
-  it("by a property that lasts is looked at again only at the end", () => {
-    // 810 ms after the start, when all is over, the first wait has ended and the second has not.
+  it("of a lasting property is rechecked only at the end of the extension", () => {
+    // When the extension ends at 810 ms, the first wait has completed and the second has not.
     const again = run([300, 5_000], [inPeace]);
     expect(again.violations.map(({ property: id }) => id)).toEqual(["PEACE"]);
     expect(run([300, 5_000], [endsWaiting]).overdue.map(({ property: id }) => id)).toEqual(["ENDS"]);
     expect(run([500], [inPeace]).overdue.map(({ property: id }) => id)).toEqual(["PEACE"]);
   });
 
-  it("has no verdict where clients are served all along", () => {
+  it("gets no verdict if clients keep completing calls throughout the extension", () => {
     const { violations, overdue } = run(
       Array.from({ length: 100 }, () => 30),
       [inPeace],
@@ -88,7 +88,7 @@ describe("what is owed when patience is over", () => {
     expect([violations, overdue.length]).toEqual([[], 1]);
   });
 
-  it("leaves the run as it is: the same events, hash and time however the waiting ends", () => {
+  it("is resolved without changing the run's events, hash or duration", () => {
     const [late, never] = [run([500]), run([5_000])];
     for (const { events, trace, durationMs } of [late, never])
       expect([events, trace?.events.length, durationMs <= 10 + patienceMs]).toEqual([late.events, late.events, true]);
@@ -96,7 +96,7 @@ describe("what is owed when patience is over", () => {
     expect([unwaited.hash, unwaited.events, unwaited.overdue]).toEqual([late.hash, late.events, []]);
   });
 
-  it("in any order of events has no verdict: an order that nothing bounds is not fair", () => {
+  it("gets no verdict if it is pending at the timeout of an exhaustive run", () => {
     const source = { kind: "path", path: [], crashesMax: 0, lossesMax: 0 } as const;
     const two = talking(
       reliable,

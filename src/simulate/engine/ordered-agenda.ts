@@ -83,7 +83,7 @@ export class OrderedAgenda implements Agenda {
 
   #put(time: number, item: Item, until: number): void {
     if (this.#entries.length >= entriesMax)
-      throw new AgendaFullError(`an exhaustive run has ${entriesMax} events at hand: the scenario is too large`);
+      throw new AgendaFullError(`an exhaustive run has ${entriesMax} pending events: the scenario is too large`);
     this.#entries.push({ item, until, ...this.#windowOf(time, item, until) });
   }
 
@@ -123,10 +123,10 @@ export class OrderedAgenda implements Agenda {
 
   #whyNot(entry: Entry, enabled: readonly Entry[]): string {
     if (enabled.includes(entry)) return "";
-    if (enabled[0]?.item.kind === "notice") return "A process first learns that its write is on the disk.";
-    if (this.#exact) return "All messages take the same time, so events come in the order of their times.";
-    if (this.#isOvertaking(entry)) return "An earlier timer of this process ends first.";
-    return "Timing is synchronous, and something else must come before.";
+    if (enabled[0]?.item.kind === "notice") return "A process must first be notified that its write is durable.";
+    if (this.#exact) return "All messages have the same delay, so events happen in time order.";
+    if (this.#isOvertaking(entry)) return "An earlier timer of this process must fire first.";
+    return "Timing is synchronous, and another event has an earlier deadline.";
   }
 
   /** The earliest and the latest time of an item. Only synchronous timing sets deadlines. */

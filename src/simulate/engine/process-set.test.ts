@@ -54,26 +54,26 @@ describe("a process that starts later", () => {
   const { trace, struck } = runOnce(prepare(late(300)), { kind: "seed", seed: 1, edits: [] }, { trace: true });
   const events = trace!.events.filter(({ node }) => node === 1);
 
-  it("boots once, at its time, in its first life", () => {
+  it("boots once, at its start time, as incarnation 0", () => {
     expect(events[0]).toMatchObject({ kind: "drop", name: "node is down" });
     const boots = events.filter(({ kind }) => kind === "boot" || kind === "recover");
     expect(boots.map(({ kind, at, incarnation }) => [kind, at, incarnation])).toEqual([["boot", 300, 0]]);
     expect(struck.has("recovery")).toBe(false);
   });
 
-  it("hears what is said from then on, and its calls wait for it", () => {
+  it("receives only later messages, and its client waits until it is up", () => {
     expect(events.flatMap(({ kind, name, data }) => (kind === "answer" ? [[name, data]] : []))).toEqual([
       ["heard", ["after 500"]],
     ]);
     expect(events.flatMap(({ kind, at }) => (kind === "call" ? [at] : []))).toEqual([305]);
   });
 
-  it("a time that is none is refused", () => {
-    expect(() => prepare(late(-1))).toThrow(/process two starts at a time from 0/);
+  it("is rejected if its start time is negative", () => {
+    expect(() => prepare(late(-1))).toThrow(/process two must start at time 0 or later/);
   });
 });
 
-/** Says hello to its contacts, and speaks to everybody who ever spoke to it. */
+/** Greets the processes that it knows, and adds every sender to them. */
 const gossip: Module<{ provides: Say; uses: { links: Links<string> }; state: { known: number[] } }> = {
   name: "gossip",
   source: "a test",
@@ -124,7 +124,7 @@ describe("a set of processes that grows and shrinks", () => {
   const { trace, struck } = runOnce(prepare(growing()), { kind: "seed", seed: 1, edits: [] }, { trace: true });
   const events = trace!.events;
 
-  it("a newcomer knows only its contacts, and is known once it spoke", () => {
+  it("a new process knows only its contacts, and becomes known when it sends", () => {
     const sends = events.filter(({ kind, node, data }) => kind === "send" && node === 0 && data !== "hello");
     expect(sends.map(({ data, peer }) => [data, peer])).toEqual([
       ["100", 1],
@@ -135,14 +135,14 @@ describe("a set of processes that grows and shrinks", () => {
     ]);
   });
 
-  it("one that left hears nothing, and that is no crash", () => {
+  it("a process that left receives nothing and does not count as crashed", () => {
     expect(events.filter(({ kind }) => kind === "crash")).toMatchObject([{ node: 1, at: 300, name: "leaves" }]);
     expect([struck.has("crash"), struck.get("leave")]).toEqual([false, 1]);
     expect(events.filter(({ kind, node, at }) => kind === "answer" && node === 1 && at > 300)).toEqual([]);
   });
 
-  it("a process cannot leave before it joins, nor know one that never is", () => {
-    expect(() => prepare(growing({ leavesAtMs: 100 }))).toThrow(/process second leaves at a time after its start/);
-    expect(() => prepare(growing({ knows: [7] }))).toThrow(/process second knows process 7, and the last one is 2/);
+  it("rejects a departure before the start, and a contact that does not exist", () => {
+    expect(() => prepare(growing({ leavesAtMs: 100 }))).toThrow(/process second must leave after it starts/);
+    expect(() => prepare(growing({ knows: [7] }))).toThrow(/process second knows process 7, but the highest id is 2/);
   });
 });

@@ -7,7 +7,7 @@ const setting = (...values: readonly number[]): Frame =>
 const recordsOf = (disk: SimulatedDisk): unknown[] => [...(disk.seen.get("m")?.records.values() ?? [])];
 
 describe("the disk of a simulated node", () => {
-  it("loses what was not synced, and keeps what was", () => {
+  it("keeps synced writes and loses unsynced ones in a crash", () => {
     const disk = new SimulatedDisk();
     disk.write(setting(1), 1, 10);
     disk.write(setting(2), 2, 20);
@@ -17,7 +17,7 @@ describe("the disk of a simulated node", () => {
     expect(disk.position).toBe(1);
   });
 
-  it("may have kept more than it said: unsynced frames survive by luck, in order", () => {
+  it("can keep a prefix of the unsynced frames in a crash", () => {
     const disk = new SimulatedDisk();
     disk.write(setting(1), 1, 10);
     disk.write(setting(2), 2, 20);
@@ -26,7 +26,7 @@ describe("the disk of a simulated node", () => {
     expect(recordsOf(disk)).toEqual([2]);
   });
 
-  it("a step's writes are whole or absent, unless the scenario asks for the weaker disk", () => {
+  it("loses a frame as a whole, unless the crash tears it", () => {
     const whole = new SimulatedDisk();
     whole.write(setting(1, 2, 3), 1, 10);
     whole.crash(0, 0);
@@ -37,7 +37,7 @@ describe("the disk of a simulated node", () => {
     expect(recordsOf(separate)).toEqual([1, 2]);
   });
 
-  it("syncs in the order of writing, however long each takes", () => {
+  it("completes syncs in write order, even if a later one is faster", () => {
     const disk = new SimulatedDisk();
     expect(disk.write(setting(1), 1, 50)).toBe(50);
     expect(disk.write(setting(2), 2, 20)).toBe(50);
@@ -45,7 +45,7 @@ describe("the disk of a simulated node", () => {
     expect(disk.sync(50)).toBe(2);
   });
 
-  it("keeps logs and their cuts", () => {
+  it("keeps log appends and truncations across a crash", () => {
     const disk = new SimulatedDisk();
     const at = { path: "m", name: "log" };
     disk.write(

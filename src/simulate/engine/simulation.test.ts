@@ -43,11 +43,11 @@ describe("a sync", () => {
     { faults: quiet },
   );
 
-  it("covers every write until it ends, as a group commit does, and nothing that waits for it leaves before", () => {
+  it("covers several writes as a group commit, and outputs wait for it", () => {
     const result = run(writing, { syncMsMin: 0, syncMsMax: 20 });
     const [written, synced] = [of(result, "disk", "write"), of(result, "disk", "sync")];
     expect(written.length).toBe(200);
-    // Where two end together there is one; and none is so late that all could end with it.
+    // Syncs that complete together are merged, but the 200 writes still need many of them.
     expect(synced.length).toBeLessThan(150);
     expect(synced.length).toBeGreaterThan(10);
     const positions = synced.map(({ data }) => data as number);
@@ -60,8 +60,8 @@ describe("a sync", () => {
   });
 });
 
-describe("the network dial", () => {
-  it("reliable: every message arrives once, within its delays, and they overtake each other", () => {
+describe("the network model", () => {
+  it("reliable: delivers each message once, within the delay range, in any order", () => {
     const result = run(talking(reliable, [tells(200)], { faults: quiet }), { delayMsMin: 2, delayMsMax: 9 });
     const delivered = of(result, "deliver");
     expect(delivered.length).toBe(200);
@@ -73,7 +73,7 @@ describe("the network dial", () => {
     expect(delivered.map(({ data }) => data)).not.toEqual(of(result, "send").map(({ data }) => data));
   });
 
-  it("fair-loss: about as many are lost and doubled as the dials say", () => {
+  it("fair-loss: loses and duplicates messages at about the configured rates", () => {
     const result = run(
       talking({ ...reliable, network: "fair-loss" }, [tells(1_000, 1)], { faults: quiet, windowMs: 2_000 }),
       { loss: 0.2, duplication: 0.1 },
@@ -82,7 +82,7 @@ describe("the network dial", () => {
     expect(Math.abs((result.struck.get("duplicate") ?? 0) - 80)).toBeLessThan(30);
   });
 
-  it("arbitrary: the network delivers what nobody sent, in anybody's name", () => {
+  it("arbitrary: delivers messages that the apparent sender never sent", () => {
     const result = run(
       talking({ ...reliable, network: "arbitrary" }, [tells(100, 1), calls(1, ["tell", 0, "other"])], {
         n: 3,
@@ -97,7 +97,7 @@ describe("the network dial", () => {
     );
   });
 
-  it("bandwidth: a long message holds up the ones behind it, and a full queue loses", () => {
+  it("bandwidth: a long message delays those behind it, and a full queue drops messages", () => {
     const script = {
       node: 0,
       calls: [
@@ -109,11 +109,11 @@ describe("the network dial", () => {
     expect(of(slow, "deliver").map(({ at }) => Math.floor(at / 10))).toEqual([10, 10]);
     const limits = { bandwidth: 1, queueMax: 3, loss: 0, duplication: 0 };
     const full = run(talking({ ...reliable, network: "fair-loss" }, [tells(50)], { faults: quiet }), limits);
-    // One is being sent and three wait.
+    // One message is being transmitted and three are queued.
     expect([of(full, "deliver").length, full.struck.get("queue full")]).toEqual([4, 46]);
   });
 
-  it("a queue holds so many messages, however long the ones before are; a reliable network loses none", () => {
+  it("queue: the limit counts messages rather than bytes, and does not apply to a reliable network", () => {
     const script = {
       node: 0,
       calls: [
@@ -146,23 +146,23 @@ describe("partitions", () => {
     planned([{ kind: "partition", at: 0, until: 500, form, left: [0], right: [1] }]);
   const both = [calls(0, ["tell", 1, "there"]), calls(1, ["tell", 0, "back"])];
 
-  it("hold messages where the network is reliable", () => {
+  it("delay messages on a reliable network", () => {
     const result = run(talking(model, both, cut("full")));
     expect(of(result, "deliver").length).toBe(2);
     for (const { at } of of(result, "deliver")) expect(at).toBeGreaterThan(500);
   });
 
-  it("lose them where it is fair-loss", () => {
+  it("drop messages on a fair-loss network", () => {
     const result = run(talking({ ...model, network: "fair-loss" }, both, cut("full")), { loss: 0, duplication: 0 });
     expect(of(result, "drop", "cut off").length).toBe(2);
   });
 
-  it("cut one direction only, when they are one-way", () => {
+  it("cut only one direction if they are one-way", () => {
     const result = run(talking({ ...model, network: "fair-loss" }, both, cut("one-way")), { loss: 0, duplication: 0 });
     expect(of(result, "deliver").map(({ data }) => data)).toEqual(["back"]);
   });
 
-  it("leave the bridge to both sides", () => {
+  it("keep the bridge node connected to both sides", () => {
     const all = [0, 1, 2].map((node) =>
       calls(node, ...[0, 1, 2].filter((to) => to !== node).map((to) => ["tell", to, `${node}>${to}`] as const)),
     );
@@ -181,7 +181,7 @@ describe("partitions", () => {
   });
 });
 
-describe("the node dial", () => {
+describe("the node model", () => {
   const stops = (fault: NonNullable<Setup["plan"]>[number], nodes: SystemModel["nodes"], more: Partial<Setup> = {}) =>
     run(
       talking(
@@ -201,21 +201,21 @@ describe("the node dial", () => {
       { syncMsMin: 5, syncMsMax: 5 },
     );
 
-  it("crash-stop: who stops never comes back", () => {
+  it("crash-stop: a crashed node never recovers", () => {
     const result = stops({ kind: "crash", at: 20, node: 0, recoverAt: 40 }, "crash-stop");
     expect([of(result, "crash").length, of(result, "recover").length]).toEqual([1, 0]);
   });
 
-  it("crash-recovery: what was synced is there again, what was not may be lost", () => {
+  it("crash-recovery: synced writes survive, unsynced ones may be lost", () => {
     const synced = stops({ kind: "crash", at: 20, node: 0, recoverAt: 25 }, "crash-recovery");
     expect(of(synced, "answer", "restarted").map(({ data }) => data)).toEqual([[7]]);
     const unsynced = stops({ kind: "crash", at: 32, node: 0, recoverAt: 40 }, "crash-recovery");
-    // Stopped inside the sync of the second write: its answer was held and never left.
+    // The crash happens during the sync of the second write, so its acknowledgement is never released.
     expect(of(unsynced, "answer", "wrote").map(({ data }) => data)).toEqual([[7]]);
     expect([[7], [8]]).toContainEqual(of(unsynced, "answer", "restarted")[0]?.data);
   });
 
-  it("a crash inside a step lets so many outputs out", () => {
+  it("a crash with `outputs` lets exactly that many outputs leave", () => {
     const script = {
       node: 0,
       calls: [
@@ -232,7 +232,7 @@ describe("the node dial", () => {
     ).toEqual(["a", "b"]);
   });
 
-  it("reliable: what a process that stopped had on its way may be lost, of those that did not stop nothing is", () => {
+  it("a reliable network may lose messages in transit from a crashed node, but no others", () => {
     const burst = (node: number) => ({
       node,
       calls: Array.from({ length: 100 }, (_, at) => ({ request: "tell", args: [1 - node, `m${at}`] })),
@@ -249,14 +249,14 @@ describe("the node dial", () => {
     expect(lost.every(({ peer }) => peer === 0)).toBe(true);
   });
 
-  it("a full disk ends the incarnation, and nothing that was held leaves", () => {
+  it("a write to a full disk crashes the node and discards its held outputs", () => {
     const result = stops({ kind: "full-disk", at: 0, until: 20, node: 0 }, "crash-recovery", { f: 0 });
     expect(result.struck.get("failed write")).toBe(1);
     expect(of(result, "crash").length).toBe(1);
     expect(of(result, "answer", "wrote").map(({ data }) => data)).toEqual([[8]]);
   });
 
-  it("a stalled disk holds every output until it goes on", () => {
+  it("a slow disk delays every output until its sync completes", () => {
     const result = stops({ kind: "slow-disk", at: 0, until: 10_000, node: 0, factor: 100 }, "crash-recovery");
     expect(of(result, "answer", "wrote").map(({ at }) => at >= 500)).toEqual([true, true]);
   });
@@ -267,7 +267,7 @@ describe("time", () => {
   const waited = (result: { readonly events_: readonly TraceEvent[] }): number[] =>
     of(result, "answer", "waited")[0]?.data as number[];
 
-  it("a pause stops steps and not clocks: what was due comes late", () => {
+  it("a pause delays a node's timers while its clocks keep running", () => {
     const result = run(
       talking(
         { ...reliable, timing: "asynchronous" },
@@ -278,7 +278,7 @@ describe("time", () => {
     expect(waited(result)[0]).toBe(300);
   });
 
-  it("a slow node's timers take so many times as long", () => {
+  it("a slow node's timers take `factor` times as long", () => {
     const result = run(
       talking(
         { ...reliable, timing: "asynchronous" },
@@ -289,19 +289,19 @@ describe("time", () => {
     expect(waited(result)[0]).toBe(50);
   });
 
-  it("a step of the wall clock makes elapsed time negative; the monotonic clock does not see it", () => {
+  it("a backward clock step affects the wall clock but not the monotonic clock", () => {
     const result = run(talking(reliable, waits(100), planned([{ kind: "clock-step", at: 50, node: 0, byMs: -500 }])));
     expect(waited(result)).toEqual([100, -400]);
   });
 
-  it("in a leap second a wall clock shows one second twice", () => {
+  it("a leap second repeats one second on the wall clock", () => {
     const result = run(
       talking(reliable, waits(1_500), planned([{ kind: "leap-second", at: 700 }], { windowMs: 3_000 })),
     );
     expect(waited(result)).toEqual([1_500, 500]);
   });
 
-  it("a fast clock ends its timers early", () => {
+  it("a fast clock makes timers fire early", () => {
     const result = run(
       talking(
         reliable,
@@ -314,7 +314,7 @@ describe("time", () => {
     expect(Math.round(waited(result)[0]!)).toBe(1_000);
   });
 
-  it("eventually-synchronous: late before the stabilisation time, timely after it", () => {
+  it("eventually-synchronous: delays exceed the bound only before the stabilisation time", () => {
     const result = run(
       talking({ ...reliable, timing: "eventually-synchronous" }, [tells(400, 5)], { faults: quiet, windowMs: 2_000 }),
       { gstMs: 1_000 },
@@ -328,7 +328,7 @@ describe("time", () => {
     for (const { sentAt, tookMs } of delays) if (sentAt > 1_000) expect(tookMs).toBeLessThanOrEqual(10);
   });
 
-  it("unknown-bound: some bound holds all the time, another in each run", () => {
+  it("unknown-bound: each run has its own delay bound", () => {
     const longest = [1, 2, 3].map((seed) => {
       const result = run(
         talking({ ...reliable, timing: "unknown-bound" }, [tells(300, 1)], { faults: quiet }),
@@ -342,7 +342,7 @@ describe("time", () => {
     expect(Math.max(...longest)).toBeLessThanOrEqual(300);
   });
 
-  it("asynchronous: a few messages take many times the usual", () => {
+  it("asynchronous: some delays far exceed delayMsMax", () => {
     const result = run(talking({ ...reliable, timing: "asynchronous" }, [tells(500)], { faults: quiet }));
     const took = of(result, "deliver").map(({ at }) => at);
     expect(took.filter((ms) => ms > 10).length).toBeGreaterThan(20);
@@ -350,14 +350,14 @@ describe("time", () => {
   });
 });
 
-describe("the same run", () => {
+describe("a run", () => {
   const scenario = talking(
     { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
     [tells(20, 5), calls(1, ["write", 3], ["wait", 40])],
     { f: 1 },
   );
 
-  it("comes from the same seed, with and without a trace; another seed gives another", () => {
+  it("has a hash that depends on the seed but not on tracing", () => {
     const source = { kind: "seed", seed: 5, edits: [] } as const;
     const prepared = prepare(scenario);
     const plain = runOnce(prepared, source);
@@ -368,13 +368,13 @@ describe("the same run", () => {
     );
   });
 
-  it("numbers its events without a gap, each cause before its effect", () => {
+  it("numbers its events consecutively, with causes before effects", () => {
     const { events_ } = run(scenario);
     expect(events_.map(({ id }) => id)).toEqual(events_.map((_, at) => at));
     for (const { id, cause } of events_) if (cause !== undefined) expect(cause).toBeLessThanOrEqual(id);
   });
 
-  it("tells in its trace what was decided, and on demand what each step changed", () => {
+  it("traces its random decisions and, with `details`, each step's state changes", () => {
     const lossy = talking({ network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" }, [
       tells(30, 5),
       calls(1, ["write", 3], ["wait", 40]),

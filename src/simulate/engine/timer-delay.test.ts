@@ -20,7 +20,7 @@ const setting = (
 });
 
 it.each([[Number.NaN], [Number.POSITIVE_INFINITY], [{ from: 0, to: Number.NaN }]])(
-  "a delay of %s is the protocol's fault, and no hang",
+  "a timer delay of %s is reported as a protocol error",
   (delay) => {
     const hasty = scenario({
       id: "test/hasty",

@@ -6,13 +6,15 @@ const word = (body: unknown): Word => ({ channel: 0, keys: null, body });
 const traitor = 2;
 const correct = 0;
 
-/** Lies by taking the alternatives of this number. */
+/** Always picks alternative number `value`, or the last one if there are fewer. */
 const choosing = (value: number): Choices => ({
   ...harmless,
   below: (_name, _which, _count, alternatives) => Math.min(value, alternatives - 1),
 });
 
-/** Everything that an arbitrary traitor can say to one node instead of its own message. */
+/**
+ * Every list of messages that a Byzantine node with the `arbitrary` behaviour can send to one node instead of `own`.
+ */
 const sayable = (words: readonly Word[], seen: readonly Word[], own: readonly Word[]): readonly Word[][] =>
   Array.from({ length: own.length + 1 + words.length }, (_, choice) => {
     const adversary = new Adversary(choosing(choice), new Set([traitor]), words);
@@ -20,10 +22,10 @@ const sayable = (words: readonly Word[], seen: readonly Word[], own: readonly Wo
     return [...adversary.says(traitor, "arbitrary", 1, own)];
   });
 
-describe("an arbitrary traitor", () => {
+describe("a Byzantine node with the arbitrary behaviour", () => {
   const [attack, retreat, mine] = [word("attack"), word("retreat"), word("mine")];
 
-  it("may say its own message, nothing, or any word", () => {
+  it("may send its own message, nothing, or any message of the vocabulary", () => {
     expect(sayable([attack, retreat], [], [mine]).map((said) => said.map(({ body }) => body))).toEqual([
       ["mine"],
       [],
@@ -32,7 +34,7 @@ describe("an arbitrary traitor", () => {
     ]);
   });
 
-  it("may speak where its protocol is silent", () => {
+  it("may send a message when its protocol sends none", () => {
     expect(sayable([attack, retreat], [], []).map((said) => said.map(({ body }) => body))).toEqual([
       [],
       ["attack"],
@@ -40,26 +42,26 @@ describe("an arbitrary traitor", () => {
     ]);
   });
 
-  it("may exchange each of several messages", () => {
+  it("may replace each of several messages", () => {
     const said = new Adversary(choosing(2), new Set([traitor]), [attack]).says(traitor, "arbitrary", 1, [mine, mine]);
     expect(said.map(({ body }) => body)).toEqual(["attack", "attack"]);
   });
 });
 
-describe("signatures (AL3 by proof)", () => {
+describe("a symbolic signature (AL3)", () => {
   const signed = (signer: number, body: unknown): Signed<unknown> => ({ signer, body, proof: new Uint8Array() });
   const uttered = (signature: Signed<unknown>, seen: readonly Word[] = []): Signed<unknown> =>
     sayable([word(signature)], seen, [])[1]![0]!.body as Signed<unknown>;
 
-  it("of a correct node cannot be made by a traitor", () => {
+  it("of a correct node cannot be forged", () => {
     expect(verifySymbolically(uttered(signed(correct, "attack")))).toBe(false);
   });
 
-  it("of a traitor can be made over anything", () => {
+  it("of a Byzantine node can be created for any body", () => {
     expect(verifySymbolically(uttered(signed(traitor, "attack")))).toBe(true);
   });
 
-  it("of a correct node can be replayed once a traitor has seen it, within another message too", () => {
+  it("of a correct node can be replayed once observed, even inside another message", () => {
     const seen = [word({ forwarded: [signSymbolically(correct, "attack")] })];
     expect(verifySymbolically(uttered(signed(correct, "attack"), seen))).toBe(true);
   });
@@ -69,12 +71,12 @@ describe("signatures (AL3 by proof)", () => {
     expect(verifySymbolically(uttered(signed(correct, "retreat"), seen))).toBe(false);
   });
 
-  it("does not verify when a forged one was seen", () => {
+  it("stays invalid if the adversary observed only a forged copy", () => {
     const seen = [word(signed(correct, "attack"))];
     expect(verifySymbolically(uttered(signed(correct, "attack"), seen))).toBe(false);
   });
 
-  it("over a forged signature is genuine, the forged one inside stays forged", () => {
+  it("of a Byzantine node is valid around a forged one, which stays invalid", () => {
     const outer = uttered(signed(traitor, signed(correct, "attack")));
     expect(verifySymbolically(outer)).toBe(true);
     expect(verifySymbolically(outer.body as Signed<unknown>)).toBe(false);

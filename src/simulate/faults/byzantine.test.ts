@@ -14,7 +14,7 @@ const traitorZero = {
   f: 1,
 } as const;
 
-/** Writes before it sends: what it sends leaves when the write is durable, not in the step. */
+/** Writes before it sends, so its messages leave at the sync and not during the step. */
 const careful = (): Module<{
   provides: Talk;
   uses: { links: Links<string> };
@@ -44,15 +44,15 @@ const told = {
   calls: Array.from({ length: 20 }, (_, at) => ({ request: "tell", args: [1, `m${at}`], afterMs: 20 })),
 };
 
-describe("a traitor", () => {
-  it("lies also in what leaves only when its writes are durable", () => {
+describe("a Byzantine node", () => {
+  it("also tampers with messages that are released by a sync", () => {
     const scenario = talking(model, [told], { ...traitorZero, stack: stack(careful(), { links: network() }) });
     const { struck, deliveries } = runOnce(prepare(scenario), seed(1));
     expect(struck.get("traitor silent")).toBeGreaterThan(3);
     expect(deliveries).toBeLessThan(20);
   });
 
-  it("is not looked into: no invariant over states is about it", () => {
+  it("is hidden from state invariants", () => {
     const neverTold: AnyProperty = property<object>({
       id: "NEVER-TOLD",
       kind: "safety",

@@ -11,10 +11,10 @@ const weak: SystemModel = { network: "arbitrary", nodes: "crash-recovery", timin
 const script = calls(0, ["write", 1], ["tell", 1, "a"], ["tell", 1, "b"]);
 
 describe("the faults that a scenario declares", () => {
-  it("are what its model, its dials and its budget allow", () => {
+  it("are those that its model, settings and fault budget allow", () => {
     const strong: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
     expect(declaredFaults(prepare(talking(strong, [script], { f: 0 })))).toEqual([]);
-    // Where a scenario does not say what it survives, its model says that processes stop.
+    // A crash-stop scenario that does not declare `f` still gets one crash.
     expect(declaredFaults(prepare(talking(strong, [script])))).toEqual(["crash"]);
     expect(declaredFaults(prepare(talking(strong, [script], { f: 1 })))).toEqual(["crash"]);
     expect(
@@ -37,13 +37,13 @@ describe("the faults that a scenario declares", () => {
     ]);
   });
 
-  it("are also those that it plans: one that comes after the end of every run leaves nothing that holds", () => {
+  it("include its scripted faults, even one scheduled after the end of every run", () => {
     const setup = { f: 0, faults: quiet, plan: [{ kind: "leap-second", at: 500_000 }] } as const;
     const reliable: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
     expect(declaredFaults(prepare(talking(reliable, [script], setup)))).toEqual(["leap-second"]);
   });
 
-  it("all strike in some run, or are missed: a clock that never steps because nobody may be struck", () => {
+  it("include a fault that is never injected because it has no candidate nodes", () => {
     const budget: FaultBudget = { ...quiet, clockSteps: 1, candidates: [] };
     const prepared = prepare(
       talking({ ...weak, network: "reliable", nodes: "crash-stop" }, [script], { faults: budget }),

@@ -21,8 +21,8 @@ const writes = (more: Partial<Setup>, afterMs = 0, model = asynchronous) =>
     }),
   );
 
-describe("a fault that is over", () => {
-  it("leaves nobody down: who stopped on a full disk comes back when there is space, also after the window", () => {
+describe("the end of a fault", () => {
+  it("restarts a node that crashed on a full disk, even after the fault window", () => {
     const plan: Fault[] = [{ kind: "full-disk", at: 10, until: 150, node: 0 }];
     const { trace } = runOnce(writes({ plan, f: 0 }, 120), seed(1), { trace: true });
     const life = trace!.events.filter(({ kind }) => kind === "crash" || kind === "recover");
@@ -32,7 +32,7 @@ describe("a fault that is over", () => {
     ]);
   });
 
-  it("is over by the end of the window, or progress would be owed while messages are still cut off", () => {
+  it("lies within the fault window for every random fault", () => {
     const budget: FaultBudget = { partitions: 3, pauses: 3, slowNodes: 3, slowDisks: 3, fullDisks: 3 };
     const prepared = prepare(talking({ ...asynchronous, network: "fair-loss" }, [], { faults: budget, windowMs: 200 }));
     for (let number = 1; number <= 200; number++) {
@@ -46,7 +46,7 @@ describe("a fault that is over", () => {
 });
 
 describe("a crash", () => {
-  it("is counted when it strikes: one that waits for an output that never comes has not struck", () => {
+  it("is not counted while it waits for outputs that never come", () => {
     const plan: Fault[] = [{ kind: "crash", at: 10, node: 1, outputs: 2 }];
     const { struck, trace } = runOnce(writes({ plan, f: 1 }), seed(1), { trace: true });
     expect(trace!.events.filter(({ kind }) => kind === "crash")).toEqual([]);
@@ -55,7 +55,7 @@ describe("a crash", () => {
 });
 
 describe("a synchronous system", () => {
-  it("has no disk that stalls: a step takes a bounded time", () => {
+  it("never gets a slow disk", () => {
     const prepared = writes({ faults: {} }, 0, { ...asynchronous, timing: "synchronous" });
     for (let number = 1; number <= 100; number++)
       expect(runOnce(prepared, seed(number)).plan.filter(({ kind }) => kind === "slow-disk")).toEqual([]);
@@ -63,7 +63,7 @@ describe("a synchronous system", () => {
 });
 
 describe("in exhaustive runs", () => {
-  it("a node that recovers may also stay down for good, as many as the scenario survives", () => {
+  it("up to f crashed nodes may stay down forever, even with crash-recovery", () => {
     const stays = property<{ down: boolean }>({
       id: "BACK",
       kind: "liveness",
@@ -86,7 +86,7 @@ describe("in exhaustive runs", () => {
     expect(verdictWith(0)).toBe("holds");
   });
 
-  it("a scripted pause is one order among others, and no hang", () => {
+  it("a scripted pause does not block the run", () => {
     const plan: Fault[] = [{ kind: "pause", at: 0, until: 500, node: 1 }];
     const prepared = prepare(
       talking({ ...asynchronous, nodes: "crash-stop" }, [calls(0, ["tell", 1, "a"])], { plan, faults: quiet }),
@@ -95,7 +95,7 @@ describe("in exhaustive runs", () => {
     expect([result.ended, result.deliveries]).toEqual(["quiet", 1]);
   });
 
-  it("a scripted fault strikes at its time, where timing is synchronous", () => {
+  it("a scripted fault occurs at its planned time under synchronous timing", () => {
     const plan: Fault[] = [{ kind: "clock-step", at: 5, node: 0, byMs: -100 }];
     const model: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
     const prepared = prepare(talking(model, [calls(0, ["wait", 10])], { plan, faults: quiet }));

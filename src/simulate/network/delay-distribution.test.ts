@@ -21,8 +21,8 @@ const delaysMs = (model: SystemModel, set: Readonly<Record<string, number | stri
 };
 const mean = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0) / all.length;
 
-describe("the spread of delays", () => {
-  it("exponential: its quantiles are logarithms", () => {
+describe("the delay distribution", () => {
+  it("exponential: has logarithmic quantiles", () => {
     const table = delaySpread("exponential", false);
     for (const [left, logarithm] of [
       [1024, 0],
@@ -35,7 +35,7 @@ describe("the spread of delays", () => {
   });
 
   it.each(["uniform", "exponential", "heavy-tailed"] as const)(
-    "%s: rises, and keeps a bound where there is one",
+    "%s: has non-decreasing quantiles, which stay within the bound if there is one",
     (kind) => {
       for (const isBounded of [true, false]) {
         const table = delaySpread(kind, isBounded);
@@ -45,7 +45,7 @@ describe("the spread of delays", () => {
     },
   );
 
-  it("is a dial: most messages are quick where it is exponential, and none later than the bound", () => {
+  it("is selected by the `delays` setting", () => {
     const delays = { delayMsMin: 0, delayMsMax: 100 };
     const [uniform, exponential] = (["uniform", "exponential"] as const).map((kind: DelayDistribution) =>
       delaysMs(reliable, { ...delays, delays: kind }),
@@ -59,8 +59,8 @@ describe("the spread of delays", () => {
   });
 });
 
-describe("a swarm of knobs", () => {
-  it("draws in each run how much of what is set may happen: from none of it to all", () => {
+describe("knobs: drawn", () => {
+  it("varies the loss rate between runs, from zero to the configured value", () => {
     const scenario = talking({ ...reliable, network: "fair-loss" }, [tells], { faults: quiet });
     const prepared = prepare(scenario, { knobs: "drawn", loss: 0.4, duplication: 0 });
     const lost = Array.from({ length: 40 }, (_, at) => runOnce(prepared, seed(at)).struck.get("loss") ?? 0);
@@ -70,7 +70,7 @@ describe("a swarm of knobs", () => {
   });
 });
 
-describe("a swarm of setups", () => {
+describe("Setup.swarm", () => {
   const scenario = talking({ ...reliable, network: "fair-loss" }, [tells], {
     faults: quiet,
     swarm: (draw) => ({ dials: { loss: draw.pick("loss", [0, 0.5]), duplication: 0 } }),
@@ -78,20 +78,20 @@ describe("a swarm of setups", () => {
   const lostIn = (set: Readonly<Record<string, number>>): readonly number[] =>
     Array.from({ length: 20 }, (_, at) => runOnce(prepare(scenario, set), seed(at)).struck.get("loss") ?? 0);
 
-  it("each run draws its own, and the same one again from the same seed", () => {
+  it("draws a different variant for each run, determined by the seed", () => {
     const lost = lostIn({});
     expect(lost.some((count) => count === 0)).toBe(true);
     expect(lost.some((count) => count > 150)).toBe(true);
     expect(lostIn({})).toEqual(lost);
   });
 
-  it("what the user sets is not drawn", () => {
+  it("does not override a setting that the user set", () => {
     expect(Math.min(...lostIn({ loss: 0.5 }))).toBeGreaterThan(150);
   });
 });
 
-describe("a copy that was kept somewhere on the way", () => {
-  it("comes so much later, and the message itself does not", () => {
+describe("copyDelayMsMax", () => {
+  it("delays duplicates but not the original messages", () => {
     const set = { loss: 0, duplication: 1, delayMsMin: 1, delayMsMax: 2, copyDelayMsMax: 100 };
     const delays = delaysMs({ ...reliable, network: "fair-loss" }, set);
     expect(delays.filter((delay) => delay <= 2).length).toBeGreaterThanOrEqual(400);
@@ -100,8 +100,8 @@ describe("a copy that was kept somewhere on the way", () => {
   });
 });
 
-describe("an adversary that owns the network", () => {
-  it("may drop everything on a link for ever, also when all other faults are over", () => {
+describe("severance", () => {
+  it("makes an arbitrary network drop everything on a link, even after the fault window", () => {
     const late = {
       node: 0,
       calls: [

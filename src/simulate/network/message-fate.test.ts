@@ -49,18 +49,18 @@ const deliveriesWith = (edits: readonly Edit[]): readonly number[] => {
 
 const first = (fate: MessageFate): Edit => fateEdit({ from: 0, to: 1, order: 0 }, 2, fate);
 
-describe("the fate of a message that a user decides", () => {
-  it("replaces what the network would have done", () => {
+describe("an edit of a message's fate", () => {
+  it("delivers a message that the network would have lost", () => {
     expect(deliveriesWith([])).toEqual([]);
     expect(deliveriesWith([first({ kind: "arrives", afterUs: 7_500 })])).toEqual([17.5]);
   });
 
-  it("may be a copy besides the message", () => {
+  it("adds a duplicate", () => {
     const arrives = { name: "loss", which: 1, count: 0, value: 0 };
     expect(deliveriesWith([arrives, first({ kind: "arrives twice", afterUs: 30_000 })])).toEqual([11, 40]);
   });
 
-  it("may be that it never arrives", () => {
+  it("prevents a delivery", () => {
     const arrives = { name: "loss", which: 1, count: 0, value: 0 };
     expect(deliveriesWith([arrives])).toEqual([11]);
     expect(deliveriesWith([arrives, first({ kind: "never arrives" })])).toEqual([]);

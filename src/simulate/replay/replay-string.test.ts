@@ -28,13 +28,13 @@ const replays: readonly Replay[] = [
 ];
 
 describe("a replay string", () => {
-  it.each(replays)("says all of a run, $source.kind", (replay) => {
+  it.each(replays)("round-trips a run with a $source.kind source", (replay) => {
     const text = replayString(replay);
     expect(text).toMatch(/^q1:[\w-]+$/);
     expect(parseReplay(text)).toEqual(replay);
   });
 
-  it("is refused with any one letter wrong, missing or too many: it never shows another run", () => {
+  it("is rejected if any one character is wrong, missing or doubled", () => {
     for (const replay of replays) {
       const text = replayString(replay);
       for (let at = 3; at < text.length; at++) {

@@ -57,7 +57,7 @@ const toBytes = (text: string): Uint8Array => {
     for (let digit = 0; digit < 4; digit++) {
       const value = at + digit < text.length ? letters.indexOf(text[at + digit]!) : 0;
       if (value < 0)
-        throw new UsageError(`a replay string is letters, digits, - and _; "${text[at + digit]}" is none of them`);
+        throw new UsageError(`a replay string contains only letters, digits, - and _, but found "${text[at + digit]}"`);
       word = (word << 6) | value;
     }
     const to = (at / 4) * 3;
@@ -123,7 +123,7 @@ export const replayString = (replay: Replay): string => {
 /** Decodes a replay string. Throws UsageError if it is invalid. */
 export const parseReplay = (text: string): Replay => {
   if (!text.startsWith(prefix))
-    throw new UsageError(`a replay string starts with "${prefix}"; copy it whole from the output of run`);
+    throw new UsageError(`a replay string starts with "${prefix}"; copy all of it from the output of run`);
   try {
     const coded = text.slice(prefix.length);
     toBytes(coded); // Reports an invalid character by name, which a checksum mismatch cannot.

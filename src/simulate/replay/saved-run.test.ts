@@ -25,7 +25,7 @@ const aBeforeB = (isClaimed: boolean): AnyProperty =>
     },
   });
 
-/** Both processes tell each other some words; `word` is told beside "a" and "b". */
+/** Each of two processes sends `word`, "a" and "b" to the other. */
 const talkers = (isClaimed: boolean, word: string) =>
   talking(
     fairLoss,
@@ -39,18 +39,18 @@ describe("a saved run", () => {
   const { source } = runCampaign(prepared, { runs: 100 }).counterexamples.get("A-BEFORE-B")!;
   const saved = saveRun(prepared, source, "A-BEFORE-B");
 
-  it("has the few steps that violate the property, by the names of the scenario", () => {
+  it("contains only the steps needed for the violation", () => {
     expect(saved.steps.map(({ step }) => step)).toEqual(["call", "receive"]);
     expect(saved.steps[1]).toMatchObject({ message: "b" });
   });
 
-  it("violates it again, whatever else the clients do by now, and no more once the fault is gone", () => {
+  it("reproduces the violation with a changed workload, and passes once the bug is fixed", () => {
     const text = writeSavedRun(saved);
     expect(runSaved(talkers(true, "another word"), text)).toMatchObject([{ clause: saved.clause }]);
     expect(runSaved(talkers(false, "x"), text)).toEqual([]);
   });
 
-  it("finds its processes by their former names, where the first release saved it", () => {
+  it("in format 1 refers to processes by their former names", () => {
     const scenario = talkers(true, "x");
     const renamed = {
       ...scenario,
@@ -66,7 +66,7 @@ describe("a saved run", () => {
     expect(() => runSaved(renamed, firstRelease.replace("steps 1", "steps 2"))).toThrow();
   });
 
-  it("says which step is no longer possible, and can go on without it", () => {
+  it("throws StepError for an impossible step, or skips it with `skips`", () => {
     const [call, receive] = saved.steps;
     const text = writeSavedRun({ ...saved, steps: [receive!, call!] });
     expect(() => runSaved(talkers(true, "x"), text)).toThrow(StepError);

@@ -54,7 +54,8 @@ export const stepsOf = (prepared: Prepared, source: Extract<RunSource, { kind: "
  * exhaustive search, and if the steps do not reproduce the violation, as with liveness properties.
  */
 export const saveRun = (prepared: Prepared, source: RunSource, property: string): SavedRun => {
-  if (source.kind !== "seed") throw new UsageError("a run by enumeration cannot be saved as steps: search with seeds");
+  if (source.kind !== "seed")
+    throw new UsageError("a run from an exhaustive search cannot be saved as steps; search with random seeds");
   const violationOf = ({ violations }: RunResult): Violation | undefined =>
     violations.find((violation) => violation.property === property);
   const all = stepsOf(prepared, source);

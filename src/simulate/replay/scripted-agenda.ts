@@ -203,6 +203,6 @@ export class ScriptedAgenda implements Agenda {
       .filter((other) => "process" in step && "process" in other && other.process === step.process)
       .map((other) => other.step);
     const instead = here.length === 0 ? "nothing" : [...new Set(here)].join(", ");
-    return `step ${this.#next} of the saved run is no longer possible: ${kind} ${JSON.stringify(details)}. What could happen there: ${instead}. Save the run anew, or pass { skips: true } if the protocol was changed so that it cannot come`;
+    return `step ${this.#next} of the saved run is no longer possible: ${kind} ${JSON.stringify(details)}. Possible at that process: ${instead}. Save the run again, or pass { skips: true } if a change to the protocol removed this step`;
   }
 }

@@ -31,24 +31,28 @@ const budgetNames: { readonly [K in keyof Required<FaultBudget>]: true } = {
 };
 
 const strangers = (what: string, names: readonly string[], known: readonly string[]): readonly string[] =>
-  names.filter((name) => !known.includes(name)).map((name) => `"${name}" is no ${what}; there are ${known.join(", ")}`);
+  names
+    .filter((name) => !known.includes(name))
+    .map((name) => `unknown ${what} "${name}"; expected one of ${known.join(", ")}`);
 
 const inDials = (dials: Setup["dials"] = {}): readonly string[] => [
-  ...strangers("dial", Object.keys(dials), Object.keys(dialDefinitions)),
+  ...strangers("simulator setting", Object.keys(dials), Object.keys(dialDefinitions)),
   ...Object.entries(dials).flatMap(([name, value]) => {
     const definition = (dialDefinitions as { readonly [name: string]: ParameterDefinition })[name];
     if (definition === undefined) return [];
-    if ("options" in definition) return strangers(`position of the dial ${name}`, [String(value)], definition.options);
+    if ("options" in definition) return strangers(`value of the setting ${name}`, [String(value)], definition.options);
     if (!("min" in definition)) return [];
     const fits = typeof value === "number" && value >= definition.min && value <= definition.max;
-    return fits ? [] : [`the dial ${name} is from ${definition.min} to ${definition.max}, not ${String(value)}`];
+    return fits
+      ? []
+      : [`the setting ${name} must be from ${definition.min} to ${definition.max}, not ${String(value)}`];
   }),
 ];
 
 const inBudget = (budget: FaultBudget = {}): readonly string[] => [
-  ...strangers("fault of a budget", Object.keys(budget), Object.keys(budgetNames)),
-  ...strangers("behaviour of a traitor", budget.behaviours ?? [], behavioursAll),
-  ...strangers("form of a partition", budget.forms ?? [], formsAll),
+  ...strangers("fault budget field", Object.keys(budget), Object.keys(budgetNames)),
+  ...strangers("Byzantine behaviour", budget.behaviours ?? [], behavioursAll),
+  ...strangers("partition form", budget.forms ?? [], formsAll),
 ];
 
 const nodesOf = (fault: Fault): readonly NodeId[] => {
@@ -64,7 +68,7 @@ const inPlan = (plan: readonly Fault[] = []): readonly string[] => [
   ),
   ...plan
     .filter((fault) => !(fault.at >= 0) || ("until" in fault && !(fault.until > fault.at)))
-    .map(({ kind }) => `a planned ${kind} is at a time from 0 and ends after it begins`),
+    .map(({ kind }) => `a planned ${kind} must start at time 0 or later, and end after it starts`),
 ];
 
 /** Validates a setup. Returns one message per error. */
@@ -75,26 +79,26 @@ export const faultsOfSetup = (setup: Setup): readonly string[] => {
   const named = [...(faults?.candidates ?? []), ...(plan ?? []).flatMap(nodesOf)];
   const ids = properties.map(({ id }) => id);
   return [
-    ...(processes.length === 0 ? ["it has no process"] : []),
+    ...(processes.length === 0 ? ["it has no processes"] : []),
     ...processes
       .filter(({ startsAtMs = 0 }) => !(startsAtMs >= 0 && startsAtMs < Number.POSITIVE_INFINITY))
-      .map(({ name }) => `process ${name} starts at a time from 0`),
+      .map(({ name }) => `process ${name} must start at time 0 or later`),
     ...processes
       .filter(({ startsAtMs = 0, leavesAtMs }) => leavesAtMs !== undefined && !(leavesAtMs > startsAtMs))
-      .map(({ name }) => `process ${name} leaves at a time after its start`),
+      .map(({ name }) => `process ${name} must leave after it starts`),
     ...processes.flatMap(({ name, knows = [] }) =>
       knows
         .filter((node) => processes[node] === undefined)
-        .map((node) => `process ${name} knows process ${node}, and the last one is ${processes.length - 1}`),
+        .map((node) => `process ${name} knows process ${node}, but the highest id is ${processes.length - 1}`),
     ),
     ...inDials(dials),
     ...inBudget(faults),
     ...inPlan(plan),
     ...named
       .filter((node) => processes[node] === undefined)
-      .map((node) => `a fault names process ${node}, and the last one is ${processes.length - 1}`),
+      .map((node) => `a fault names process ${node}, but the highest id is ${processes.length - 1}`),
     ...ids
       .filter((id, at) => ids.indexOf(id) !== at)
-      .map((id) => `two properties have the id ${id}: give one another by named()`),
+      .map((id) => `two properties have the id ${id}; rename one with named()`),
   ];
 };

@@ -25,11 +25,11 @@ type NumericDefinition = Extract<ParameterDefinition, { readonly min: number }>;
 const checkNumber = (name: string, definition: NumericDefinition, value: unknown): number => {
   const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
   if (typeof number !== "number" || !Number.isFinite(number))
-    throw new UsageError(`parameter ${name} is a number, not "${String(value)}"`);
+    throw new UsageError(`parameter ${name} must be a number, not "${String(value)}"`);
   if (definition.type === "integer" && !Number.isSafeInteger(number))
-    throw new UsageError(`parameter ${name} is a whole number, not ${number}`);
+    throw new UsageError(`parameter ${name} must be an integer, not ${number}`);
   if (number < definition.min || number > definition.max)
-    throw new UsageError(`parameter ${name} is from ${definition.min} to ${definition.max}, not ${number}`);
+    throw new UsageError(`parameter ${name} must be from ${definition.min} to ${definition.max}, not ${number}`);
   return number;
 };
 
@@ -44,11 +44,11 @@ export const parseParameter = (
   if (definition.type === "boolean") {
     if (value === true || value === "true") return true;
     if (value === false || value === "false") return false;
-    throw new UsageError(`parameter ${name} is true or false, not "${String(value)}"`);
+    throw new UsageError(`parameter ${name} must be true or false, not "${String(value)}"`);
   }
   const { options } = definition as Extract<ParameterDefinition, { readonly options: readonly string[] }>;
   if (typeof value === "string" && options.includes(value)) return value;
-  throw new UsageError(`parameter ${name} is one of ${options.join(", ")}, not "${String(value)}"`);
+  throw new UsageError(`parameter ${name} must be one of ${options.join(", ")}, not "${String(value)}"`);
 };
 
 const checkModel = (model: SystemModel): void => {
@@ -58,7 +58,7 @@ const checkModel = (model: SystemModel): void => {
     ["timing", timingModels, model.timing],
   ];
   for (const [dial, options, value] of dials) {
-    if (!options.includes(value)) throw new UsageError(`${dial} is one of ${options.join(", ")}, not "${value}"`);
+    if (!options.includes(value)) throw new UsageError(`${dial} must be one of ${options.join(", ")}, not "${value}"`);
   }
 };
 

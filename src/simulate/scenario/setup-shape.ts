@@ -16,7 +16,7 @@ const inProcesses = (processes: unknown): readonly string[] => {
     ...when(!isRecord(process) || typeof process["name"] !== "string", `process ${at} needs a name`),
     ...when(
       !isRecord(process) || !isRecord(process["stack"]) || typeof process["stack"]["kind"] !== "string",
-      `process ${at} needs a stack, as stack() or network() makes it`,
+      `process ${at} needs a stack created by stack() or network()`,
     ),
   ]);
 };
@@ -36,7 +36,7 @@ const inNumbers = (setup: { readonly [name: string]: unknown }): readonly string
   numbers.flatMap((name) => {
     const value = setup[name];
     const fits = value === undefined || (typeof value === "number" && Number.isFinite(value) && value >= 0);
-    return when(!fits, `\`${name}\` of its setup must be a number from 0, not ${String(value)}`);
+    return when(!fits, `\`${name}\` of its setup must be a non-negative number, not ${String(value)}`);
   });
 
 const inDistances = ({ distancesMs, processes }: { readonly [name: string]: unknown }): readonly string[] => {
@@ -45,14 +45,14 @@ const inDistances = ({ distancesMs, processes }: { readonly [name: string]: unkn
   const isRow = (row: unknown): boolean =>
     Array.isArray(row) && row.length === count && row.every((each) => typeof each === "number" && each >= 0);
   const square = Array.isArray(distancesMs) && distancesMs.length === count && distancesMs.every(isRow);
-  return when(!square, `\`distancesMs\` of its setup must have ${count} rows of ${count} numbers from 0`);
+  return when(!square, `\`distancesMs\` of its setup must have ${count} rows of ${count} non-negative numbers`);
 };
 
 /** Checks the types of a setup's fields. Returns one message per error. */
 export const misshapenIn = (setup: Setup | undefined): readonly string[] => {
   const made: unknown = setup;
   if (!isRecord(made) || made instanceof Promise)
-    return ["setup must return { processes, workload, properties }, at once"];
+    return ["setup must return { processes, workload, properties } synchronously"];
   const parts = [
     ...inProcesses(made["processes"]),
     ...when(
@@ -71,12 +71,12 @@ export const misshapenIn = (setup: Setup | undefined): readonly string[] => {
 
 /** Checks the client scripts that a workload returned. Returns one message per error. */
 export const misshapenClients = (scripts: readonly Script[], processes: number): readonly string[] => {
-  if (!Array.isArray(scripts)) return ["a workload must give a list of { node, calls }"];
+  if (!Array.isArray(scripts)) return ["a workload must return a list of { node, calls }"];
   return (scripts as readonly Partial<Script>[]).flatMap(({ node, calls }, at) => [
     ...when(!Array.isArray(calls), `client ${at} of its workload needs a list of calls`),
     ...when(
       !Number.isInteger(node) || node! < 0 || node! >= processes,
-      `a client calls process ${String(node)}, and the last one is ${processes - 1}`,
+      `a client calls process ${String(node)}, but the highest id is ${processes - 1}`,
     ),
   ]);
 };

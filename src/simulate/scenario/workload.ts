@@ -112,7 +112,7 @@ export class Workload {
         (name) => !awaited.has(name) && waits.some((wanted) => editDistance(name, wanted) <= misspeltBy),
       );
       if (near)
-        return `the call ${script.calls[next - 1]!.request} waits until ${JSON.stringify(waits)}, and no process indicates that; the indications are ${[...this.#heard].sort().join(", ")}`;
+        return `the call ${script.calls[next - 1]!.request} waits until ${JSON.stringify(waits)}, but no process emits that; the indications seen are ${[...this.#heard].sort().join(", ")}`;
     }
     return undefined;
   }

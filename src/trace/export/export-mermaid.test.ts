@@ -7,7 +7,7 @@ import { TraceBuilder } from "../../../test/support/trace-builder.ts";
 import { readTrace } from "../file/trace-file.ts";
 import { exportMermaid } from "./export-mermaid.ts";
 
-/** What Mermaid's own parser made of a sequence diagram. */
+/** A sequence diagram as Mermaid's parser returns it. */
 interface Parsed {
   readonly type: string;
   readonly db: {
@@ -21,7 +21,7 @@ let mermaid: {
   mermaidAPI: { getDiagramFromText(text: string): Promise<Parsed> };
 };
 
-// Mermaid itself, as published for pages. It comes as a script that leaves a global, so it gets globals of its own.
+// Mermaid's browser bundle defines a global, so load it in its own context.
 beforeAll(async () => {
   const require = createRequire(import.meta.url);
   const script = require.resolve("@mermaid-js/tiny");
@@ -31,11 +31,18 @@ beforeAll(async () => {
   expect(await mermaid.parse("sequenceDiagram\na->>b: hello")).toMatchObject({ diagramType: "sequence" });
 });
 
-/** Mermaid keeps a character reference in a spelling of its own until it draws: `#35;` is `ﬂ°°35¶ß`. */
+/**
+ * Until it renders, Mermaid stores character references in an internal form: `#35;` becomes `ﬂ°°35
+ *
+ * ß`.
+ */
 const decoded = (text: string): string =>
   text.replace(/ﬂ°°(\d+)¶ß/g, (_, code: string) => String.fromCodePoint(Number(code)));
 
-/** What Mermaid understands, or its complaint: this is the part of `mermaid.parse` that keeps the result. */
+/**
+ * Parses a diagram with Mermaid and returns its contents, which `mermaid.parse` would discard. Rejects on a syntax
+ * error.
+ */
 const parse = async (text: string) => {
   const { type, db } = await mermaid.mermaidAPI.getDiagramFromText(text);
   return {
@@ -50,7 +57,7 @@ const corpus = (name: string) =>
   readTrace(readFileSync(new URL(`../../../test/corpus/traces/${name}.jsonl`, import.meta.url), "utf8"));
 
 describe("a sequence diagram for Mermaid", () => {
-  it("says what the text diagram says", () => {
+  it("has the same rows as the text diagram", () => {
     expect(`\n${exportMermaid(corpus("v1-partition"))}`).toMatchInlineSnapshot(`
       "
       sequenceDiagram
@@ -69,7 +76,7 @@ describe("a sequence diagram for Mermaid", () => {
       p0--xp1: (6) m2 cut off: append(term 1, entries [{term: 1, command: {key: "x",…
       Note over p0: (7) timeout heartbeat
       p0--xp2: (8) m2 cut off: append(term 1, entries [{term: 1, command: {key: "x",…
-      Note over p3: goes on
+      Note over p3: resumes
       Note over p0,p4: partition ends
       p0-->>p3: (9) m2 append(term 1, entries [{term: 1, command: {key: "x", value: 3…
       Note over p2: (10) clock-step by 200 ms
@@ -84,7 +91,7 @@ describe("a sequence diagram for Mermaid", () => {
     `);
   });
 
-  it("is accepted by Mermaid's own parser, which refuses what is wrong", async () => {
+  it("is accepted by Mermaid's parser, which rejects invalid input", async () => {
     const parsed = await parse(exportMermaid(corpus("v1-partition")));
     expect(parsed.type).toBe("sequence");
     expect(parsed.actors).toEqual(["n1", "n2", "n3", "n4", "client"]);
@@ -97,7 +104,7 @@ describe("a sequence diagram for Mermaid", () => {
     await expect(parse("sequenceDiagram\np0->>p1: a; b")).rejects.toThrow(/Parse error/);
   });
 
-  it("draws a loss with a cross and what arrives later with a dotted arrow", async () => {
+  it("draws a loss with a cross and a late delivery with a dotted arrow", async () => {
     const build = new TraceBuilder(["a", "b"]);
     const lost = build.send(0, 1, "lost");
     build.drop(lost);
@@ -112,14 +119,14 @@ describe("a sequence diagram for Mermaid", () => {
     ]);
   });
 
-  it("keeps any text and any name whole", async () => {
+  it("preserves texts and names that contain Mermaid syntax", async () => {
     const nasty = fc.oneof(
       fc.string({ unit: "binary", maxLength: 20 }),
       fc.string({ unit: "grapheme", maxLength: 20 }),
       fc.constantFrom("end", "%%{init: {}}%%", "style a:#35;", "classDef x:y#1;", "wrap:", ":wrap", "a;b#c", "$$x^2$$"),
       fc.constantFrom("<br/>", "<script>alert(1)</script>", "&lt;", "a\\nb", "loop x", "->>", "--", "", "---", "@{"),
     );
-    // What a reader of the page sees, but for white space, which HTML does not keep.
+    // Normalizes whitespace as HTML does.
     const seen = (shown: string): string => shown.replace(/\s+/g, " ").trim();
     const isPlain = (text: string): boolean => /^[ -~]+$/.test(text) && seen(text) !== "";
     const many = fc.array(nasty, { minLength: 30, maxLength: 40, size: "max" });
@@ -144,17 +151,17 @@ describe("a sequence diagram for Mermaid", () => {
     );
   });
 
-  it("stays below Mermaid's limit and says how much is missing", async () => {
+  it("is truncated below Mermaid's size limit, with a count of the omitted rows", async () => {
     const build = new TraceBuilder(["a", "b"]);
     for (let i = 0; i < 1000; i++)
       build.deliver(build.send(i % 2, 1 - (i % 2), { kind: "ping", number: i, text: "####" }));
     const source = exportMermaid(build.trace());
     expect(source.length).toBeLessThan(50_000);
-    expect(source).toMatch(/… and \d+ rows more, which is too much for Mermaid\n$/);
+    expect(source).toMatch(/… and \d+ more rows, omitted because of Mermaid's size limit\n$/);
     expect((await parse(source)).messages.length).toBeGreaterThan(100);
   });
 
-  it("of no nodes is empty", async () => {
+  it("is empty for a trace without nodes", async () => {
     expect((await parse(exportMermaid(new TraceBuilder([]).trace()))).messages).toEqual([]);
   });
 });

@@ -73,7 +73,7 @@ export const exportMermaid = (trace: Trace): string => {
     const line = rowLine(row, view);
     length += line.length + 1;
     if (length > LENGTH_MAX) {
-      const rest = `… and ${rows.length - index} rows more, which is too much for Mermaid`;
+      const rest = `… and ${rows.length - index} more rows, omitted because of Mermaid's size limit`;
       lines.push(`Note over ${participant(trace.header.nodes[0]!.id)}: ${escaped(rest)}`);
       break;
     }

@@ -31,7 +31,7 @@ const slicesOf = (records: readonly TraceRecord[]) =>
     .map(({ pid, tid, ts, dur, name, args }) => ({ pid, tid, name, event: args?.event, start: ts!, end: ts! + dur! }))
     .sort((a, b) => a.start - b.start);
 
-/** What the viewer relies on: slices of a thread that do not overlap, and flows that go from slice to slice. */
+/** Checks what the viewer requires: a thread's slices do not overlap, and every flow starts and ends inside a slice. */
 const check = (records: readonly TraceRecord[]): void => {
   const slices = slicesOf(records);
   for (const [at, slice] of slices.entries()) {
@@ -52,7 +52,7 @@ const check = (records: readonly TraceRecord[]): void => {
 };
 
 describe("a trace for Perfetto", () => {
-  it("is a process a node, a slice a step, and a flow a message", () => {
+  it("maps nodes to processes, steps to slices and messages to flows", () => {
     const build = new TraceBuilder(["a", "b"]);
     build.add("call", 0, { name: "go", at: 2.5 });
     const send = build.send(0, 1, { kind: "hello" });
@@ -81,7 +81,7 @@ describe("a trace for Perfetto", () => {
     check(records);
   });
 
-  it.each(["v1-paxos-forgets", "v1-partition", "v1-every-kind"])("of %s has every event once", (name) => {
+  it.each(["v1-paxos-forgets", "v1-partition", "v1-every-kind"])("of %s contains every event once", (name) => {
     const trace = corpus(name);
     const records = recordsOf(trace);
     const events = records.flatMap(({ args }) => args?.event ?? []);
@@ -89,7 +89,7 @@ describe("a trace for Perfetto", () => {
     check(records);
   });
 
-  it("keeps causes before effects when all of it happens at one moment", () => {
+  it("keeps causes before effects if all events have the same time", () => {
     const steps = fc.array(fc.tuple(fc.nat(2), fc.nat(2), fc.boolean()), { minLength: 10, maxLength: 60, size: "max" });
     fc.assert(
       fc.property(steps, (moves) => {

@@ -151,7 +151,7 @@ export const exportPerfetto = (trace: Trace): string => {
   for (const event of trace.events) timeline.add(event);
   timeline.finish();
   const { scenario, seed, code } = trace.header;
-  const about = { scenario, seed, code, note: "within a step, microseconds tell the order of events, not time" };
+  const about = { scenario, seed, code, note: "within a step, microseconds show the order of events, not their time" };
   const lines = timeline.records.map((record) => JSON.stringify(record));
   return `{"displayTimeUnit":"ms","otherData":${JSON.stringify(about)},"traceEvents":[\n${lines.join(",\n")}\n]}\n`;
 };

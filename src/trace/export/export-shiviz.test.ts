@@ -16,10 +16,7 @@ interface Parsed {
   readonly clock: { readonly [host: string]: number };
 }
 
-/**
- * What ShiViz makes of a log: it trims the text, applies its documented default expression (with the flags g and m)
- * again and again, and reads each clock as JSON.
- */
+/** Parses a log as ShiViz does: trims it, matches the default pattern repeatedly, and reads each clock as JSON. */
 const parse = (log: string): readonly Parsed[] =>
   [...log.trim().matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/gm)].map(({ groups }) => ({
     event: groups!["event"]!,
@@ -28,8 +25,8 @@ const parse = (log: string): readonly Parsed[] =>
   }));
 
 /**
- * The rules by which ShiViz refuses a log: a clock has an entry of its own host; the own entries of a host are 1, 2, 3
- * … once sorted; every entry names a host of the log and an event which that host has.
+ * Checks ShiViz's rules: each clock has an entry for its own host; a host's own entries are 1, 2, 3 and so on; and
+ * every entry refers to an existing event of an existing host.
  */
 const complaints = (events: readonly Parsed[]): string[] => {
   const times = new Map<string, number[]>();
@@ -50,7 +47,7 @@ const complaints = (events: readonly Parsed[]): string[] => {
 };
 
 describe("a log for ShiViz", () => {
-  it("is two lines an event, after two empty lines for its expression and its delimiter", () => {
+  it("has two empty lines, then two lines per event", () => {
     const build = new TraceBuilder(["a", "b c"]);
     build.add("call", 0, { name: "go" });
     const send = build.send(0, 1, { kind: "hello", to: "b" });
@@ -73,21 +70,21 @@ describe("a log for ShiViz", () => {
     );
   });
 
-  it.each(["v1-paxos-forgets", "v1-partition", "v1-every-kind"])("of %s keeps the rules of its parser", (name) => {
+  it.each(["v1-paxos-forgets", "v1-partition", "v1-every-kind"])("of %s satisfies ShiViz's rules", (name) => {
     const trace = corpus(name);
     const events = parse(exportShiviz(trace));
     expect(events).toHaveLength(trace.events.length);
     expect(complaints(events)).toEqual([]);
   });
 
-  it("would be refused with a clock that skips, a host unknown, or an event that is not there", () => {
+  it("fails those rules if a clock skips a value or refers to an unknown host or event", () => {
     const log = exportShiviz(corpus("v1-paxos-forgets"));
     expect(complaints(parse(log.replace('n1 {"n1":2}', 'n1 {"n1":7}')))).not.toEqual([]);
     expect(complaints(parse(log.replace('n1 {"n1":2}', 'n1 {"n1":2,"n9":1}')))).not.toEqual([]);
     expect(complaints(parse(log.replace('n1 {"n1":2}', 'n1 {"n1":2,"n2":99}')))).not.toEqual([]);
   });
 
-  it("says of two events of nodes what their clocks say", () => {
+  it("has vector clocks that agree with happensBefore", () => {
     const trace = corpus("v1-paxos-forgets");
     const { happensBefore } = causalityOf(trace);
     const events = parse(exportShiviz(trace)).map((event, at) => ({ ...event, id: trace.events[at]!.id }));
@@ -100,7 +97,7 @@ describe("a log for ShiViz", () => {
     }
   });
 
-  it("has each event once, whatever names and texts there are", () => {
+  it("parses to one entry per event, for any names and texts", () => {
     const nasty = fc.oneof(
       fc.string({ unit: "binary", maxLength: 12 }),
       fc.constantFrom(

@@ -17,7 +17,7 @@ const corpus = (name: string): Trace =>
   readTrace(readFileSync(new URL(`../../../test/corpus/traces/${name}.jsonl`, import.meta.url), "utf8"));
 const names = ["v1-paxos-forgets", "v1-partition", "v1-every-kind", "v1-links-restart"];
 
-/** Takes an XML document apart by the grammar of elements, attributes and references; throws where it does not fit. */
+/** A minimal XML parser that returns the start tags. It throws if the document is not well-formed. */
 const elementsOf = (document: string): string[] => {
   const open: string[] = [];
   const elements: string[] = [];
@@ -55,7 +55,7 @@ const contrast = (one: string, other: string): number => {
 };
 
 describe("a space-time diagram as SVG", () => {
-  it.each(names)("of %s is XML with every drawn event and its words", (name) => {
+  it.each(names)("of %s is self-contained XML with a tooltip for every drawn event", (name) => {
     const trace = corpus(name);
     const picture = exportSvg(trace, { all: true });
     const elements = elementsOf(picture);
@@ -67,7 +67,7 @@ describe("a space-time diagram as SVG", () => {
     expect(picture.match(/https?:/g)).toEqual(["http:"]);
   });
 
-  it("shows crashes, partitions, losses, copies and forgeries in shapes and words", () => {
+  it("labels crashes, partitions, losses, duplicates and forgeries", () => {
     const picture = exportSvg(corpus("v1-partition"), { all: true });
     for (const words of [
       "(1) partition n1 | n2 n3 n4 (full)",
@@ -83,7 +83,7 @@ describe("a space-time diagram as SVG", () => {
     expect(picture).toContain("cut off: append");
   });
 
-  it("rings the events at fault, and leaves out of a slice what lands nowhere", () => {
+  it("rings marked events, and omits undelivered messages from a slice", () => {
     const trace = corpus("v1-links-restart");
     const marked = new Set(trace.events.filter(({ kind }) => kind === "answer").map(({ id }) => id));
     const picture = exportSvg(trace, { marked, only: causalSlice(trace, [...marked]) });
@@ -92,7 +92,7 @@ describe("a space-time diagram as SVG", () => {
     expect(exportSvg(trace, { all: true }).match(/stroke-dasharray="3 3"/g)).not.toBeNull();
   });
 
-  it("has text that can be read on its own paper, light and dark", () => {
+  it("has enough contrast in both the light and the dark palette", () => {
     for (const { paper, lane, ...inks } of [light, dark]) {
       for (const [ink, colour] of Object.entries(inks))
         expect([ink, contrast(colour, paper) >= 4.5]).toEqual([ink, true]);
@@ -100,7 +100,7 @@ describe("a space-time diagram as SVG", () => {
     }
   });
 
-  it("keeps any name and any text out of the markup", () => {
+  it("escapes markup in names and texts", () => {
     const nasty = fc.oneof(
       fc.string({ unit: "binary", maxLength: 20 }),
       fc.constantFrom("</text><script>alert(1)</script>", '" onload="x', "&amp;", "]]>", "<!--", "\ufffe", "\u0000"),
@@ -112,14 +112,14 @@ describe("a space-time diagram as SVG", () => {
         build.deliver(build.send(0, 1, text));
         const picture = exportSvg(build.trace({ scenario: text }));
         expect(elementsOf(picture).filter((element) => element.startsWith("<script"))).toEqual([]);
-        // What XML 1.0 may not hold in any spelling.
+        // XML 1.0 forbids all other characters, even as references.
         expect(picture).not.toMatch(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u);
       }),
       { seed: 7, numRuns: 60 },
     );
   });
 
-  it("says how much it leaves out", () => {
+  it("states the event count if it is truncated", () => {
     const build = new TraceBuilder(["a"]);
     for (let at = 0; at <= SVG_EVENTS_MAX; at++) build.add("timer", 0, { name: "t" });
     expect(exportSvg(build.trace(), { all: true })).toContain(
@@ -136,7 +136,7 @@ describe("the layout of a space-time diagram", () => {
     return { view, drawn, layout: layoutSvg(view, drawn) };
   });
 
-  it("has time to the right, and causes left of effects", () => {
+  it("places later events and effects further right", () => {
     for (const { view, drawn, layout } of layouts) {
       for (const a of drawn) {
         for (const b of drawn) if (a.at < b.at) expect(layout.x(a)).toBeLessThan(layout.x(b));
@@ -146,7 +146,7 @@ describe("the layout of a space-time diagram", () => {
     }
   });
 
-  it("gives the events of a lane room, but for what is sent at one moment", () => {
+  it("spaces the events of a lane apart, except simultaneous sends", () => {
     for (const { drawn, layout } of layouts) {
       for (const [at, a] of drawn.entries()) {
         for (const b of drawn.slice(at + 1)) {
@@ -158,7 +158,7 @@ describe("the layout of a space-time diagram", () => {
     }
   });
 
-  it("leans an arrow the more, the longer its message takes", () => {
+  it("gives a slower message a wider arrow", () => {
     const build = new TraceBuilder(["a", "b"]);
     const quick = build.send(0, 1, "quick", { at: 0 });
     build.deliver(quick, { at: 10 });

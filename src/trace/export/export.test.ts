@@ -13,25 +13,25 @@ import { exportText } from "./export-text.ts";
 const build = new TraceBuilder(["a", "b"]);
 build.deliver(build.send(0, 1, "m"));
 
-describe("an export", () => {
-  it("is that of its format", () => {
+describe("exportTrace", () => {
+  it("calls the exporter of the given format", () => {
     const trace = build.trace();
     const exporters = [exportJson, exportShiviz, exportMermaid, exportPerfetto, exportSvg, exportText];
     expect(exportFormats.map((format) => exportTrace(trace, format))).toEqual(exporters.map((by) => by(trace)));
   });
 
-  it.each(["pdf", "toString", ""])("to %j is refused with the formats that there are", (format) => {
+  it.each(["pdf", "toString", ""])("rejects the format %j and lists the valid ones", (format) => {
     expect(() => exportTrace(build.trace(), format as ExportFormat)).toThrow(TraceError);
     expect(() => exportTrace(build.trace(), format as ExportFormat)).toThrow(
       `expected one of json, shiviz, mermaid, perfetto, svg, text as a format, found "${format}"`,
     );
   });
 
-  it("has a limit", () => {
+  it("rejects a trace with more than EXPORT_EVENTS_MAX events", () => {
     const { header } = build.trace();
     const events = Array.from({ length: EXPORT_EVENTS_MAX + 1 }, () => build.events[0]!);
     expect(() => exportTrace({ header, events }, "json")).toThrow(
-      /1000001 events are more than the 1000000 of an export/,
+      /1000001 events, but an export allows at most 1000000/,
     );
   });
 });

@@ -38,7 +38,7 @@ export const exportTrace = (trace: Trace, format: ExportFormat, options: ExportO
   }
   if (trace.events.length > EXPORT_EVENTS_MAX) {
     throw new TraceError(
-      `${trace.events.length} events are more than the ${EXPORT_EVENTS_MAX} of an export; cut the trace`,
+      `the trace has ${trace.events.length} events, but an export allows at most ${EXPORT_EVENTS_MAX}; shorten the trace`,
     );
   }
   return exporter(trace, options);

@@ -25,12 +25,12 @@ const { plain } = fc.letrec<{ plain: unknown }>((tie) => ({
 }));
 
 describe("plain data as JSON", () => {
-  it("comes back as it was, tags and all", () => {
+  it("round-trips any plain value", () => {
     fc.assert(
       fc.property(plain, (value) => {
         const read = roundTrip(value);
         expect(isDeepStrictEqual(read, value)).toBe(true);
-        // Equal ignores the order of entries, the text does not.
+        // Deep equality ignores the order of entries, so compare the JSON text too.
         expect(JSON.stringify(toJson(read, "data"))).toBe(JSON.stringify(toJson(value, "data")));
       }),
       { seed: 1, numRuns: 500 },
@@ -48,7 +48,7 @@ describe("plain data as JSON", () => {
     expect([...(roundTrip(value) as Map<unknown, unknown>).keys()]).toEqual(["b", "a"]);
   });
 
-  it("tells a key of the data's own from a tag", () => {
+  it("escapes object keys that look like tags", () => {
     expect(toJson({ "#map": [], "##": 1, plain: 2 }, "data")).toEqual({ "##map": [], "###": 1, plain: 2 });
     expect(roundTrip({ "#undefined": true })).toEqual({ "#undefined": true });
   });
@@ -72,12 +72,12 @@ describe("plain data as JSON", () => {
   it.each([
     ['{"#what":1}', "data: the tag #what is unknown"],
     ['{"#map":[],"a":1}', "data: the key #map is not allowed here"],
-    ['{"#map":[[1]]}', "data[0]: #map holds pairs"],
-    ['{"#set":{}}', "data: #set holds a list"],
-    ['{"#bytes":"0"}', "data: #bytes holds pairs of digits"],
-    ['{"#bytes":7}', "data: #bytes holds pairs of digits"],
-    ['{"#bigint":"1.5"}', "data: #bigint holds"],
-    ['{"#number":"7"}', "data: #number holds one of"],
+    ['{"#map":[[1]]}', "data[0]: #map must hold pairs"],
+    ['{"#set":{}}', "data: #set must hold a list"],
+    ['{"#bytes":"0"}', "data: #bytes must hold pairs of digits"],
+    ['{"#bytes":7}', "data: #bytes must hold pairs of digits"],
+    ['{"#bigint":"1.5"}', "data: #bigint must hold"],
+    ['{"#number":"7"}', "data: #number must hold one of"],
     ['{"__proto__":{"a":1},"b":1}', "data: the key __proto__"],
     [`${"[".repeat(211)}${"]".repeat(211)}`, "deeper than 210 levels"],
   ])("refuses to read %s", (json, message) => {

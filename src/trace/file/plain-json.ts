@@ -47,7 +47,7 @@ const bytesToHex = (bytes: Uint8Array): string => {
 const tableToJson = (value: object, path: string, depth: number): Json => {
   const table: { [key: string]: Json } = {};
   for (const [key, item] of Object.entries(value)) {
-    if (key === "__proto__") throw new TraceError(`${path}: a key named __proto__ cannot be kept; use a Map`);
+    if (key === "__proto__") throw new TraceError(`${path}: a key named __proto__ cannot be stored; use a Map`);
     table[key.startsWith("#") ? `#${key}` : key] = valueToJson(item, `${path}.${key}`, depth);
   }
   return table;
@@ -55,7 +55,9 @@ const tableToJson = (value: object, path: string, depth: number): Json => {
 
 const objectToJson = (value: object, path: string, depth: number): Json => {
   if (depth > JSON_DEPTH_MAX) {
-    throw new TraceError(`${path}: deeper than ${JSON_DEPTH_MAX} levels, or a cycle; keep an id instead of the object`);
+    throw new TraceError(
+      `${path}: deeper than ${JSON_DEPTH_MAX} levels, or a cycle; store an id instead of the object`,
+    );
   }
   const below = (item: unknown, index: number): Json => valueToJson(item, `${path}[${index}]`, depth);
   if (Array.isArray(value)) return Array.from(value, below);
@@ -64,7 +66,7 @@ const objectToJson = (value: object, path: string, depth: number): Json => {
   if (isUint8Array(value)) return { "#bytes": bytesToHex(value) };
   const prototype = prototypeOf(value);
   if (prototype === Object.prototype) return tableToJson(value, path, depth);
-  throw new TraceError(`${path}: an instance of a class is not plain data; keep its fields in a plain object`);
+  throw new TraceError(`${path}: an instance of a class is not plain data; store its fields in a plain object`);
 };
 
 const valueToJson = (value: unknown, path: string, depth: number): Json => {
@@ -81,7 +83,7 @@ const valueToJson = (value: unknown, path: string, depth: number): Json => {
     case "object":
       return value === null ? null : objectToJson(value, path, depth + 1);
     default:
-      throw new TraceError(`${path}: a ${typeof value} is not plain data; keep a name for it`);
+      throw new TraceError(`${path}: a ${typeof value} is not plain data; store a name instead`);
   }
 };
 
@@ -94,7 +96,7 @@ export const toJson = (value: unknown, path: string): Json => valueToJson(value,
 
 const untag = (tag: string, content: unknown, path: string, depth: number): unknown => {
   const list = (): readonly unknown[] => {
-    if (!Array.isArray(content)) throw new TraceError(`${path}: ${tag} holds a list, found ${typeof content}`);
+    if (!Array.isArray(content)) throw new TraceError(`${path}: ${tag} must hold a list, found ${typeof content}`);
     return content;
   };
   switch (tag) {
@@ -111,18 +113,20 @@ const untag = (tag: string, content: unknown, path: string, depth: number): unkn
     case "#map":
       return new Map(list().map((entry, index) => jsonToEntry(entry, `${path}[${index}]`, depth)));
     default:
-      throw new TraceError(`${path}: the tag ${tag.slice(0, 40)} is unknown; a key of the data's own begins with ##`);
+      throw new TraceError(
+        `${path}: the tag ${tag.slice(0, 40)} is unknown; an ordinary key that starts with # must be written with ##`,
+      );
   }
 };
 
 const jsonToEntry = (entry: unknown, path: string, depth: number): [unknown, unknown] => {
-  if (!Array.isArray(entry) || entry.length !== 2) throw new TraceError(`${path}: #map holds pairs [key, value]`);
+  if (!Array.isArray(entry) || entry.length !== 2) throw new TraceError(`${path}: #map must hold pairs [key, value]`);
   return [jsonToValue(entry[0], path, depth), jsonToValue(entry[1], path, depth)];
 };
 
 const hexToBytes = (content: unknown, path: string): Uint8Array => {
   if (typeof content !== "string" || !/^(?:[0-9a-f]{2})*$/.test(content)) {
-    throw new TraceError(`${path}: #bytes holds pairs of digits 0-9 and a-f`);
+    throw new TraceError(`${path}: #bytes must hold pairs of digits 0-9 and a-f`);
   }
   return Uint8Array.from({ length: content.length / 2 }, (_, at) =>
     Number.parseInt(content.slice(2 * at, 2 * at + 2), 16),
@@ -131,14 +135,15 @@ const hexToBytes = (content: unknown, path: string): Uint8Array => {
 
 const textToBigint = (content: unknown, path: string): bigint => {
   if (typeof content !== "string" || content.length > BIGINT_DIGITS_MAX || !/^-?[0-9]+$/.test(content)) {
-    throw new TraceError(`${path}: #bigint holds at most ${BIGINT_DIGITS_MAX} decimal digits as a string`);
+    throw new TraceError(`${path}: #bigint must hold at most ${BIGINT_DIGITS_MAX} decimal digits as a string`);
   }
   return BigInt(content);
 };
 
 const textToNumber = (content: unknown, path: string): number => {
   const value = typeof content === "string" ? oddNumbers.get(content) : undefined;
-  if (value === undefined) throw new TraceError(`${path}: #number holds one of ${[...oddNumbers.keys()].join(", ")}`);
+  if (value === undefined)
+    throw new TraceError(`${path}: #number must hold one of ${[...oddNumbers.keys()].join(", ")}`);
   return value;
 };
 
@@ -152,7 +157,7 @@ const jsonToTable = (json: object, path: string, depth: number): unknown => {
   for (const [key, item] of entries) {
     if (key === "__proto__" || /^#(?!#)/.test(key)) {
       throw new TraceError(
-        `${path}: the key ${key.slice(0, 40)} is not allowed here; a key that begins with # is doubled`,
+        `${path}: the key ${key.slice(0, 40)} is not allowed here; an ordinary key that starts with # must be written with ##`,
       );
     }
     table[key.startsWith("#") ? key.slice(1) : key] = jsonToValue(item, `${path}.${key}`, depth);

@@ -10,22 +10,22 @@ const names = readdirSync(folder).filter((name) => name.endsWith(".jsonl"));
 const versionOf = (name: string): number => Number(/^v(\d+)-/.exec(name)?.[1]);
 
 describe("the corpus of old traces", () => {
-  it("has files of every version so far, and only of those", () => {
+  it("covers exactly the format versions so far", () => {
     const versions = Array.from({ length: traceVersion }, (_, index) => index + 1);
     expect([...new Set(names.map(versionOf))].sort()).toEqual(versions);
   });
 
-  it.each(names)("%s is read", (name) => {
+  it.each(names)("%s can be read", (name) => {
     const trace = readTrace(read(name));
     expect(trace.header.version).toBe(traceVersion);
     expect(trace.events.length).toBe(read(name).trimEnd().split("\n").length - 1);
   });
 
-  it.each(names.filter((name) => versionOf(name) === traceVersion))("%s is written again as it was", (name) => {
+  it.each(names.filter((name) => versionOf(name) === traceVersion))("%s round-trips byte for byte", (name) => {
     expect(writeTrace(readTrace(read(name)))).toBe(read(name));
   });
 
-  it("has every kind of event, and data that JSON has no way to write", () => {
+  it("includes every kind of event and every tagged type", () => {
     const { events, header } = readTrace(read("v1-every-kind.jsonl"));
     expect(new Set(events.map(({ kind }) => kind))).toEqual(new Set(traceKinds));
     expect(header.edits).toEqual([{ name: "loss", which: 0, count: 1, value: 1 }]);

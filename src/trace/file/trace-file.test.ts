@@ -19,7 +19,7 @@ const everyField = (): TraceBuilder => {
 
 const lines = (): string[] => writeTrace(everyField().trace()).trimEnd().split("\n");
 
-/** The file with one line put in place of line `at` (1 is the header). */
+/** The file's text with line `at` replaced; line 1 is the header. */
 const withLine = (at: number, line: string): string =>
   lines()
     .map((old, index) => (index + 1 === at ? line : old))
@@ -39,59 +39,59 @@ const errorOf = (text: string | Iterable<string>): TraceError => {
 };
 
 describe("a trace file", () => {
-  it("comes back as it was written", () => {
+  it("round-trips a trace", () => {
     const trace = everyField().trace({ edits: [{ name: "loss", which: 0, count: 1, value: 1 }] });
     expect(readTrace(writeTrace(trace))).toEqual(trace);
     expect(readTrace(traceLines(trace))).toEqual(trace);
   });
 
-  it("has the header first, in the order of its documentation", () => {
+  it("starts with a header whose fields are in the documented order", () => {
     expect(Object.keys(JSON.parse(lines()[0]!) as object)).toEqual(
       ["format", "version", "scenario", "model", "parameters", "seed", "code", "nodes"], //
     );
   });
 
-  it("is read with other ends of line and a byte order mark, and without the last newline", () => {
+  it("can be read with CRLF line endings, a byte order mark or no final newline", () => {
     expect(readTrace(`\ufeff${lines().join("\r\n")}\n\n`)).toEqual(everyField().trace());
     expect(readTrace(lines().join("\n"))).toEqual(everyField().trace());
   });
 
-  it("may hold fields that this version does not know", () => {
+  it("may contain unknown fields", () => {
     expect(readTrace(withField(2, "colour", "red"))).toEqual(everyField().trace());
   });
 
-  it("writes no function, and no line that it would not read", () => {
+  it("cannot be written with a function, an overlong line, an invalid time or another version", () => {
     expect(() => eventLine({ id: 3, kind: "note", at: 0, data: [() => 0] })).toThrow(/^event 3: data\[0\]: a function/);
     const data = "x".repeat(TRACE_LINE_LENGTH_MAX);
-    expect(() => eventLine({ id: 3, kind: "note", at: 0, data })).toThrow(/^event 3 takes .* keep less data/);
+    expect(() => eventLine({ id: 3, kind: "note", at: 0, data })).toThrow(/^event 3 takes .* store less data/);
     expect(() => eventLine({ id: 3, kind: "note", at: Number.NaN })).toThrow(/finite number of milliseconds/);
     expect(() => headerLine({ ...everyField().trace().header, version: 2 })).toThrow(/current version/);
   });
 });
 
-describe("a malformed trace file gets the line, what was expected, and a remedy", () => {
+describe("the error for a malformed trace file states the line, the problem and a remedy", () => {
   it.each([
     ["", "line 1: the file is empty; expected a header line, as --trace FILE writes it"],
     ["\n\n", "line 1: the file is empty"],
     [
       "#!/bin/sh\n",
-      'line 1: this is not a trace file: one begins with {"format":"quorate-trace","version":1,…}, this one with "#!/bin/sh"; give a file that --trace',
+      'line 1: this is not a trace file: expected it to begin with {"format":"quorate-trace","version":1,…}, found "#!/bin/sh"; give a file that --trace',
     ],
-    ['{\n  "name": "quorate"\n}\n', "line 1: this is not a trace file: one begins with "],
+    ['{\n  "name": "quorate"\n}\n', "line 1: this is not a trace file: expected it to begin with "],
     [
       "[1]",
-      'line 1: this is not a trace file: one begins with {"format":"quorate-trace","version":1,…}, this one with "[1]"',
+      'line 1: this is not a trace file: expected it to begin with {"format":"quorate-trace","version":1,…}, found "[1]"',
     ],
-    ["null", "line 1: this is not a trace file: one begins with "],
-    [withLine(1, "{}"), "line 1: this is not a trace file: one begins with "],
-    [withField(1, "format", "pcap"), "line 1: this is not a trace file: one begins with "],
-    [withLine(1, '{"format":"quorate-trace","ver'), "line 1: the line breaks off in the middle"],
+    ["null", "line 1: this is not a trace file: expected it to begin with "],
+    [withLine(1, "{}"), "line 1: this is not a trace file: expected it to begin with "],
+    [withField(1, "format", "pcap"), "line 1: this is not a trace file: expected it to begin with "],
+    [withLine(1, '{"format":"quorate-trace","ver'), "line 1: the line is truncated"],
     [withLine(1, '{"header":{},"events":[]}'), "line 1: this is an export for other programs, not a trace"],
     [
       withField(1, "version", 2),
       "line 1: this is version 2 of the trace format and this quorate reads up to 1; update",
     ],
-    [withField(1, "version", 0), "line 1: version: expected a whole number from 1, found 0"],
+    [withField(1, "version", 0), "line 1: version: expected a positive integer, found 0"],
     [withField(1, "scenario", undefined), "line 1: scenario: expected a string, found nothing; restore this line, or"],
     [withField(1, "model", []), "line 1: model: expected an object, found []"],
     [
@@ -99,9 +99,9 @@ describe("a malformed trace file gets the line, what was expected, and a remedy"
       "line 1: model.nodes: expected one of crash-stop, crash-recovery,",
     ],
     [withField(1, "parameters", { n: null }), "line 1: parameters.n: expected a number, a string, true or false"],
-    [withField(1, "seed", 1.5), "line 1: seed: expected a whole number, found 1.5"],
+    [withField(1, "seed", 1.5), "line 1: seed: expected an integer, found 1.5"],
     [withField(1, "nodes", {}), "line 1: nodes: expected a list, found {}"],
-    [withField(1, "nodes", [{ id: -1, name: "a" }]), "line 1: nodes[0].id: expected a whole number from 0, found -1"],
+    [withField(1, "nodes", [{ id: -1, name: "a" }]), "line 1: nodes[0].id: expected a non-negative integer, found -1"],
     [
       withField(1, "nodes", [
         { id: 0, name: "a" },
@@ -109,27 +109,24 @@ describe("a malformed trace file gets the line, what was expected, and a remedy"
       ]),
       "line 1: nodes: two nodes have the same id",
     ],
-    [withLine(3, '{"id":1,'), "line 3: the line breaks off in the middle, as when its writer was killed; remove it"],
+    [withLine(3, '{"id":1,'), "line 3: the line is truncated, perhaps because its writer was killed; remove it"],
     [withLine(3, "{id:1}"), 'line 3: expected one JSON object, found "{id:1}"'],
     [withLine(3, "7"), 'line 3: expected a JSON object, found "7"'],
-    [withLine(3, ""), "line 3: expected no empty line here; remove it"],
+    [withLine(3, ""), "line 3: unexpected empty line; remove it"],
     [withField(3, "kind", "teleport"), "line 3: kind: expected one of boot, call, answer, send"],
     [withField(3, "kind", undefined), "line 3: kind: expected a value, found nothing"],
     [withField(3, "at", "now"), 'line 3: at: expected a number, found "now"'],
     [withLine(3, '{"id":1,"kind":"note","at":1e999}'), "line 3: at: expected a time in milliseconds, found Infinity"],
     [withField(3, "id", 0), "line 3: id: expected a number above 0, found 0"],
     [withField(4, "cause", 2), "line 4: cause: expected an event before 2, found 2"],
-    [withField(4, "cause", -1), "line 4: cause: expected a whole number from 0, found -1"],
-    [withField(3, "node", 2), "line 3: node: expected the id of a node of the header, found 2"],
-    [withField(3, "peer", "n2"), 'line 3: peer: expected the id of a node of the header, found "n2"'],
+    [withField(4, "cause", -1), "line 4: cause: expected a non-negative integer, found -1"],
+    [withField(3, "node", 2), "line 3: node: expected the id of a node in the header, found 2"],
+    [withField(3, "peer", "n2"), 'line 3: peer: expected the id of a node in the header, found "n2"'],
     [
       withField(3, "data", { "#what": 1 }),
-      "line 3: data: the tag #what is unknown; a key of the data's own begins with",
+      "line 3: data: the tag #what is unknown; an ordinary key that starts with # must be written with",
     ],
-    [
-      withField(3, "decision", { name: "d", value: 0 }),
-      "line 3: decision.alternatives: expected a whole number, found",
-    ],
+    [withField(3, "decision", { name: "d", value: 0 }), "line 3: decision.alternatives: expected an integer, found"],
     [withField(3, "changes", [{ path: 1 }]), "line 3: changes[0].path: expected a string, found 1"],
   ])("%#", (text, message) => {
     const error = errorOf(text);
@@ -139,8 +136,8 @@ describe("a malformed trace file gets the line, what was expected, and a remedy"
     expect(error.line).toBe(Number(/^line (\d+)/.exec(message)![1]));
   });
 
-  it("has a limit on the length of a line", () => {
+  it("for a line that exceeds the length limit", () => {
     const error = errorOf([lines()[0]!, `{"x":"${"x".repeat(TRACE_LINE_LENGTH_MAX)}"}`]);
-    expect(error.message).toMatch(/^line 2: found 16777224 characters, at most 16777216 are read/);
+    expect(error.message).toMatch(/^line 2: found 16777224 characters, but the limit is 16777216/);
   });
 });

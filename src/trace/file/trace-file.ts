@@ -33,7 +33,7 @@ export const eventLine = (event: TraceEvent): string => {
   const line = JSON.stringify(toEventRecord(event));
   if (line.length <= TRACE_LINE_LENGTH_MAX) return line;
   throw new TraceError(
-    `event ${event.id} takes ${line.length} of at most ${TRACE_LINE_LENGTH_MAX} characters; keep less data`,
+    `event ${event.id} takes ${line.length} characters, but the limit is ${TRACE_LINE_LENGTH_MAX}; store less data`,
   );
 };
 
@@ -60,7 +60,7 @@ const brokenLine = (line: string): TraceError =>
     : line.endsWith("}")
       ? malformed(`expected one JSON object, found ${JSON.stringify(line.slice(0, 40))}`)
       : new TraceError(
-          "the line breaks off in the middle, as when its writer was killed; remove it, the lines before it are whole",
+          "the line is truncated, perhaps because its writer was killed; remove it to read the lines before it",
         );
 
 /** The prefix of every trace file, in all versions. */
@@ -79,7 +79,7 @@ const parseFirst = (line: string): RawRecord => {
 const parse = (line: string): RawRecord => {
   if (line.length > TRACE_LINE_LENGTH_MAX) {
     throw new TraceError(
-      `found ${line.length} characters, at most ${TRACE_LINE_LENGTH_MAX} are read; give a trace file`,
+      `found ${line.length} characters, but the limit is ${TRACE_LINE_LENGTH_MAX}; check that this is a trace file`,
     );
   }
   if (!line.startsWith("{")) throw malformed(`expected a JSON object, found ${JSON.stringify(line.slice(0, 40))}`);
@@ -128,7 +128,7 @@ export class TraceReader {
       this.#blank ||= this.#line;
       return;
     }
-    if (this.#blank > 0) throw new TraceError("expected no empty line here; remove it", this.#blank);
+    if (this.#blank > 0) throw new TraceError("unexpected empty line; remove it", this.#blank);
     const raw = this.#readEvent === undefined ? parseFirst(line) : parse(line);
     if (this.#readEvent === undefined) this.#takeHeader(raw);
     else this.#takeEvent(raw, this.#readEvent);
@@ -143,7 +143,7 @@ export class TraceReader {
   #takeEvent(raw: RawRecord, read: (raw: RawRecord) => TraceEvent): void {
     assert(this.#migration !== undefined, "the header comes before the events");
     if (this.#events.length === TRACE_EVENTS_MAX) {
-      throw new TraceError(`at most ${TRACE_EVENTS_MAX} events are read; cut the file after the line before this one`);
+      throw new TraceError(`a trace may have at most ${TRACE_EVENTS_MAX} events; truncate the file before this line`);
     }
     this.#events.push(read(this.#migration.event(raw)));
   }

@@ -21,7 +21,7 @@ export const notATrace = (): TraceError =>
 /** The error for a file that does not start with a trace header. */
 export const noTraceFile = (line: string): TraceError =>
   new TraceError(
-    `this is not a trace file: one begins with {"format":"${traceFormat}","version":${traceVersion},…}, this one with ${JSON.stringify(line.slice(0, 40))}; give a file that --trace FILE wrote`,
+    `this is not a trace file: expected it to begin with {"format":"${traceFormat}","version":${traceVersion},…}, found ${JSON.stringify(line.slice(0, 40))}; give a file that --trace FILE wrote`,
   );
 
 /** Reads the format version from the first line. Throws TraceError if the line is not a trace header. */
@@ -30,7 +30,7 @@ const versionOf = (raw: RawRecord): number => {
   if (format === undefined && header !== undefined) throw notATrace();
   if (format !== traceFormat) throw noTraceFile(JSON.stringify(raw));
   if (!Number.isSafeInteger(version) || (version as number) < 1) {
-    throw new TraceError(`version: expected a whole number from 1, found ${describe(version, 40)}; restore this line`);
+    throw new TraceError(`version: expected a positive integer, found ${describe(version, 40)}; restore this line`);
   }
   return version as number;
 };

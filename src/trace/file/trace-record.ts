@@ -73,12 +73,12 @@ const milliseconds: Read<number> = (found, path) => {
 };
 
 const wholeNumber: Read<number> = (found, path) => {
-  if (!Number.isSafeInteger(found)) throw unexpected(path, "a whole number", found);
+  if (!Number.isSafeInteger(found)) throw unexpected(path, "an integer", found);
   return found as number;
 };
 
 const count: Read<number> = (found, path) => {
-  if (wholeNumber(found, path) < 0) throw unexpected(path, "a whole number from 0", found);
+  if (wholeNumber(found, path) < 0) throw unexpected(path, "a non-negative integer", found);
   return found as number;
 };
 
@@ -195,7 +195,7 @@ type Readers = { readonly [Field in keyof Required<TraceEvent>]: Read<NonNullabl
 
 const readersOf = (nodeIds: ReadonlySet<NodeId>): Readers => {
   const node: Read<NodeId> = (found, path) => {
-    if (!nodeIds.has(found as NodeId)) throw unexpected(path, "the id of a node of the header", found);
+    if (!nodeIds.has(found as NodeId)) throw unexpected(path, "the id of a node in the header", found);
     return found as NodeId;
   };
   return {

@@ -19,7 +19,7 @@ const corpus = (name: string): Trace =>
 const named = ({ events }: Trace, kind: TraceEvent["kind"], name: string): ReadonlySet<EventId> =>
   new Set(events.filter((event) => event.kind === kind && event.name === name).map(({ id }) => id));
 
-/** Golden pictures start with a newline, so that their columns line up in this file. */
+/** Prepends a newline, so that the columns of the snapshots line up in this file. */
 const picture = (trace: Trace, options = {}): string => `\n${drawDiagram(trace, options)}`;
 
 describe("a diagram of 80 columns", () => {
@@ -61,7 +61,7 @@ describe("a diagram of 80 columns", () => {
     `);
   });
 
-  it("shows why a perfect link is none where nodes come back", () => {
+  it("shows how a perfect link delivers twice after a crash and recovery", () => {
     const trace = corpus("v1-links-restart");
     const marked = named(trace, "answer", "deliver");
     expect(picture(trace, { marked, only: causalSlice(trace, [...marked]) })).toMatchInlineSnapshot(`
@@ -82,7 +82,7 @@ describe("a diagram of 80 columns", () => {
     `);
   });
 
-  it("shows partitions, losses, pauses, copies, messages under way and a node that is down", () => {
+  it("shows partitions, losses, pauses, duplicates, messages in transit and a crashed node", () => {
     expect(picture(corpus("v1-partition"))).toMatchInlineSnapshot(`
       "
         #  ms   n1     n2     n3     n4   client
@@ -96,7 +96,7 @@ describe("a diagram of 80 columns", () => {
         6   6    │m2┄┄✕ │      │      ┊      │    cut off: append(term 1, entries [{t…
         7   7    ◇      │      │      ┊      │    timeout heartbeat
         8   8    │m2┄┄┄┄┼┄┄┄┄✕ │      ┊      │    cut off: append(term 1, entries [{t…
-            9    │      │      │      ‖      │    goes on
+            9    │      │      │      ‖      │    resumes
            10 ═══╪══════╪══════╪══════╪══════╪═══ partition ends
         9  11    │m2┄┄┄┄┼┄┄┄┄┄┄┼┄┄┄┄┄▸●      │    append(term 1, entries [{term: 1, c…
        10  12    │      │      ◆      │      │    clock-step by 200 ms
@@ -112,7 +112,7 @@ describe("a diagram of 80 columns", () => {
     `);
   });
 
-  it("does with the characters of ASCII", () => {
+  it("uses only ASCII characters with `ascii`", () => {
     const text = picture(corpus("v1-partition"), { ascii: true });
     expect(text).toMatch(/^[\n -~]*$/);
     expect(text).toMatchInlineSnapshot(`
@@ -128,7 +128,7 @@ describe("a diagram of 80 columns", () => {
         6   6    |m2..x |      |      :      |    cut off: append(term 1, entries [...
         7   7    T      |      |      :      |    timeout heartbeat
         8   8    |m2....|....x |      :      |    cut off: append(term 1, entries [...
-            9    |      |      |      P      |    goes on
+            9    |      |      |      P      |    resumes
            10 ===|======|======|======|======|=== partition ends
         9  11    |m2....|......|.....>o      |    append(term 1, entries [{term: 1,...
        10  12    |      |      F      |      |    clock-step by 200 ms
@@ -144,7 +144,7 @@ describe("a diagram of 80 columns", () => {
     `);
   });
 
-  it("shows a causal slice, and then only the lanes that it needs", () => {
+  it("shows only the events of a causal slice with `only`", () => {
     const trace = corpus("v1-paxos-forgets");
     const [first] = named(trace, "answer", "decide");
     expect(picture(trace, { only: causalSlice(trace, [first!]), width: 60 })).toMatchInlineSnapshot(`
@@ -169,7 +169,7 @@ describe("a diagram of 80 columns", () => {
     `);
   });
 
-  it("shows the calls between layers when asked, and data that would harm a terminal as text", () => {
+  it("shows calls between modules with `kinds`, and escapes control characters", () => {
     const trace = corpus("v1-every-kind");
     const text = picture(trace, { kinds: new Set(trace.events.map(({ kind }) => kind)) });
     expect(text).not.toContain("\u001b");
@@ -198,7 +198,7 @@ describe("a diagram of 80 columns", () => {
     `);
   });
 
-  it("becomes a list where the lanes do not fit", () => {
+  it("becomes a list if the lanes do not fit", () => {
     expect(picture(corpus("v1-partition"), { width: 60 })).toMatchInlineSnapshot(`
       "
         1   1  ═══             partition n1 | n2 n3 n4 (full)
@@ -210,7 +210,7 @@ describe("a diagram of 80 columns", () => {
         6   6  n1 m2┄✕ n2      cut off: append(term 1, entries [{…
         7   7  n1 ◇            timeout heartbeat
         8   8  n1 m2┄✕ n3      cut off: append(term 1, entries [{…
-            9  n4 ‖            goes on
+            9  n4 ‖            resumes
            10  ═══             partition ends
         9  11  n1 m2┄▸ n4      append(term 1, entries [{term: 1, …
        10  12  n3 ◆            clock-step by 200 ms
@@ -227,16 +227,16 @@ describe("a diagram of 80 columns", () => {
 });
 
 describe("a diagram", () => {
-  it("says how many rows it left out", () => {
-    expect(drawDiagram(corpus("v1-partition"), { rowsMax: 3 })).toMatch(/\n +… and 17 rows more\n$/);
+  it("counts the rows beyond rowsMax", () => {
+    expect(drawDiagram(corpus("v1-partition"), { rowsMax: 3 })).toMatch(/\n +… and 17 more rows\n$/);
     const whole = drawDiagram(corpus("v1-partition")).split("\n");
     const both = drawDiagram(corpus("v1-partition"), { rowsMax: 5, rowsLast: 2 }).split("\n");
-    const gap = both.findIndex((line) => /^ +… and 15 rows more$/.test(line));
+    const gap = both.findIndex((line) => /^ +… and 15 more rows$/.test(line));
     expect(both.slice(0, gap)).toEqual(whole.slice(0, gap));
     expect(both.slice(gap + 1)).toEqual(whole.slice(gap + 1 - both.length));
   });
 
-  it("is printed in colour only when asked, with the same characters", () => {
+  it("adds only colour codes with `colour`", () => {
     const trace = corpus("v1-partition");
     const coloured = drawDiagram(trace, { colour: true });
     expect(coloured).toContain("\u001b[");
@@ -244,19 +244,19 @@ describe("a diagram", () => {
     expect(coloured.replace(/\u001b\[[0-9;]*m/g, "")).toBe(drawDiagram(trace));
   });
 
-  it("prints long times from the first event on", () => {
+  it("prints large timestamps relative to the first event", () => {
     const build = new TraceBuilder(["a"]);
     build.add("timer", 0, { name: "t", at: 1_700_000_000_000.25 });
     build.add("timer", 0, { name: "t", at: 1_700_000_000_012.75 });
     expect(drawDiagram(build.trace())).toMatch(/\+ms.*\n {2}1 {3}0\.0 .*\n {2}2 {2}12\.5 /);
   });
 
-  it("of nothing is its head", () => {
+  it("has only a header for a trace without events", () => {
     expect(drawDiagram(new TraceBuilder(["a", "b"]).trace())).toBe("  #  ms      a         b\n");
     expect(drawDiagram(new TraceBuilder([]).trace())).toBe("");
   });
 
-  it("cuts and wraps by the width of characters, wide ones too", () => {
+  it("stays within its width with double-width characters", () => {
     const build = new TraceBuilder(["ノード一二三四", "b"]);
     build.add("note", 0, { name: "受信した".repeat(30), data: [] });
     for (const line of drawDiagram(build.trace()).split("\n")) expect(displayWidth(line)).toBeLessThanOrEqual(80);
@@ -269,7 +269,7 @@ describe("a message", () => {
   const kinds = (build: TraceBuilder): string[] =>
     rowsOf(build).map((row) => (row.kind === "arrow" ? `${row.line} ${row.event.data}` : row.kind));
 
-  it("is one row while its sender does nothing else", () => {
+  it("takes one row if its sender does nothing before the delivery", () => {
     const build = new TraceBuilder(["a", "b"]);
     const send = build.send(0, 1, "m");
     build.add("timer", 1);
@@ -277,7 +277,7 @@ describe("a message", () => {
     expect(kinds(build)).toEqual(["mark", "direct m"]);
   });
 
-  it("is two rows when its sender does something in between", () => {
+  it("takes two rows if its sender has another event before the delivery", () => {
     const build = new TraceBuilder(["a", "b"]);
     const send = build.send(0, 1, "m");
     build.add("crash", 0);
@@ -285,7 +285,7 @@ describe("a message", () => {
     expect(kinds(build)).toEqual(["sends", "mark", "late m"]);
   });
 
-  it("keeps its place before those that overtake it", () => {
+  it("takes two rows if a later message overtakes it", () => {
     const build = new TraceBuilder(["a", "b"]);
     const slow = build.send(0, 1, "slow");
     const fast = build.send(0, 1, "fast");
@@ -294,7 +294,7 @@ describe("a message", () => {
     expect(kinds(build)).toEqual(["sends", "direct fast", "late slow"]);
   });
 
-  it("stays with its broadcast, when one part of that is two rows", () => {
+  it("takes two rows if another message of its broadcast does", () => {
     const build = new TraceBuilder(["a", "b", "c"]);
     const [toB, toC] = build.broadcast(0, [1, 2], "m");
     build.deliver(toB!);
@@ -304,7 +304,7 @@ describe("a message", () => {
     expect(rowsOf(build)).toMatchObject([{ to: [1, 2], label: "m1" }, { label: "m1" }, {}, { label: "m1" }]);
   });
 
-  it("of a slice brings its sending with it", () => {
+  it("is drawn from its sender even if only its delivery is selected", () => {
     const build = new TraceBuilder(["a", "b"]);
     const send = build.send(0, 1, "m");
     build.add("timer", 0);
@@ -314,7 +314,7 @@ describe("a message", () => {
   });
 });
 
-/** A run of random steps among four nodes, with losses, copies and crashes. */
+/** Random traces of four nodes, with losses, duplicates and crashes. */
 const runs = fc
   .array(fc.tuple(fc.nat(3), fc.nat(3), fc.nat(9)), { minLength: 5, maxLength: 40, size: "max" })
   .map((steps) => {
@@ -330,7 +330,7 @@ const runs = fc
     return build.trace();
   });
 
-/** The row on which each event is drawn: a folded send on that of its landing. */
+/** The row of each event. A folded send has the row of its delivery or loss. */
 const rowOfEvents = (trace: Trace): ReadonlyMap<EventId, number> => {
   const view = viewOf(trace);
   const places = new Map<EventId, number>();
@@ -342,13 +342,13 @@ const rowOfEvents = (trace: Trace): ReadonlyMap<EventId, number> => {
 };
 
 describe("diagrams of random runs", () => {
-  it("draw causes above effects, and number what counts", () => {
+  it("draw causes above effects, and number the counted events", () => {
     let folded = 0;
     fc.assert(
       fc.property(runs, (trace) => {
         const { happensBefore } = causalityOf(trace);
         const places = rowOfEvents(trace);
-        // Where a message went that nobody got, and sends that share a row with the first of their kind, tell no order.
+        // Ignore undelivered sends, and sends without a row of their own: their positions do not express an order.
         const told = trace.events.filter(
           ({ id, kind }) =>
             places.has(id) &&

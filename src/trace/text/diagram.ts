@@ -371,7 +371,7 @@ const aside = (text: string, { gutter }: Layout): TextLine => {
 };
 
 const gapLine = (count: number, layout: Layout): TextLine =>
-  aside(`${layout.glyphs.ellipsis} and ${count} ${count === 1 ? "row" : "rows"} more`, layout);
+  aside(`${layout.glyphs.ellipsis} and ${count} more ${count === 1 ? "row" : "rows"}`, layout);
 
 /**
  * Splits the rows into ranges `[from, to, isShown]`. If there are too many rows, only the first, the last and the

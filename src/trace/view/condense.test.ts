@@ -3,7 +3,7 @@ import { TraceBuilder } from "../../../test/support/trace-builder.ts";
 import { drawDiagram } from "../text/diagram.ts";
 import { condense } from "./condense.ts";
 
-/** Heartbeats from a to b, each after a timeout; then b answers. */
+/** A call at b, then `count` heartbeats from a to b, each triggered by a timeout. */
 const beating = (count: number): TraceBuilder => {
   const build = new TraceBuilder(["a", "b"]);
   build.add("call", 1, { name: "read", data: [] });
@@ -15,7 +15,7 @@ const beating = (count: number): TraceBuilder => {
 };
 
 describe("a condensed run", () => {
-  it("says in one line what is repeated, and keeps what stands before an event at fault", () => {
+  it("collapses repetitions into one line, but keeps the events before a marked one", () => {
     const build = beating(30);
     const fault = build.add("answer", 1, { name: "readReturn", data: ["old"] });
     expect(`\n${drawDiagram(build.trace(), { brief: true, marked: new Set([fault]) })}`).toMatchInlineSnapshot(`
@@ -36,7 +36,7 @@ describe("a condensed run", () => {
     `);
   });
 
-  it("has no messages of a process to itself, and says how many there were", () => {
+  it("omits self-messages and timeouts without effect, and counts them", () => {
     const build = new TraceBuilder(["a", "b"]);
     for (let round = 0; round < 8; round++) {
       build.deliver(build.send(0, 0, `own ${"x".repeat(round)}`));
@@ -48,18 +48,18 @@ describe("a condensed run", () => {
     expect(trace.events.map(({ node, peer }) => node === peer)).toEqual(new Array(16).fill(false));
   });
 
-  it("is the run itself where that is short", () => {
+  it("is unchanged if it is short", () => {
     const trace = beating(5).trace();
     expect(condense(trace).trace.events).toEqual(trace.events);
   });
 
-  it("shows every event at fault, however many rows there are", () => {
+  it("shows a marked event even if it is among the rows beyond rowsMax", () => {
     const build = new TraceBuilder(["a"]);
     const calls = Array.from({ length: 50 }, (_, at) =>
       build.add("call", 0, { name: `call${"x".repeat(at)}`, data: [] }),
     );
     const drawn = drawDiagram(build.trace(), { marked: new Set([calls[25]!]), rowsMax: 6, rowsLast: 3 });
     expect(drawn.match(/^!26 /gm)).toHaveLength(1);
-    expect(drawn.match(/and 2[12] rows more/g)).toEqual(["and 22 rows more", "and 21 rows more"]);
+    expect(drawn.match(/and 2[12] more rows/g)).toEqual(["and 22 more rows", "and 21 more rows"]);
   });
 });

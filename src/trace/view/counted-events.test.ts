@@ -14,7 +14,7 @@ describe("the length of a counterexample", () => {
       crash: "crashes",
       recover: "recoveries",
       fault: "partitions",
-      pause: "partitions", // by its name, which no pause has
+      pause: "partitions", // only because this test names every event "a partition"
     });
   });
 
@@ -24,7 +24,7 @@ describe("the length of a counterexample", () => {
     ["clock-step begin", "other faults"],
     ["byzantine begin", undefined],
     ["forged", undefined],
-  ])("counts a fault by the name %s as %s", (name, as) => {
+  ])("counts a fault named %s as %s", (name, as) => {
     expect(countedAs({ id: 0, at: 0, kind: "fault", name })).toBe(as);
   });
 
@@ -33,7 +33,7 @@ describe("the length of a counterexample", () => {
     expect(countedAs({ id: 0, at: 0, kind: "pause", name: "pause end" })).toBeUndefined();
   });
 
-  it("draws sends and local steps without counting them", () => {
+  it("does not count sends and local events", () => {
     const build = new TraceBuilder(["a", "b"]);
     build.add("call", 0, { name: "go" });
     const [first, second] = build.broadcast(0, [1, 1], "m");

@@ -114,7 +114,7 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
     case "crash":
       return name === "leaves" ? name : crashText(data);
     case "pause":
-      return name?.endsWith(" end") ? "goes on" : faultText({ ...event, name: "pauses" }, view, limit);
+      return name?.endsWith(" end") ? "resumes" : faultText({ ...event, name: "pauses" }, view, limit);
     case "fault":
       return isForgery(event)
         ? `forged to ${view.nameOf(event.peer!)}: ${messageText(data, limit)}`

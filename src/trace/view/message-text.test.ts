@@ -12,7 +12,7 @@ describe("the text of a message", () => {
     ["hello", '"hello"'],
     [[1, 2], "[1, 2]"],
     [{}, "{}"],
-  ])("%j says %s", (message, text) => {
+  ])("of %j is %s", (message, text) => {
     expect(messageText(message, 60)).toBe(text);
   });
 
@@ -25,11 +25,11 @@ describe("the text of a message", () => {
       { kind: "accept", vote: { ballot: 1, value: [{ origin: 0, sequence: 0, message: "m1" }] } },
       'accept(ballot 1, value ["m1"])',
     ],
-  ])("leaves the envelopes of lower layers out of %j", (message, text) => {
+  ])("omits the envelopes of lower layers in %j", (message, text) => {
     expect(messageText(message, 60)).toBe(text);
   });
 
-  it("keeps counters that are all it says", () => {
+  it("keeps bookkeeping fields if the message has no other content", () => {
     expect(messageText({ kind: "acknowledgement", sequence: 4 }, 60)).toBe("acknowledgement(4)");
     expect(messageText({ kind: "reply", call: 1, answer: 42 }, 60)).toBe("reply(42)");
   });

@@ -10,25 +10,25 @@ const call = build.add("call", 0, { name: "propose", data: ["a"] });
 const answer = build.add("answer", 1, { name: "decide", data: ["<b>"], cause: build.deliver(build.send(0, 1, "a")) });
 build.deliver(build.send(2, 0, "unrelated"));
 
-describe("the picture of a violation", () => {
+describe("the summary of a run with a violation", () => {
   const clause = `process p1 decides "<b>", which process p0 did not propose in event ${call}`;
   const saved = withViolation(build.trace(), { property: "C2", kind: "safety", clause, events: [answer] });
 
-  it("has the sentence as its title, as text, and survives the file", () => {
+  it("has the escaped violation text as its title, even after a round trip through a file", () => {
     const picture = exportSvg(readTrace(writeTrace(saved)));
     const sentence = "Process p1 decides &quot;&lt;b&gt;&quot;, which process p0 did not propose in event 0.";
     expect(picture).toContain(`<title>${sentence}</title>`);
     expect(picture).toContain("C2 is violated · built-by-hand, seed 1");
   });
 
-  it("points out the events that the sentence names, and shows only what led to them", () => {
+  it("marks the events that the violation mentions, and shows only their causal past", () => {
     const { trace, marked } = pictureOf(saved);
     expect([...marked].sort()).toEqual([call, answer]);
     expect(trace.events.map(({ data }) => data)).not.toContain("unrelated");
     expect(exportSvg(saved, { all: true })).toContain("unrelated");
   });
 
-  it("marks the part that a run repeats forever, and no event as the last", () => {
+  it("adds a note at the start of an infinite cycle, and marks no event", () => {
     const { trace, marked } = focusOn(build.trace(), { clause: "", events: [answer], loop: answer });
     expect(marked.size).toBe(0);
     const at = trace.events.findIndex(({ id }) => id === answer);
@@ -36,8 +36,8 @@ describe("the picture of a violation", () => {
   });
 });
 
-describe("the picture of a run that violates nothing", () => {
-  it("shows what led to the first answers, as far as there is room", () => {
+describe("the summary of a run without a violation", () => {
+  it("shows the causal past of as many responses as fit", () => {
     const long = new TraceBuilder(["p0", "p1"]);
     for (let round = 0; round < 60; round++) {
       const request = "x".repeat(round + 1);
@@ -45,11 +45,11 @@ describe("the picture of a run that violates nothing", () => {
       long.add("answer", 1, { name: `got${request}`, data: [] });
     }
     const { trace, title, subtitle } = pictureOf(long.trace());
-    expect([title, subtitle]).toEqual(["built-by-hand, seed 1", "what led to the first 15 of 60 answers"]);
+    expect([title, subtitle]).toEqual(["built-by-hand, seed 1", "events that led to the first 15 of 60 responses"]);
     expect(trace.events.filter(({ kind }) => kind === "answer")).toHaveLength(15);
   });
 
-  it("is cut into strips with the names of all lanes, where it is too wide for a slide", () => {
+  it("is split into strips, each with the lane names, if it is too wide for a slide", () => {
     const long = new TraceBuilder(["p0", "p1"]);
     for (let round = 0; round < 20; round++) long.deliver(long.send(round % 2, 1 - (round % 2), "x".repeat(round + 1)));
     const picture = exportSvg(long.trace());

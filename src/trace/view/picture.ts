@@ -31,7 +31,7 @@ const pictureOfAnswers = (trace: Trace): Picture => {
     const only = count === 0 ? undefined : causalSlice(trace, answers.slice(0, count));
     const { trace: short, omitted } = condense(trace, { only });
     if (count > 1 && lengthOf(short) > EVENTS_OF_SLIDE) continue;
-    const upTo = count < answers.length ? `what led to the first ${count} of ${answers.length} answers` : "";
+    const upTo = count < answers.length ? `events that led to the first ${count} of ${answers.length} responses` : "";
     return { trace: short, marked: new Set(), title: runOf(trace), subtitle: joined(upTo, omitted) };
   }
 };

@@ -5,7 +5,7 @@ import { TraceBuilder } from "../../../test/support/trace-builder.ts";
 import type { Trace, TraceEvent } from "../../model/index.ts";
 import { causalityOf, causalSlice, chainText } from "./stamps.ts";
 
-/** Lamport 1978's kind of picture: p tells q, q tells r, and r does something of its own before and after. */
+/** p sends to q, which sends to r. In addition, p and r each have a timeout. */
 const relay = () => {
   const build = new TraceBuilder(["p", "q", "r"]);
   const own = build.add("timer", 2, { name: "tick" }); // e0
@@ -18,7 +18,7 @@ const relay = () => {
   return { build, own, start, first, heard, other, second, end };
 };
 
-describe("stamps", () => {
+describe("logical clocks", () => {
   it("are derived from program order and message edges", () => {
     const { build } = relay();
     const causality = causalityOf(build.trace());
@@ -33,7 +33,7 @@ describe("stamps", () => {
     ]);
   });
 
-  it("tell cause from coincidence", () => {
+  it("distinguish ordered from concurrent events", () => {
     const { build, own, start, other, heard, end } = relay();
     const { happensBefore, concurrent } = causalityOf(build.trace());
     expect(happensBefore(start, end)).toBe(true);
@@ -46,7 +46,7 @@ describe("stamps", () => {
     expect(concurrent(own, heard)).toBe(true);
   });
 
-  it("give the chain of events from one to the other, and its text", () => {
+  it("give a causal chain between two events, and its text", () => {
     const { build, own, start, other, first, heard, end } = relay();
     const { chain } = causalityOf(build.trace());
     expect(chain(start, end)).toEqual([
@@ -80,7 +80,7 @@ describe("stamps", () => {
     expect([...causalPast(end)].sort()).toEqual([0, 1, 2, 3, 5, 6]);
   });
 
-  it("keep what no process learns of out of their order", () => {
+  it("exclude drops and faults from program order", () => {
     const build = new TraceBuilder(["p", "q"]);
     const partition = build.add("fault", undefined, { name: "partition" });
     const send = build.send(0, 1, "lost");
@@ -99,7 +99,7 @@ describe("stamps", () => {
     expect([...causalSlice(build.trace(), [send, later])].sort()).toEqual([0, 1, 2, 3, 4]);
   });
 
-  it("take a slice whose ids have gaps", () => {
+  it("work on a partial trace whose ids have gaps", () => {
     const { build, start, heard } = relay();
     const trace = build.trace();
     const slice: Trace = { header: trace.header, events: trace.events.filter(({ id }) => id !== 0 && id !== 4) };
@@ -122,7 +122,7 @@ const runs = fc.array(fc.tuple(fc.nat(2), fc.nat(2), fc.nat(3)), { maxLength: 40
   return build.trace();
 });
 
-/** The definition: the transitive closure of program order and message edges, by brute force. */
+/** The reference implementation: the transitive closure of program order and message edges, by brute force. */
 const closure = ({ events }: Trace): ReadonlySet<string> => {
   const pairs = new Set<string>();
   const step = (event: TraceEvent): boolean => event.kind !== "drop" && event.kind !== "fault";
@@ -136,8 +136,8 @@ const closure = ({ events }: Trace): ReadonlySet<string> => {
   return pairs;
 };
 
-describe("stamps of random runs", () => {
-  it("agree with the definition of happens-before, and chains lead where they say", () => {
+describe("logical clocks of random runs", () => {
+  it("agree with the definition of happened-before, and yield connected chains", () => {
     fc.assert(
       fc.property(runs, (trace) => {
         const pairs = closure(trace);

@@ -58,7 +58,7 @@ interface Columns {
 const emptyColumns = (count: number, laneCount: number): Columns => {
   if (count * laneCount > VECTOR_ENTRIES_MAX) {
     throw new TraceError(
-      `${count} events of ${laneCount} nodes need more than ${VECTOR_ENTRIES_MAX} vector entries; cut the trace into parts`,
+      `${count} events of ${laneCount} nodes need more than ${VECTOR_ENTRIES_MAX} vector entries; split the trace`,
     );
   }
   return {
@@ -182,7 +182,7 @@ export const causalityOf = (trace: Trace): Causality => {
   const { laneCount, lamports, vectors } = columns;
   const place = (id: EventId): number => {
     const at = view.indexOf(id);
-    assert(at !== NONE, "causality is asked of events in the trace");
+    assert(at !== NONE, "causal queries refer to events in the trace");
     return at;
   };
   return {

@@ -176,7 +176,7 @@ describe("quorate explore", () => {
       ["explore", "reference/two-phase"],
       /no reference model "reference\/two-phase"\. Did you mean "reference\/two-phase-commit"\?/,
     ],
-    [["explore", "reference/two-phase-commit", "--set", "managers=99"], /managers is from 1 to 14, not 99/],
+    [["explore", "reference/two-phase-commit", "--set", "managers=99"], /managers must be from 1 to 14, not 99/],
     [["explore", "reference/two-phase-commit", "--set", "clients=2"], /no parameter "clients"; it has managers/],
     [["explore", "links/perfct"], /Did you mean "links\/perfect"\?/],
     [["explore", "links/perfect", "--carries", "doves"], /multiset, set, ordered/],

@@ -158,14 +158,18 @@ describe("quorate export", () => {
   });
 
   it.each([
-    ["what is no trace", "nonsense\n", /line 1: this is not a trace file: one begins with \{"format":"quorate-trace"/],
+    [
+      "what is no trace",
+      "nonsense\n",
+      /line 1: this is not a trace file: expected it to begin with \{"format":"quorate-trace"/,
+    ],
     [
       "another program's JSON",
       '{\n  "name": "quorate"\n}\n',
       /not a trace file: .*give a file that --trace FILE wrote/,
     ],
     ["bytes", "\u0000\u001f\ufffd\n\u0001", /line 1: this is not a trace file/],
-    ["a first line that breaks off", '{"format":"quorate-trace","ver', /line 1: the line breaks off in the middle/],
+    ["a truncated first line", '{"format":"quorate-trace","ver', /line 1: the line is truncated/],
     ["a newer version", '{"format":"quorate-trace","version":999}\n', /line 1: .*version/],
     ["nothing", "", /empty/],
   ])("refuses %s with one sentence", async (_what, text, sentence) => {

@@ -173,7 +173,7 @@ describe("bad input", () => {
     [["lab", "xyzzy"], /no scenario about "xyzzy".*quorate lab/],
     [["run", "links/perfect", "--network", "carrier-pigeon"], /reliable, fair-loss, arbitrary/],
     [["run", "links/perfect", "--timing", "soon"], /synchronous, eventually-synchronous/],
-    [["run", "links/perfect", "--set", "n=99"], /n is from 2 to 10, not 99/],
+    [["run", "links/perfect", "--set", "n=99"], /n must be from 2 to 10, not 99/],
     [["run", "links/perfect", "--set", "n=two"], /n is a number, not "two"/],
     [["run", "links/perfect", "--set", "m=1"], /no parameter "m"; it has n, messages, f, /],
     [["run", "links/perfect", "--set", "delayMsMin=20"], /delayMsMin \(20\) is above delayMsMax/],

@@ -294,7 +294,7 @@ const list: Module<{
     [
       "calls a process that there is not",
       source("").replace("{ node: 0,", "{ node: 4,"),
-      /calls process 4, and the last one is 1/,
+      /calls process 4, but the highest id is 1/,
     ],
     ["has half a scenario", "export const scenario = { id: 'a', setup: () => ({}) };", /incomplete: model must be/],
   ])("a file that %s gets one sentence and 64", async (_what, text, sentence) => {
@@ -408,7 +408,7 @@ describe("a file where an ID may stand", () => {
 
   it("a setting that the file cannot take gets one sentence and 64", async () => {
     const finished = await quorateHere(["matrix", save(source("")), "--set", "n=9"]);
-    expect(finished.stderr).toMatch(/scenario my\/ping: parameter n is from 2 to 3, not 9/);
+    expect(finished.stderr).toMatch(/scenario my\/ping: parameter n must be from 2 to 3, not 9/);
     expect(finished.status).toBe(64);
   });
 });
