@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { prepare, type RunResult, runOnce } from "../simulate/index.ts";
 import { stepsOf } from "../simulate/replay/saved-run.ts";
-import { play } from "../simulate/replay/scripted-run.ts";
+import { runSteps } from "../simulate/replay/scripted-run.ts";
 import { findScenario } from "./index.ts";
 
 const eventsOf = ({ trace }: RunResult) => trace!.events.map(({ kind, node, name, path }) => [kind, node, name, path]);
@@ -12,7 +12,7 @@ it.each([
 ])("the steps of a run repeat its events if %s", (_, id, seed) => {
   const prepared = prepare(findScenario(id)!);
   const source = { kind: "seed", seed, edits: [] } as const;
-  const repeated = play(prepared, stepsOf(prepared, source), true, { trace: true }).result;
+  const repeated = runSteps(prepared, stepsOf(prepared, source), true, { trace: true }).result;
   expect(eventsOf(repeated)).toEqual(eventsOf(runOnce(prepared, source, { trace: true })));
 });
 

@@ -6,7 +6,7 @@ export type { Agenda, Item } from "./engine/agenda.ts";
 export { agendaOf } from "./engine/create-agenda.ts";
 export * from "./engine/event-heap.ts";
 export { isChangeAfterSending, sourceLineOf, thrownText } from "./engine/exception-text.ts";
-export { AgendaFullError, type AtHand } from "./engine/ordered-agenda.ts";
+export { AgendaFullError, type PendingEvent } from "./engine/ordered-agenda.ts";
 export * from "./engine/recorder.ts";
 export * from "./engine/run.ts";
 export * from "./engine/run-hashes.ts";

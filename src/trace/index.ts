@@ -12,10 +12,6 @@ export * from "./file/trace-file.ts";
 export { traceKinds } from "./file/trace-record.ts";
 export { SVG_EVENTS_MAX, type SvgOptions } from "./svg/svg-scene.ts";
 export { type DiagramOptions, drawDiagram } from "./text/diagram.ts";
-export * from "./view/counted-events.ts";
-export { kindsDrawn } from "./view/diagram-kinds.ts";
-export { eventText } from "./view/event-text.ts";
-export { messageText } from "./view/message-text.ts";
 export {
   type Causality,
   type ChainLink,
@@ -23,7 +19,11 @@ export {
   causalSlice,
   chainText,
   VECTOR_ENTRIES_MAX,
-} from "./view/stamps.ts";
+} from "./view/causality.ts";
+export * from "./view/counted-events.ts";
+export { kindsDrawn } from "./view/diagram-kinds.ts";
+export { eventText } from "./view/event-text.ts";
+export { messageText } from "./view/message-text.ts";
 export { isForgery, type TraceView, viewOf } from "./view/trace-view.ts";
 export {
   focusOn,

@@ -10,7 +10,7 @@ import { type Address, BareHost, type IssuedCertificates, issueCertificates, Nod
 import { seeded } from "../../src/model/index.ts";
 import { Recorder } from "../../src/simulate/engine/recorder.ts";
 import type { Prepared, Violation } from "../../src/simulate/index.ts";
-import { drawFrom, type Running, Workload } from "../../src/simulate/scenario/workload.ts";
+import { type ClientState, drawFrom, Workload } from "../../src/simulate/scenario/workload.ts";
 
 /** Ports that were free a moment ago. */
 export const freeAddresses = async (n: number): Promise<Address[]> => {
@@ -129,7 +129,7 @@ export const runOnSockets = async (
       args,
     });
   };
-  const call = (running: Running): void => {
+  const call = (running: ClientState): void => {
     const next = workload.peek(running);
     if (next === undefined) return;
     setTimeout(() => {

@@ -9,19 +9,19 @@ export interface ViolatingRun {
 }
 
 /** Accumulates the results of a campaign's runs. */
-export class Tally {
+export class CampaignTotals {
   /** By property: the first violating run, followed by the shortest others. */
-  readonly found: Map<string, ViolatingRun[]> = new Map();
+  readonly violatingRuns: Map<string, ViolatingRun[]> = new Map();
   /** By property: the number of runs that left it undecided, and the reason in the first of them. */
   readonly overdue: Map<string, { readonly runs: number; readonly clause: string }> = new Map();
   readonly exercised: Map<string, number> = new Map();
-  readonly struck: Map<string, number> = new Map();
+  readonly faultCounts: Map<string, number> = new Map();
   readonly marks: Map<string, number> = new Map();
   runs = 0;
   /** Number of the first run with a violation, counted from 1; 0 if there is none yet. */
   firstViolation = 0;
   /** Number of runs that were cut short by the event limit. */
-  budgetSpent = 0;
+  truncatedRuns = 0;
   hash = 0;
   events = 0;
   deliveries = 0;
@@ -48,7 +48,7 @@ export class Tally {
     this.events += result.events;
     this.deliveries += result.deliveries;
     for (const [node, count] of result.writes.entries()) this.writes[node] = (this.writes[node] ?? 0) + count;
-    if (result.ended === "budget") this.budgetSpent++;
+    if (result.ended === "budget") this.truncatedRuns++;
     for (const [id, count] of result.exercised) {
       // A liveness premise counts only if the run checked liveness or violated the property.
       const counts = result.judged || !this.#liveness.has(id) || result.violations.some((one) => one.property === id);
@@ -56,23 +56,23 @@ export class Tally {
       if (!counts && count > 0) this.unjudged.add(id);
     }
     for (const [mark, count] of result.marks) this.marks.set(mark, (this.marks.get(mark) ?? 0) + count);
-    for (const [fault, count] of result.struck) this.struck.set(fault, (this.struck.get(fault) ?? 0) + count);
-    for (const { property } of result.violations) this.#violates(property, source, result.events);
+    for (const [fault, count] of result.struck) this.faultCounts.set(fault, (this.faultCounts.get(fault) ?? 0) + count);
+    for (const { property } of result.violations) this.#addViolation(property, source, result.events);
     for (const { property, clause } of result.overdue) {
       const before = this.overdue.get(property);
       this.overdue.set(property, { runs: (before?.runs ?? 0) + 1, clause: before?.clause ?? clause });
     }
   }
 
-  #violates(property: string, source: RunSource, events: number): void {
+  #addViolation(property: string, source: RunSource, events: number): void {
     if (this.firstViolation === 0) this.firstViolation = this.runs;
-    const [first, ...others] = this.found.get(property) ?? [];
+    const [first, ...others] = this.violatingRuns.get(property) ?? [];
     const start = { source, events };
     // Always keep the first run: it is the only one whose liveness violation was confirmed by an extended run.
     const more = first === undefined ? [] : [...others, start].sort((a, b) => a.events - b.events);
-    this.found.set(property, [first ?? start, ...more].slice(0, startsMax));
+    this.violatingRuns.set(property, [first ?? start, ...more].slice(0, violatingRunsMax));
   }
 }
 
 /** Violating runs kept per property. Shrinking is greedy, so several starting points give a shorter result. */
-export const startsMax = 8;
+export const violatingRunsMax = 8;

@@ -2,17 +2,17 @@ import type { AnyProperty, Strength, Verdict } from "../../check/index.ts";
 import { tooHard } from "../engine/recorder.ts";
 import { replayString } from "../replay/replay-string.ts";
 import type { Prepared } from "../scenario/prepare.ts";
-import type { Tally } from "./campaign-totals.ts";
+import type { CampaignTotals } from "./campaign-totals.ts";
 import type { Enumeration } from "./exhaustive-runs.ts";
 import { runsToCover } from "./fault-coverage.ts";
 import type { Counterexample } from "./shrink.ts";
 import { untriedFaults } from "./untried-faults.ts";
 
 /** The implicit property that no handler throws. It is listed only if it was violated. */
-export const throwing = (
-  tally: Tally,
+export const implicitProperties = (
+  totals: CampaignTotals,
 ): readonly { readonly id: string; readonly kind: "safety"; readonly text: string }[] =>
-  tally.found.has("protocol") ? [{ id: "protocol", kind: "safety", text: "No handler throws." }] : [];
+  totals.violatingRuns.has("protocol") ? [{ id: "protocol", kind: "safety", text: "No handler throws." }] : [];
 
 const unknownClause = (
   exercised: number,
@@ -40,13 +40,13 @@ const unknownClause = (
 export const verdictOn = (
   { id, name, kind, text }: Pick<AnyProperty, "id" | "name" | "kind" | "text">,
   prepared: Prepared,
-  tally: Tally,
+  totals: CampaignTotals,
   counterexample: Counterexample | undefined,
   { enumeration, code }: { readonly enumeration: Enumeration | null; readonly code: string },
 ): Verdict => {
-  const exercised = tally.exercised.get(id) ?? 0;
-  const called = name === undefined ? {} : { name };
-  const first = tally.found.get(id)?.[0];
+  const exercised = totals.exercised.get(id) ?? 0;
+  const optionalName = name === undefined ? {} : { name };
+  const first = totals.violatingRuns.get(id)?.[0];
   if (first !== undefined) {
     const { events, violation, source } = counterexample ?? { ...first, violation: null };
     const replay = replayString({
@@ -60,7 +60,7 @@ export const verdictOn = (
     });
     return {
       property: id,
-      ...called,
+      ...optionalName,
       kind,
       text,
       verdict: "violated",
@@ -72,24 +72,28 @@ export const verdictOn = (
       replay,
     };
   }
-  const { runs } = tally;
-  const overdue = tally.overdue.get(id);
-  const isLate = overdue !== undefined || (kind === "liveness" && tally.budgetSpent > 0);
-  const strength = strengthOf(tally, enumeration, isLate);
-  const stated = { property: id, ...called, kind, text, strength, exercised } as const;
+  const { runs } = totals;
+  const overdue = totals.overdue.get(id);
+  const isUndecided = overdue !== undefined || (kind === "liveness" && totals.truncatedRuns > 0);
+  const strength = strengthOf(totals, enumeration, isUndecided);
+  const common = { property: id, ...optionalName, kind, text, strength, exercised } as const;
   if (strength.by === "budget" || exercised === 0)
-    return { ...stated, verdict: "unknown", ...unknownClause(exercised, overdue, tally.unjudged.has(id), enumeration) };
-  const untried = untriedFaults(prepared, tally, enumeration !== null);
+    return {
+      ...common,
+      verdict: "unknown",
+      ...unknownClause(exercised, overdue, totals.unjudged.has(id), enumeration),
+    };
+  const untried = untriedFaults(prepared, totals, enumeration !== null);
   if (untried.length === 0)
-    return { ...stated, verdict: "holds", ...(kind === "liveness" ? beyondLiveness(prepared, enumeration) : {}) };
+    return { ...common, verdict: "holds", ...(kind === "liveness" ? livenessCaveats(prepared, enumeration) : {}) };
   const clause = `faults that were never injected: ${untried.join(", ")}`;
   // A very short campaign cannot be expected to inject every fault, so it only lists the missing ones.
-  if (enumeration === null && runs < runsToCover) return { ...stated, verdict: "holds", notTried: clause };
-  return { ...stated, verdict: "unknown", clause };
+  if (enumeration === null && runs < runsToCover) return { ...common, verdict: "holds", notTried: clause };
+  return { ...common, verdict: "unknown", clause };
 };
 
-const strengthOf = ({ runs }: Tally, enumeration: Enumeration | null, isLate: boolean): Strength => {
-  if (isLate || enumeration?.level === null) return { by: "budget", runs };
+const strengthOf = ({ runs }: CampaignTotals, enumeration: Enumeration | null, isUndecided: boolean): Strength => {
+  if (isUndecided || enumeration?.level === null) return { by: "budget", runs };
   if (enumeration === null) return { by: "seeds", runs };
   const within = levelText(enumeration);
   return { by: "exhaustive", runs, ...(within === null ? {} : { within }) };
@@ -98,8 +102,8 @@ const strengthOf = ({ runs }: Tally, enumeration: Enumeration | null, isLate: bo
 const upTo = (count: number, one: string, more: string): string => `at most ${count} ${count === 1 ? one : more}`;
 
 /** Describes the fault bound of an exhaustive search. Returns null if the search covered every possible fault. */
-const levelText = ({ level, isWhole }: Enumeration): string | null => {
-  if (level === null || isWhole) return null;
+const levelText = ({ level, coversAllFaults }: Enumeration): string | null => {
+  if (level === null || coversAllFaults) return null;
   const { crashes, messages } = level;
   const parts = [
     ...(crashes > 0 ? [upTo(crashes, "crash", "crashes")] : []),
@@ -111,18 +115,18 @@ const levelText = ({ level, isWhole }: Enumeration): string | null => {
 };
 
 /** Whether a crash-stop scenario omits `f`. Liveness is then checked only in runs without a crash. */
-const isSurvivalUnsaid = ({ setup, model }: Prepared): boolean =>
+const omitsTolerance = ({ setup, model }: Prepared): boolean =>
   model.nodes === "crash-stop" && setup.f === undefined && setup.faults?.crashes === undefined;
 
-const survivalUnsaid =
+const omittedToleranceText =
   "crashes: only runs without a crash were checked, because the scenario does not declare how many it tolerates (f)";
 
 /** The caveats on a liveness property that held in every run. */
-const beyondLiveness = (
+const livenessCaveats = (
   prepared: Prepared,
   enumeration: Enumeration | null,
 ): Pick<Verdict, "notTried" | "adversaryIn"> => {
-  if (isSurvivalUnsaid(prepared)) return { notTried: survivalUnsaid };
+  if (omitsTolerance(prepared)) return { notTried: omittedToleranceText };
   if (enumeration !== null || prepared.model.timing !== "asynchronous") return {};
   // With unbounded delays, an adversarial schedule may prevent progress that every random schedule makes.
   const { adversaryIn } = prepared.setup;

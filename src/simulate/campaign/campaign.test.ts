@@ -26,7 +26,7 @@ const aBeforeB: AnyProperty = property<{ heardA: boolean }>({
 });
 
 /** A property whose premise never occurs. */
-const neverAsked: AnyProperty = property<object>({
+const neverExercised: AnyProperty = property<object>({
   id: "NEVER-ASKED",
   kind: "safety",
   text: "z is never heard twice.",
@@ -45,12 +45,12 @@ const noisy = talking(
     ),
   ),
   { n: 3, f: 1 },
-  [aBeforeB, neverAsked],
+  [aBeforeB, neverExercised],
 );
 
 describe("a campaign", () => {
   const result = runCampaign(prepare(noisy), { runs: 200 });
-  const [broken, unasked] = result.verdicts;
+  const [broken, unexercised] = result.verdicts;
 
   it("finds a violation and shrinks it to at most three events", () => {
     expect(broken).toMatchObject({
@@ -63,12 +63,12 @@ describe("a campaign", () => {
   });
 
   it("reports unknown for a property whose premise never occurred", () => {
-    expect(unasked).toMatchObject({ property: "NEVER-ASKED", verdict: "unknown", exercised: 0 });
+    expect(unexercised).toMatchObject({ property: "NEVER-ASKED", verdict: "unknown", exercised: 0 });
   });
 
   it("reports unknown for a property whose check gave up", () => {
     const hard: AnyProperty = property<object>({
-      ...neverAsked,
+      ...neverExercised,
       init: () => ({}),
       on: (_s, _event, report) => report.premise(),
       end: () => {
@@ -129,7 +129,7 @@ describe("an exhaustive campaign", () => {
       { ...fairLoss, network: "reliable" },
       [calls(0, ["tell", 1, "a"]), calls(1, ["tell", 0, "x"])],
       {},
-      [neverAsked],
+      [neverExercised],
     );
     expect(runCampaign(prepare(safe), { exhaustive: true, crashesMax: 0 })).toMatchObject({ complete: true });
   });
@@ -160,7 +160,7 @@ const poking = (poke: (io: { poke(): void }) => void) => {
     { ...fairLoss, network: "reliable" },
     [calls(0, ["poke"])],
     { n: 1, stack: stack(module(), { links: network() }) },
-    [neverAsked],
+    [neverExercised],
   );
 };
 

@@ -5,9 +5,9 @@ import { type RunSource, runOnce } from "../engine/run.ts";
 import type { RunResult } from "../engine/run-input.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import { type CampaignOptions, knownOptions } from "./campaign-options.ts";
-import { startsMax, Tally } from "./campaign-totals.ts";
-import { throwing, verdictOn } from "./campaign-verdict.ts";
-import { runEveryChoice } from "./exhaustive-runs.ts";
+import { CampaignTotals, violatingRunsMax } from "./campaign-totals.ts";
+import { implicitProperties, verdictOn } from "./campaign-verdict.ts";
+import { runExhaustively } from "./exhaustive-runs.ts";
 import { coveringEdits, runsToCover } from "./fault-coverage.ts";
 import { type Counterexample, shrink } from "./shrink.ts";
 
@@ -41,7 +41,8 @@ const runsAfterFirst = 200;
 /**
  * By default a run continues after a violation; otherwise an early violation would hide later ones of other properties.
  */
-const stopOf = ({ stopAtViolation, first }: CampaignOptions): boolean | string => stopAtViolation ?? first ?? false;
+const stopCondition = ({ stopAtViolation, first }: CampaignOptions): boolean | string =>
+  stopAtViolation ?? first ?? false;
 
 /** Computes run number `at` of a campaign in isolation. Returns undefined if its result depends on earlier runs. */
 export const runAhead = (prepared: Prepared, options: CampaignOptions, at: number): RunResult | undefined => {
@@ -52,29 +53,29 @@ export const runAhead = (prepared: Prepared, options: CampaignOptions, at: numbe
     return "broken";
   };
   const source: RunSource = { kind: "seed", seed: (options.seed ?? 1) + at, edits: [] };
-  const result = runOnce(prepared, source, { ...options, stopAtViolation: stopOf(options), whenOwed });
+  const result = runOnce(prepared, source, { ...options, stopAtViolation: stopCondition(options), whenOwed });
   return isIndependent ? result : undefined;
 };
 
-const runSeeds = (prepared: Prepared, options: CampaignOptions, tally: Tally): boolean => {
+const runSeeds = (prepared: Prepared, options: CampaignOptions, totals: CampaignTotals): boolean => {
   const first = options.seed ?? 1;
   const runs = options.runs ?? runsDefault;
   for (let at = 0; at < runs; at++) {
     if (at > 0 && options.expired?.() === true) return false;
-    const source: RunSource = { kind: "seed", seed: first + at, edits: coveringEdits(at, tally, prepared) };
-    tally.add(source, options.computed?.(at) ?? runOnce(prepared, source, options));
-    options.progress?.(tally.runs, tally.found.size, tally.found);
-    if (done(prepared, options, tally)) return true;
+    const source: RunSource = { kind: "seed", seed: first + at, edits: coveringEdits(at, totals, prepared) };
+    totals.add(source, options.computed?.(at) ?? runOnce(prepared, source, options));
+    options.progress?.(totals.runs, totals.violatingRuns.size, totals.violatingRuns);
+    if (canStop(prepared, options, totals)) return true;
   }
   return true;
 };
 
 /** Whether the campaign can stop early: all properties are violated, or the requested one has enough violating runs. */
-const done = ({ setup }: Prepared, { first }: CampaignOptions, tally: Tally): boolean =>
+const canStop = ({ setup }: Prepared, { first }: CampaignOptions, totals: CampaignTotals): boolean =>
   first === undefined
-    ? tally.found.size > 0 && setup.properties.every(({ id }) => tally.found.has(id))
-    : (tally.found.get(first)?.length ?? 0) >= startsMax ||
-      (tally.found.has(first) && tally.runs >= tally.firstViolation + runsAfterFirst);
+    ? totals.violatingRuns.size > 0 && setup.properties.every(({ id }) => totals.violatingRuns.has(id))
+    : (totals.violatingRuns.get(first)?.length ?? 0) >= violatingRunsMax ||
+      (totals.violatingRuns.has(first) && totals.runs >= totals.firstViolation + runsAfterFirst);
 
 /**
  * Runs a scenario with many seeds, or exhaustively, and returns a verdict on each property. A verdict states how strong
@@ -82,53 +83,55 @@ const done = ({ setup }: Prepared, { first }: CampaignOptions, tally: Tally): bo
  */
 export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): CampaignResult => {
   warnOfUnknownOptions("runCampaign", options, knownOptions);
-  const tally = new Tally(prepared.setup.properties.flatMap(({ id, kind }) => (kind === "liveness" ? [id] : [])));
+  const totals = new CampaignTotals(
+    prepared.setup.properties.flatMap(({ id, kind }) => (kind === "liveness" ? [id] : [])),
+  );
   const exhaustive = options.exhaustive ?? false;
-  const watching: CampaignOptions = {
+  const runOptions: CampaignOptions = {
     ...options,
-    stopAtViolation: stopOf(options),
+    stopAtViolation: stopCondition(options),
     // Skip the costly extension for a property that is already violated. `shrink` rechecks each run that it starts
     // from.
-    whenOwed: (property) => (tally.found.has(property) ? "broken" : "wait"),
+    whenOwed: (property) => (totals.violatingRuns.has(property) ? "broken" : "wait"),
   };
   const enumeration = exhaustive
-    ? runEveryChoice(prepared, watching, tally, () => done(prepared, watching, tally))
+    ? runExhaustively(prepared, runOptions, totals, () => canStop(prepared, runOptions, totals))
     : null;
-  const complete = enumeration === null ? runSeeds(prepared, watching, tally) : enumeration.level !== null;
+  const complete = enumeration === null ? runSeeds(prepared, runOptions, totals) : enumeration.level !== null;
   const counterexamples = new Map<string, Counterexample>();
-  for (const [property, starts] of tally.found) {
-    const best = shortest(prepared, property, starts, options);
+  for (const [property, starts] of totals.violatingRuns) {
+    const best = shrinkBest(prepared, property, starts, options);
     if (best !== undefined) counterexamples.set(property, best);
   }
   const all: readonly { readonly id: string; readonly kind: AnyProperty["kind"]; readonly text: string }[] = [
     ...prepared.setup.properties,
-    ...throwing(tally),
+    ...implicitProperties(totals),
   ];
   return {
     scenario: prepared.scenario.id,
     model: prepared.model,
     parameters: prepared.parameters,
     seed: options.seed ?? 1,
-    runs: tally.runs,
-    hash: tally.hash >>> 0,
+    runs: totals.runs,
+    hash: totals.hash >>> 0,
     complete,
     verdicts: all.map((property) =>
-      verdictOn(property, prepared, tally, counterexamples.get(property.id), {
+      verdictOn(property, prepared, totals, counterexamples.get(property.id), {
         enumeration,
         code: options.code ?? "unknown",
       }),
     ),
     counterexamples,
-    struck: tally.struck,
-    marks: tally.marks,
-    firstSource: tally.firstSource ?? { kind: "seed", seed: options.seed ?? 1, edits: [] },
-    events: tally.events,
-    deliveries: tally.deliveries,
+    struck: totals.faultCounts,
+    marks: totals.marks,
+    firstSource: totals.firstSource ?? { kind: "seed", seed: options.seed ?? 1, edits: [] },
+    events: totals.events,
+    deliveries: totals.deliveries,
   };
 };
 
 /** Shrinks several violating runs and returns the shortest result. */
-const shortest = (
+const shrinkBest = (
   prepared: Prepared,
   property: string,
   starts: readonly { readonly source: RunSource }[],

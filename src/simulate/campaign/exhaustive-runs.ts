@@ -1,10 +1,10 @@
 import { Odometer } from "../../model/index.ts";
 import { type RunSource, runWith } from "../engine/run.ts";
 import type { RunResult } from "../engine/run-input.ts";
-import { crashesUnsaid } from "../faults/fault-plan.ts";
+import { crashesDefault } from "../faults/fault-plan.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { CampaignOptions } from "./campaign-options.ts";
-import type { Tally } from "./campaign-totals.ts";
+import type { CampaignTotals } from "./campaign-totals.ts";
 
 /*
  * Stateless exhaustive search. A run is a sequence of choices, and an odometer enumerates all such sequences, running
@@ -27,7 +27,7 @@ export interface Enumeration {
   /** The last level that was searched completely; null if none was. */
   readonly level: FaultLevel | null;
   /** Whether that level covers every run, because no further fault can occur. */
-  readonly isWhole: boolean;
+  readonly coversAllFaults: boolean;
 }
 
 const messageFaults = ["loss", "duplicate", "forgery"];
@@ -36,13 +36,13 @@ const messageFaultsOf = ({ struck }: RunResult): number =>
   messageFaults.reduce((sum, fault) => sum + (struck.get(fault) ?? 0), 0);
 
 /** The highest level that the model and the fault budget allow. */
-const mostOf = ({ setup, model, dials }: Prepared): FaultLevel => {
+const highestLevel = ({ setup, model, dials }: Prepared): FaultLevel => {
   const isLossy = model.network !== "reliable" && dials.loss + dials.duplication + dials.forgery > 0;
   const messages = isLossy ? Number.POSITIVE_INFINITY : 0;
   if (setup.faults?.crashes !== undefined) return { crashes: setup.faults.crashes, messages };
   if (model.nodes === "byzantine") return { crashes: 0, messages };
   return {
-    crashes: model.nodes === "crash-recovery" ? Number.POSITIVE_INFINITY : (setup.f ?? crashesUnsaid),
+    crashes: model.nodes === "crash-recovery" ? Number.POSITIVE_INFINITY : (setup.f ?? crashesDefault),
     messages,
   };
 };
@@ -52,10 +52,10 @@ const mostOf = ({ setup, model, dials }: Prepared): FaultLevel => {
  * 1), and then each limit grows in turn. `reached` holds the most faults that a run of this level had: a limit that no
  * run reached need not be raised.
  */
-const nextLevel = ({ crashes, messages }: FaultLevel, reached: FaultLevel, most: FaultLevel): FaultLevel | null => {
-  if (crashes === 1 && messages === 0 && most.messages > 0) return { crashes: 0, messages: 1 };
-  const mayCrash = crashes < most.crashes && reached.crashes === crashes;
-  const mayLose = messages < most.messages && reached.messages === messages;
+const nextLevel = ({ crashes, messages }: FaultLevel, reached: FaultLevel, highest: FaultLevel): FaultLevel | null => {
+  if (crashes === 1 && messages === 0 && highest.messages > 0) return { crashes: 0, messages: 1 };
+  const mayCrash = crashes < highest.crashes && reached.crashes === crashes;
+  const mayLose = messages < highest.messages && reached.messages === messages;
   if (mayCrash && (crashes < messages || crashes === 0 || !mayLose)) return { crashes: crashes + 1, messages };
   return mayLose ? { crashes, messages: messages + 1 } : null;
 };
@@ -65,27 +65,27 @@ const runLevel = (
   prepared: Prepared,
   level: FaultLevel,
   options: CampaignOptions,
-  tally: Tally,
+  totals: CampaignTotals,
   done: () => boolean,
 ): FaultLevel | null => {
   const odometer = new Odometer();
-  const spentBefore = tally.budgetSpent;
+  const truncatedBefore = totals.truncatedRuns;
   let [crashes, messages] = [0, 0];
   do {
     if (
-      tally.runs >= Math.min(options.runs ?? exhaustiveRunsMax, exhaustiveRunsMax) ||
-      (tally.runs > 0 && options.expired?.() === true)
+      totals.runs >= Math.min(options.runs ?? exhaustiveRunsMax, exhaustiveRunsMax) ||
+      (totals.runs > 0 && options.expired?.() === true)
     )
       return null;
     const shape: RunSource = { kind: "path", path: [], crashesMax: level.crashes, lossesMax: level.messages };
     const result = runWith(prepared, shape, odometer, { ...options, eventsMax: options.eventsMax ?? eventsMax });
-    tally.add({ ...shape, path: odometer.path() }, result);
+    totals.add({ ...shape, path: odometer.path() }, result);
     crashes = Math.max(crashes, result.struck.get("crash") ?? 0);
     messages = Math.max(messages, messageFaultsOf(result));
-    options.progress?.(tally.runs, tally.found.size, tally.found);
+    options.progress?.(totals.runs, totals.violatingRuns.size, totals.violatingRuns);
     if (done()) return null;
   } while (odometer.next());
-  return tally.budgetSpent === spentBefore ? { crashes, messages } : null;
+  return totals.truncatedRuns === truncatedBefore ? { crashes, messages } : null;
 };
 
 /**
@@ -93,31 +93,31 @@ const runLevel = (
  * Without a budget, it stops after the first level that allows one fault of each possible kind. If `crashesMax` or
  * `lossesMax` is set, it searches only that level.
  */
-export const runEveryChoice = (
+export const runExhaustively = (
   prepared: Prepared,
   options: CampaignOptions,
-  tally: Tally,
+  totals: CampaignTotals,
   done: () => boolean,
 ): Enumeration => {
   const { crashesMax, lossesMax, expired, runs } = options;
-  const most = mostOf(prepared);
+  const highest = highestLevel(prepared);
   if (crashesMax !== undefined || lossesMax !== undefined) {
     const level = {
-      crashes: crashesMax ?? Math.min(most.crashes, prepared.setup.f ?? 0),
-      messages: lossesMax ?? Math.min(most.messages, 1),
+      crashes: crashesMax ?? Math.min(highest.crashes, prepared.setup.f ?? 0),
+      messages: lossesMax ?? Math.min(highest.messages, 1),
     };
-    const reached = runLevel(prepared, level, options, tally, done);
-    return { level: reached === null ? null : level, isWhole: false };
+    const reached = runLevel(prepared, level, options, totals, done);
+    return { level: reached === null ? null : level, coversAllFaults: false };
   }
   const isBounded = expired !== undefined || runs !== undefined;
   let complete: FaultLevel | null = null;
   for (let level: FaultLevel | null = { crashes: 0, messages: 0 }; level !== null; ) {
-    const reached = runLevel(prepared, level, options, tally, done);
-    if (reached === null) return { level: complete, isWhole: false };
+    const reached = runLevel(prepared, level, options, totals, done);
+    if (reached === null) return { level: complete, coversAllFaults: false };
     complete = level;
-    const hasEach = level.crashes >= Math.min(1, most.crashes) && level.messages >= Math.min(1, most.messages);
-    level = nextLevel(level, reached, most);
-    if (level !== null && !isBounded && hasEach) return { level: complete, isWhole: false };
+    const hasEach = level.crashes >= Math.min(1, highest.crashes) && level.messages >= Math.min(1, highest.messages);
+    level = nextLevel(level, reached, highest);
+    if (level !== null && !isBounded && hasEach) return { level: complete, coversAllFaults: false };
   }
-  return { level: complete, isWhole: true };
+  return { level: complete, coversAllFaults: true };
 };

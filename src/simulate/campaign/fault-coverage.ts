@@ -1,8 +1,8 @@
 import type { Edit } from "../../model/index.ts";
 import type { Behaviour, PartitionForm } from "../faults/fault.ts";
-import { behavioursAll, faultKinds, formsAll, windowMsDefault } from "../faults/fault-plan.ts";
+import { allBehaviours, allPartitionForms, faultKinds, windowMsDefault } from "../faults/fault-plan.ts";
 import type { Prepared } from "../scenario/prepare.ts";
-import type { Tally } from "./campaign-totals.ts";
+import type { CampaignTotals } from "./campaign-totals.ts";
 import { untriedFaults } from "./untried-faults.ts";
 
 /*
@@ -12,7 +12,7 @@ import { untriedFaults } from "./untried-faults.ts";
  */
 
 /** An edit value beyond the number of alternatives selects the last alternative. */
-const last = 1 << 20;
+const lastAlternative = 1 << 20;
 
 const edit = (name: string, which: number, count: number, value: number): Edit => ({ name, which, count, value });
 
@@ -23,10 +23,10 @@ const planned = (kind: (typeof faultKinds)[number]): readonly Edit[] => {
 };
 
 /** Edits that start the fault at time 0 and make it last as long as possible. */
-const allTheTime = (kind: string): readonly Edit[] => [edit(kind, 0, 0, 0), edit(kind, 0, 1, last)];
+const longestFromStart = (kind: string): readonly Edit[] => [edit(kind, 0, 0, 0), edit(kind, 0, 1, lastAlternative)];
 
 /** Edits that apply a fault to the first message of every link. */
-const ofEachLink = ({ setup }: Prepared, name: string): readonly Edit[] => {
+const onEveryLink = ({ setup }: Prepared, name: string): readonly Edit[] => {
   const { length } = setup.processes;
   return Array.from({ length: length * length }, (_, link) => edit(name, link, 0, 1));
 };
@@ -38,16 +38,16 @@ const afterVictim = ({ faults, processes }: Prepared["setup"]): number =>
   (faults?.candidates ?? processes).length > 1 ? 3 : 2;
 
 const partition = (form: PartitionForm, { setup }: Prepared): readonly Edit[] => {
-  const forms = setup.faults?.forms ?? formsAll;
+  const forms = setup.faults?.forms ?? allPartitionForms;
   return [
     ...planned("partition"),
-    ...allTheTime("partition"),
+    ...longestFromStart("partition"),
     edit("partition", 0, afterVictim(setup), Math.max(0, forms.indexOf(form))),
   ];
 };
 
 /** Stalls a process's disk for half a window, then crashes the process. Processes with more writes are tried first. */
-const crashWithUnsyncedWrites = ({ setup }: Prepared, { writes }: Tally, attempt: number): readonly Edit[] => {
+const crashWithUnsyncedWrites = ({ setup }: Prepared, { writes }: CampaignTotals, attempt: number): readonly Edit[] => {
   const { faults, processes, windowMs = windowMsDefault } = setup;
   const victims = (faults?.candidates ?? processes.map((_, node) => node))
     .map((node, place) => ({ place, count: writes[node] ?? 0 }))
@@ -62,18 +62,18 @@ const crashWithUnsyncedWrites = ({ setup }: Prepared, { writes }: Tally, attempt
     edit("crash", 0, 2, victim),
     ...planned("slow-disk"),
     edit("slow-disk", 0, 0, Math.floor(10 * stallsAtMs)),
-    edit("slow-disk", 0, 1, last),
+    edit("slow-disk", 0, 1, lastAlternative),
     ...(afterVictim(setup) > 2 ? [edit("slow-disk", 0, 2, victim)] : []),
     edit("slow-disk", 0, afterVictim(setup), 1),
     ...processes.map((_, node) => edit("unsynced frames that survive", node, 0, 0)),
   ];
 };
 
-const editsFor = (fault: string, prepared: Prepared, tally: Tally, attempt: number): readonly Edit[] => {
+const editsFor = (fault: string, prepared: Prepared, totals: CampaignTotals, attempt: number): readonly Edit[] => {
   const [form, isPartition] = fault.split(" ");
   if (isPartition === "partition") return partition(form as PartitionForm, prepared);
   if (form === "traitor") {
-    const behaviours = prepared.setup.faults?.behaviours ?? behavioursAll;
+    const behaviours = prepared.setup.faults?.behaviours ?? allBehaviours;
     const behaviour = behaviours.indexOf(isPartition as Behaviour);
     return [...planned("byzantine"), edit("byzantine", 0, afterVictim(prepared.setup), behaviour)];
   }
@@ -82,11 +82,11 @@ const editsFor = (fault: string, prepared: Prepared, tally: Tally, attempt: numb
       return partition("full", prepared);
     case "loss":
     case "duplicate":
-      return ofEachLink(prepared, fault);
+      return onEveryLink(prepared, fault);
     case "forgery":
-      return ofEachLink(prepared, "forge");
+      return onEveryLink(prepared, "forge");
     case "severed":
-      return ofEachLink(prepared, "severed");
+      return onEveryLink(prepared, "severed");
     case "crash":
     case "recovery":
       // Disable Byzantine faults in this run, since they would use up the budget for crashes.
@@ -97,9 +97,9 @@ const editsFor = (fault: string, prepared: Prepared, tally: Tally, attempt: numb
       ];
     case "unsynced write lost":
     case "step torn apart":
-      return crashWithUnsyncedWrites(prepared, tally, attempt);
+      return crashWithUnsyncedWrites(prepared, totals, attempt);
     case "failed write":
-      return [...planned("full-disk"), ...allTheTime("full-disk")];
+      return [...planned("full-disk"), ...longestFromStart("full-disk")];
     default:
       return faultKinds.some((kind) => kind === fault) ? planned(fault as (typeof faultKinds)[number]) : [];
   }
@@ -108,19 +108,19 @@ const editsFor = (fault: string, prepared: Prepared, tally: Tally, attempt: numb
 /** Every declared fault should have occurred within this many runs. */
 export const runsToCover = 10;
 /** Number of initial runs that get no edits. */
-const runsAsDrawn = 3;
+const uneditedRuns = 3;
 
 /**
  * The edits that force missing faults in run number `at`, counted from 0. Each run gets at most one partition and one
  * other fault, because faults can mask each other.
  */
-export const coveringEdits = (at: number, tally: Tally, prepared: Prepared): readonly Edit[] => {
-  if (at < runsAsDrawn || at >= runsToCover) return [];
-  const attempt = at - runsAsDrawn;
-  const missing = untriedFaults(prepared, tally, false);
+export const coveringEdits = (at: number, totals: CampaignTotals, prepared: Prepared): readonly Edit[] => {
+  if (at < uneditedRuns || at >= runsToCover) return [];
+  const attempt = at - uneditedRuns;
+  const missing = untriedFaults(prepared, totals, false);
   const isPartition = (fault: string): boolean => fault.includes("partition");
   return [missing.filter(isPartition), missing.filter((fault) => !isPartition(fault))].flatMap((faults) => {
     const fault = faults[attempt % faults.length];
-    return fault === undefined ? [] : editsFor(fault, prepared, tally, attempt);
+    return fault === undefined ? [] : editsFor(fault, prepared, totals, attempt);
   });
 };

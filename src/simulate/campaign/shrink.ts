@@ -51,7 +51,7 @@ const attempt = (
   whenOwed: WhenOwed = "wait",
 ): Attempt | undefined => {
   const decisions: Decision[] = [];
-  let ownDecisions = Number.POSITIVE_INFINITY;
+  let recordedDecisions = Number.POSITIVE_INFINITY;
   const base = source.kind === "seed" ? edited(seeded(source.seed), source.edits) : following(source.path);
   const result = runWith(prepared, source, recording(base, decisions), {
     ...options,
@@ -59,10 +59,10 @@ const attempt = (
     trace: true,
     whenOwed: (owed) => (owed === property ? whenOwed : "open"),
     atPatience: () => {
-      ownDecisions = decisions.length;
+      recordedDecisions = decisions.length;
     },
   });
-  decisions.length = Math.min(ownDecisions, decisions.length);
+  decisions.length = Math.min(recordedDecisions, decisions.length);
   const violation = result.violations.find(({ property: broken }) => broken === property);
   if (violation === undefined || result.trace === null) return undefined;
   const kind = kindOf(prepared, property);
@@ -75,12 +75,12 @@ const attempt = (
 
 /** One kind of simplification: the decisions that it applies to, and the value that it gives them. */
 interface Pass {
-  readonly matches: (decision: Decision, lateIsLegal: boolean) => boolean;
+  readonly matches: (decision: Decision, mayPostpone: boolean) => boolean;
   readonly value: number;
 }
 
 /** Removes calls and faults. These passes go first, because each removal eliminates many events. */
-const coarse: readonly Pass[] = [
+const removalPasses: readonly Pass[] = [
   { matches: ({ name, value }) => name === "omit-call" && value === 0, value: 1 },
   { matches: ({ name, value }) => (name === "swarm" || name === "fault") && value !== 0, value: 0 },
   {
@@ -90,20 +90,20 @@ const coarse: readonly Pass[] = [
 ];
 
 /** Postpones timers beyond the end of the run, if the timing model allows it. */
-const lateTimers: Pass = {
-  matches: ({ name, value }, lateIsLegal) => lateIsLegal && name === "timer never" && value === 0,
+const postponeTimers: Pass = {
+  matches: ({ name, value }, mayPostpone) => mayPostpone && name === "timer never" && value === 0,
   value: 1,
 };
 /** Postpones both messages and timers. */
 const late: readonly Pass[] = [
-  { matches: ({ name, value }, lateIsLegal) => lateIsLegal && name === "never" && value === 0, value: 1 },
-  lateTimers,
+  { matches: ({ name, value }, mayPostpone) => mayPostpone && name === "never" && value === 0, value: 1 },
+  postponeTimers,
 ];
 
 const structural: readonly string[] = ["never", "timer never", "omit-call", "swarm", "fault", "traitor"];
 
 /** Resets the remaining draws to their benign value. */
-const rest: readonly Pass[] = [
+const resetPasses: readonly Pass[] = [
   {
     matches: ({ name, value }) => value !== 0 && !structural.includes(name) && !name.startsWith("workload/"),
     value: 0,
@@ -111,7 +111,7 @@ const rest: readonly Pass[] = [
 ];
 
 /** Removes the edits that postpone messages and timers. */
-const afresh = (source: RunSource): RunSource =>
+const withoutPostponements = (source: RunSource): RunSource =>
   source.kind === "seed" ? { ...source, edits: source.edits.filter(({ name }) => !name.endsWith("never")) } : source;
 
 const editOf = ({ name, which, count }: Decision, value: number): Edit => ({ name, which, count, value });
@@ -131,32 +131,34 @@ export const shrink = (
   if (first === undefined) return undefined;
   if (kindOf(prepared, property) === "safety") {
     const shortest = new Shrinker(prepared, first, property, budget, options).shrink();
-    return isOfOneProcess(shortest) ? betweenProcesses(prepared, first, property, budget, shortest) : shortest;
+    return involvesOneProcess(shortest)
+      ? preferSeveralProcesses(prepared, first, property, budget, shortest)
+      : shortest;
   }
   // Confirming a liveness violation needs a long extended run. Skip it for the candidates and confirm only the result.
   // If that fails, shrink again and confirm every candidate.
-  const trusting = new Shrinker(prepared, first, property, budget, options, "broken").shrink();
-  const confirmed = attempt(prepared, trusting.source, property, options) !== undefined;
-  return confirmed ? trusting : new Shrinker(prepared, first, property, budget, options).shrink();
+  const unconfirmed = new Shrinker(prepared, first, property, budget, options, "broken").shrink();
+  const confirmed = attempt(prepared, unconfirmed.source, property, options) !== undefined;
+  return confirmed ? unconfirmed : new Shrinker(prepared, first, property, budget, options).shrink();
 };
 
 /** Whether only one process takes part, which can happen when its messages to itself are reordered. */
-const isOfOneProcess = ({ slice, result }: Counterexample): boolean =>
+const involvesOneProcess = ({ slice, result }: Counterexample): boolean =>
   new Set(result.trace!.events.filter(({ id, node }) => slice.has(id) && node !== undefined).map(({ node }) => node))
     .size === 1;
 
 /** Maximum attempts to undo the delays of self-messages. Each attempt can reveal new self-messages. */
-const roundsInOrder = 4;
+const undelayAttemptsMax = 4;
 
 /** Whether a decision delays a message from a process to itself. */
-const isOwnMessage = (prepared: Prepared, { name, which }: Decision): boolean =>
+const isSelfMessage = (prepared: Prepared, { name, which }: Decision): boolean =>
   (name === "never" || name === "delay") && which % (prepared.setup.processes.length + 1) === 0;
 
 /** The run with no self-message delayed; undefined if that run does not violate the property. */
-const withOwnInOrder = (prepared: Prepared, first: Attempt, property: string): Attempt | undefined => {
+const withoutSelfMessageDelays = (prepared: Prepared, first: Attempt, property: string): Attempt | undefined => {
   let run: Attempt | undefined = first;
-  for (let round = 0; run !== undefined && round < roundsInOrder; round++) {
-    const late = run.decisions.filter((decision) => decision.value !== 0 && isOwnMessage(prepared, decision));
+  for (let round = 0; run !== undefined && round < undelayAttemptsMax; round++) {
+    const late = run.decisions.filter((decision) => decision.value !== 0 && isSelfMessage(prepared, decision));
     if (late.length === 0) return run;
     const source = withEdits(
       run.counterexample.source,
@@ -171,17 +173,17 @@ const withOwnInOrder = (prepared: Prepared, first: Attempt, property: string): A
  * Looks for a counterexample with several processes, which explains a distributed protocol better. It replaces
  * `shortest` only if it is at most one event longer.
  */
-const betweenProcesses = (
+const preferSeveralProcesses = (
   prepared: Prepared,
   first: Attempt,
   property: string,
   budget: ShrinkBudget,
   shortest: Counterexample,
 ): Counterexample => {
-  const start = prepared.setup.processes.length > 1 ? withOwnInOrder(prepared, first, property) : undefined;
+  const start = prepared.setup.processes.length > 1 ? withoutSelfMessageDelays(prepared, first, property) : undefined;
   if (start === undefined) return shortest;
   const other = new Shrinker(prepared, start, property, budget, {}, "wait", false).shrink();
-  return other.events <= shortest.events + 1 && !isOfOneProcess(other) ? other : shortest;
+  return other.events <= shortest.events + 1 && !involvesOneProcess(other) ? other : shortest;
 };
 
 class Shrinker {
@@ -189,10 +191,10 @@ class Shrinker {
   readonly #property: string;
   readonly #budget: ShrinkBudget;
   readonly #options: RunOptions;
-  readonly #lateIsLegal: boolean;
+  readonly #mayPostpone: boolean;
   readonly #whenOwed: WhenOwed;
   /** Whether messages from a process to itself may be postponed. */
-  readonly #ownMayBeLate: boolean;
+  readonly #mayPostponeSelfMessages: boolean;
   #best: Attempt;
   #runs = 1;
 
@@ -203,26 +205,26 @@ class Shrinker {
     budget: ShrinkBudget,
     options: RunOptions,
     whenOwed: WhenOwed = "wait",
-    ownMayBeLate = true,
+    mayPostponeSelfMessages = true,
   ) {
-    this.#ownMayBeLate = ownMayBeLate;
+    this.#mayPostponeSelfMessages = mayPostponeSelfMessages;
     this.#prepared = prepared;
     this.#property = property;
     this.#budget = budget;
     this.#options = options;
     this.#best = first;
     this.#whenOwed = whenOwed;
-    this.#lateIsLegal = prepared.model.timing !== "synchronous" && kindOf(prepared, property) === "safety";
+    this.#mayPostpone = prepared.model.timing !== "synchronous" && kindOf(prepared, property) === "safety";
   }
 
   shrink(): Counterexample {
     if (this.#best.counterexample.source.kind === "seed") this.#shrinkEdits();
     else this.#shrinkPath();
     const { counterexample, decisions } = this.#best;
-    return { ...counterexample, runs: this.#runs, source: withoutIdleEdits(counterexample.source, decisions) };
+    return { ...counterexample, runs: this.#runs, source: withoutUnusedEdits(counterexample.source, decisions) };
   }
 
-  get #spent(): boolean {
+  get #isExhausted(): boolean {
     return this.#runs >= this.#budget.runsMax || this.#budget.expired?.() === true;
   }
 
@@ -231,11 +233,11 @@ class Shrinker {
   }
 
   #shrinkEdits(): void {
-    for (let before = Number.POSITIVE_INFINITY; this.#events < before && !this.#spent; ) {
+    for (let before = Number.POSITIVE_INFINITY; this.#events < before && !this.#isExhausted; ) {
       before = this.#events;
-      this.#round([...coarse, ...late, ...rest]);
-      this.#halve();
-      if (this.#events === before) this.#detour();
+      this.#round([...removalPasses, ...late, ...resetPasses]);
+      this.#lowerDraws();
+      if (this.#events === before) this.#escapeLocalMinimum();
     }
   }
 
@@ -243,13 +245,14 @@ class Shrinker {
     for (const { matches, value } of passes) {
       const targets = this.#best.decisions.filter(
         (decision) =>
-          matches(decision, this.#lateIsLegal) && (this.#ownMayBeLate || !isOwnMessage(this.#prepared, decision)),
+          matches(decision, this.#mayPostpone) &&
+          (this.#mayPostponeSelfMessages || !isSelfMessage(this.#prepared, decision)),
       );
       const edits = targets.map((decision) => editOf(decision, value));
       removeChunks(
         edits,
         (chunk) => this.#accepts(this.#withEdits(chunk)),
-        () => this.#spent,
+        () => this.#isExhausted,
       );
     }
   }
@@ -258,30 +261,31 @@ class Shrinker {
    * Escapes a local minimum. It removes one call, fault or timer even if the run gets longer (for example, a node that
    * no longer crashes keeps firing timers), shrinks the result, and keeps it only if it ends up shorter.
    */
-  #detour(): void {
-    for (const { matches, value } of [...coarse, lateTimers]) {
-      for (const decision of this.#best.decisions.filter((taken) => matches(taken, this.#lateIsLegal))) {
-        if (this.#spent) return;
+  #escapeLocalMinimum(): void {
+    for (const { matches, value } of [...removalPasses, postponeTimers]) {
+      for (const decision of this.#best.decisions.filter((taken) => matches(taken, this.#mayPostpone))) {
+        if (this.#isExhausted) return;
         const before = this.#best;
         const edit = editOf(decision, value);
         // The edit may renumber the messages on a link, so also try it without the earlier postponements.
-        const tried = this.#try(this.#withEdits([edit])) ?? this.#try(withEdits(afresh(this.#source), [edit]));
+        const tried =
+          this.#try(this.#withEdits([edit])) ?? this.#try(withEdits(withoutPostponements(this.#source), [edit]));
         if (tried === undefined) continue;
         this.#best = tried;
-        this.#round([...late, ...rest]);
+        this.#round([...late, ...resetPasses]);
         if (this.#events >= before.counterexample.events) this.#best = before;
       }
     }
   }
 
   /** Lowers draws with many alternatives, such as times, by binary search. */
-  #halve(): void {
+  #lowerDraws(): void {
     const targets = this.#best.decisions.filter(
       ({ name, value, alternatives }) => value > 1 && alternatives > 8 && !name.startsWith("workload/"),
     );
     for (const decision of targets) {
       let lower = Math.floor(decision.value / 2);
-      for (let step = lower; step >= 1 && !this.#spent; step = Math.floor(step / 2)) {
+      for (let step = lower; step >= 1 && !this.#isExhausted; step = Math.floor(step / 2)) {
         const accepted = this.#accepts(this.#withEdits([editOf(decision, lower)]));
         lower = accepted ? lower - Math.ceil(step / 2) : lower + Math.floor(step / 2);
       }
@@ -290,13 +294,14 @@ class Shrinker {
 
   /** Shrinks the path of an exhaustive run by deleting ranges of choices or setting them to 0. */
   #shrinkPath(): void {
-    for (let round = 0; round < 2 && !this.#spent; round++) {
+    for (let round = 0; round < 2 && !this.#isExhausted; round++) {
       for (
         let length = Math.ceil(this.#path.length / 2);
-        length >= 1 && !this.#spent;
+        length >= 1 && !this.#isExhausted;
         length = Math.floor(length / 2)
       ) {
-        for (let from = 0; from < this.#path.length && !this.#spent; from += length) this.#cut(from, from + length);
+        for (let from = 0; from < this.#path.length && !this.#isExhausted; from += length)
+          this.#cut(from, from + length);
       }
     }
   }
@@ -346,14 +351,14 @@ class Shrinker {
 const removeChunks = (
   edits: readonly Edit[],
   works: (chunk: readonly Edit[]) => boolean,
-  spent: () => boolean,
+  isExhausted: () => boolean,
 ): void => {
   let untried = [...edits];
-  for (let length = untried.length; length >= 1 && !spent(); length = Math.floor(length / 2)) {
+  for (let length = untried.length; length >= 1 && !isExhausted(); length = Math.floor(length / 2)) {
     const left: Edit[] = [];
     for (let from = 0; from < untried.length; from += length) {
       const chunk = untried.slice(from, from + length);
-      if (spent() || !works(chunk)) left.push(...chunk);
+      if (isExhausted() || !works(chunk)) left.push(...chunk);
     }
     untried = left;
   }
@@ -371,7 +376,7 @@ const withEdits = (source: RunSource, edits: readonly Edit[]): RunSource =>
   source.kind === "seed" ? { ...source, edits: merge(source.edits, edits) } : source;
 
 /** Drops the edits of decisions that the shrunk run never makes, which shortens the replay string. */
-const withoutIdleEdits = (source: RunSource, decisions: readonly Decision[]): RunSource =>
+const withoutUnusedEdits = (source: RunSource, decisions: readonly Decision[]): RunSource =>
   source.kind === "seed"
     ? { ...source, edits: source.edits.filter((edit) => decisions.some((decision) => same(edit, decision))) }
     : source;

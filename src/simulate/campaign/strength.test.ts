@@ -11,17 +11,17 @@ const asynchronous: SystemModel = { network: "reliable", nodes: "crash-stop", ti
 const fairLoss: SystemModel = { ...asynchronous, network: "fair-loss" };
 
 /** Violated once a run has at least `indications` indications and `crashes` crashes. */
-const survivesUpTo = (losses: number, crashes: number): AnyProperty =>
-  property<{ losses: number; crashes: number }>({
+const violatedAfter = (indications: number, crashes: number): AnyProperty =>
+  property<{ indications: number; crashes: number }>({
     id: "SURVIVES",
     kind: "safety",
     text: "Not all that can go wrong does.",
-    init: () => ({ losses: 0, crashes: 0 }),
+    init: () => ({ indications: 0, crashes: 0 }),
     on(s, { kind, event }, report) {
       report.premise();
       if (kind === "crash") s.crashes++;
-      if (kind === "indication") s.losses++;
-      if (s.losses >= losses && s.crashes >= crashes) report.violated("all went wrong", event);
+      if (kind === "indication") s.indications++;
+      if (s.indications >= indications && s.crashes >= crashes) report.violated("all went wrong", event);
     },
   });
 
@@ -29,7 +29,7 @@ const verdictOf = (
   model: SystemModel,
   setup: Partial<Setup>,
   options: CampaignOptions,
-  one: AnyProperty = survivesUpTo(99, 99),
+  one: AnyProperty = violatedAfter(99, 99),
 ): Verdict => {
   const script = calls(0, ["tell", 1, "a"], ["tell", 1, "b"]);
   return runCampaign(prepare(talking(model, [script], setup, [one])), { cover: "outside", ...options }).verdicts[0]!;
@@ -55,8 +55,8 @@ describe("a verdict from random runs", () => {
   });
 
   it("covers one crash if a crash-stop scenario does not declare f", () => {
-    expect(verdictOf(asynchronous, {}, { runs: 10 }, survivesUpTo(0, 1)).verdict).toBe("violated");
-    expect(verdictOf(asynchronous, { f: 0 }, { runs: 10 }, survivesUpTo(0, 1)).verdict).toBe("holds");
+    expect(verdictOf(asynchronous, {}, { runs: 10 }, violatedAfter(0, 1)).verdict).toBe("violated");
+    expect(verdictOf(asynchronous, { f: 0 }, { runs: 10 }, violatedAfter(0, 1)).verdict).toBe("holds");
   });
 });
 
@@ -80,6 +80,6 @@ describe("an exhaustive search", () => {
 
   it("tries a crash in a crash-recovery scenario that sets no crash budget", () => {
     const recovering: SystemModel = { ...asynchronous, nodes: "crash-recovery" };
-    expect(verdictOf(recovering, {}, { exhaustive: true }, survivesUpTo(0, 1)).verdict).toBe("violated");
+    expect(verdictOf(recovering, {}, { exhaustive: true }, violatedAfter(0, 1)).verdict).toBe("violated");
   });
 });

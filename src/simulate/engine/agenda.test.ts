@@ -27,7 +27,7 @@ const arm = (agenda: Agenda, time: number, until: number, { node, incarnation, b
   agenda.arm(time, until, node, incarnation, box);
 
 /** Always picks the last alternative, and records the number of alternatives of each choice. */
-const greedy = (asked: number[]): Choices => ({
+const lastChoice = (asked: number[]): Choices => ({
   ...harmless,
   below: (_name, _which, _count, alternatives) => {
     asked.push(alternatives);
@@ -106,7 +106,7 @@ describe("TimedAgenda: an item pushed for the current instant", () => {
 
 describe("OrderedAgenda", () => {
   it("delivers a message before a timer that expires after the delay bound, under synchronous timing", () => {
-    const agenda = new OrderedAgenda(greedy([]), model("synchronous"), 10, 1);
+    const agenda = new OrderedAgenda(lastChoice([]), model("synchronous"), 10, 1);
     agenda.push(0, message(0, 1));
     agenda.push(11, timer());
     expect(kindsOf(agenda)).toEqual(["message", "timer"]);
@@ -114,7 +114,7 @@ describe("OrderedAgenda", () => {
 
   it("does not deliver a message before the minimum delay, under synchronous timing", () => {
     const asked: number[] = [];
-    const agenda = new OrderedAgenda(greedy(asked), model("synchronous"), 10, 1);
+    const agenda = new OrderedAgenda(lastChoice(asked), model("synchronous"), 10, 1);
     agenda.push(0, message(0, 1));
     agenda.push(0, timer());
     expect(kindsOf(agenda)).toEqual(["timer", "message"]);
@@ -123,7 +123,7 @@ describe("OrderedAgenda", () => {
 
   it("offers both orders if a timer expires between the minimum and the maximum delay", () => {
     const asked: number[] = [];
-    const agenda = new OrderedAgenda(greedy(asked), model("synchronous"), 10, 1);
+    const agenda = new OrderedAgenda(lastChoice(asked), model("synchronous"), 10, 1);
     agenda.push(0, message(0, 1));
     agenda.push(5, timer());
     expect(kindsOf(agenda)).toEqual(["timer", "message"]);
@@ -131,7 +131,7 @@ describe("OrderedAgenda", () => {
   });
 
   it("lets a timer overtake a message under asynchronous timing", () => {
-    const agenda = new OrderedAgenda(greedy([]), model("asynchronous"), 10, 1);
+    const agenda = new OrderedAgenda(lastChoice([]), model("asynchronous"), 10, 1);
     agenda.push(0, message(0, 1));
     agenda.push(1_000_000, timer());
     expect(kindsOf(agenda)).toEqual(["timer", "message"]);
@@ -139,7 +139,7 @@ describe("OrderedAgenda", () => {
 
   it("lets a timer fire anywhere in its delay range, under synchronous timing", () => {
     const asked: number[] = [];
-    const agenda = new OrderedAgenda(greedy(asked), model("synchronous"), 10, 1);
+    const agenda = new OrderedAgenda(lastChoice(asked), model("synchronous"), 10, 1);
     arm(agenda, 20, 40, timer());
     arm(agenda, 30, 30, timer(1));
     expect(kindsOf(agenda)).toEqual(["timer", "timer"]);
@@ -148,7 +148,7 @@ describe("OrderedAgenda", () => {
 
   it("fires the timers of one node in order of expiry, under any timing", () => {
     for (const timing of ["synchronous", "asynchronous"] as const) {
-      const agenda = new OrderedAgenda(greedy([]), model(timing), 10, 1);
+      const agenda = new OrderedAgenda(lastChoice([]), model(timing), 10, 1);
       const [late, early] = [timer(), timer()];
       agenda.push(20, late);
       agenda.push(10, early);
@@ -159,7 +159,7 @@ describe("OrderedAgenda", () => {
   it.each(["eventually-synchronous", "unknown-bound"] as const)(
     "lets a timer overtake a message under %s timing",
     (timing) => {
-      const agenda = new OrderedAgenda(greedy([]), model(timing), 10, 1);
+      const agenda = new OrderedAgenda(lastChoice([]), model(timing), 10, 1);
       agenda.push(0, message(0, 1));
       agenda.push(1_000_000, timer());
       expect(kindsOf(agenda)).toEqual(["timer", "message"]);
@@ -168,7 +168,7 @@ describe("OrderedAgenda", () => {
 
   it("makes no choice if all delays are equal", () => {
     const asked: number[] = [];
-    const agenda = new OrderedAgenda(greedy(asked), model("synchronous"), 10, 10);
+    const agenda = new OrderedAgenda(lastChoice(asked), model("synchronous"), 10, 10);
     agenda.push(0, message(0, 1));
     agenda.push(0, message(0, 2));
     agenda.push(5, timer());

@@ -1,6 +1,6 @@
 import type { Instance, Message, NodeId, TimerBox } from "../../model/index.ts";
 import type { Fault } from "../faults/fault.ts";
-import type { Running } from "../scenario/workload.ts";
+import type { ClientState } from "../scenario/workload.ts";
 
 /** A timer expiry. It is ignored if the timer has been reset or cancelled in the meantime. */
 export interface TimerItem {
@@ -39,7 +39,7 @@ export interface NoticeItem {
 /** A client makes a call. */
 export interface CallItem {
   readonly kind: "call";
-  readonly running: Running;
+  readonly running: ClientState;
   /** Index of the call in the client's script. */
   readonly next: number;
 }

@@ -20,15 +20,15 @@ const keyHash = (key: string): number => {
 };
 
 /** Size of the field cache; a power of two. */
-const places = 128;
+const slotCount = 128;
 /** The slot passed for array elements, which have no field name. */
-const noPlace = places;
+const noSlot = slotCount;
 /** Slot offset for the fields of array elements, so that they do not evict the fields that follow the array. */
-const itemPlaces = 32;
+const elementSlotOffset = 32;
 /** Objects nested at least this deep are not memoized. */
-const wholeDepth = 2;
+const memoDepthMax = 2;
 /** Slot offset per character of a `kind`, so that different message kinds mostly use different slots. */
-const kindPlaces = 5;
+const kindSlotStride = 5;
 
 type Fields = { readonly [key: string]: unknown };
 
@@ -42,30 +42,30 @@ type Fields = { readonly [key: string]: unknown };
  */
 export class BodyHash {
   /** The object hashed last directly inside an envelope, and the one hashed last one level deeper. */
-  #inEnvelope: object | null = null;
-  #inEnvelopeHash = 0;
-  #inMessage: object | null = null;
-  #inMessageHash = 0;
+  #outerMemo: object | null = null;
+  #outerMemoHash = 0;
+  #innerMemo: object | null = null;
+  #innerMemoHash = 0;
   /** By slot: the field name seen last, and its hash. */
-  readonly #names: string[] = new Array<string>(places).fill("");
-  readonly #words: number[] = new Array<number>(places).fill(keyHash(""));
+  readonly #names: string[] = new Array<string>(slotCount).fill("");
+  readonly #nameHashes: number[] = new Array<number>(slotCount).fill(keyHash(""));
   /** By slot: whether the field has few distinct string values (`kind`, `path`, `name`), which are worth caching. */
-  readonly #isWord: boolean[] = new Array<boolean>(places + 1).fill(false);
+  readonly #cachesText: boolean[] = new Array<boolean>(slotCount + 1).fill(false);
   /** By slot: the last string value of such a field, and its hash. */
-  readonly #texts: string[] = new Array<string>(places).fill("");
-  readonly #textHashes: number[] = new Array<number>(places).fill(hashText(0, ""));
-  #place = 0;
+  readonly #texts: string[] = new Array<string>(slotCount).fill("");
+  readonly #textHashes: number[] = new Array<number>(slotCount).fill(hashText(0, ""));
+  #slot = 0;
 
   /** Clears the memoized objects, which the next step may mutate. */
   forget(): void {
-    this.#inEnvelope = null;
-    this.#inMessage = null;
+    this.#outerMemo = null;
+    this.#innerMemo = null;
   }
 
   /** Mixes a message body into `hash`. Throws, like `hashPlain`, if the body is not plain data. */
   mix(hash: number, body: unknown): number {
     if (typeof body !== "object" || body === null) return hashPlain(hash, body);
-    this.#place = 0;
+    this.#slot = 0;
     try {
       return this.#container(hash, body, 0);
     } catch {
@@ -75,10 +75,10 @@ export class BodyHash {
   }
 
   /** Mixes in a state or an argument list, without memoizing. `shape` selects the first slot of the field cache. */
-  mixWhole(hash: number, value: object, which: number): number {
-    this.#place = which & (places - 1);
+  mixUnmemoized(hash: number, value: object, shape: number): number {
+    this.#slot = shape & (slotCount - 1);
     try {
-      return this.#container(hash, value, wholeDepth);
+      return this.#container(hash, value, memoDepthMax);
     } catch {
       return hashPlain(hash, value);
     }
@@ -98,15 +98,15 @@ export class BodyHash {
   #object(hash: number, value: Fields, depth: number): number {
     let mixed = hash ^ OBJECT;
     for (const key in value) {
-      const at = this.#place++ & (places - 1);
+      const at = this.#slot++ & (slotCount - 1);
       if (this.#names[at] !== key) {
         this.#names[at] = key;
-        this.#words[at] = keyHash(key);
-        this.#isWord[at] = key === "kind" || key === "path" || key === "name";
+        this.#nameHashes[at] = keyHash(key);
+        this.#cachesText[at] = key === "kind" || key === "path" || key === "name";
       }
       const part = value[key];
-      mixed = this.#part(hashWord(mixed, this.#words[at]!), part, depth, at);
-      if (key === "kind" && typeof part === "string") this.#place += kindPlaces * part.length;
+      mixed = this.#value(hashWord(mixed, this.#nameHashes[at]!), part, depth, at);
+      if (key === "kind" && typeof part === "string") this.#slot += kindSlotStride * part.length;
     }
     return hashWord(mixed, END);
   }
@@ -115,27 +115,27 @@ export class BodyHash {
     const { length } = value;
     let mixed = hashWord(hash ^ ARRAY, length);
     // Array elements usually have the same fields, so they all use the same slots.
-    const place = this.#place;
+    const firstSlot = this.#slot;
     for (let index = 0; index < length; index++) {
-      this.#place = place + itemPlaces;
-      mixed = this.#part(mixed, value[index], depth, noPlace);
+      this.#slot = firstSlot + elementSlotOffset;
+      mixed = this.#value(mixed, value[index], depth, noSlot);
     }
-    this.#place = place;
+    this.#slot = firstSlot;
     return mixed;
   }
 
-  #part(hash: number, value: unknown, depth: number, at: number): number {
+  #value(hash: number, value: unknown, depth: number, at: number): number {
     if (typeof value === "number")
       return (value | 0) === value ? hashWord(hash ^ INTEGER, value) : hashPlain(hash, value);
     if (typeof value === "string")
-      return this.#isWord[at] ? hashWord(hash, this.#word(value, at)) : hashText(hash, value);
+      return this.#cachesText[at] ? hashWord(hash, this.#cachedTextHash(value, at)) : hashText(hash, value);
     if (typeof value !== "object" || value === null) return hashPlain(hash, value);
-    return depth >= wholeDepth
+    return depth >= memoDepthMax
       ? this.#container(hash, value, depth + 1)
-      : hashWord(hash, this.#remembered(value, depth));
+      : hashWord(hash, this.#memoizedHash(value, depth));
   }
 
-  #word(text: string, at: number): number {
+  #cachedTextHash(text: string, at: number): number {
     if (this.#texts[at] !== text) {
       this.#texts[at] = text;
       this.#textHashes[at] = hashText(0, text);
@@ -143,16 +143,16 @@ export class BodyHash {
     return this.#textHashes[at]!;
   }
 
-  #remembered(value: object, depth: number): number {
-    if (value === (depth === 0 ? this.#inEnvelope : this.#inMessage))
-      return depth === 0 ? this.#inEnvelopeHash : this.#inMessageHash;
+  #memoizedHash(value: object, depth: number): number {
+    if (value === (depth === 0 ? this.#outerMemo : this.#innerMemo))
+      return depth === 0 ? this.#outerMemoHash : this.#innerMemoHash;
     const hash = this.#container(0, value, depth + 1);
     if (depth === 0) {
-      this.#inEnvelope = value;
-      this.#inEnvelopeHash = hash;
+      this.#outerMemo = value;
+      this.#outerMemoHash = hash;
     } else {
-      this.#inMessage = value;
-      this.#inMessageHash = hash;
+      this.#innerMemo = value;
+      this.#innerMemoHash = hash;
     }
     return hash;
   }

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../model/index.ts";
 import type { Call } from "../scenario/scenario.ts";
-import type { Running, Workload } from "../scenario/workload.ts";
+import type { ClientState, Workload } from "../scenario/workload.ts";
 import type { Agenda } from "./agenda.ts";
 import { microseconds } from "./virtual-time.ts";
 
@@ -21,12 +21,12 @@ export class CallScheduler {
   }
 
   /** Whether a scheduled call should still be made. A restart can schedule it twice, and a crash can end the client. */
-  isDue(client: Running, index: number): boolean {
+  isDue(client: ClientState, index: number): boolean {
     return client.next === index && this.#workload.peek(client) !== undefined;
   }
 
   /** Starts a client's next call. */
-  take(client: Running): Call {
+  take(client: ClientState): Call {
     this.lastCallAtUs = this.#agenda.now;
     return this.#workload.made(client);
   }
@@ -39,7 +39,7 @@ export class CallScheduler {
     for (const client of this.#workload.scripts) if (client.node === node) this.scheduleNext(client);
   }
 
-  scheduleNext(client: Running): void {
+  scheduleNext(client: ClientState): void {
     const call = this.#workload.peek(client);
     if (call === undefined) return;
     const atUs = this.#agenda.now + (call.afterMs ?? 0) * microseconds;

@@ -1,5 +1,5 @@
 import type { Agenda } from "./agenda.ts";
-import { type ListenToOrder, OrderedAgenda } from "./ordered-agenda.ts";
+import { OrderedAgenda, type ScheduleObserver } from "./ordered-agenda.ts";
 import type { RunInput } from "./run-input.ts";
 import { TimedAgenda } from "./timed-agenda.ts";
 import { microseconds } from "./virtual-time.ts";
@@ -11,7 +11,7 @@ export const agendaOf = ({
   model,
   dials,
   listen,
-}: Pick<RunInput, "schedule" | "choices" | "model" | "dials"> & { readonly listen?: ListenToOrder }): Agenda =>
+}: Pick<RunInput, "schedule" | "choices" | "model" | "dials"> & { readonly listen?: ScheduleObserver }): Agenda =>
   schedule === "timed"
     ? new TimedAgenda()
     : new OrderedAgenda(choices, model, dials.delayMsMax * microseconds, dials.delayMsMin * microseconds, listen);

@@ -1,5 +1,5 @@
 /** Small, because most runs never have more pending events. */
-const sizeAtFirst = 64;
+const initialCapacity = 64;
 
 /**
  * The heap position with the earlier event. It uses arithmetic because a branch here is mispredicted half of the time.
@@ -15,8 +15,8 @@ const earlier = (times: Float64Array, orders: Float64Array, a: number, b: number
  * because moving a reference costs a garbage collector write barrier.
  */
 export class EventHeap<T> {
-  #times = new Float64Array(sizeAtFirst);
-  #orders = new Float64Array(sizeAtFirst);
+  #times = new Float64Array(initialCapacity);
+  #orders = new Float64Array(initialCapacity);
   /** Maps a heap position to an index into `#items`. The entries from `#size` on are the free indexes. */
   readonly #slots: number[] = [];
   readonly #items: (T | undefined)[] = [];
@@ -68,7 +68,7 @@ export class EventHeap<T> {
     const first = this.#items[slot];
     this.#items[slot] = undefined;
     const last = --this.#size;
-    if (last > 0) this.#sinkLast();
+    if (last > 0) this.#siftDownLast();
     this.#slots[last] = slot;
     return first;
   }
@@ -78,7 +78,7 @@ export class EventHeap<T> {
     return this.#slots.slice(0, this.#size).map((slot) => this.#items[slot] as T);
   }
 
-  #sinkLast(): void {
+  #siftDownLast(): void {
     const times = this.#times;
     const orders = this.#orders;
     const slots = this.#slots;

@@ -8,15 +8,15 @@ const frozenChange = /object is not extensible|read only property|Cannot delete 
 /** Captures the file and the line of a stack frame. */
 const frame = /(?:\(|at )((?:file:\/\/)?[^()]+):(\d+):\d+\)?$/;
 
-const placesIn = (trace: string): readonly (readonly [file: string, line: string])[] =>
+const framesIn = (trace: string): readonly (readonly [file: string, line: string])[] =>
   trace.split("\n").flatMap((line) => {
     const [, file, number] = frame.exec(line.trimEnd()) ?? [];
     return file === undefined || number === undefined ? [] : [[file.replace("file://", ""), number] as const];
   });
 
 /** Path prefixes of this package's code in stack traces. In a single-file bundle, the prefix is that file. */
-const ownCode = (): readonly string[] => {
-  const [own = ""] = placesIn(new Error("here").stack ?? "")[0] ?? [];
+const packagePrefixes = (): readonly string[] => {
+  const [own = ""] = framesIn(new Error("here").stack ?? "")[0] ?? [];
   const [, root, slash] = /^(.*[\\/])(?:src|dist)([\\/])/.exec(own) ?? [];
   // Both folders can appear, because source maps apply only to modules loaded after they are enabled.
   if (root !== undefined) return [`${root}src${slash}`, `${root}dist${slash}`];
@@ -27,8 +27,8 @@ let own: readonly string[] | null = null;
 
 /** The innermost stack frame outside this package, as `file.ts:12`; empty if there is none. */
 export const sourceLineOf = (trace: string): string => {
-  own ??= ownCode();
-  const outside = placesIn(trace).find(
+  own ??= packagePrefixes();
+  const outside = framesIn(trace).find(
     ([file]) => !own!.some((folder) => file.startsWith(folder)) && !file.startsWith("node:"),
   );
   return outside === undefined ? "" : `${outside[0].replace(/^.*[\\/]/, "")}:${outside[1]}`;

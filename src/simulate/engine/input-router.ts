@@ -17,7 +17,7 @@ const onTimer: Handler<TimerBox> = ({ machine }, box) => machine.fire(box);
 
 const onSettle: Handler<null> = (node) => {
   // Clear the flag only after `rebuild`, which would otherwise schedule a second settle event.
-  node.settleAsked = false;
+  node.settleScheduled = false;
   node.machine.settle();
 };
 
@@ -58,19 +58,19 @@ export class InputRouter {
     if (leavesAtMs !== undefined) agenda.push(leavesAtMs * microseconds, { kind: "leave", node: node.id });
     if (startsAtMs === 0) return this.#boot(node, "boot");
     node.up = false;
-    node.isToCome = true;
+    node.awaitsFirstBoot = true;
     agenda.push(startsAtMs * microseconds, { kind: "recover", node: node.id });
   }
 
   /** Boots a node that is down, because it crashed or because it joins late. */
   restart(node: SimulatedNode): void {
-    const kind = node.isToCome ? "boot" : "recover";
-    if (node.isToCome) node.up = true;
+    const kind = node.awaitsFirstBoot ? "boot" : "recover";
+    if (node.awaitsFirstBoot) node.up = true;
     else node.reboot();
-    node.isToCome = false;
+    node.awaitsFirstBoot = false;
     this.#boot(node, kind);
     const request = this.#world.input.setup.faults?.setBackRequest;
-    if (request !== undefined && node.setBack !== null && node.up) this.#request(node, request, node.setBack);
+    if (request !== undefined && node.lastRestore !== null && node.up) this.#request(node, request, node.lastRestore);
     this.#calls.onRestart(node.id);
   }
 
@@ -87,7 +87,7 @@ export class InputRouter {
         path: reporter.pathOf(message),
         data: message.body,
       });
-    if (node.behaviour !== null) this.#network.overheard(message);
+    if (node.behaviour !== null) this.#network.showToAdversary(message);
     this.#steps.run(node, event, onMessage, message);
   }
 

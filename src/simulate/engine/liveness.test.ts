@@ -27,7 +27,7 @@ const endsWaiting: AnyProperty = property<{ open: number }>({
 });
 
 /** Eventually no wait is outstanding, and it stays so. The obligation can recur after it was met. */
-const inPeace: AnyProperty = { ...endsWaiting, id: "PEACE", lasting: true };
+const eventuallyIdle: AnyProperty = { ...endsWaiting, id: "PEACE", lasting: true };
 
 const waiting = (delaysMs: readonly number[], properties: readonly AnyProperty[], more: Partial<Setup> = {}) =>
   prepare(
@@ -74,16 +74,16 @@ describe("a liveness obligation", () => {
 
   it("of a lasting property is rechecked only at the end of the extension", () => {
     // When the extension ends at 810 ms, the first wait has completed and the second has not.
-    const again = run([300, 5_000], [inPeace]);
+    const again = run([300, 5_000], [eventuallyIdle]);
     expect(again.violations.map(({ property: id }) => id)).toEqual(["PEACE"]);
     expect(run([300, 5_000], [endsWaiting]).overdue.map(({ property: id }) => id)).toEqual(["ENDS"]);
-    expect(run([500], [inPeace]).overdue.map(({ property: id }) => id)).toEqual(["PEACE"]);
+    expect(run([500], [eventuallyIdle]).overdue.map(({ property: id }) => id)).toEqual(["PEACE"]);
   });
 
   it("gets no verdict if clients keep completing calls throughout the extension", () => {
     const { violations, overdue } = run(
       Array.from({ length: 100 }, () => 30),
-      [inPeace],
+      [eventuallyIdle],
     );
     expect([violations, overdue.length]).toEqual([[], 1]);
   });

@@ -46,8 +46,8 @@ export class NodeClock {
   }
 
   #localUs(nowUs: number): number {
-    const passed = nowUs - this.#anchorTrueUs;
-    return this.#anchorLocalUs + passed + Math.floor((passed * this.#partsPerMillion) / 1_000_000);
+    const elapsedUs = nowUs - this.#anchorTrueUs;
+    return this.#anchorLocalUs + elapsedUs + Math.floor((elapsedUs * this.#partsPerMillion) / 1_000_000);
   }
 }
 

@@ -18,14 +18,14 @@ interface Entry {
 }
 
 /** A pending event of an exhaustive run. */
-export interface AtHand {
+export interface PendingEvent {
   readonly item: Item;
   /** Why the event cannot be next; empty if it can. */
   readonly whyNot: string;
 }
 
 /** Receives the pending events before each step. The enabled ones appear in the order of their choice numbers. */
-export type ListenToOrder = (atHand: readonly AtHand[]) => void;
+export type ScheduleObserver = (pending: readonly PendingEvent[]) => void;
 
 /** Maximum number of pending events. */
 const entriesMax = 10_000;
@@ -46,14 +46,14 @@ export class OrderedAgenda implements Agenda {
   readonly #boundUs: number;
   readonly #shortestUs: number;
   readonly #exact: boolean;
-  readonly #listen: ListenToOrder | undefined;
+  readonly #observe: ScheduleObserver | undefined;
   #entries: Entry[] = [];
   #step = 0;
   now = 0;
 
-  constructor(choices: Choices, model: SystemModel, boundUs: number, shortestUs = 0, listen?: ListenToOrder) {
+  constructor(choices: Choices, model: SystemModel, boundUs: number, shortestUs = 0, listen?: ScheduleObserver) {
     this.#choices = choices;
-    this.#listen = listen;
+    this.#observe = listen;
     this.#model = model;
     this.#boundUs = boundUs;
     this.#shortestUs = shortestUs;
@@ -94,7 +94,7 @@ export class OrderedAgenda implements Agenda {
   pop(): Item | undefined {
     const enabled = this.#enabled();
     if (enabled.length === 0) return undefined;
-    this.#listen?.(this.#entries.map((entry) => ({ item: entry.item, whyNot: this.#whyNot(entry, enabled) })));
+    this.#observe?.(this.#entries.map((entry) => ({ item: entry.item, whyNot: this.#whyNot(entry, enabled) })));
     const entry = enabled[enabled.length === 1 ? 0 : this.#choices.below("schedule", 0, this.#step, enabled.length)]!;
     this.#step++;
     this.#entries.splice(this.#entries.indexOf(entry), 1);
@@ -107,8 +107,8 @@ export class OrderedAgenda implements Agenda {
     this.#entries = this.#entries.filter(
       ({ item }) => item.kind !== "timer" || (item.box.armed && item.box.generation === item.generation),
     );
-    const prompt = this.#entries.filter(({ item }) => item.kind === "notice");
-    if (prompt.length > 0) return prompt.slice(0, 1);
+    const notices = this.#entries.filter(({ item }) => item.kind === "notice");
+    if (notices.length > 0) return notices.slice(0, 1);
     if (this.#exact) return this.#earliest();
     const earliest = this.#entries.reduce((least, { deadline }) => Math.min(least, deadline), Number.POSITIVE_INFINITY);
     return this.#entries.filter((entry) => entry.from <= earliest && !this.#isOvertaking(entry));

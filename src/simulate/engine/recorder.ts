@@ -37,11 +37,11 @@ export interface Violation {
 export type HashCover = "outside" | "full";
 
 /** A property and its state in this run. */
-interface Watcher {
+interface Monitor {
   readonly property: Property;
   readonly state: unknown;
   exercised: number;
-  broken: boolean;
+  isViolated: boolean;
 }
 
 /** A property that a run left unresolved, with the obligation that was pending or the reason why its check gave up. */
@@ -59,23 +59,23 @@ export class PropertyError extends Error {
   override readonly name: string = "PropertyError";
 }
 
-const failureOf = ({ property }: Watcher, thrown: unknown): PropertyError =>
+const propertyErrorOf = ({ property }: Monitor, thrown: unknown): PropertyError =>
   new PropertyError(`property ${property.id} throws: ${isError(thrown) ? thrown.message : String(thrown)}`, {
     cause: thrown,
   });
 
-const kindWords = new Map<string, number>();
-const wordOf = (text: string): number => {
-  let word = kindWords.get(text);
+const textHashes = new Map<string, number>();
+const cachedHash = (text: string): number => {
+  let word = textHashes.get(text);
   if (word === undefined) {
     word = hashText(0, text);
-    kindWords.set(text, word);
+    textHashes.set(text, word);
   }
   return word;
 };
 
-const deliverWord = wordOf("deliver");
-const sendWord = wordOf("send");
+const deliverHash = cachedHash("deliver");
+const sendHash = cachedHash("send");
 
 /** Hashes states and calls between modules. It caches only strings, so all runs can share it. */
 const insideHash = new BodyHash();
@@ -97,19 +97,19 @@ export class Recorder {
   readonly trace: TraceEvent[] | null;
   readonly #full: boolean;
   readonly #names: readonly string[];
-  readonly #top: readonly Watcher[];
-  readonly #inner = new Map<string, Watcher[]>();
+  readonly #topMonitors: readonly Monitor[];
+  readonly #innerMonitors = new Map<string, Monitor[]>();
   /** Caches the monitors of each concrete port path, that is, a path that includes its family keys. */
-  readonly #watching = new Map<string, readonly Watcher[]>();
-  readonly #watchers: readonly Watcher[];
-  readonly #inspecting: readonly Watcher[];
+  readonly #monitorsByPath = new Map<string, readonly Monitor[]>();
+  readonly #monitors: readonly Monitor[];
+  readonly #inspecting: readonly Monitor[];
   readonly #bodies = new BodyHash();
   #hash = 0x9747b28c | 0;
   #events = 0;
   #processed = 0;
   /** The event count when `close` was called; null before. */
   #closedAt: number | null = null;
-  #current: Watcher | null = null;
+  #current: Monitor | null = null;
   #decision: TraceEvent["decision"];
   readonly #report: { premise(): void; violated(clause: string, ...events: readonly number[]): void };
 
@@ -121,18 +121,18 @@ export class Recorder {
     this.trace = options.trace ? [] : null;
     this.#full = options.cover === "full";
     this.#names = options.names ?? [];
-    this.#watchers = properties.map((property) => ({
+    this.#monitors = properties.map((property) => ({
       property: property as unknown as Property,
       state: property.init(site),
       exercised: 0,
-      broken: false,
+      isViolated: false,
     }));
-    this.#top = this.#watchers.filter(({ property }) => (property.port ?? "") === "");
-    for (const watcher of this.#watchers) {
-      const port = watcher.property.port ?? "";
-      if (port !== "") this.#inner.set(port, [...(this.#inner.get(port) ?? []), watcher]);
+    this.#topMonitors = this.#monitors.filter(({ property }) => (property.port ?? "") === "");
+    for (const monitor of this.#monitors) {
+      const port = monitor.property.port ?? "";
+      if (port !== "") this.#innerMonitors.set(port, [...(this.#innerMonitors.get(port) ?? []), monitor]);
     }
-    this.#inspecting = this.#watchers.filter(({ property }) => property.inspect !== undefined);
+    this.#inspecting = this.#monitors.filter(({ property }) => property.inspect !== undefined);
     this.#report = {
       premise: () => {
         if (this.#current !== null) this.#current.exercised++;
@@ -171,7 +171,7 @@ export class Recorder {
 
   /** Whether requests and indications inside the nodes must be reported. */
   get watchesInside(): boolean {
-    return this.trace !== null || this.#full || this.#inner.size > 0;
+    return this.trace !== null || this.#full || this.#innerMonitors.size > 0;
   }
 
   /** Whether any property inspects node states. */
@@ -201,10 +201,10 @@ export class Recorder {
     // Notes are reported only in traced or fully hashed runs, so they must not use up the event budget.
     if (kind !== "note") this.#processed++;
     if (this.#closedAt !== null) return this.#events++;
-    let hash = hashWord(this.#hash, wordOf(kind) ^ (node << 8) ^ peer);
+    let hash = hashWord(this.#hash, cachedHash(kind) ^ (node << 8) ^ peer);
     hash = hashWord(hash, at | 0);
     if (at > 0x7fffffff) hash = hashWord(hash, (at / 0x80000000) | 0);
-    if (name !== "") hash = hashWord(hash, wordOf(name));
+    if (name !== "") hash = hashWord(hash, cachedHash(name));
     this.#bodies.forget();
     if (payload !== undefined) hash = this.#bodies.mix(hash, payload);
     this.#hash = hash;
@@ -215,10 +215,10 @@ export class Recorder {
   send(from: NodeId, at: number, toChannel: number, keys: readonly number[] | null, body: unknown): number {
     this.#processed++;
     if (this.#closedAt !== null) return this.#events++;
-    let hash = hashWord(this.#hash, sendWord ^ (from << 8) ^ toChannel);
+    let hash = hashWord(this.#hash, sendHash ^ (from << 8) ^ toChannel);
     hash = hashWord(hash, at | 0);
     if (at > 0x7fffffff) hash = hashWord(hash, (at / 0x80000000) | 0);
-    if (keys !== null) hash = hashWord(hash, wordOf(String(keys)));
+    if (keys !== null) hash = hashWord(hash, cachedHash(String(keys)));
     this.#hash = this.#bodies.mix(hash, body);
     return this.#events++;
   }
@@ -231,16 +231,16 @@ export class Recorder {
     this.#processed++;
     if (this.#closedAt !== null) return this.#events++;
     this.#bodies.forget();
-    const hash = hashWord(this.#hash, deliverWord ^ (node << 8) ^ peer);
+    const hash = hashWord(this.#hash, deliverHash ^ (node << 8) ^ peer);
     this.#hash = hashWord(hashWord(hash, at | 0), order);
     return this.#events++;
   }
 
   /** Hashes a request or an indication between modules and returns its event id. */
   inside(kind: "request" | "indication", node: NodeId, path: string, name: string, args: readonly unknown[]): number {
-    const hash = hashWord(hashWord(this.#hash, wordOf(kind) ^ (node << 8)), wordOf(path));
-    const called = wordOf(name);
-    this.#hash = insideHash.mixWhole(hashWord(hash, called), args, called);
+    const hash = hashWord(hashWord(this.#hash, cachedHash(kind) ^ (node << 8)), cachedHash(path));
+    const nameHash = cachedHash(name);
+    this.#hash = insideHash.mixUnmemoized(hashWord(hash, nameHash), args, nameHash);
     return this.#events++;
   }
 
@@ -273,45 +273,46 @@ export class Recorder {
 
   /** Hashes the state of a module that a step may have changed. Used with `cover: "full"` only. */
   state(path: string, state: object): void {
-    const where = wordOf(path);
-    this.#hash = insideHash.mixWhole(hashWord(this.#hash, where), state, where);
+    const pathHash = cachedHash(path);
+    this.#hash = insideHash.mixUnmemoized(hashWord(this.#hash, pathHash), state, pathHash);
   }
 
   /**
    * Whether any property observes a port path. The empty path is the top port, which also reports boots and crashes.
    */
   watches(path: string): boolean {
-    return path === "" ? this.#watchers.length > 0 : this.#watchersOf(path).length > 0;
+    return path === "" ? this.#monitors.length > 0 : this.#monitorsOf(path).length > 0;
   }
 
   /** Passes an event to the properties of its port. Boots, crashes and recoveries go to all properties. */
   observe(event: PropertyEvent): void {
     if (event.path === "") {
-      for (const watcher of this.#top) this.#ask(watcher, event);
+      for (const monitor of this.#topMonitors) this.#notify(monitor, event);
       if (event.kind === "crash" || event.kind === "recover" || event.kind === "boot") {
-        for (const watchers of this.#inner.values()) for (const watcher of watchers) this.#ask(watcher, event);
+        for (const monitors of this.#innerMonitors.values())
+          for (const monitor of monitors) this.#notify(monitor, event);
       }
-    } else for (const watcher of this.#watchersOf(event.path)) this.#ask(watcher, event);
+    } else for (const monitor of this.#monitorsOf(event.path)) this.#notify(monitor, event);
   }
 
-  #watchersOf(path: string): readonly Watcher[] {
-    let watchers = this.#watching.get(path);
-    if (watchers === undefined) {
-      watchers = this.#inner.get(path) ?? this.#inner.get(path.replace(/\[\d+\]/g, "[]")) ?? [];
-      this.#watching.set(path, watchers);
+  #monitorsOf(path: string): readonly Monitor[] {
+    let monitors = this.#monitorsByPath.get(path);
+    if (monitors === undefined) {
+      monitors = this.#innerMonitors.get(path) ?? this.#innerMonitors.get(path.replace(/\[\d+\]/g, "[]")) ?? [];
+      this.#monitorsByPath.set(path, monitors);
     }
-    return watchers;
+    return monitors;
   }
 
   /** Checks the state invariants after a step. */
   inspect(look: Inspection): void {
-    for (const watcher of this.#inspecting) {
-      if (watcher.broken) continue;
-      this.#current = watcher;
+    for (const monitor of this.#inspecting) {
+      if (monitor.isViolated) continue;
+      this.#current = monitor;
       try {
-        watcher.property.inspect?.(watcher.state, look, this.#report);
+        monitor.property.inspect?.(monitor.state, look, this.#report);
       } catch (thrown) {
-        throw failureOf(watcher, thrown);
+        throw propertyErrorOf(monitor, thrown);
       } finally {
         this.#current = null;
       }
@@ -320,9 +321,9 @@ export class Recorder {
 
   /** Whether the run must continue: a property has a pending obligation or is `lasting`. */
   owes(prospect: Prospect): boolean {
-    return this.#watchers.some(
-      ({ property, state, broken }) =>
-        !broken && (property.lasting === true || (property.pending?.(state, prospect) ?? null) !== null),
+    return this.#monitors.some(
+      ({ property, state, isViolated }) =>
+        !isViolated && (property.lasting === true || (property.pending?.(state, prospect) ?? null) !== null),
     );
   }
 
@@ -332,15 +333,15 @@ export class Recorder {
    */
   finish(prospect: Prospect, fair: boolean): readonly Owed[] {
     activity.word[0] = activities.judging;
-    for (const watcher of this.#watchers) this.#judge(watcher, prospect);
+    for (const monitor of this.#monitors) this.#runFinalCheck(monitor, prospect);
     activity.word[0] = activities.none;
-    return fair ? this.#watchers.flatMap((watcher) => this.#owedBy(watcher, prospect) ?? []) : [];
+    return fair ? this.#monitors.flatMap((monitor) => this.#pendingOf(monitor, prospect) ?? []) : [];
   }
 
-  #judge(watcher: Watcher, prospect: Prospect): void {
-    const { property, state } = watcher;
+  #runFinalCheck(monitor: Monitor, prospect: Prospect): void {
+    const { property, state } = monitor;
     try {
-      this.#guard(watcher, () => property.end?.(state, prospect, this.#report));
+      this.#withMonitor(monitor, () => property.end?.(state, prospect, this.#report));
     } catch (thrown) {
       const { cause } = thrown as PropertyError;
       if (!(cause instanceof TooHardError)) throw thrown;
@@ -353,23 +354,23 @@ export class Recorder {
    */
   stillOwed(owed: readonly Owed[], prospect: Prospect, atTheEnd: boolean): readonly Owed[] {
     return owed.filter(({ property: id }) => {
-      const watcher = this.#watchers.find(({ property }) => property.id === id)!;
-      if (watcher.property.lasting === true && !atTheEnd) return true;
-      return this.#owedBy(watcher, prospect) !== undefined;
+      const monitor = this.#monitors.find(({ property }) => property.id === id)!;
+      if (monitor.property.lasting === true && !atTheEnd) return true;
+      return this.#pendingOf(monitor, prospect) !== undefined;
     });
   }
 
   /** Records pending obligations as violations. */
   breach(owed: readonly Owed[]): void {
     for (const { property: id, clause } of owed) {
-      const watcher = this.#watchers.find(({ property }) => property.id === id)!;
-      this.#breaks(watcher, clause, []);
+      const monitor = this.#monitors.find(({ property }) => property.id === id)!;
+      this.#addViolation(monitor, clause, []);
     }
   }
 
   /** How often the premise of each property occurred. */
   exercised(): ReadonlyMap<string, number> {
-    return new Map(this.#watchers.map(({ property, exercised }) => [property.id, exercised]));
+    return new Map(this.#monitors.map(({ property, exercised }) => [property.id, exercised]));
   }
 
   /** Whether the violations so far end the run, given the `stopAtViolation` option. */
@@ -384,50 +385,51 @@ export class Recorder {
     this.violations.push({ property, clause, events: [event], event });
   }
 
-  #owedBy(watcher: Watcher, prospect: Prospect): Owed | undefined {
+  #pendingOf(monitor: Monitor, prospect: Prospect): Owed | undefined {
     let clause: string | null = null;
-    this.#guard(watcher, () => {
-      clause = watcher.property.pending?.(watcher.state, prospect) ?? null;
+    this.#withMonitor(monitor, () => {
+      clause = monitor.property.pending?.(monitor.state, prospect) ?? null;
     });
-    return clause === null ? undefined : { property: watcher.property.id, clause: withNames(clause, this.#names) };
+    return clause === null ? undefined : { property: monitor.property.id, clause: withNames(clause, this.#names) };
   }
 
-  #ask(watcher: Watcher, event: PropertyEvent): void {
-    if (watcher.broken || watcher.property.on === undefined) return;
+  #notify(monitor: Monitor, event: PropertyEvent): void {
+    if (monitor.isViolated || monitor.property.on === undefined) return;
     // Inlines `#withMonitor` to avoid allocating a closure for every event.
-    this.#current = watcher;
+    this.#current = monitor;
     try {
-      watcher.property.on(watcher.state, event, this.#report);
+      monitor.property.on(monitor.state, event, this.#report);
     } catch (thrown) {
-      throw failureOf(watcher, thrown);
+      throw propertyErrorOf(monitor, thrown);
     } finally {
       this.#current = null;
     }
   }
 
-  #guard(watcher: Watcher, ask: () => void): void {
-    if (watcher.broken) return;
-    this.#current = watcher;
+  #withMonitor(monitor: Monitor, action: () => void): void {
+    if (monitor.isViolated) return;
+    this.#current = monitor;
     try {
-      ask();
+      action();
     } catch (thrown) {
-      throw failureOf(watcher, thrown);
+      throw propertyErrorOf(monitor, thrown);
     } finally {
       this.#current = null;
     }
   }
 
   #violated(clause: string, events: readonly number[]): void {
-    const watcher = this.#current;
-    if (watcher !== null && this.#closedAt === null) this.#breaks(watcher, withNames(clause, this.#names), events);
+    const monitor = this.#current;
+    if (monitor !== null && this.#closedAt === null)
+      this.#addViolation(monitor, withNames(clause, this.#names), events);
   }
 
-  #breaks(watcher: Watcher, clause: string, events: readonly number[]): void {
-    if (watcher.broken) return;
-    watcher.broken = true;
+  #addViolation(monitor: Monitor, clause: string, events: readonly number[]): void {
+    if (monitor.isViolated) return;
+    monitor.isViolated = true;
     const event = Math.max(0, this.events - 1);
     this.violations.push({
-      property: watcher.property.id,
+      property: monitor.property.id,
       clause,
       events: events.length > 0 ? events : [event],
       event,

@@ -1,7 +1,7 @@
 import { applyFrame, copyImage, type DiskImage, type Frame, type Storage } from "../../model/index.ts";
 
 /** Number of synced frames that are collected before they are applied to the durable image. */
-const settledMax = 32;
+const syncedFramesMax = 32;
 
 interface PendingFrame {
   readonly frame: Frame;
@@ -19,7 +19,7 @@ export class SimulatedDisk implements Storage {
   seen: DiskImage = new Map();
   #durable: DiskImage = new Map();
   /** Synced frames not yet applied to `#durable`. They are applied lazily, since that image is rarely read. */
-  readonly #settled: Frame[] = [];
+  readonly #synced: Frame[] = [];
   #pending: PendingFrame[] = [];
   #lastReadyAt = 0;
   #position = 0;
@@ -30,7 +30,7 @@ export class SimulatedDisk implements Storage {
 
   /** The contents that are guaranteed to survive a crash. */
   get durable(): DiskImage {
-    this.#fold();
+    this.#applySynced();
     return this.#durable;
   }
 
@@ -58,7 +58,7 @@ export class SimulatedDisk implements Storage {
   }
 
   /** Makes all pending frames durable by `readyAt` at the latest. */
-  hasten(readyAt: number): void {
+  expedite(readyAt: number): void {
     this.#pending = this.#pending.map((pending) => ({ ...pending, readyAt: Math.min(pending.readyAt, readyAt) }));
     this.#lastReadyAt = Math.min(this.#lastReadyAt, readyAt);
   }
@@ -67,7 +67,7 @@ export class SimulatedDisk implements Storage {
   sync(now: number): number {
     const pending = this.#pending;
     let done = 0;
-    while (done < pending.length && pending[done]!.readyAt <= now) this.#settle(pending[done++]!);
+    while (done < pending.length && pending[done]!.readyAt <= now) this.#markSynced(pending[done++]!);
     if (done === pending.length) this.#pending = [];
     else if (done > 0) pending.splice(0, done);
     return this.#position;
@@ -78,8 +78,8 @@ export class SimulatedDisk implements Storage {
    * All other unsynced writes are lost.
    */
   crash(kept: number, torn: number): void {
-    for (const pending of this.#pending.slice(0, kept)) this.#settle(pending);
-    this.#fold();
+    for (const pending of this.#pending.slice(0, kept)) this.#markSynced(pending);
+    this.#applySynced();
     const next = this.#pending[kept];
     if (next !== undefined && torn > 0) applyFrame(this.#durable, next.frame.slice(0, torn));
     this.#pending = [];
@@ -93,7 +93,7 @@ export class SimulatedDisk implements Storage {
   }
 
   /** Replaces the contents with an earlier copy. The node must be down. */
-  setBack(copy: DiskImage): void {
+  restore(copy: DiskImage): void {
     this.erase();
     this.#durable = copy;
     this.seen = copyImage(copy);
@@ -102,19 +102,19 @@ export class SimulatedDisk implements Storage {
   /** Discards all contents. */
   erase(): void {
     this.#durable = new Map();
-    this.#settled.length = 0;
+    this.#synced.length = 0;
     this.#pending = [];
     this.seen = new Map();
   }
 
-  #settle({ frame, position }: PendingFrame): void {
+  #markSynced({ frame, position }: PendingFrame): void {
     this.#position = position;
-    this.#settled.push(frame);
-    if (this.#settled.length >= settledMax) this.#fold();
+    this.#synced.push(frame);
+    if (this.#synced.length >= syncedFramesMax) this.#applySynced();
   }
 
-  #fold(): void {
-    for (const frame of this.#settled) applyFrame(this.#durable, frame);
-    this.#settled.length = 0;
+  #applySynced(): void {
+    for (const frame of this.#synced) applyFrame(this.#durable, frame);
+    this.#synced.length = 0;
   }
 }

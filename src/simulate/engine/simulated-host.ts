@@ -5,28 +5,28 @@ import { microseconds } from "./virtual-time.ts";
 import type { World } from "./world.ts";
 
 /** The host of a simulated node: its timers, clocks, disk, randomness and signatures. */
-export const hostOf = (world: World, of: () => SimulatedNode): NodeHost => {
+export const simulatedHost = (world: World, getNode: () => SimulatedNode): NodeHost => {
   const { recorder, reporter, agenda } = world;
   return {
-    write: (frame, position) => write(world, of(), frame, position),
-    arm: (box, delay) => arm(world, of(), box, delay),
+    write: (frame, position) => write(world, getNode(), frame, position),
+    arm: (box, delay) => arm(world, getNode(), box, delay),
     disarm: (box) => {
       box.armed = false;
     },
-    wantSettled: () => wantSettled(world, of()),
-    clock: (which) => of().clock.read(which, agenda.now),
-    random: (path, what, below) => random(world, of(), path, what, below),
-    sign: (body) => signSymbolically(of().id, body),
+    wantSettled: () => wantSettled(world, getNode()),
+    clock: (which) => getNode().clock.read(which, agenda.now),
+    random: (path, what, below) => random(world, getNode(), path, what, below),
+    sign: (body) => signSymbolically(getNode().id, body),
     verify: verifySymbolically,
     mark: (module, name) => {
-      if (of().behaviour === null) recorder.mark(markName(module, name));
+      if (getNode().behaviour === null) recorder.mark(markName(module, name));
     },
     note:
       recorder.trace === null && !recorder.full
         ? undefined
-        : (path, text, detail) => reporter.note(of(), world.cause, path, text, detail),
+        : (path, text, detail) => reporter.note(getNode(), world.cause, path, text, detail),
     observe: recorder.watchesInside
-      ? (kind, path, what, args) => reporter.portEvent(kind, of(), world.cause, path, what, args)
+      ? (kind, path, what, args) => reporter.portEvent(kind, getNode(), world.cause, path, what, args)
       : undefined,
   };
 };
@@ -41,12 +41,12 @@ const write = (world: World, node: SimulatedNode, frame: Frame, position: number
     node.outputsLeft = 0;
     return;
   }
-  const q = schedule === "ordered" ? 0 : choices.below("sync", node.id, node.syncs++, 1024);
-  const tookMs = (dials.syncMsMin + ((dials.syncMsMax - dials.syncMsMin) * q) / 1024) * node.diskSlowness;
+  const quantile = schedule === "ordered" ? 0 : choices.below("sync", node.id, node.syncs++, 1024);
+  const durationMs = (dials.syncMsMin + ((dials.syncMsMax - dials.syncMsMin) * quantile) / 1024) * node.diskSlowdown;
   // Group commit: if a sync in progress also covers this write, no new one is scheduled.
-  const underWayUntil = node.disk.syncedAt;
-  const readyAt = node.disk.write(frame, position, agenda.now + Math.floor(tookMs * microseconds));
-  const isCovered = schedule === "ordered" ? underWayUntil !== null : underWayUntil === readyAt;
+  const lastSyncEndsAt = node.disk.syncedAt;
+  const readyAt = node.disk.write(frame, position, agenda.now + Math.floor(durationMs * microseconds));
+  const isCovered = schedule === "ordered" ? lastSyncEndsAt !== null : lastSyncEndsAt === readyAt;
   if (!isCovered) agenda.push(readyAt, node.syncItem);
 };
 
@@ -66,7 +66,7 @@ const arm = (world: World, node: SimulatedNode, box: TimerBox, delay: Delay): vo
   agenda.arm(dueAt, until, node.id, node.incarnation, box);
 };
 
-const dueIn = (now: number, { clock, slowness }: SimulatedNode, ms: number): number =>
+const dueIn = (now: number, { clock, slowdown: slowness }: SimulatedNode, ms: number): number =>
   now + clock.trueUs(Math.max(0, ms) * microseconds * slowness);
 
 const random = (world: World, node: SimulatedNode, path: string, name: string, below: number): number => {
@@ -77,8 +77,8 @@ const random = (world: World, node: SimulatedNode, path: string, name: string, b
 };
 
 const wantSettled = (world: World, node: SimulatedNode): void => {
-  if (node.settleAsked) return;
-  node.settleAsked = true;
+  if (node.settleScheduled) return;
+  node.settleScheduled = true;
   const { agenda } = world;
   agenda.push(agenda.now + world.input.dials.quantumMs * microseconds, node.settleItem);
 };

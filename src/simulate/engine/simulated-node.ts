@@ -22,7 +22,7 @@ export interface Laws {
   readonly freeze: boolean;
 }
 
-export interface NodeMakings {
+export interface NodeOptions {
   readonly id: NodeId;
   readonly name: string;
   readonly program: Program;
@@ -30,7 +30,7 @@ export interface NodeMakings {
   readonly nodes: readonly NodeId[];
   readonly clock: NodeClock;
   readonly laws: Laws;
-  readonly leave: (output: Output) => void;
+  readonly emit: (output: Output) => void;
 }
 
 /** One simulated node: its protocol stack, disk and clock, and the faults that currently affect it. */
@@ -43,11 +43,11 @@ export class SimulatedNode {
   gate: OutputGate;
   up = true;
   /** It joins late and has not booted yet. */
-  isToCome = false;
+  awaitsFirstBoot = false;
   /** It is down and will never recover. */
   stopped = false;
   /** It left as planned, which does not count as a failure. */
-  left = false;
+  hasLeft = false;
   /** It can send but will never receive again. */
   deaf = false;
   everCrashed = false;
@@ -56,12 +56,12 @@ export class SimulatedNode {
   settleItem: SettleItem = { kind: "settle", node: 0, incarnation: 0 };
   incarnation = 0;
   pausedUntil = 0;
-  slowness = 1;
-  diskSlowness = 1;
+  slowdown = 1;
+  diskSlowdown = 1;
   diskFull = false;
   /** The most recent restore of its disk from a copy. */
-  setBack: readonly [copiedAtUs: number, restoredAtUs: number] | null = null;
-  settleAsked = false;
+  lastRestore: readonly [copiedAtUs: number, restoredAtUs: number] | null = null;
+  settleScheduled = false;
   /** Number of outputs that it may still emit before it crashes; -1 if no crash is pending. */
   outputsLeft = -1;
   /** How it misbehaves if it is Byzantine; null otherwise. */
@@ -72,9 +72,9 @@ export class SimulatedNode {
   readonly #host: NodeHost;
   readonly #nodes: readonly NodeId[];
   readonly #laws: Laws;
-  readonly #leave: (output: Output) => void;
+  readonly #emit: (output: Output) => void;
 
-  constructor({ id, name, program, host, nodes, clock, laws, leave }: NodeMakings) {
+  constructor({ id, name, program, host, nodes, clock, laws, emit }: NodeOptions) {
     this.id = id;
     this.name = name;
     this.clock = clock;
@@ -82,10 +82,10 @@ export class SimulatedNode {
     this.#host = host;
     this.#nodes = nodes;
     this.#laws = laws;
-    this.#leave = leave;
-    this.gate = new OutputGate(leave);
+    this.#emit = emit;
+    this.gate = new OutputGate(emit);
     this.#makeItems();
-    this.machine = this.#make(this.disk.seen, false);
+    this.machine = this.#createMachine(this.disk.seen, false);
   }
 
   /** Starts a new incarnation from the contents of the disk. */
@@ -93,11 +93,11 @@ export class SimulatedNode {
     this.incarnation++;
     this.up = true;
     this.outputsLeft = -1;
-    this.settleAsked = false;
+    this.settleScheduled = false;
     this.#makeItems();
-    this.gate = new OutputGate(this.#leave);
+    this.gate = new OutputGate(this.#emit);
     this.gate.advance(this.disk.position);
-    this.machine = this.#make(this.disk.seen, false);
+    this.machine = this.#createMachine(this.disk.seen, false);
   }
 
   /** If `laws.rebuild` is on, recreates the stack from its serialized state and disk, which drops any hidden state. */
@@ -105,7 +105,7 @@ export class SimulatedNode {
     if (!this.#laws.rebuild) return;
     const before = this.machine;
     this.disk.seen = decode(encode(this.disk.seen)) as DiskImage;
-    const machine = this.#make(this.disk.seen, true);
+    const machine = this.#createMachine(this.disk.seen, true);
     machine.restore(decode(encode(before.volatile())));
     for (const old of before.instances) {
       const renewed = machine.at(old.path);
@@ -124,7 +124,7 @@ export class SimulatedNode {
     this.settleItem = { kind: "settle", node: this.id, incarnation: this.incarnation };
   }
 
-  #make(seen: DiskImage, restoring: boolean): NodeMachine {
+  #createMachine(seen: DiskImage, restoring: boolean): NodeMachine {
     return new NodeMachine(this.#program, this.#host, {
       self: this.id,
       nodes: this.#nodes,

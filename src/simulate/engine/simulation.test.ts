@@ -14,16 +14,16 @@ const run = (
   scenario: AnyScenario,
   set: Readonly<Record<string, number>> = {},
   seed = 1,
-): RunResult & { readonly events_: readonly TraceEvent[] } => {
+): RunResult & { readonly traceEvents: readonly TraceEvent[] } => {
   const result = runOnce(prepare(scenario, set), { kind: "seed", seed, edits: [] }, { trace: true });
-  return { ...result, events_: result.trace!.events };
+  return { ...result, traceEvents: result.trace!.events };
 };
 const of = (
-  result: { readonly events_: readonly TraceEvent[] },
+  result: { readonly traceEvents: readonly TraceEvent[] },
   kind: TraceEvent["kind"],
   name?: string,
 ): readonly TraceEvent[] =>
-  result.events_.filter((event) => event.kind === kind && (name === undefined || event.name === name));
+  result.traceEvents.filter((event) => event.kind === kind && (name === undefined || event.name === name));
 
 const tells = (count: number, afterMs = 0) => ({
   node: 0,
@@ -264,7 +264,7 @@ describe("the node model", () => {
 
 describe("time", () => {
   const waits = (delayMs: number) => [calls(0, ["wait", delayMs])];
-  const waited = (result: { readonly events_: readonly TraceEvent[] }): number[] =>
+  const waited = (result: { readonly traceEvents: readonly TraceEvent[] }): number[] =>
     of(result, "answer", "waited")[0]?.data as number[];
 
   it("a pause delays a node's timers while its clocks keep running", () => {
@@ -321,8 +321,8 @@ describe("time", () => {
       4,
     );
     const delays = of(result, "deliver").map(({ at, cause }) => ({
-      sentAt: result.events_.find(({ id }) => id === cause)!.at,
-      tookMs: at - result.events_.find(({ id }) => id === cause)!.at,
+      sentAt: result.traceEvents.find(({ id }) => id === cause)!.at,
+      tookMs: at - result.traceEvents.find(({ id }) => id === cause)!.at,
     }));
     expect(delays.some(({ tookMs }) => tookMs > 10)).toBe(true);
     for (const { sentAt, tookMs } of delays) if (sentAt > 1_000) expect(tookMs).toBeLessThanOrEqual(10);
@@ -369,9 +369,9 @@ describe("a run", () => {
   });
 
   it("numbers its events consecutively, with causes before effects", () => {
-    const { events_ } = run(scenario);
-    expect(events_.map(({ id }) => id)).toEqual(events_.map((_, at) => at));
-    for (const { id, cause } of events_) if (cause !== undefined) expect(cause).toBeLessThanOrEqual(id);
+    const { traceEvents } = run(scenario);
+    expect(traceEvents.map(({ id }) => id)).toEqual(traceEvents.map((_, at) => at));
+    for (const { id, cause } of traceEvents) if (cause !== undefined) expect(cause).toBeLessThanOrEqual(id);
   });
 
   it("traces its random decisions and, with `details`, each step's state changes", () => {

@@ -2,7 +2,7 @@ import { type Decision, observing, type Program, programOf } from "../../model/i
 import { Adversary, wordsOf } from "../faults/adversary.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultInjector } from "../faults/fault-injector.ts";
-import { planOf } from "../faults/fault-plan.ts";
+import { faultPlanOf } from "../faults/fault-plan.ts";
 import { SimulatedNetwork } from "../network/simulated-network.ts";
 import { knownTo } from "../scenario/scenario.ts";
 import { UsageError } from "../scenario/usage-error.ts";
@@ -14,7 +14,7 @@ import { drawClock } from "./node-clock.ts";
 import { AgendaFullError } from "./ordered-agenda.ts";
 import { OutputRouter } from "./output-router.ts";
 import { type RunInput, type RunResult, traceHeaderOf } from "./run-input.ts";
-import { hostOf } from "./simulated-host.ts";
+import { simulatedHost } from "./simulated-host.ts";
 import { SimulatedNode } from "./simulated-node.ts";
 import { drawSwarmVariant } from "./swarm.ts";
 import { microseconds } from "./virtual-time.ts";
@@ -43,7 +43,7 @@ export class Simulation {
     const input = drawSwarmVariant(given.trace ? { ...given, choices: observing(given.choices, onDecision) } : given);
     const world = createWorld(input, this.#nodes);
     this.#world = world;
-    this.#plan = planOf(input);
+    this.#plan = faultPlanOf(input);
     this.#createNodes();
     const network = new SimulatedNetwork(world, this.#createAdversary());
     this.#faults = new FaultInjector(world, network, (node) => this.#inputs.restart(node));
@@ -56,14 +56,14 @@ export class Simulation {
   run(): RunResult {
     const world = this.#world;
     const { agenda, recorder, workload, input } = world;
-    for (const fault of this.#plan) this.#faults.plan(fault);
+    for (const fault of this.#plan) this.#faults.schedule(fault);
     if (input.schedule === "timed") agenda.push(deadlineUs(input.setup, 0), { kind: "heal" });
     const ended = this.#guardedLoop();
-    const misspelling = workload.misspelt();
+    const misspelling = workload.findMisspelling();
     if (misspelling !== undefined) throw new UsageError(misspelling);
     if (ended === "violated") return this.#result(ended, false);
     const isFair = ended === "patience" || (ended === "quiet" && world.healed);
-    const judged = isFair && this.#faults.survivable;
+    const judged = isFair && this.#faults.withinTolerance;
     const pending = recorder.finish(prospectOf(world), judged);
     // Take the result before any extension of the run. Its `violations` is the recorder's array, and can still grow.
     const result = this.#result(ended, judged);
@@ -109,7 +109,7 @@ export class Simulation {
 
   #isQuiescent(): boolean {
     const { agenda, workload, recorder } = this.#world;
-    return agenda.isIdle && workload.done && this.#faults.over && !recorder.owes(prospectOf(this.#world));
+    return agenda.isIdle && workload.done && this.#faults.allEnded && !recorder.owes(prospectOf(this.#world));
   }
 
   #dispatch(item: Item): void {
@@ -149,11 +149,11 @@ export class Simulation {
         id,
         name,
         program,
-        host: hostOf(this.#world, () => node),
+        host: simulatedHost(this.#world, () => node),
         nodes: knownTo(setup.processes, id),
         clock: drawClock(id, choices, dials),
         laws,
-        leave: (output) => this.#outputs.route(node, output),
+        emit: (output) => this.#outputs.route(node, output),
       });
       this.#nodes.push(node);
     }

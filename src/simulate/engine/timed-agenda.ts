@@ -9,7 +9,7 @@ import { EventHeap } from "./event-heap.ts";
 export class TimedAgenda implements Agenda {
   readonly #heap = new EventHeap<Item>();
   /** FIFO queue of the items due now, from `#first` to `#end`. Heap items due now are older, so they go first. */
-  readonly #present: (Item | undefined)[] = [];
+  readonly #dueNow: (Item | undefined)[] = [];
   #first = 0;
   #end = 0;
   readonly isIdle = true;
@@ -25,7 +25,7 @@ export class TimedAgenda implements Agenda {
 
   push(time: number, item: Item): void {
     if (time > this.now) this.#heap.push(time, item);
-    else this.#present[this.#end++] = item;
+    else this.#dueNow[this.#end++] = item;
   }
 
   arm(time: number, _until: number, node: NodeId, incarnation: number, box: TimerBox): void {
@@ -60,8 +60,8 @@ export class TimedAgenda implements Agenda {
   }
 
   #shift(): Item | undefined {
-    const item = this.#present[this.#first];
-    this.#present[this.#first++] = undefined;
+    const item = this.#dueNow[this.#first];
+    this.#dueNow[this.#first++] = undefined;
     if (this.#first === this.#end) this.#first = this.#end = 0;
     return item;
   }

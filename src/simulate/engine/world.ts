@@ -1,5 +1,5 @@
 import { ChannelTable } from "../../model/index.ts";
-import { misshapenClients } from "../scenario/setup-shape.ts";
+import { clientErrors } from "../scenario/setup-shape.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import { drawFrom, Workload } from "../scenario/workload.ts";
 import type { Agenda } from "./agenda.ts";
@@ -31,7 +31,7 @@ export interface World {
 export const createWorld = (input: RunInput, nodes: readonly SimulatedNode[]): World => {
   const { setup, model, parameters, choices } = input;
   const scripts = setup.workload(drawFrom(choices));
-  const [error] = misshapenClients(scripts, setup.processes.length);
+  const [error] = clientErrors(scripts, setup.processes.length);
   if (error !== undefined) throw new UsageError(error);
   const agenda = input.agenda ?? agendaOf(input);
   const recorder = new Recorder(

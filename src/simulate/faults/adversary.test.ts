@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { type Choices, harmless, type Signed } from "../../model/index.ts";
 import { Adversary, signSymbolically, verifySymbolically, type Word } from "./adversary.ts";
 
-const word = (body: unknown): Word => ({ channel: 0, keys: null, body });
+const message = (body: unknown): Word => ({ channel: 0, keys: null, body });
 const traitor = 2;
 const correct = 0;
 
@@ -15,7 +15,7 @@ const choosing = (value: number): Choices => ({
 /**
  * Every list of messages that a Byzantine node with the `arbitrary` behaviour can send to one node instead of `own`.
  */
-const sayable = (words: readonly Word[], seen: readonly Word[], own: readonly Word[]): readonly Word[][] =>
+const possibleSends = (words: readonly Word[], seen: readonly Word[], own: readonly Word[]): readonly Word[][] =>
   Array.from({ length: own.length + 1 + words.length }, (_, choice) => {
     const adversary = new Adversary(choosing(choice), new Set([traitor]), words);
     for (const each of seen) adversary.sees(each);
@@ -23,10 +23,10 @@ const sayable = (words: readonly Word[], seen: readonly Word[], own: readonly Wo
   });
 
 describe("a Byzantine node with the arbitrary behaviour", () => {
-  const [attack, retreat, mine] = [word("attack"), word("retreat"), word("mine")];
+  const [attack, retreat, mine] = [message("attack"), message("retreat"), message("mine")];
 
   it("may send its own message, nothing, or any message of the vocabulary", () => {
-    expect(sayable([attack, retreat], [], [mine]).map((said) => said.map(({ body }) => body))).toEqual([
+    expect(possibleSends([attack, retreat], [], [mine]).map((said) => said.map(({ body }) => body))).toEqual([
       ["mine"],
       [],
       ["attack"],
@@ -35,7 +35,7 @@ describe("a Byzantine node with the arbitrary behaviour", () => {
   });
 
   it("may send a message when its protocol sends none", () => {
-    expect(sayable([attack, retreat], [], []).map((said) => said.map(({ body }) => body))).toEqual([
+    expect(possibleSends([attack, retreat], [], []).map((said) => said.map(({ body }) => body))).toEqual([
       [],
       ["attack"],
       ["retreat"],
@@ -50,34 +50,34 @@ describe("a Byzantine node with the arbitrary behaviour", () => {
 
 describe("a symbolic signature (AL3)", () => {
   const signed = (signer: number, body: unknown): Signed<unknown> => ({ signer, body, proof: new Uint8Array() });
-  const uttered = (signature: Signed<unknown>, seen: readonly Word[] = []): Signed<unknown> =>
-    sayable([word(signature)], seen, [])[1]![0]!.body as Signed<unknown>;
+  const sentByAdversary = (signature: Signed<unknown>, seen: readonly Word[] = []): Signed<unknown> =>
+    possibleSends([message(signature)], seen, [])[1]![0]!.body as Signed<unknown>;
 
   it("of a correct node cannot be forged", () => {
-    expect(verifySymbolically(uttered(signed(correct, "attack")))).toBe(false);
+    expect(verifySymbolically(sentByAdversary(signed(correct, "attack")))).toBe(false);
   });
 
   it("of a Byzantine node can be created for any body", () => {
-    expect(verifySymbolically(uttered(signed(traitor, "attack")))).toBe(true);
+    expect(verifySymbolically(sentByAdversary(signed(traitor, "attack")))).toBe(true);
   });
 
   it("of a correct node can be replayed once observed, even inside another message", () => {
-    const seen = [word({ forwarded: [signSymbolically(correct, "attack")] })];
-    expect(verifySymbolically(uttered(signed(correct, "attack"), seen))).toBe(true);
+    const seen = [message({ forwarded: [signSymbolically(correct, "attack")] })];
+    expect(verifySymbolically(sentByAdversary(signed(correct, "attack"), seen))).toBe(true);
   });
 
   it("cannot be moved to another body", () => {
-    const seen = [word(signSymbolically(correct, "attack"))];
-    expect(verifySymbolically(uttered(signed(correct, "retreat"), seen))).toBe(false);
+    const seen = [message(signSymbolically(correct, "attack"))];
+    expect(verifySymbolically(sentByAdversary(signed(correct, "retreat"), seen))).toBe(false);
   });
 
   it("stays invalid if the adversary observed only a forged copy", () => {
-    const seen = [word(signed(correct, "attack"))];
-    expect(verifySymbolically(uttered(signed(correct, "attack"), seen))).toBe(false);
+    const seen = [message(signed(correct, "attack"))];
+    expect(verifySymbolically(sentByAdversary(signed(correct, "attack"), seen))).toBe(false);
   });
 
   it("of a Byzantine node is valid around a forged one, which stays invalid", () => {
-    const outer = uttered(signed(traitor, signed(correct, "attack")));
+    const outer = sentByAdversary(signed(traitor, signed(correct, "attack")));
     expect(verifySymbolically(outer)).toBe(true);
     expect(verifySymbolically(outer.body as Signed<unknown>)).toBe(false);
   });

@@ -65,9 +65,9 @@ export const wordsOf = ({ vocabulary = [] }: Setup, channels: ChannelTable): rea
  */
 export class Adversary {
   readonly #choices: Choices;
-  readonly #traitors: ReadonlySet<NodeId>;
-  readonly #words: Word[];
-  readonly #given: number;
+  readonly #byzantine: ReadonlySet<NodeId>;
+  readonly #messages: Word[];
+  readonly #vocabularySize: number;
   readonly #known = new Set<string>();
   readonly #signatures = new Set<string>();
   readonly #values = new Map<string, unknown[]>();
@@ -75,90 +75,90 @@ export class Adversary {
 
   constructor(choices: Choices, traitors: ReadonlySet<NodeId>, vocabulary: readonly Word[]) {
     this.#choices = choices;
-    this.#traitors = traitors;
-    this.#words = [...vocabulary];
-    this.#given = vocabulary.length;
+    this.#byzantine = traitors;
+    this.#messages = [...vocabulary];
+    this.#vocabularySize = vocabulary.length;
     for (const { body } of vocabulary) this.#learnValues(body, "");
   }
 
   /** Learns a message that a Byzantine node or the network observed. */
   sees({ channel, keys, body }: Word): void {
     const key = `${channel}/${keyOf(body)}`;
-    if (this.#known.has(key) || this.#words.length > 256) return;
+    if (this.#known.has(key) || this.#messages.length > 256) return;
     this.#known.add(key);
     this.#learnValues(body, "");
     this.#learnSignatures(body);
-    if (this.#given === 0) this.#words.push({ channel, keys, body });
+    if (this.#vocabularySize === 0) this.#messages.push({ channel, keys, body });
   }
 
   /** The messages that a Byzantine node sends to `to` in one step, given those that its protocol produced (`own`). */
   says(traitor: NodeId, behaviour: Behaviour, to: NodeId, own: readonly Word[]): readonly Word[] {
     if (behaviour === "silent") return this.#choose(traitor, 2) === 0 ? own : [];
     if (behaviour === "replay")
-      return this.#choose(traitor, 2) === 0 ? own : [...own, ...this.#word(traitor, (word) => word)];
+      return this.#choose(traitor, 2) === 0 ? own : [...own, ...this.#pickKnown(traitor, (word) => word)];
     if (behaviour === "arbitrary") return this.#arbitrary(traitor, own);
     // `equivocate` always lies to the same random subset of receivers; `forge` decides anew at each step.
     const lies =
       behaviour === "equivocate" ? this.#choices.below("face", traitor, to, 2) === 1 : this.#choose(traitor, 2) === 1;
-    return lies ? own.map((word) => this.#altered(traitor, word)) : own;
+    return lies ? own.map((word) => this.#mutate(traitor, word)) : own;
   }
 
   /** The messages that the adversary can send: the scenario's vocabulary, or else those it has observed. */
   get words(): readonly Word[] {
-    return this.#words.map((word) => ({ ...word, body: this.#seal(clone(word.body)) }));
+    return this.#messages.map((word) => ({ ...word, body: this.#fixProofs(clone(word.body)) }));
   }
 
   /** A message forged by the network: a known message, possibly with one field changed. Empty if none is known. */
   forges(link: number): readonly Word[] {
-    return this.#word(link, (word) => (this.#choose(link, 2) === 0 ? word : this.#altered(link, word)));
+    return this.#pickKnown(link, (word) => (this.#choose(link, 2) === 0 ? word : this.#mutate(link, word)));
   }
 
   /** Copies a value and sets each proof in it: valid if the signer is Byzantine or the signature was observed. */
-  #seal(value: unknown): unknown {
+  #fixProofs(value: unknown): unknown {
     if (typeof value !== "object" || value === null || isUint8Array(value)) return value;
-    if (Array.isArray(value)) return value.map((part) => this.#seal(part));
-    if (isMap(value)) return new Map([...value].map(([key, part]) => [this.#seal(key), this.#seal(part)]));
-    if (isSet(value)) return new Set([...value].map((part) => this.#seal(part)));
-    const sealed = Object.fromEntries(
-      Object.entries(value).map(([key, part]) => [key, key === "proof" ? part : this.#seal(part)]),
+    if (Array.isArray(value)) return value.map((part) => this.#fixProofs(part));
+    if (isMap(value)) return new Map([...value].map(([key, part]) => [this.#fixProofs(key), this.#fixProofs(part)]));
+    if (isSet(value)) return new Set([...value].map((part) => this.#fixProofs(part)));
+    const copy = Object.fromEntries(
+      Object.entries(value).map(([key, part]) => [key, key === "proof" ? part : this.#fixProofs(part)]),
     );
-    if (!isSigned(sealed)) return sealed;
-    const makeable =
-      this.#traitors.has(sealed.signer) || this.#signatures.has(keyOf({ signer: sealed.signer, body: sealed.body }));
-    return { ...sealed, proof: makeable ? proofValid : proofForged };
+    if (!isSigned(copy)) return copy;
+    const isObtainable =
+      this.#byzantine.has(copy.signer) || this.#signatures.has(keyOf({ signer: copy.signer, body: copy.body }));
+    return { ...copy, proof: isObtainable ? proofValid : proofForged };
   }
 
   /** Keeps, drops or replaces each of the protocol's messages. If there is none, it may send one known message. */
   #arbitrary(traitor: NodeId, own: readonly Word[]): readonly Word[] {
-    if (own.length > 0) return own.flatMap((word) => this.#instead(traitor, [word], []));
-    return this.#instead(traitor, []);
+    if (own.length > 0) return own.flatMap((word) => this.#chooseReplacement(traitor, [word], []));
+    return this.#chooseReplacement(traitor, []);
   }
 
   /** Chooses either one of the given message lists or a single known message. */
-  #instead(traitor: NodeId, ...others: readonly (readonly Word[])[]): readonly Word[] {
-    const choice = this.#choose(traitor, others.length + this.#words.length);
+  #chooseReplacement(traitor: NodeId, ...others: readonly (readonly Word[])[]): readonly Word[] {
+    const choice = this.#choose(traitor, others.length + this.#messages.length);
     if (choice < others.length) return others[choice]!;
-    const word = this.#words[choice - others.length]!;
-    return [{ ...word, body: this.#seal(clone(word.body)) }];
+    const word = this.#messages[choice - others.length]!;
+    return [{ ...word, body: this.#fixProofs(clone(word.body)) }];
   }
 
-  #word(which: number, make: (word: Word) => Word): readonly Word[] {
-    if (this.#words.length === 0) return [];
-    const word = make(this.#words[this.#choose(which, this.#words.length)]!);
-    return [{ ...word, body: this.#seal(clone(word.body)) }];
+  #pickKnown(which: number, make: (word: Word) => Word): readonly Word[] {
+    if (this.#messages.length === 0) return [];
+    const word = make(this.#messages[this.#choose(which, this.#messages.length)]!);
+    return [{ ...word, body: this.#fixProofs(clone(word.body)) }];
   }
 
   /** Replaces one field of a message with another value that was observed at the same path. */
-  #altered(which: number, word: Word): Word {
-    const places: { readonly at: string; readonly others: readonly unknown[] }[] = [];
+  #mutate(which: number, word: Word): Word {
+    const fields: { readonly at: string; readonly others: readonly unknown[] }[] = [];
     walk(word.body, "", (at, value) => {
       const others = (this.#values.get(at) ?? []).filter((other) => other !== value);
-      if (others.length > 0) places.push({ at, others });
+      if (others.length > 0) fields.push({ at, others });
     });
-    if (places.length === 0) return word;
-    const { at, others } = places[this.#choose(which, places.length)]!;
+    if (fields.length === 0) return word;
+    const { at, others } = fields[this.#choose(which, fields.length)]!;
     const other = others[this.#choose(which, others.length)];
-    return { ...word, body: this.#seal(replaceAt(clone(word.body), "", at, other)) };
+    return { ...word, body: this.#fixProofs(replaceAt(clone(word.body), "", at, other)) };
   }
 
   #choose(which: number, alternatives: number): number {

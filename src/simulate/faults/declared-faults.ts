@@ -1,9 +1,9 @@
 import { programOf } from "../../model/index.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { FaultBudget } from "./fault.ts";
-import { allowances, behavioursAll, formsAll } from "./fault-plan.ts";
+import { allBehaviours, allPartitionForms, faultLimits } from "./fault-plan.ts";
 
-const ofTheNetwork = ({ model, dials }: Prepared): readonly string[] => {
+const networkFaults = ({ model, dials }: Prepared): readonly string[] => {
   if (model.network === "reliable") return [];
   return [
     ...(dials.loss > 0 ? ["loss"] : []),
@@ -14,13 +14,13 @@ const ofTheNetwork = ({ model, dials }: Prepared): readonly string[] => {
   ];
 };
 
-const ofPartitions = (n: number, { forms = formsAll }: FaultBudget): readonly string[] => {
+const partitionFaults = (n: number, { forms = allPartitionForms }: FaultBudget): readonly string[] => {
   // A bridge partition needs at least three processes.
   const drawn = n < 3 ? forms.map((form) => (form === "bridge" ? "full" : form)) : forms;
   return n < 2 ? [] : [...new Set(drawn.map((form) => `${form} partition`)), "partition cut"];
 };
 
-const ofPlan = ({ plan = [] }: Prepared["setup"]): readonly string[] =>
+const scriptedFaults = ({ plan = [] }: Prepared["setup"]): readonly string[] =>
   plan.map((fault) => (fault.kind === "partition" ? `${fault.form} partition` : fault.kind));
 
 /**
@@ -31,26 +31,29 @@ export const declaredFaults = (prepared: Prepared): readonly string[] => {
   const { setup, model } = prepared;
   const { f, faults: budget = {}, processes } = setup;
   const nodes = processes.map((_, id) => id);
-  const allowed = allowances({ nodes, model, f, budget, windowMs: 0 });
+  const allowed = faultLimits({ nodes, model, f, budget, windowMs: 0 });
   const programs = processes.map(({ stack }) => programOf(stack));
   const writes = programs.some((program) => program.writes);
   const sends = programs.some(({ channels }) => channels.names.length > 0);
   const recovers = model.nodes === "crash-recovery" && allowed.crash > 0;
-  const where = (declared: boolean, ...names: readonly string[]): readonly string[] => (declared ? names : []);
+  const onlyIf = (declared: boolean, ...names: readonly string[]): readonly string[] => (declared ? names : []);
   const drawn = [
-    ...where(sends, ...ofTheNetwork(prepared)),
-    ...where(allowed.byzantine > 0, ...(budget.behaviours ?? behavioursAll).map((behaviour) => `traitor ${behaviour}`)),
-    ...where(allowed.crash > 0, "crash"),
-    ...where(recovers, "recovery"),
-    ...where(recovers && writes, "unsynced write lost"),
-    ...where(recovers && budget.writes === "separate", "step torn apart"),
-    ...where(sends && budget.deafens === true && (f ?? 0) > 0, "deaf for good"),
-    ...where(allowed["full-disk"] > 0, "failed write"),
-    ...where(allowed["slow-disk"] > 0 && writes, "slow-disk"),
-    ...where(allowed.partition > 0 && sends, ...ofPartitions(nodes.length, budget)),
+    ...onlyIf(sends, ...networkFaults(prepared)),
+    ...onlyIf(
+      allowed.byzantine > 0,
+      ...(budget.behaviours ?? allBehaviours).map((behaviour) => `traitor ${behaviour}`),
+    ),
+    ...onlyIf(allowed.crash > 0, "crash"),
+    ...onlyIf(recovers, "recovery"),
+    ...onlyIf(recovers && writes, "unsynced write lost"),
+    ...onlyIf(recovers && budget.writes === "separate", "step torn apart"),
+    ...onlyIf(sends && budget.deafens === true && (f ?? 0) > 0, "deaf for good"),
+    ...onlyIf(allowed["full-disk"] > 0, "failed write"),
+    ...onlyIf(allowed["slow-disk"] > 0 && writes, "slow-disk"),
+    ...onlyIf(allowed.partition > 0 && sends, ...partitionFaults(nodes.length, budget)),
     ...(["pause", "slow", "clock-step", "clock-drift", "leap-second", "set-back"] as const).filter(
       (kind) => allowed[kind] > 0,
     ),
   ];
-  return [...new Set([...drawn, ...ofPlan(setup)])];
+  return [...new Set([...drawn, ...scriptedFaults(setup)])];
 };

@@ -11,30 +11,30 @@ import type { Fault } from "./fault.ts";
 export class FaultInjector {
   readonly #world: World;
   readonly #network: SimulatedNetwork;
-  readonly #reboot: (node: SimulatedNode) => void;
+  readonly #restart: (node: SimulatedNode) => void;
   /** Number of planned faults that have not begun or have not ended. */
-  #left = 0;
+  #unfinished = 0;
   #crashesLeft: number;
   /** Nodes that crashed while their disk was full. */
-  readonly #stoppedFull = new Set<NodeId>();
+  readonly #crashedOnFullDisk = new Set<NodeId>();
   /** The disk copies of the `set-back` faults in progress. */
   readonly #copies = new Map<Fault, readonly DiskImage[]>();
 
-  constructor(world: World, network: SimulatedNetwork, reboot: (node: SimulatedNode) => void) {
+  constructor(world: World, network: SimulatedNetwork, restart: (node: SimulatedNode) => void) {
     this.#world = world;
     this.#network = network;
-    this.#reboot = reboot;
+    this.#restart = restart;
     this.#crashesLeft = world.input.crashesMax ?? 0;
   }
 
   /** Whether every planned fault has ended. */
-  get over(): boolean {
-    return this.#left === 0;
+  get allEnded(): boolean {
+    return this.#unfinished === 0;
   }
 
-  plan(fault: Fault): void {
+  schedule(fault: Fault): void {
     const { agenda, input } = this.#world;
-    this.#left++;
+    this.#unfinished++;
     // Byzantine nodes are faulty from the start. Scheduling that as an event would only multiply the schedules.
     if (fault.kind === "byzantine" && input.schedule === "ordered") return this.begin(fault);
     agenda.push(fault.at * microseconds, { kind: "begin", fault });
@@ -42,7 +42,7 @@ export class FaultInjector {
 
   begin(fault: Fault): void {
     const { agenda, nodes, recorder, reporter, input } = this.#world;
-    this.#left--;
+    this.#unfinished--;
     const node = "node" in fault ? nodes[fault.node] : undefined;
     if (fault.kind !== "crash") {
       recorder.strike(fault.kind === "partition" ? `${fault.form} partition` : fault.kind);
@@ -65,10 +65,10 @@ export class FaultInjector {
       case "byzantine":
         return;
       case "slow":
-        node!.slowness = fault.factor;
+        node!.slowdown = fault.factor;
         break;
       case "slow-disk":
-        node!.diskSlowness = fault.factor;
+        node!.diskSlowdown = fault.factor;
         break;
       case "full-disk":
         node!.diskFull = true;
@@ -82,15 +82,15 @@ export class FaultInjector {
       case "partition":
         this.#network.partition(fault, 1);
     }
-    this.#left++;
+    this.#unfinished++;
     agenda.push(fault.until * microseconds, { kind: "end", fault });
   }
 
   end(fault: Fault): void {
     const { nodes, reporter } = this.#world;
-    this.#left--;
+    this.#unfinished--;
     reporter.fault(fault, "end");
-    if (fault.kind === "slow") nodes[fault.node]!.slowness = 1;
+    if (fault.kind === "slow") nodes[fault.node]!.slowdown = 1;
     else if (fault.kind === "slow-disk") this.#endSlowDisk(nodes[fault.node]!);
     else if (fault.kind === "full-disk") this.#endFullDisk(nodes[fault.node]!);
     else if (fault.kind === "set-back") this.#setBack(fault);
@@ -103,8 +103,8 @@ export class FaultInjector {
     const running = nodes.filter(({ up }) => up);
     for (const node of running) this.#halt(node, "");
     for (const [at, node] of nodes.entries()) {
-      node.disk.setBack(this.#copies.get(fault)![at]!);
-      node.setBack = [Math.floor(fault.at * microseconds), Math.ceil(fault.until * microseconds)];
+      node.disk.restore(this.#copies.get(fault)![at]!);
+      node.lastRestore = [Math.floor(fault.at * microseconds), Math.ceil(fault.until * microseconds)];
     }
     this.#copies.delete(fault);
     for (const node of running) this.recover(node);
@@ -113,17 +113,17 @@ export class FaultInjector {
   /** Speeds up the syncs in progress too; otherwise a stalled sync would never complete. */
   #endSlowDisk(node: SimulatedNode): void {
     const { agenda, input } = this.#world;
-    node.diskSlowness = 1;
+    node.diskSlowdown = 1;
     if (node.disk.unsynced === 0) return;
     const readyAt = agenda.now + Math.floor(input.dials.syncMsMax * microseconds);
-    node.disk.hasten(readyAt);
+    node.disk.expedite(readyAt);
     agenda.push(readyAt, node.syncItem);
   }
 
   /** Restarts the node if it crashed while its disk was full. */
   #endFullDisk(node: SimulatedNode): void {
     node.diskFull = false;
-    if (this.#stoppedFull.delete(node.id)) this.recover(node);
+    if (this.#crashedOnFullDisk.delete(node.id)) this.recover(node);
   }
 
   #beginCrash(fault: Extract<Fault, { readonly kind: "crash" }>, node: SimulatedNode): void {
@@ -139,7 +139,7 @@ export class FaultInjector {
   crash(node: SimulatedNode, recoverAt?: number): void {
     const { agenda, input, recorder } = this.#world;
     recorder.strike("crash");
-    if (node.diskFull) this.#stoppedFull.add(node.id);
+    if (node.diskFull) this.#crashedOnFullDisk.add(node.id);
     this.#halt(node, "");
     if (input.model.nodes !== "crash-recovery") this.#stop(node);
     else if (recoverAt !== undefined) agenda.push(recoverAt * microseconds, { kind: "recover", node: node.id });
@@ -149,7 +149,7 @@ export class FaultInjector {
   /** Removes a node permanently, as the scenario planned. */
   leave(node: SimulatedNode): void {
     this.#world.recorder.strike("leave");
-    node.left = true;
+    node.hasLeft = true;
     if (node.up) this.#halt(node, "leaves");
     this.#stop(node);
   }
@@ -171,7 +171,7 @@ export class FaultInjector {
    */
   #mayRecover(node: SimulatedNode): void {
     const { agenda, nodes, input } = this.#world;
-    const stopped = nodes.filter((one) => (one.stopped && !one.left) || one.behaviour !== null).length;
+    const stopped = nodes.filter((one) => (one.stopped && !one.hasLeft) || one.behaviour !== null).length;
     const mayStayDown = stopped < (input.setup.f ?? 0);
     if (mayStayDown && input.choices.chance("stays down", node.id, node.incarnation, 0.5)) this.#stop(node);
     else agenda.push(agenda.now, { kind: "recover", node: node.id });
@@ -179,8 +179,8 @@ export class FaultInjector {
 
   recover(node: SimulatedNode): void {
     if (node.up || node.stopped) return;
-    if (!node.isToCome) this.#world.recorder.strike("recovery");
-    this.#reboot(node);
+    if (!node.awaitsFirstBoot) this.#world.recorder.strike("recovery");
+    this.#restart(node);
   }
 
   /** Lets an exhaustive run choose whether to crash a node between two steps, and which one. Returns true if it did. */
@@ -196,7 +196,7 @@ export class FaultInjector {
   }
 
   /** Lets an exhaustive run choose to crash a node between two outputs of one step. The remaining outputs are lost. */
-  mayStopShort(node: SimulatedNode): void {
+  mayCrashMidStep(node: SimulatedNode): void {
     if (this.#crashesLeft === 0 || node.outputsLeft === 0 || !this.#canCrash(node)) return;
     if (!this.#world.input.choices.chance("stops short", node.id, this.#world.recorder.events, 0.5)) return;
     this.#crashesLeft--;
@@ -244,9 +244,11 @@ export class FaultInjector {
   }
 
   /** Whether at most `f` nodes have failed. Liveness is required only in that case. */
-  get survivable(): boolean {
+  get withinTolerance(): boolean {
     const { nodes, input } = this.#world;
-    const failed = nodes.filter(({ left, up, deaf, behaviour }) => !left && (!up || deaf || behaviour !== null));
+    const failed = nodes.filter(
+      ({ hasLeft: left, up, deaf, behaviour }) => !left && (!up || deaf || behaviour !== null),
+    );
     return failed.length <= (input.setup.f ?? 0);
   }
 

@@ -20,15 +20,15 @@ export interface PlanSite {
 }
 
 /** Number of crashes in a crash-stop scenario that does not declare `f`. */
-export const crashesUnsaid = 1;
+export const crashesDefault = 1;
 
 /** A slowdown factor so large that a sync does not complete while the fault lasts. */
-const stalled = 1_000_000;
+const stallFactor = 1_000_000;
 
 /** The default of `FaultBudget.behaviours`. */
-export const behavioursAll: readonly Behaviour[] = ["arbitrary", "silent", "equivocate", "forge", "replay"];
+export const allBehaviours: readonly Behaviour[] = ["arbitrary", "silent", "equivocate", "forge", "replay"];
 /** The default of `FaultBudget.forms`. */
-export const formsAll: readonly PartitionForm[] = ["full", "one-way", "bridge"];
+export const allPartitionForms: readonly PartitionForm[] = ["full", "one-way", "bridge"];
 
 /** The random draws for one fault, numbered consecutively. */
 class PlanDraw {
@@ -62,30 +62,30 @@ class PlanDraw {
 }
 
 /** The maximum number of faults of each kind that the model and the budget allow. */
-export const allowances = ({ model, budget, f }: PlanSite): { readonly [K in Fault["kind"]]: number } => {
-  const survived = f ?? 0;
-  const stops = model.nodes === "crash-stop" ? (f ?? crashesUnsaid) : survived;
-  const untimely = model.timing !== "synchronous";
-  const stepsTime = budget.clockSteps ?? 0;
+export const faultLimits = ({ model, budget, f }: PlanSite): { readonly [K in Fault["kind"]]: number } => {
+  const tolerated = f ?? 0;
+  const stops = model.nodes === "crash-stop" ? (f ?? crashesDefault) : tolerated;
+  const allowsDelays = model.timing !== "synchronous";
+  const clockSteps = budget.clockSteps ?? 0;
   return {
     // A Byzantine or crash-recovery model gets at least one such fault even if `f` is 0; otherwise it would go
     // untested.
-    byzantine: model.nodes === "byzantine" ? (budget.traitors ?? Math.max(1, survived)) : 0,
-    crash: budget.crashes ?? (model.nodes === "crash-recovery" ? Math.max(1, survived) : stops),
-    partition: untimely ? (budget.partitions ?? 1) : 0,
-    pause: untimely ? (budget.pauses ?? 1) : 0,
-    slow: untimely ? (budget.slowNodes ?? 1) : 0,
-    "slow-disk": untimely ? (budget.slowDisks ?? (model.nodes === "crash-recovery" ? 1 : 0)) : 0,
+    byzantine: model.nodes === "byzantine" ? (budget.traitors ?? Math.max(1, tolerated)) : 0,
+    crash: budget.crashes ?? (model.nodes === "crash-recovery" ? Math.max(1, tolerated) : stops),
+    partition: allowsDelays ? (budget.partitions ?? 1) : 0,
+    pause: allowsDelays ? (budget.pauses ?? 1) : 0,
+    slow: allowsDelays ? (budget.slowNodes ?? 1) : 0,
+    "slow-disk": allowsDelays ? (budget.slowDisks ?? (model.nodes === "crash-recovery" ? 1 : 0)) : 0,
     "full-disk": model.nodes === "crash-recovery" ? (budget.fullDisks ?? 0) : 0,
     "set-back": model.nodes === "crash-recovery" ? (budget.setBacks ?? 0) : 0,
-    "clock-step": stepsTime,
+    "clock-step": clockSteps,
     "clock-drift": budget.clockDrifts ?? 0,
     "leap-second": budget.leapSeconds ?? 0,
   };
 };
 
 const drawPartition = (site: PlanSite, draw: PlanDraw, at: number, until: number): Fault => {
-  const form = draw.pick(site.budget.forms ?? formsAll);
+  const form = draw.pick(site.budget.forms ?? allPartitionForms);
   const sides = site.nodes.map((node) => ({ node, left: draw.chance(0.5) }));
   const left = sides.filter(({ left: isLeft }) => isLeft).map(({ node }) => node);
   const right = sides.filter(({ left: isLeft }) => !isLeft).map(({ node }) => node);
@@ -123,7 +123,7 @@ const drawFault = (kind: Fault["kind"], site: PlanSite, draw: PlanDraw, victims:
   if (kind === "byzantine" || (kind === "crash" && site.model.nodes !== "crash-recovery")) victims.splice(victim, 1);
   switch (kind) {
     case "byzantine":
-      return { kind, at: 0, node, behaviour: draw.pick(budget.behaviours ?? behavioursAll) };
+      return { kind, at: 0, node, behaviour: draw.pick(budget.behaviours ?? allBehaviours) };
     case "crash":
       return drawCrash(site, draw, at, node);
     case "partition":
@@ -133,7 +133,7 @@ const drawFault = (kind: Fault["kind"], site: PlanSite, draw: PlanDraw, victims:
     case "slow":
       return { kind, at, until, node, factor: 2 + draw.below(9) };
     case "slow-disk":
-      return { kind, at, until, node, factor: draw.chance(0.2) ? stalled : 2 + draw.below(49) };
+      return { kind, at, until, node, factor: draw.chance(0.2) ? stallFactor : 2 + draw.below(49) };
     case "full-disk":
       return { kind, at, until, node };
     case "set-back":
@@ -170,22 +170,22 @@ export const faultKinds: readonly Fault["kind"][] = [
 /** Draws a random fault plan within the budget, sorted by time. */
 export const drawPlan = (choices: Choices, site: PlanSite): Fault[] => {
   const plan: Fault[] = [];
-  const allowed = allowances(site);
-  const gone: NodeId[] = [];
+  const allowed = faultLimits(site);
+  const byzantineNodes: NodeId[] = [];
   faultKinds.forEach((kind, number) => {
     if (
       allowed[kind] <= 0 ||
       !choices.chance("swarm", number, 0, kind === "byzantine" || kind === "crash" ? 0.75 : 0.4)
     )
       return;
-    const victims = victimsOf(kind, site).filter((node) => !gone.includes(node));
+    const victims = victimsOf(kind, site).filter((node) => !byzantineNodes.includes(node));
     // A partition needs no victim.
     for (let count = 0; count < allowed[kind] && (victims.length > 0 || kind === "partition"); count++) {
       if (!choices.chance("fault", number, count, 0.75)) continue;
       const fault = drawFault(kind, site, new PlanDraw(choices, kind, count), victims);
       plan.push(fault);
       // A Byzantine node already counts as failed, so it gets no further faults.
-      if (kind === "byzantine" && "node" in fault) gone.push(fault.node);
+      if (kind === "byzantine" && "node" in fault) byzantineNodes.push(fault.node);
     }
   });
   return withinBudget(plan, site).sort((a, b) => a.at - b.at);
@@ -202,7 +202,7 @@ const withinBudget = (plan: readonly Fault[], { model, f, budget }: PlanSite): F
 export const windowMsDefault = 1_000;
 
 /** The fault plan of a run: the scenario's scripted faults, plus random ones within its budget. */
-export const planOf = ({ setup, model, choices, schedule }: RunInput): readonly Fault[] => {
+export const faultPlanOf = ({ setup, model, choices, schedule }: RunInput): readonly Fault[] => {
   const nodes = setup.processes.map((_, id) => id);
   const scripted = setup.plan ?? [];
   const { f, faults: budget = {}, windowMs = windowMsDefault } = setup;

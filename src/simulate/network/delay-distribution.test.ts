@@ -5,7 +5,7 @@ import { runOnce } from "../engine/run.ts";
 import type { FaultBudget } from "../faults/fault.ts";
 import { prepare } from "../scenario/prepare.ts";
 import type { DelayDistribution } from "../scenario/settings.ts";
-import { delaySpread, delaySteps } from "./delay-distribution.ts";
+import { delayQuantiles, delaySteps } from "./delay-distribution.ts";
 
 const reliable: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
 const quiet: FaultBudget = { partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0, crashes: 0 };
@@ -23,7 +23,7 @@ const mean = (all: readonly number[]): number => all.reduce((sum, one) => sum + 
 
 describe("the delay distribution", () => {
   it("exponential: has logarithmic quantiles", () => {
-    const table = delaySpread("exponential", false);
+    const table = delayQuantiles("exponential", false);
     for (const [left, logarithm] of [
       [1024, 0],
       [512, Math.LN2],
@@ -38,7 +38,7 @@ describe("the delay distribution", () => {
     "%s: has non-decreasing quantiles, which stay within the bound if there is one",
     (kind) => {
       for (const isBounded of [true, false]) {
-        const table = delaySpread(kind, isBounded);
+        const table = delayQuantiles(kind, isBounded);
         for (let q = 1; q < delaySteps; q++) expect(table[q]).toBeGreaterThanOrEqual(table[q - 1]!);
         if (isBounded) expect(Math.max(...table)).toBeLessThanOrEqual(1);
       }

@@ -39,7 +39,7 @@ const quantile = (distribution: Exclude<DelayDistribution, "by timing">, q: numb
 const tables = new Map<string, Float64Array>();
 
 /** The quantile table of a distribution. If `isBounded`, delays are capped at the maximum. */
-export const delaySpread = (distribution: DelayDistribution, isBounded: boolean): Float64Array => {
+export const delayQuantiles = (distribution: DelayDistribution, isBounded: boolean): Float64Array => {
   const kind = distribution === "by timing" ? (isBounded ? "uniform" : "heavy-tailed") : distribution;
   const name = `${kind} ${isBounded}`;
   let table = tables.get(name);

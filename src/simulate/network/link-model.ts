@@ -1,7 +1,7 @@
 import { type Choices, encode, type Message, type SystemModel } from "../../model/index.ts";
 import { microseconds } from "../engine/virtual-time.ts";
 import type { Dials } from "../scenario/settings.ts";
-import { delaySpread, delaySteps } from "./delay-distribution.ts";
+import { delayQuantiles, delaySteps } from "./delay-distribution.ts";
 import { fateDecision, fateOf } from "./message-fate.ts";
 
 /** The arrival time of a message that is lost, or delayed beyond the end of the run. */
@@ -19,13 +19,13 @@ export class Carrier {
   readonly #choices: Choices;
   readonly #dials: Dials;
   /** The settings that are read for every message. */
-  readonly #link: Pick<Dials, "bandwidth" | "packetBytes" | "severance" | "duplication" | "loss">;
+  readonly #linkSettings: Pick<Dials, "bandwidth" | "packetBytes" | "severance" | "duplication" | "loss">;
   readonly #model: SystemModel;
   readonly #n: number;
   readonly #counts: Int32Array;
   readonly #busyUntil: Float64Array;
   /** For each link with a bounded queue: the times at which its queued messages finish transmitting. */
-  readonly #through = new Map<number, number[]>();
+  readonly #queues = new Map<number, number[]>();
   readonly #lossy: boolean;
   /**
    * The global stabilisation time. It is drawn lazily, so that exhaustive runs, which have no delays, do not branch on
@@ -33,7 +33,7 @@ export class Carrier {
    */
   #gstUs: number | null = null;
   #boundFactor: number | null = null;
-  readonly #spread: Float64Array;
+  readonly #quantiles: Float64Array;
   readonly #severed = new Map<number, boolean>();
   readonly #minUs: number;
   readonly #spanUs: number;
@@ -56,14 +56,14 @@ export class Carrier {
     this.#choices = choices;
     // Copy the fields into a literal, which has the same hidden class in every run.
     const { bandwidth, packetBytes, severance, duplication, loss } = dials;
-    this.#link = { bandwidth, packetBytes, severance, duplication, loss };
+    this.#linkSettings = { bandwidth, packetBytes, severance, duplication, loss };
     this.#dials = dials;
     this.#model = model;
     this.#n = n;
     this.#counts = new Int32Array(n * n);
     this.#busyUntil = new Float64Array(n * n);
     this.#lossy = model.network !== "reliable";
-    this.#spread = delaySpread(dials.delays, model.timing !== "asynchronous");
+    this.#quantiles = delayQuantiles(dials.delays, model.timing !== "asynchronous");
     this.#minUs = dials.delayMsMin * microseconds;
     this.#spanUs = Math.max(0, dials.delayMsMax - dials.delayMsMin) * microseconds;
     this.#distancesMs = distancesMs;
@@ -102,23 +102,23 @@ export class Carrier {
   /** Draws the loss, duplication and delay of a message. */
   #draw(message: Message, link: number, count: number, now: number): number {
     const { from, to } = message;
-    const sized = this.#link.bandwidth > 0 || this.#link.packetBytes > 0;
+    const sized = this.#linkSettings.bandwidth > 0 || this.#linkSettings.packetBytes > 0;
     const bytes = sized ? encode(message.body).length : 0;
-    if (this.#link.severance > 0 && this.#isSevered(link)) return this.#loses("severed");
+    if (this.#linkSettings.severance > 0 && this.#isSevered(link)) return this.#lose("severed");
     // A message that is lost in transit still uses bandwidth.
     const start = this.#transmit(link, bytes, now);
-    if (start < 0) return this.#loses("queue full");
+    if (start < 0) return this.#lose("queue full");
     const lossy = this.#lossy && !this.#healed;
-    if (lossy && this.#isLost(link, count, bytes)) return this.#loses("lost");
-    const { duplication } = this.#link;
-    const leastUs = (this.#distancesMs?.[from]?.[to] ?? 0) * microseconds;
+    if (lossy && this.#isLost(link, count, bytes)) return this.#lose("lost");
+    const { duplication } = this.#linkSettings;
+    const distanceUs = (this.#distancesMs?.[from]?.[to] ?? 0) * microseconds;
     if (lossy && duplication > 0 && this.#choices.chance("duplicate", link, count, duplication))
       this.copyArrives =
-        start + this.#delay(link, count, "delay of the copy", now) + leastUs + this.#lateness(link, count);
-    return start + this.#delay(link, count, "delay", now) + leastUs;
+        start + this.#delay(link, count, "delay of the copy", now) + distanceUs + this.#copyDelayUs(link, count);
+    return start + this.#delay(link, count, "delay", now) + distanceUs;
   }
 
-  #loses(why: Loss): number {
+  #lose(why: Loss): number {
     this.lost = why;
     return neverArrives;
   }
@@ -128,14 +128,14 @@ export class Carrier {
     if (this.#model.network !== "arbitrary") return false;
     let severed = this.#severed.get(link);
     if (severed === undefined) {
-      severed = this.#choices.chance("severed", link, 0, this.#link.severance);
+      severed = this.#choices.chance("severed", link, 0, this.#linkSettings.severance);
       this.#severed.set(link, severed);
     }
     return severed;
   }
 
   #isLost(link: number, count: number, bytes: number): boolean {
-    const { loss, packetBytes } = this.#link;
+    const { loss, packetBytes } = this.#linkSettings;
     if (loss === 0) return false;
     const packets = packetBytes > 0 ? Math.max(1, Math.ceil(bytes / packetBytes)) : 1;
     for (let packet = 0; packet < packets; packet++) {
@@ -146,28 +146,28 @@ export class Carrier {
 
   /** When the message's last byte is sent; a link sends one message at a time. Negative if the link's queue is full. */
   #transmit(link: number, bytes: number, now: number): number {
-    const { bandwidth } = this.#link;
+    const { bandwidth } = this.#linkSettings;
     if (bandwidth === 0) return now;
-    const through = Math.max(now, this.#busyUntil[link]!) + Math.ceil((bytes / bandwidth) * microseconds);
-    if (!this.#fits(link, now, through)) return -1;
-    this.#busyUntil[link] = through;
-    return through;
+    const sentAtUs = Math.max(now, this.#busyUntil[link]!) + Math.ceil((bytes / bandwidth) * microseconds);
+    if (!this.#enqueue(link, now, sentAtUs)) return -1;
+    this.#busyUntil[link] = sentAtUs;
+    return sentAtUs;
   }
 
   /** Adds a message to a link's queue, or returns false if the queue is full. Reliable links have unbounded queues. */
-  #fits(link: number, now: number, through: number): boolean {
+  #enqueue(link: number, now: number, sentAtUs: number): boolean {
     const { queueMax } = this.#dials;
     if (queueMax === 0 || !this.#lossy) return true;
-    const held = (this.#through.get(link) ?? []).filter((end) => end > now);
+    const queue = (this.#queues.get(link) ?? []).filter((end) => end > now);
     // The message being transmitted does not count towards the limit.
-    const fits = held.length <= queueMax;
-    if (fits) held.push(through);
-    this.#through.set(link, held);
+    const fits = queue.length <= queueMax;
+    if (fits) queue.push(sentAtUs);
+    this.#queues.set(link, queue);
     return fits;
   }
 
   /** The extra delay of a duplicate, in microseconds. */
-  #lateness(link: number, count: number): number {
+  #copyDelayUs(link: number, count: number): number {
     const { copyDelayMsMax } = this.#dials;
     if (copyDelayMsMax === 0) return 0;
     const step = this.#choices.below("lateness of the copy", link, count, delaySteps);
@@ -175,16 +175,16 @@ export class Carrier {
   }
 
   #delay(link: number, count: number, name: string, now: number): number {
-    const spans = this.#spread[this.#choices.below(name, link, count, delaySteps)]!;
+    const spans = this.#quantiles[this.#choices.below(name, link, count, delaySteps)]!;
     const { timing } = this.#model;
     if (timing === "unknown-bound") return this.#minUs + Math.floor(this.#spanUs * this.#boundFactorOf() * spans);
     const usual = this.#minUs + Math.floor(this.#spanUs * spans);
     if (timing !== "eventually-synchronous" || this.#healed) return usual;
     const gstUs = this.#stabilisationUs();
     if (now >= gstUs) return usual;
-    const chaos = this.#minUs + Math.floor(this.#dials.chaosDelayMsMax * microseconds * spans);
+    const unstable = this.#minUs + Math.floor(this.#dials.chaosDelayMsMax * microseconds * spans);
     // A message sent before the global stabilisation time arrives at most one delay bound after it.
-    return Math.min(chaos, gstUs - now + this.#minUs + this.#spanUs);
+    return Math.min(unstable, gstUs - now + this.#minUs + this.#spanUs);
   }
 
   /** The global stabilisation time, after which an eventually synchronous network is timely. */

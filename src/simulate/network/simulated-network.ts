@@ -14,7 +14,7 @@ import { PartitionTable } from "./partition-table.ts";
 export class SimulatedNetwork {
   readonly #world: World;
   readonly #choices: Choices;
-  readonly #carrier: Carrier;
+  readonly #links: Carrier;
   readonly #partitions: PartitionTable;
   readonly #adversary: Adversary | null;
   #held: Message[] = [];
@@ -26,7 +26,7 @@ export class SimulatedNetwork {
     const { choices, dials, model, setup, lossesMax } = world.input;
     this.#world = world;
     this.#choices = choices;
-    this.#carrier = new Carrier(choices, dials, model, setup.processes.length, setup.distancesMs);
+    this.#links = new Carrier(choices, dials, model, setup.processes.length, setup.distancesMs);
     this.#partitions = new PartitionTable(setup.processes.length);
     this.#adversary = adversary;
     this.#lossesLeft = lossesMax ?? 0;
@@ -59,15 +59,15 @@ export class SimulatedNetwork {
     for (const { id: to } of nodes) {
       const own = intended.filter((message) => message.to === to);
       if (to === node.id || (own.length === 0 && !outOfTurn)) continue;
-      const said = this.#adversary.says(node.id, node.behaviour, to, own);
-      if (said.length !== own.length || said.some((word, at) => word !== own[at]))
+      const actual = this.#adversary.says(node.id, node.behaviour, to, own);
+      if (actual.length !== own.length || actual.some((word, at) => word !== own[at]))
         recorder.strike(`traitor ${node.behaviour}`);
-      for (const word of said) this.transmit(node, messageOf(node.id, to, word));
+      for (const word of actual) this.transmit(node, messageOf(node.id, to, word));
     }
   }
 
   /** Shows the adversary a message that a Byzantine node received. */
-  overheard(message: Message): void {
+  showToAdversary(message: Message): void {
     this.#adversary?.sees(message);
   }
 
@@ -121,7 +121,7 @@ export class SimulatedNetwork {
 
   /** Ends random loss and duplication. */
   heal(): void {
-    this.#carrier.heal();
+    this.#links.heal();
   }
 
   /** Drops a message, holds it until a partition ends, or schedules its delivery. */
@@ -135,16 +135,16 @@ export class SimulatedNetwork {
       return;
     }
     if (input.schedule === "ordered") return this.#routeOrdered(message);
-    const carrier = this.#carrier;
-    const arrives = carrier.carry(message, agenda.now);
-    if (carrier.lost !== null) return this.#drop(message, carrier.lost);
+    const links = this.#links;
+    const arrives = links.carry(message, agenda.now);
+    if (links.lost !== null) return this.#drop(message, links.lost);
     if (arrives === neverArrives) return;
     // A node that is slowed by a factor of k receives its messages k - 1 milliseconds later.
-    const late = (nodes[to]!.slowness - 1) * microseconds;
+    const late = (nodes[to]!.slowdown - 1) * microseconds;
     agenda.push(arrives + late, message);
-    if (carrier.copyArrives === neverArrives) return;
+    if (links.copyArrives === neverArrives) return;
     recorder.strike("duplicate");
-    agenda.push(carrier.copyArrives + late, message);
+    agenda.push(links.copyArrives + late, message);
   }
 
   /** Routing in exhaustive runs: there are no delays, and loss and duplication are choices while `lossesMax` allows. */
@@ -168,16 +168,16 @@ export class SimulatedNetwork {
     const { input, nodes, healed } = this.#world;
     const adversary = this.#adversary!;
     adversary.sees(message);
-    if (input.schedule === "ordered") return this.#mayForgeOnce(message);
+    if (input.schedule === "ordered") return this.#mayForgeOrdered(message);
     const link = message.from * nodes.length + message.to;
-    const count = this.#carrier.countOf(link);
+    const count = this.#links.countOf(link);
     if (healed || !this.#choices.chance("forge", link, count, input.dials.forgery)) return;
     for (const word of adversary.forges(link))
       this.#forge(this.#choices.below("forged name", link, count, nodes.length), message.to, word);
   }
 
   /** Forgery in exhaustive runs: every known message with every sender is a choice while `lossesMax` allows. */
-  #mayForgeOnce({ to }: Message): void {
+  #mayForgeOrdered({ to }: Message): void {
     const { input, nodes } = this.#world;
     if (this.#lossesLeft === 0 || input.dials.forgery === 0) return;
     const words = this.#adversary!.words;

@@ -36,26 +36,27 @@ export interface AdversarySchedule {
   readonly loopFrom: number | null;
 }
 
-const letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const prefix = "q1:";
 const damaged = "this replay string is damaged or truncated; copy all of it from the output of run";
 
-const toText = (bytes: Uint8Array): string => {
+const toBase64 = (bytes: Uint8Array): string => {
   let text = "";
   for (let at = 0; at < bytes.length; at += 3) {
     const word = (bytes[at]! << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
-    const chars = letters[word >> 18]! + letters[(word >> 12) & 63]! + letters[(word >> 6) & 63]! + letters[word & 63]!;
+    const chars =
+      alphabet[word >> 18]! + alphabet[(word >> 12) & 63]! + alphabet[(word >> 6) & 63]! + alphabet[word & 63]!;
     text += chars.slice(0, Math.min(4, bytes.length - at + 1));
   }
   return text;
 };
 
-const toBytes = (text: string): Uint8Array => {
+const fromBase64 = (text: string): Uint8Array => {
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
   for (let at = 0; at < text.length; at += 4) {
     let word = 0;
     for (let digit = 0; digit < 4; digit++) {
-      const value = at + digit < text.length ? letters.indexOf(text[at + digit]!) : 0;
+      const value = at + digit < text.length ? alphabet.indexOf(text[at + digit]!) : 0;
       if (value < 0)
         throw new UsageError(`a replay string contains only letters, digits, - and _, but found "${text[at + digit]}"`);
       word = (word << 6) | value;
@@ -68,18 +69,18 @@ const toBytes = (text: string): Uint8Array => {
   return bytes;
 };
 
-const sumLetters = 4;
+const checksumLength = 4;
 
 /** Without a checksum, a string with one wrong character would often replay a different run without any error. */
-const sumOf = (body: string): string => {
+const checksumOf = (body: string): string => {
   const hash = hashText(0, body);
-  return Array.from({ length: sumLetters }, (_, at) => letters[(hash >>> (6 * at)) & 63]!).join("");
+  return Array.from({ length: checksumLength }, (_, at) => alphabet[(hash >>> (6 * at)) & 63]!).join("");
 };
 
 /** Verifies and strips the checksum. Throws UsageError if it does not match. */
-const withoutSum = (text: string): string => {
-  const body = text.slice(0, -sumLetters);
-  if (sumOf(body) !== text.slice(-sumLetters)) throw new UsageError(damaged);
+const stripChecksum = (text: string): string => {
+  const body = text.slice(0, -checksumLength);
+  if (checksumOf(body) !== text.slice(-checksumLength)) throw new UsageError(damaged);
   return body;
 };
 
@@ -101,7 +102,7 @@ const unpackEdits = (packed: ReadonlyMap<string, readonly number[]>): Edit[] => 
 };
 
 /** The optional trailing fields. Absent ones at the end are omitted. */
-const rareParts = ({ schedule, faults }: Replay): readonly unknown[] => {
+const optionalParts = ({ schedule, faults }: Replay): readonly unknown[] => {
   const order = schedule === undefined ? null : [schedule.steps, schedule.loopFrom];
   if (faults !== undefined && faults.length > 0) return [order, faults];
   return order === null ? [] : [order];
@@ -116,8 +117,8 @@ export const replayString = (replay: Replay): string => {
       : [source.path, source.crashesMax, source.lossesMax];
   const { network, nodes, timing } = model;
   const parts = [scenario, code, network, nodes, timing, parameters, source.kind, run, property, mutant];
-  const body = toText(encode([...parts, ...rareParts(replay)]));
-  return prefix + body + sumOf(body);
+  const body = toBase64(encode([...parts, ...optionalParts(replay)]));
+  return prefix + body + checksumOf(body);
 };
 
 /** Decodes a replay string. Throws UsageError if it is invalid. */
@@ -126,9 +127,9 @@ export const parseReplay = (text: string): Replay => {
     throw new UsageError(`a replay string starts with "${prefix}"; copy all of it from the output of run`);
   try {
     const coded = text.slice(prefix.length);
-    toBytes(coded); // Reports an invalid character by name, which a checksum mismatch cannot.
+    fromBase64(coded); // Reports an invalid character by name, which a checksum mismatch cannot.
     const [scenario, code, network, nodes, timing, parameters, kind, run, property, mutant, order, faults] = decode(
-      toBytes(withoutSum(coded)),
+      fromBase64(stripChecksum(coded)),
     ) as [
       string,
       string,

@@ -4,7 +4,7 @@ import { prepare } from "../scenario/prepare.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
 import type { Scene, TellingRun } from "../scenario/story.ts";
 import type { SavedStep } from "./saved-step.ts";
-import { play } from "./scripted-run.ts";
+import { runSteps } from "./scripted-run.ts";
 
 /** A scene's caption and its range of rows in the diagram; `rows` is null if none of its steps has a row. */
 export interface ToldScene {
@@ -59,7 +59,7 @@ export const tellRun = (
   const steps = scenes.flatMap((scene) => scene.steps);
   const prepared = prepare(scenario, parameters, model);
   // A story may demonstrate a violation, so the run must not stop there.
-  const { result } = play(prepared, { steps, decisions }, false, { trace: true, code, stopAtViolation: false });
+  const { result } = runSteps(prepared, { steps, decisions }, false, { trace: true, code, stopAtViolation: false });
   const trace = result.trace!;
   const violated = result.violations.map(({ property }) => property);
   return { title, scenes: numbered(scenes, trace), trace, violated };

@@ -11,7 +11,7 @@ import type { AnyScenario } from "../scenario/scenario.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import type { SavedStep } from "./saved-step.ts";
 import { recordingSteps } from "./scripted-agenda.ts";
-import { namesOf, type Played, play } from "./scripted-run.ts";
+import { namesOf, type RecordedSteps, runSteps } from "./scripted-run.ts";
 
 /** A counterexample stored as named steps. Unlike a replay string, it stays valid when the code changes. */
 export interface SavedRun {
@@ -31,16 +31,16 @@ export interface SavedRun {
  * Delta debugging: tries to remove chunks of halving size. `tryWithout` returns the list to continue with, or null if
  * the chunk is needed.
  */
-const shortened = <T>(all: readonly T[], isStill: (fewer: readonly T[]) => readonly T[] | null): readonly T[] => {
+const minimize = <T>(all: readonly T[], tryWithout: (fewer: readonly T[]) => readonly T[] | null): readonly T[] => {
   let left = all;
   for (let size = Math.ceil(all.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
     for (let end = left.length; end > 0; end -= size)
-      left = isStill([...left.slice(0, Math.max(0, end - size)), ...left.slice(end)]) ?? left;
+      left = tryWithout([...left.slice(0, Math.max(0, end - size)), ...left.slice(end)]) ?? left;
   return left;
 };
 
 /** Records the steps and the non-zero decisions of a seeded run. */
-export const stepsOf = (prepared: Prepared, source: Extract<RunSource, { kind: "seed" }>): Played => {
+export const stepsOf = (prepared: Prepared, source: Extract<RunSource, { kind: "seed" }>): RecordedSteps => {
   const steps: SavedStep[] = [];
   const decisions: Decision[] = [];
   const choices = recording(edited(seeded(source.seed), source.edits), decisions);
@@ -59,26 +59,26 @@ export const saveRun = (prepared: Prepared, source: RunSource, property: string)
   const violationOf = ({ violations }: RunResult): Violation | undefined =>
     violations.find((violation) => violation.property === property);
   const all = stepsOf(prepared, source);
-  const first = play(prepared, all, true);
+  const first = runSteps(prepared, all, true);
   if (violationOf(first.result) === undefined)
     throw new UsageError(`the violation of ${property} cannot be saved as steps: keep its replay string`);
   const steps = (decisions: readonly Edit[], from: readonly SavedStep[]): readonly SavedStep[] =>
-    shortened(from, (fewer) => {
-      const { result, taken } = play(prepared, { steps: fewer, decisions }, true);
+    minimize(from, (fewer) => {
+      const { result, taken } = runSteps(prepared, { steps: fewer, decisions }, true);
       return violationOf(result) === undefined ? null : taken;
     });
-  const few = steps(all.decisions, first.taken);
-  const decisions = shortened(all.decisions, (fewer) =>
-    violationOf(play(prepared, { steps: few, decisions: fewer }, true).result) === undefined ? null : fewer,
+  const minimal = steps(all.decisions, first.taken);
+  const decisions = minimize(all.decisions, (fewer) =>
+    violationOf(runSteps(prepared, { steps: minimal, decisions: fewer }, true).result) === undefined ? null : fewer,
   );
-  const saved = { steps: steps(decisions, few), decisions };
-  const { clause } = violationOf(play(prepared, saved, false).result)!;
+  const saved = { steps: steps(decisions, minimal), decisions };
+  const { clause } = violationOf(runSteps(prepared, saved, false).result)!;
   const { scenario, model, parameters } = prepared;
   return { format: "quorate steps 2", scenario: scenario.id, model, parameters, property, clause, ...saved };
 };
 
 /** Renames the scenario's processes to the names that the given format uses. */
-const named = (prepared: Prepared, format: SavedRun["format"]): Prepared => {
+const withFormatNames = (prepared: Prepared, format: SavedRun["format"]): Prepared => {
   if (format === "quorate steps 2") return prepared;
   const processes = prepared.setup.processes.map((one) => ({ ...one, name: one.nameInSteps1 ?? one.name }));
   return { ...prepared, setup: { ...prepared.setup, processes } };
@@ -109,8 +109,8 @@ export const runSaved = (
     throw new UsageError("this is not a run that `quorate run --save-test` saved");
   const steps = fromJson(saved.steps, "steps") as readonly SavedStep[];
   const decisions = fromJson(saved.decisions, "decisions") as readonly Edit[];
-  const prepared = named(prepare(scenario, saved.parameters, saved.model), saved.format);
-  const { violations } = play(prepared, { steps, decisions }, skips).result;
+  const prepared = withFormatNames(prepare(scenario, saved.parameters, saved.model), saved.format);
+  const { violations } = runSteps(prepared, { steps, decisions }, skips).result;
   // The steps stop in the middle of a run, so pending obligations are not violations.
   const isLiveness = (id: string): boolean =>
     prepared.setup.properties.some((property) => property.id === id && property.kind === "liveness");

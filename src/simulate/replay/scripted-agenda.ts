@@ -102,19 +102,19 @@ const kindOf = (message: unknown): unknown =>
   typeof message === "object" && message !== null && "kind" in message ? message.kind : typeof message;
 
 /** Loose match of two deliveries: same sender, receiver and message kind. It tolerates changed or omitted fields. */
-const isAlike = (one: SavedStep, other: SavedStep): boolean =>
+const matchesLoosely = (one: SavedStep, other: SavedStep): boolean =>
   one.step === "receive" &&
   other.step === "receive" &&
   one.process === other.process &&
   one.from === other.from &&
   (other.message === undefined || kindOf(one.message) === kindOf(other.message));
 
-interface Planned {
+interface Scheduled {
   readonly item: Item;
   readonly timeUs: number;
 }
 
-const isPunctual = ({ timeUs }: Planned, { ms }: SavedStep): boolean => timeUs / microseconds === ms;
+const isAtSameTime = ({ timeUs }: Scheduled, { ms }: SavedStep): boolean => timeUs / microseconds === ms;
 
 /**
  * An agenda that follows a list of steps. For each step it picks the pending item that matches best: an equal item at
@@ -128,7 +128,7 @@ export class ScriptedAgenda implements Agenda {
   readonly #steps: readonly SavedStep[];
   readonly #names: StepNames;
   readonly #skips: boolean;
-  #items: Planned[] = [];
+  #items: Scheduled[] = [];
   #next = 0;
 
   /** @param skips Skip impossible steps instead of throwing. */
@@ -171,11 +171,14 @@ export class ScriptedAgenda implements Agenda {
         const planned = this.#items.splice(at, 1)[0]!;
         // Use the exact time if it matches. A pause may end within a microsecond, and rounding down would land inside
         // it.
-        this.now = Math.max(this.now, isPunctual(planned, step) ? planned.timeUs : Math.round(step.ms * microseconds));
+        this.now = Math.max(
+          this.now,
+          isAtSameTime(planned, step) ? planned.timeUs : Math.round(step.ms * microseconds),
+        );
         this.taken.push(step);
         return planned.item;
       }
-      if (!this.#skips) throw new StepError(this.#complaint(step));
+      if (!this.#skips) throw new StepError(this.#impossibleStepMessage(step));
     }
     return undefined;
   }
@@ -184,19 +187,19 @@ export class ScriptedAgenda implements Agenda {
     this.#items = this.#items.filter(({ item }) => item.kind !== "timer" || this.isDue(item));
     const possible = this.#items.map(({ item }) => stepOf(item, 0, this.#names));
     // If the step omits `keys` or `channel`, any value matches.
-    const unsaid = { ...("keys" in step ? {} : { keys: null }), ...("channel" in step ? {} : { channel: null }) };
+    const wildcards = { ...("keys" in step ? {} : { keys: null }), ...("channel" in step ? {} : { channel: null }) };
     // `equal` depends on the order of fields, so put the optional ones first.
-    const compared = (one: SavedStep): object => ({ keys: null, channel: null, ...withoutTime(one), ...unsaid });
+    const compared = (one: SavedStep): object => ({ keys: null, channel: null, ...withoutTime(one), ...wildcards });
     const wanted = compared(step);
     const isSame = (other: SavedStep): boolean => equal(compared(other), wanted);
-    const punctual = possible.findIndex((other, at) => isPunctual(this.#items[at]!, step) && isSame(other));
-    if (punctual >= 0) return punctual;
+    const exact = possible.findIndex((other, at) => isAtSameTime(this.#items[at]!, step) && isSame(other));
+    if (exact >= 0) return exact;
     // If two timers have the same name, take the later one: the earlier was set before a crash.
     const same = step.step === "timer" ? possible.findLastIndex(isSame) : possible.findIndex(isSame);
-    return same >= 0 ? same : possible.findIndex((other) => isAlike(other, step));
+    return same >= 0 ? same : possible.findIndex((other) => matchesLoosely(other, step));
   }
 
-  #complaint(step: SavedStep): string {
+  #impossibleStepMessage(step: SavedStep): string {
     const { step: kind, ...details } = withoutTime(step) as { readonly step: string };
     const here = this.#items
       .map(({ item }) => stepOf(item, 0, this.#names))

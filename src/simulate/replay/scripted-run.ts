@@ -7,7 +7,7 @@ import type { SavedStep } from "./saved-step.ts";
 import { ScriptedAgenda, type StepNames } from "./scripted-agenda.ts";
 
 /** The steps of a run, and its decisions that differ from the benign default. */
-export interface Played {
+export interface RecordedSteps {
   readonly steps: readonly SavedStep[];
   readonly decisions: readonly Edit[];
 }
@@ -36,9 +36,9 @@ const scripted = (prepared: Prepared, steps: readonly SavedStep[]): Prepared => 
 };
 
 /** Runs a scenario by following steps. An impossible step throws StepError, or is skipped if `skips` is set. */
-export const play = (
+export const runSteps = (
   prepared: Prepared,
-  { steps, decisions }: Played,
+  { steps, decisions }: RecordedSteps,
   skips: boolean,
   options: RunOptions = {},
 ): { readonly result: RunResult; readonly taken: readonly SavedStep[] } => {

@@ -2,11 +2,11 @@ import type { Parameters } from "../../check/index.ts";
 import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../model/index.ts";
-import { faultsOfSetup } from "./check-setup.ts";
 import { modelFields, scenarioFields, setupFields } from "./known-fields.ts";
 import type { AnyScenario, ParameterDefinition, Scenario, Setup } from "./scenario.ts";
 import { type Dials, dialDefinitions, dialsOf } from "./settings.ts";
 import { UsageError } from "./usage-error.ts";
+import { setupErrors } from "./validate-setup.ts";
 
 /** A scenario with its parameters and model resolved, ready to run. */
 export interface Prepared {
@@ -93,8 +93,8 @@ export const prepare = (
     }
   }
   const setup = definition.setup(values as never, model, rules);
-  const [wrong] = faultsOfSetup(setup);
-  if (wrong !== undefined) throw new UsageError(`scenario ${definition.id}: ${wrong}`);
+  const [error] = setupErrors(setup);
+  if (error !== undefined) throw new UsageError(`scenario ${definition.id}: ${error}`);
   warnOfUnknownOptions("setup", setup, setupFields);
   const dials = dialsOf(setup.dials, dialsSet);
   if (dials.delayMsMin > dials.delayMsMax)

@@ -8,73 +8,74 @@ import type { Script, Setup } from "./scenario.ts";
 const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
   typeof value === "object" && value !== null;
 
-const when = (wrong: boolean, sentence: string): readonly string[] => (wrong ? [sentence] : []);
+const errorIf = (isInvalid: boolean, message: string): readonly string[] => (isInvalid ? [message] : []);
 
-const inProcesses = (processes: unknown): readonly string[] => {
+const processErrors = (processes: unknown): readonly string[] => {
   if (!Array.isArray(processes)) return ["`processes` of its setup must be a list of { name, stack }"];
   return processes.flatMap((process: unknown, at) => [
-    ...when(!isRecord(process) || typeof process["name"] !== "string", `process ${at} needs a name`),
-    ...when(
+    ...errorIf(!isRecord(process) || typeof process["name"] !== "string", `process ${at} needs a name`),
+    ...errorIf(
       !isRecord(process) || !isRecord(process["stack"]) || typeof process["stack"]["kind"] !== "string",
       `process ${at} needs a stack created by stack() or network()`,
     ),
   ]);
 };
 
-const inProperties = (properties: unknown): readonly string[] => {
+const propertyErrors = (properties: unknown): readonly string[] => {
   if (!Array.isArray(properties)) return ["`properties` of its setup must be a list"];
   return properties.flatMap((property: unknown, at) => {
     const name = isRecord(property) && typeof property["id"] === "string" ? property["id"] : `number ${at}`;
-    const whole = isRecord(property) && typeof property["id"] === "string" && typeof property["init"] === "function";
-    return when(!whole, `property ${name} must be made by property({ id, kind, text, init, … })`);
+    const isComplete =
+      isRecord(property) && typeof property["id"] === "string" && typeof property["init"] === "function";
+    return errorIf(!isComplete, `property ${name} must be made by property({ id, kind, text, init, … })`);
   });
 };
 
 const numbers = ["f", "windowMs", "patienceMs"] as const;
 
-const inNumbers = (setup: { readonly [name: string]: unknown }): readonly string[] =>
+const numberErrors = (setup: { readonly [name: string]: unknown }): readonly string[] =>
   numbers.flatMap((name) => {
     const value = setup[name];
     const fits = value === undefined || (typeof value === "number" && Number.isFinite(value) && value >= 0);
-    return when(!fits, `\`${name}\` of its setup must be a non-negative number, not ${String(value)}`);
+    return errorIf(!fits, `\`${name}\` of its setup must be a non-negative number, not ${String(value)}`);
   });
 
-const inDistances = ({ distancesMs, processes }: { readonly [name: string]: unknown }): readonly string[] => {
+const distanceErrors = ({ distancesMs, processes }: { readonly [name: string]: unknown }): readonly string[] => {
   if (distancesMs === undefined) return [];
   const count = (processes as readonly unknown[]).length;
   const isRow = (row: unknown): boolean =>
     Array.isArray(row) && row.length === count && row.every((each) => typeof each === "number" && each >= 0);
   const square = Array.isArray(distancesMs) && distancesMs.length === count && distancesMs.every(isRow);
-  return when(!square, `\`distancesMs\` of its setup must have ${count} rows of ${count} non-negative numbers`);
+  return errorIf(!square, `\`distancesMs\` of its setup must have ${count} rows of ${count} non-negative numbers`);
 };
 
 /** Checks the types of a setup's fields. Returns one message per error. */
-export const misshapenIn = (setup: Setup | undefined): readonly string[] => {
-  const made: unknown = setup;
-  if (!isRecord(made) || made instanceof Promise)
+export const shapeErrors = (setup: Setup | undefined): readonly string[] => {
+  const fields: unknown = setup;
+  if (!isRecord(fields) || fields instanceof Promise)
     return ["setup must return { processes, workload, properties } synchronously"];
   const parts = [
-    ...inProcesses(made["processes"]),
-    ...when(
-      typeof made["workload"] !== "function",
+    ...processErrors(fields["processes"]),
+    ...errorIf(
+      typeof fields["workload"] !== "function",
       "`workload` of its setup must be a function: () => [{ node, calls }]",
     ),
-    ...when(
-      made["swarm"] !== undefined && typeof made["swarm"] !== "function",
+    ...errorIf(
+      fields["swarm"] !== undefined && typeof fields["swarm"] !== "function",
       "`swarm` of its setup must be a function: (draw) => ({ dials })",
     ),
-    ...inProperties(made["properties"]),
-    ...inNumbers(made),
+    ...propertyErrors(fields["properties"]),
+    ...numberErrors(fields),
   ];
-  return parts.length > 0 ? parts : inDistances(made);
+  return parts.length > 0 ? parts : distanceErrors(fields);
 };
 
 /** Checks the client scripts that a workload returned. Returns one message per error. */
-export const misshapenClients = (scripts: readonly Script[], processes: number): readonly string[] => {
+export const clientErrors = (scripts: readonly Script[], processes: number): readonly string[] => {
   if (!Array.isArray(scripts)) return ["a workload must return a list of { node, calls }"];
   return (scripts as readonly Partial<Script>[]).flatMap(({ node, calls }, at) => [
-    ...when(!Array.isArray(calls), `client ${at} of its workload needs a list of calls`),
-    ...when(
+    ...errorIf(!Array.isArray(calls), `client ${at} of its workload needs a list of calls`),
+    ...errorIf(
       !Number.isInteger(node) || node! < 0 || node! >= processes,
       `a client calls process ${String(node)}, but the highest id is ${processes - 1}`,
     ),

@@ -21,10 +21,10 @@ export const drawFrom = (choices: Choices, concern = "workload"): Draw => {
 };
 
 /** Maximum edit distance at which a name counts as a misspelling of another. */
-const misspeltBy = 2;
+const misspellingDistanceMax = 2;
 
 /** A client's progress through its script. */
-export interface Running {
+export interface ClientState {
   readonly number: number;
   readonly node: NodeId;
   readonly script: Script;
@@ -52,11 +52,11 @@ const withoutOmitted = (calls: readonly Call[], isOmitted: (at: number) => boole
 
 /** The clients of a run. Each works through its script, with at most one outstanding call. */
 export class Workload {
-  readonly #running: Running[];
-  readonly #heard = new Set<string>();
+  readonly #clients: ClientState[];
+  readonly #seenIndications = new Set<string>();
 
   constructor(scripts: readonly Script[], choices: Choices) {
-    this.#running = scripts.map((script, number) => ({
+    this.#clients = scripts.map((script, number) => ({
       number,
       node: script.node,
       // Only the shrinker omits calls; a seed never does.
@@ -67,35 +67,35 @@ export class Workload {
     }));
   }
 
-  get scripts(): readonly Running[] {
-    return this.#running;
+  get scripts(): readonly ClientState[] {
+    return this.#clients;
   }
 
   /** Whether every client has finished. */
   get done(): boolean {
-    return this.#running.every(({ over }) => over);
+    return this.#clients.every(({ over }) => over);
   }
 
   /** A client's next call; undefined if it has finished or is waiting for a response. */
-  peek(running: Running): Call | undefined {
-    return running.over || running.waits !== null ? undefined : running.script.calls[running.next];
+  peek(client: ClientState): Call | undefined {
+    return client.over || client.waits !== null ? undefined : client.script.calls[client.next];
   }
 
   /** Advances a client past its next call and returns that call. */
-  made(running: Running): Call {
-    const call = running.script.calls[running.next++]!;
-    running.waits = call.until ?? null;
-    if (running.waits === null && running.next >= running.script.calls.length) running.over = true;
+  made(client: ClientState): Call {
+    const call = client.script.calls[client.next++]!;
+    client.waits = call.until ?? null;
+    if (client.waits === null && client.next >= client.script.calls.length) client.over = true;
     return call;
   }
 
   /** Completes the calls that wait for this indication at this node, and returns their clients. */
-  answered(node: NodeId, name: string): readonly Running[] {
-    this.#heard.add(name);
-    return this.#running.filter((running) => {
-      if (running.node !== node || running.waits === null || !running.waits.includes(name)) return false;
-      running.waits = null;
-      if (running.next >= running.script.calls.length) running.over = true;
+  answered(node: NodeId, name: string): readonly ClientState[] {
+    this.#seenIndications.add(name);
+    return this.#clients.filter((client) => {
+      if (client.node !== node || client.waits === null || !client.waits.includes(name)) return false;
+      client.waits = null;
+      if (client.next >= client.script.calls.length) client.over = true;
       return true;
     });
   }
@@ -104,30 +104,30 @@ export class Workload {
    * Returns an error message if a call's `until` looks misspelt: its indication never occurred, but one with a similar
    * name did and no call waits for that. Only a run can detect this, because indications are declared only as types.
    */
-  misspelt(): string | undefined {
-    const awaited = new Set(this.#running.flatMap(({ script }) => script.calls.flatMap(({ until = [] }) => until)));
-    for (const { waits, script, next } of this.#running) {
-      if (waits === null || waits.some((name) => this.#heard.has(name))) continue;
-      const near = [...this.#heard].some(
-        (name) => !awaited.has(name) && waits.some((wanted) => editDistance(name, wanted) <= misspeltBy),
+  findMisspelling(): string | undefined {
+    const awaited = new Set(this.#clients.flatMap(({ script }) => script.calls.flatMap(({ until = [] }) => until)));
+    for (const { waits, script, next } of this.#clients) {
+      if (waits === null || waits.some((name) => this.#seenIndications.has(name))) continue;
+      const near = [...this.#seenIndications].some(
+        (name) => !awaited.has(name) && waits.some((wanted) => editDistance(name, wanted) <= misspellingDistanceMax),
       );
       if (near)
-        return `the call ${script.calls[next - 1]!.request} waits until ${JSON.stringify(waits)}, but no process emits that; the indications seen are ${[...this.#heard].sort().join(", ")}`;
+        return `the call ${script.calls[next - 1]!.request} waits until ${JSON.stringify(waits)}, but no process emits that; the indications seen are ${[...this.#seenIndications].sort().join(", ")}`;
     }
     return undefined;
   }
 
   /** Ends the clients of a node that has failed permanently. */
   abandoned(node: NodeId): void {
-    for (const running of this.#running) if (running.node === node) running.over = true;
+    for (const client of this.#clients) if (client.node === node) client.over = true;
   }
 
   /** Aborts the outstanding calls at a crashed node. Only clients with `resumes` continue after the recovery. */
   crashed(node: NodeId): void {
-    for (const running of this.#running) {
-      if (running.node !== node) continue;
-      running.waits = null;
-      if (running.script.resumes !== true || running.next >= running.script.calls.length) running.over = true;
+    for (const client of this.#clients) {
+      if (client.node !== node) continue;
+      client.waits = null;
+      if (client.script.resumes !== true || client.next >= client.script.calls.length) client.over = true;
     }
   }
 }

@@ -1,10 +1,10 @@
 import { type Choices, describe, type EventId, type NodeId, type Trace } from "../../model/index.ts";
 import {
   AgendaFullError,
-  type AtHand,
   agendaOf,
   type Call,
   type Item,
+  type PendingEvent,
   type Prepared,
   runWith,
 } from "../../simulate/index.ts";
@@ -109,7 +109,7 @@ interface Walk {
   /** The events that were taken, by their keys. */
   readonly taken: readonly string[];
   /** Null if the run was over before. */
-  readonly atHand: readonly AtHand[] | null;
+  readonly atHand: readonly PendingEvent[] | null;
   /** Where the fate of each message was decided. */
   readonly decisions: ReadonlyMap<Item, number>;
 }
@@ -127,8 +127,8 @@ const walk = (
   const { made } = choices;
   const taken: string[] = [];
   const decisions = new Map<Item, number>();
-  let atHand: readonly AtHand[] | null = null;
-  const listen = (present: readonly AtHand[]): void => {
+  let atHand: readonly PendingEvent[] | null = null;
+  const listen = (present: readonly PendingEvent[]): void => {
     if (
       !stops(
         present.flatMap(({ item, whyNot }) => (whyNot === "" ? [item] : [])),

@@ -6,7 +6,7 @@ import {
   type ToldRun,
   tellRun,
 } from "../../simulate/index.ts";
-import { play } from "../../simulate/replay/scripted-run.ts";
+import { runSteps } from "../../simulate/replay/scripted-run.ts";
 import { countedAs } from "../../trace/index.ts";
 import { hashText, observed, type PerformedRun } from "./perform-run.ts";
 import { recordedRun } from "./recorded-run.ts";
@@ -37,7 +37,7 @@ export const performStory = (scenario: AnyScenario, number: number, code: string
   const prepared = prepare(scenario, parameters, model);
   const script = { steps: scenes.flatMap(({ steps }) => steps), decisions };
   const { watched, seen } = observed(prepared);
-  const { result } = play(watched, script, false, { trace: true, code, stopAtViolation: false });
+  const { result } = runSteps(watched, script, false, { trace: true, code, stopAtViolation: false });
   const recorded = recordedRun(traceOf(prepared, result), title);
   return {
     ...recorded,
@@ -50,7 +50,7 @@ export const performStory = (scenario: AnyScenario, number: number, code: string
       verdicts: verdictsOf(prepared, result, "A scripted run is only an example."),
     },
     isTimed: false,
-    listen: (afterStep) => void play(prepared, script, false, { afterStep, stopAtViolation: false }),
+    listen: (afterStep) => void runSteps(prepared, script, false, { afterStep, stopAtViolation: false }),
     captions: captionsOf(tellRun(scenario, story, code)),
   };
 };

@@ -4,7 +4,7 @@
  */
 import type { Trace } from "../../model/index.ts";
 import { originOf } from "../text/diagram.ts";
-import { cutTo } from "../text/text-line.ts";
+import { truncate } from "../text/text-line.ts";
 import { kindsDrawn } from "../view/diagram-kinds.ts";
 import { type ArrowRow, type DiagramRow, diagramRows } from "../view/diagram-rows.ts";
 import { eventText, oneLine } from "../view/event-text.ts";
@@ -21,7 +21,7 @@ const TEXT_LENGTH_MAX = 70;
 const RESERVED = /[^\p{L}\p{N}\p{M} .,(){}[\]"'=/|!?+*_:…✕-]|:(?! )/gu;
 
 const escaped = (text: string): string =>
-  cutTo(text, TEXT_LENGTH_MAX).replace(RESERVED, (found) => `#${found.codePointAt(0)};`);
+  truncate(text, TEXT_LENGTH_MAX).replace(RESERVED, (found) => `#${found.codePointAt(0)};`);
 
 const participant = (node: number): string => `p${node}`;
 

@@ -39,7 +39,7 @@ const processOf = (node: NodeId): number => node + 1;
 class Timeline {
   readonly records: Json[] = [];
   readonly #view: TraceView;
-  readonly #open = new Map<NodeId, Slice>();
+  readonly #currentSteps = new Map<NodeId, Slice>();
   readonly #downSince = new Map<NodeId, number>();
   readonly #sentAt = new Map<number, number>();
   #end = 0;
@@ -61,7 +61,7 @@ class Timeline {
   }
 
   finish(): void {
-    for (const node of [...this.#open.keys()]) this.#close(node);
+    for (const node of [...this.#currentSteps.keys()]) this.#close(node);
     for (const node of [...this.#downSince.keys()]) this.#endDown(node, this.#end);
   }
 
@@ -79,7 +79,7 @@ class Timeline {
   #startStep(event: TraceEvent, node: NodeId): void {
     const sent = this.#sentAt.get(event.cause ?? -1);
     const start = Math.max(microseconds(event.at), this.#close(node), sent === undefined ? 0 : sent + 1);
-    this.#open.set(node, { event, start, inside: [] });
+    this.#currentSteps.set(node, { event, start, inside: [] });
     if (event.kind !== "deliver" || sent === undefined) return;
     this.#addFlow("s", event, this.#view.sendOf(event)?.node ?? node, sent);
     this.#addFlow("f", event, node, start);
@@ -87,16 +87,16 @@ class Timeline {
 
   /** Adds an event to the node's current step. If there is none, as in a partial trace, the event starts one. */
   #addInside(event: TraceEvent, node: NodeId): void {
-    const slice = this.#open.get(node);
+    const slice = this.#currentSteps.get(node);
     if (slice === undefined) this.#startStep(event, node);
     else slice.inside.push({ event, at: slice.start + slice.inside.length + 1 });
-    const { start, inside } = slice ?? this.#open.get(node)!;
+    const { start, inside } = slice ?? this.#currentSteps.get(node)!;
     if (event.kind === "send") this.#sentAt.set(event.id, start + inside.length);
   }
 
   /** Ends a node's current step and returns the earliest start of its next one. */
   #close(node: NodeId): number {
-    const slice = this.#open.get(node);
+    const slice = this.#currentSteps.get(node);
     if (slice === undefined) return 0;
     const { event, start, inside } = slice;
     const dur = inside.length + 1;
@@ -104,7 +104,7 @@ class Timeline {
     for (const { event: inner, at } of inside) {
       this.records.push({ ph: "i", s: "t", ...this.#common(inner), tid: STEPS_THREAD, ts: at });
     }
-    this.#open.delete(node);
+    this.#currentSteps.delete(node);
     this.#end = Math.max(this.#end, start + dur);
     return start + dur;
   }

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { TraceBuilder } from "../../../test/support/trace-builder.ts";
 import type { Trace } from "../../model/index.ts";
 import { readTrace } from "../file/trace-file.ts";
-import { causalityOf } from "../view/stamps.ts";
+import { causalityOf } from "../view/causality.ts";
 import { exportShiviz } from "./export-shiviz.ts";
 
 const corpus = (name: string): Trace =>

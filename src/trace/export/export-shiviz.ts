@@ -5,8 +5,8 @@
  * a host in the log. Drops and faults belong to an extra host, "network", which never sends.
  */
 import type { EventId, NodeId, Trace, TraceEvent, TraceKind } from "../../model/index.ts";
+import { causalityOf, isStep } from "../view/causality.ts";
 import { eventText, oneLine } from "../view/event-text.ts";
-import { causalityOf, isStep } from "../view/stamps.ts";
 import { type TraceView, viewOf } from "../view/trace-view.ts";
 
 /** Maximum characters per value in an event's text. */
@@ -61,16 +61,17 @@ export const exportShiviz = (trace: Trace): string => {
   const { of, outside } = hostsOf(view);
   const hosts = [...of.values()];
   const causality = causalityOf(trace);
-  const heard = hosts.map(() => 0);
-  let outsideCount = 0;
-  const clockOutside = (id: EventId): string => {
-    for (const [lane, known] of causality.vector(id).entries()) heard[lane] = Math.max(heard[lane] ?? 0, known);
-    return clockText([...hosts, outside], [...heard, ++outsideCount]);
+  const environmentClock = hosts.map(() => 0);
+  let environmentEvents = 0;
+  const environmentClockAt = (id: EventId): string => {
+    for (const [lane, known] of causality.vector(id).entries())
+      environmentClock[lane] = Math.max(environmentClock[lane] ?? 0, known);
+    return clockText([...hosts, outside], [...environmentClock, ++environmentEvents]);
   };
   let text = "\n\n";
   for (const event of trace.events) {
     const host = isStep(event) ? of.get(event.node as NodeId) : undefined;
-    const clock = host === undefined ? clockOutside(event.id) : clockText(hosts, causality.vector(event.id));
+    const clock = host === undefined ? environmentClockAt(event.id) : clockText(hosts, causality.vector(event.id));
     text += `${lineOf(event, view)}\n${host ?? outside} ${clock}\n`;
   }
   return text;

@@ -7,9 +7,9 @@ import { readTrace } from "../file/trace-file.ts";
 import { layoutSvg } from "../svg/svg-layout.ts";
 import { SVG_EVENTS_MAX } from "../svg/svg-scene.ts";
 import { dark, light } from "../svg/svg-shapes.ts";
+import { causalSlice } from "../view/causality.ts";
 import { kindsDrawn } from "../view/diagram-kinds.ts";
 import { selectedEvents } from "../view/diagram-rows.ts";
-import { causalSlice } from "../view/stamps.ts";
 import { viewOf } from "../view/trace-view.ts";
 import { exportSvg } from "./export-svg.ts";
 

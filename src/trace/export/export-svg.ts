@@ -3,15 +3,15 @@
  * file is self-contained: it has no scripts, embedded fonts or external references.
  */
 import type { Trace, TraceEvent } from "../../model/index.ts";
-import { eventShape, eventWords } from "../svg/svg-events.ts";
+import { eventLabel, eventShape } from "../svg/svg-events.ts";
 import { CHARACTER_WIDTH, MARGIN_TOP } from "../svg/svg-layout.ts";
 import { messageArrow, unlandedArrow } from "../svg/svg-messages.ts";
 import { type Scene, type SvgOptions, sceneOf } from "../svg/svg-scene.ts";
 import { hatch, line, px, style, text, xml } from "../svg/svg-shapes.ts";
-import { BEFORE_MOMENT, inStrips } from "../svg/svg-strips.ts";
-import { cutTo, displayWidth, wrap } from "../text/text-line.ts";
+import { CUT_OFFSET, splitIntoStrips } from "../svg/svg-strips.ts";
+import { displayWidth, truncate, wrap } from "../text/text-line.ts";
 import { oneLine } from "../view/event-text.ts";
-import { pictureOf } from "../view/picture.ts";
+import { summaryOf } from "../view/run-summary.ts";
 import { sentenceOf } from "../view/violation-focus.ts";
 
 /** Wide enough for the legend. */
@@ -26,7 +26,7 @@ const laneNames = ({ view, layout }: Scene): string =>
   view.header.nodes
     .map(({ id, name }) => {
       const at = { x: layout.marginLeft - 18, y: layout.y(id) + 5 };
-      return text(at, cutTo(oneLine(name), 30), "text", ' text-anchor="end" font-weight="600" font-size="15"');
+      return text(at, truncate(oneLine(name), 30), "text", ' text-anchor="end" font-weight="600" font-size="15"');
     })
     .join("\n");
 
@@ -39,7 +39,7 @@ const laneLines = ({ view, layout }: Scene): string =>
     .join("\n");
 
 /** The x coordinate of the node's next event that satisfies `ends`, or the right edge if there is none. */
-const until = (start: TraceEvent, ends: (event: TraceEvent) => boolean, { drawn, layout }: Scene): number => {
+const intervalEnd = (start: TraceEvent, ends: (event: TraceEvent) => boolean, { drawn, layout }: Scene): number => {
   const end = drawn.find((event) => event.id > start.id && event.node === start.node && ends(event));
   return end === undefined ? layout.end : layout.x(end);
 };
@@ -50,10 +50,10 @@ const band = (event: TraceEvent, scene: Scene): string => {
   const { kind, name = "", node } = event;
   const x = layout.x(event);
   if (kind === "crash" && node !== undefined) {
-    return hatch(x, layout.y(node) - 9, until(event, (other) => other.kind === "recover", scene) - x, 18, "loss");
+    return hatch(x, layout.y(node) - 9, intervalEnd(event, (other) => other.kind === "recover", scene) - x, 18, "loss");
   }
   if (name.endsWith(" end") || (kind !== "pause" && !(kind === "fault" && name.startsWith("partition")))) return "";
-  const end = until(event, (other) => other.kind === kind && other.name === name.replace("begin", "end"), scene);
+  const end = intervalEnd(event, (other) => other.kind === kind && other.name === name.replace("begin", "end"), scene);
   const [top, height] =
     node === undefined ? [MARGIN_TOP - 26, layout.height - MARGIN_TOP - 40] : [layout.y(node) - 9, 18];
   const ink = kind === "pause" ? "timer" : "fault";
@@ -65,12 +65,12 @@ const axis = ({ layout }: Scene): string => {
   const isWhole = layout.ticks.every(({ at }) => Number.isInteger(at));
   let free = 0;
   const marks = layout.ticks.map(({ at, x }) => {
-    const words = isWhole ? `${at}` : at.toFixed(1);
+    const caption = isWhole ? `${at}` : at.toFixed(1);
     if (x < free) return "";
-    free = x + 7 * words.length + 10;
+    free = x + 7 * caption.length + 10;
     return (
       line({ x, y: y - 14 }, { x, y: y - 9 }, "faint") +
-      text({ x, y: y + 3 }, words, "faint", ' font-size="10" text-anchor="middle"')
+      text({ x, y: y + 3 }, caption, "faint", ' font-size="10" text-anchor="middle"')
     );
   });
   return `${text({ x: layout.marginLeft - 18, y: y + 3 }, "ms", "faint", ' font-size="10" text-anchor="end"')}${marks.join("")}`;
@@ -86,30 +86,30 @@ const layersOf = (scene: Scene): readonly string[] => {
     .filter(({ kind }) => kind === "deliver" || kind === "drop")
     .map((event) => messageArrow(event, scene));
   const unlanded = drawn.filter(({ kind, id }) => kind === "send" && !landed.has(id));
-  const words = [...arrows.map((arrow) => arrow.words), ...drawn.map((event) => eventWords(event, scene))];
+  const caption = [...arrows.map((arrow) => arrow.label), ...drawn.map((event) => eventLabel(event, scene))];
   return [
     ...drawn.map((event) => band(event, scene)),
     laneLines(scene),
     laneNames(scene),
     ...arrows.map(({ lines }) => lines),
     ...unlanded.map((event) => unlandedArrow(event, scene)),
-    ...words.map(({ patch }) => patch),
+    ...caption.map(({ background: patch }) => patch),
     ...drawn.map((event) => eventShape(event, scene)),
-    ...words.map((each) => each.text),
+    ...caption.map((each) => each.text),
     axis(scene),
   ];
 };
 
 /** The x coordinates of the ticks at which the diagram can be split without cutting through a label. */
-const momentsBetweenWords = ({ drawn, layout }: Scene): readonly number[] => {
-  const words = drawn.flatMap((event) => {
+const cutPositions = ({ drawn, layout }: Scene): readonly number[] => {
+  const caption = drawn.flatMap((event) => {
     const label = layout.labels.get(event.id);
     const from = layout.x(event);
     return label === undefined ? [] : [{ from, to: from + displayWidth(label.text) * CHARACTER_WIDTH }];
   });
   return layout.ticks
     .map(({ x }) => x)
-    .filter((x) => words.every(({ from, to }) => x - BEFORE_MOMENT < from || x - BEFORE_MOMENT > to));
+    .filter((x) => caption.every(({ from, to }) => x - CUT_OFFSET < from || x - CUT_OFFSET > to));
 };
 
 /** The wrapped title and the subtitle, with their total height. */
@@ -119,8 +119,8 @@ const headings = (
   width: number,
 ): { readonly parts: string; readonly height: number } => {
   const lines = wrap(oneLine(title), Math.floor((width - 32) / TITLE_CHARACTER), TITLE_LINES_MAX);
-  const titles = lines.map((words, at) =>
-    text({ x: 16, y: 28 + at * TITLE_LINE }, words, "text", ' font-size="17" font-weight="600"'),
+  const titles = lines.map((caption, at) =>
+    text({ x: 16, y: 28 + at * TITLE_LINE }, caption, "text", ' font-size="17" font-weight="600"'),
   );
   const bottom = 28 + lines.length * TITLE_LINE;
   const below = subtitle === "" ? "" : text({ x: 16, y: bottom - 2 }, oneLine(subtitle), "faint", ' font-size="12"');
@@ -128,16 +128,16 @@ const headings = (
 };
 
 /** Selects the events to draw: those that the options request, or the run's summary if no option is set. */
-const chosen = (
+const selectScene = (
   trace: Trace,
   options: SvgOptions,
-): { readonly scene: Scene; readonly title: string; readonly subtitle: string; readonly isPicture?: boolean } => {
+): { readonly scene: Scene; readonly title: string; readonly subtitle: string; readonly isSummary?: boolean } => {
   const { scenario, seed, violation } = trace.header;
   const isChosen = Object.values(options).some((option) => option !== undefined && option !== false);
   if (!isChosen) {
-    const { title, subtitle, marked, trace: part } = pictureOf(trace);
+    const { title, subtitle, marked, trace: part } = summaryOf(trace);
     const scene = sceneOf(part, { marked, only: new Set(part.events.map(({ id }) => id)) });
-    return { scene, title, subtitle, isPicture: true };
+    return { scene, title, subtitle, isSummary: true };
   }
   const marked = options.marked ?? new Set(violation?.events);
   const run = `${scenario}, seed ${seed}`;
@@ -152,13 +152,13 @@ const chosen = (
  * the viewer's light or dark preference, and default to light.
  */
 export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => {
-  const { scene, title, subtitle, isPicture = false } = chosen(trace, options);
+  const { scene, title, subtitle, isSummary = false } = selectScene(trace, options);
   const { layout, drawn, count } = scene;
   const left = count > drawn.length ? `the first ${drawn.length} of ${count} events` : "";
   const whole = { width: layout.end + 24, height: layout.height, margin: layout.marginLeft - 8 };
   const content = layersOf(scene).filter((part) => part !== "");
-  const strips = isPicture
-    ? inStrips(content.join("\n"), laneNames(scene), { ...whole, moments: momentsBetweenWords(scene) })
+  const strips = isSummary
+    ? splitIntoStrips(content.join("\n"), laneNames(scene), { ...whole, cutPositions: cutPositions(scene) })
     : { ...whole, parts: content };
   const width = Math.ceil(Math.max(strips.width, WIDTH_MIN));
   const head = headings(title, [subtitle, left].filter((part) => part !== "").join(" · "), width);

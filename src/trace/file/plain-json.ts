@@ -24,7 +24,7 @@ export const JSON_DEPTH_MAX: number = 210;
 /** Decimal digits of a 64 KiB bigint, the largest that plain data allows. */
 const BIGINT_DIGITS_MAX = 157_828;
 
-const oddNumbers: ReadonlyMap<string, number> = new Map([
+const specialNumbers: ReadonlyMap<string, number> = new Map([
   ["NaN", Number.NaN],
   ["Infinity", Number.POSITIVE_INFINITY],
   ["-Infinity", Number.NEGATIVE_INFINITY],
@@ -44,13 +44,13 @@ const bytesToHex = (bytes: Uint8Array): string => {
   return text;
 };
 
-const tableToJson = (value: object, path: string, depth: number): Json => {
-  const table: { [key: string]: Json } = {};
+const recordToJson = (value: object, path: string, depth: number): Json => {
+  const record: { [key: string]: Json } = {};
   for (const [key, item] of Object.entries(value)) {
     if (key === "__proto__") throw new TraceError(`${path}: a key named __proto__ cannot be stored; use a Map`);
-    table[key.startsWith("#") ? `#${key}` : key] = valueToJson(item, `${path}.${key}`, depth);
+    record[key.startsWith("#") ? `#${key}` : key] = valueToJson(item, `${path}.${key}`, depth);
   }
-  return table;
+  return record;
 };
 
 const objectToJson = (value: object, path: string, depth: number): Json => {
@@ -59,13 +59,13 @@ const objectToJson = (value: object, path: string, depth: number): Json => {
       `${path}: deeper than ${JSON_DEPTH_MAX} levels, or a cycle; store an id instead of the object`,
     );
   }
-  const below = (item: unknown, index: number): Json => valueToJson(item, `${path}[${index}]`, depth);
-  if (Array.isArray(value)) return Array.from(value, below);
-  if (isMap(value)) return { "#map": Array.from(value, (entry, index) => entry.map((it) => below(it, index))) };
-  if (isSet(value)) return { "#set": Array.from(value, below) };
+  const elementToJson = (item: unknown, index: number): Json => valueToJson(item, `${path}[${index}]`, depth);
+  if (Array.isArray(value)) return Array.from(value, elementToJson);
+  if (isMap(value)) return { "#map": Array.from(value, (entry, index) => entry.map((it) => elementToJson(it, index))) };
+  if (isSet(value)) return { "#set": Array.from(value, elementToJson) };
   if (isUint8Array(value)) return { "#bytes": bytesToHex(value) };
   const prototype = prototypeOf(value);
-  if (prototype === Object.prototype) return tableToJson(value, path, depth);
+  if (prototype === Object.prototype) return recordToJson(value, path, depth);
   throw new TraceError(`${path}: an instance of a class is not plain data; store its fields in a plain object`);
 };
 
@@ -141,35 +141,35 @@ const textToBigint = (content: unknown, path: string): bigint => {
 };
 
 const textToNumber = (content: unknown, path: string): number => {
-  const value = typeof content === "string" ? oddNumbers.get(content) : undefined;
+  const value = typeof content === "string" ? specialNumbers.get(content) : undefined;
   if (value === undefined)
-    throw new TraceError(`${path}: #number must hold one of ${[...oddNumbers.keys()].join(", ")}`);
+    throw new TraceError(`${path}: #number must hold one of ${[...specialNumbers.keys()].join(", ")}`);
   return value;
 };
 
-const jsonToTable = (json: object, path: string, depth: number): unknown => {
+const jsonToRecord = (json: object, path: string, depth: number): unknown => {
   const entries = Object.entries(json);
   const [first] = entries;
   if (entries.length === 1 && first !== undefined && /^#(?!#)/.test(first[0])) {
     return untag(first[0], first[1], path, depth);
   }
-  const table: { [key: string]: unknown } = {};
+  const record: { [key: string]: unknown } = {};
   for (const [key, item] of entries) {
     if (key === "__proto__" || /^#(?!#)/.test(key)) {
       throw new TraceError(
         `${path}: the key ${key.slice(0, 40)} is not allowed here; an ordinary key that starts with # must be written with ##`,
       );
     }
-    table[key.startsWith("#") ? key.slice(1) : key] = jsonToValue(item, `${path}.${key}`, depth);
+    record[key.startsWith("#") ? key.slice(1) : key] = jsonToValue(item, `${path}.${key}`, depth);
   }
-  return table;
+  return record;
 };
 
 const jsonToValue = (json: unknown, path: string, depth: number): unknown => {
   if (typeof json !== "object" || json === null) return json;
   if (depth >= JSON_DEPTH_MAX) throw new TraceError(`${path}: deeper than ${JSON_DEPTH_MAX} levels`);
   if (Array.isArray(json)) return json.map((item, index) => jsonToValue(item, `${path}[${index}]`, depth + 1));
-  return jsonToTable(json, path, depth + 1);
+  return jsonToRecord(json, path, depth + 1);
 };
 
 /**

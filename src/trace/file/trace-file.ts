@@ -5,7 +5,7 @@
  */
 import { assert, type Trace, type TraceEvent, type TraceHeader, traceFormat, traceVersion } from "../../model/index.ts";
 import { TraceError } from "./trace-error.ts";
-import { type Migration, migrationFor, noTraceFile, notATrace } from "./trace-migration.ts";
+import { exportGivenError, type Migration, migrationFor, wrongFileTypeError } from "./trace-migration.ts";
 import { eventReader, malformed, type RawRecord, readHeader, toEventRecord, toHeaderRecord } from "./trace-record.ts";
 
 /** Maximum number of characters in a line of a trace file. */
@@ -54,9 +54,9 @@ export const writeTrace = (trace: Trace): string => {
   return text;
 };
 
-const brokenLine = (line: string): TraceError =>
+const parseError = (line: string): TraceError =>
   line.startsWith('{"header":')
-    ? notATrace()
+    ? exportGivenError()
     : line.endsWith("}")
       ? malformed(`expected one JSON object, found ${JSON.stringify(line.slice(0, 40))}`)
       : new TraceError(
@@ -64,15 +64,15 @@ const brokenLine = (line: string): TraceError =>
         );
 
 /** The prefix of every trace file, in all versions. */
-const beginning = `{"format":"${traceFormat}"`;
+const filePrefix = `{"format":"${traceFormat}"`;
 
 /** Parses the first line. If it does not look like a header, the error reports a wrong file type rather than damage. */
 const parseFirst = (line: string): RawRecord => {
   try {
     return parse(line);
   } catch (error) {
-    const isOther = error instanceof TraceError && !line.startsWith(beginning) && !line.startsWith('{"header":');
-    throw isOther ? noTraceFile(line) : error;
+    const isOther = error instanceof TraceError && !line.startsWith(filePrefix) && !line.startsWith('{"header":');
+    throw isOther ? wrongFileTypeError(line) : error;
   }
 };
 
@@ -86,7 +86,7 @@ const parse = (line: string): RawRecord => {
   try {
     return JSON.parse(line) as RawRecord;
   } catch {
-    throw brokenLine(line);
+    throw parseError(line);
   }
 };
 
@@ -97,7 +97,7 @@ export class TraceReader {
   #migration: Migration | undefined;
   #readEvent: ((raw: RawRecord) => TraceEvent) | undefined;
   #line = 0;
-  #blank = 0;
+  #firstBlankLine = 0;
 
   /**
    * Parses the next line, with or without its line ending.
@@ -107,7 +107,7 @@ export class TraceReader {
   push(line: string): void {
     this.#line++;
     try {
-      this.#take(line.trim());
+      this.#read(line.trim());
     } catch (error) {
       throw error instanceof TraceError && error.line === undefined ? new TraceError(error.message, this.#line) : error;
     }
@@ -123,24 +123,24 @@ export class TraceReader {
     throw new TraceError("the file is empty; expected a header line, as --trace FILE writes it", 1);
   }
 
-  #take(line: string): void {
+  #read(line: string): void {
     if (line === "") {
-      this.#blank ||= this.#line;
+      this.#firstBlankLine ||= this.#line;
       return;
     }
-    if (this.#blank > 0) throw new TraceError("unexpected empty line; remove it", this.#blank);
+    if (this.#firstBlankLine > 0) throw new TraceError("unexpected empty line; remove it", this.#firstBlankLine);
     const raw = this.#readEvent === undefined ? parseFirst(line) : parse(line);
-    if (this.#readEvent === undefined) this.#takeHeader(raw);
-    else this.#takeEvent(raw, this.#readEvent);
+    if (this.#readEvent === undefined) this.#parseHeader(raw);
+    else this.#parseEvent(raw, this.#readEvent);
   }
 
-  #takeHeader(raw: RawRecord): void {
+  #parseHeader(raw: RawRecord): void {
     this.#migration = migrationFor(raw);
     this.#header = readHeader(this.#migration.header(raw));
     this.#readEvent = eventReader(this.#header);
   }
 
-  #takeEvent(raw: RawRecord, read: (raw: RawRecord) => TraceEvent): void {
+  #parseEvent(raw: RawRecord, read: (raw: RawRecord) => TraceEvent): void {
     assert(this.#migration !== undefined, "the header comes before the events");
     if (this.#events.length === TRACE_EVENTS_MAX) {
       throw new TraceError(`a trace may have at most ${TRACE_EVENTS_MAX} events; truncate the file before this line`);

@@ -15,11 +15,11 @@ export interface Migration {
 export const migrations: ReadonlyMap<number, Migration> = new Map();
 
 /** The error for a file that `exportJson` wrote, where a trace file is expected. */
-export const notATrace = (): TraceError =>
+export const exportGivenError = (): TraceError =>
   new TraceError("this is an export for other programs, not a trace; give the file it was exported from");
 
 /** The error for a file that does not start with a trace header. */
-export const noTraceFile = (line: string): TraceError =>
+export const wrongFileTypeError = (line: string): TraceError =>
   new TraceError(
     `this is not a trace file: expected it to begin with {"format":"${traceFormat}","version":${traceVersion},…}, found ${JSON.stringify(line.slice(0, 40))}; give a file that --trace FILE wrote`,
   );
@@ -27,8 +27,8 @@ export const noTraceFile = (line: string): TraceError =>
 /** Reads the format version from the first line. Throws TraceError if the line is not a trace header. */
 const versionOf = (raw: RawRecord): number => {
   const { format, version, header } = raw as { readonly [field: string]: unknown };
-  if (format === undefined && header !== undefined) throw notATrace();
-  if (format !== traceFormat) throw noTraceFile(JSON.stringify(raw));
+  if (format === undefined && header !== undefined) throw exportGivenError();
+  if (format !== traceFormat) throw wrongFileTypeError(JSON.stringify(raw));
   if (!Number.isSafeInteger(version) || (version as number) < 1) {
     throw new TraceError(`version: expected a positive integer, found ${describe(version, 40)}; restore this line`);
   }

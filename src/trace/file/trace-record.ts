@@ -111,11 +111,11 @@ const plain: Read<unknown> = (found, path) => {
 };
 
 const model: Read<SystemModel> = (found, path) => {
-  const dials = record(found, path);
+  const raw = record(found, path);
   return {
-    network: oneOf(networkModels)(dials["network"], `${path}.network`),
-    nodes: oneOf(nodeModels)(dials["nodes"], `${path}.nodes`),
-    timing: oneOf(timingModels)(dials["timing"], `${path}.timing`),
+    network: oneOf(networkModels)(raw["network"], `${path}.network`),
+    nodes: oneOf(nodeModels)(raw["nodes"], `${path}.nodes`),
+    timing: oneOf(timingModels)(raw["timing"], `${path}.timing`),
   };
 };
 
@@ -222,17 +222,17 @@ const fieldsRequired: readonly (keyof TraceEvent)[] = ["id", "kind", "at"];
 /** Creates a validator for the events of one file. It also checks that ids ascend and that causes precede effects. */
 export const eventReader = (header: TraceHeader): ((raw: RawRecord) => TraceEvent) => {
   const readers = Object.entries(readersOf(new Set(header.nodes.map(({ id }) => id))));
-  let idLast = -1;
+  let previousId = -1;
   return (raw) => {
     const read: { [field: string]: unknown } = {};
     for (const field of fieldsRequired) if (raw[field] === undefined) throw unexpected(field, "a value", undefined);
     for (const [field, reader] of readers) if (raw[field] !== undefined) read[field] = reader(raw[field], field);
     const event = read as unknown as TraceEvent;
-    if (event.id <= idLast) throw malformed(`id: expected a number above ${idLast}, found ${event.id}`);
+    if (event.id <= previousId) throw malformed(`id: expected a number above ${previousId}, found ${event.id}`);
     if (event.cause !== undefined && event.cause >= event.id) {
       throw malformed(`cause: expected an event before ${event.id}, found ${event.cause}`);
     }
-    idLast = event.id;
+    previousId = event.id;
     return event;
   };
 };

@@ -2,15 +2,26 @@ import type { TraceEvent } from "../../model/index.ts";
 import { eventText, oneLine } from "../view/event-text.ts";
 import { isForgery } from "../view/trace-view.ts";
 import { LABEL_ABOVE, LABEL_BELOW, MARGIN_TOP } from "./svg-layout.ts";
-import { inkOf, numberBeside, placeOf, RADIUS, type Scene, TEXT_LENGTH_MAX } from "./svg-scene.ts";
-import { cross, type Ink, line, type Point, patched, path, px, text, type Words, xml } from "./svg-shapes.ts";
+import { colourOf, numberBeside, positionOf, RADIUS, type Scene, TEXT_LENGTH_MAX } from "./svg-scene.ts";
+import {
+  type Colour,
+  cross,
+  type LabelParts,
+  labelWithBackground,
+  line,
+  type Point,
+  path,
+  px,
+  text,
+  xml,
+} from "./svg-shapes.ts";
 
-const polygon = (at: Point, corners: string, ink: Ink, hollow = false): string =>
-  path(at, `${corners}z`, hollow ? `class="f-paper s-${ink}" stroke-width="1.8"` : `class="f-${ink}"`);
+const polygon = (at: Point, corners: string, role: Colour, hollow = false): string =>
+  path(at, `${corners}z`, hollow ? `class="f-paper s-${role}" stroke-width="1.8"` : `class="f-${role}"`);
 
 /** The marker of an event on its lane, with its step number, if any, inside or beside it. */
 const shape = (event: TraceEvent, scene: Scene): string => {
-  const at = placeOf(event, scene);
+  const at = positionOf(event, scene);
   const beside = numberBeside(event, { x: at.x + 9, y: at.y + 15 }, scene);
   const number = scene.numbers.get(event.id);
   const inside =
@@ -49,17 +60,17 @@ const shape = (event: TraceEvent, scene: Scene): string => {
 };
 
 /** The label next to an event. */
-export const eventWords = (event: TraceEvent, scene: Scene): Words => {
+export const eventLabel = (event: TraceEvent, scene: Scene): LabelParts => {
   const label = isLandedForgery(event, scene) ? undefined : scene.layout.labels.get(event.id);
-  if (label === undefined) return { patch: "", text: "" };
-  const { x } = placeOf(event, scene);
+  if (label === undefined) return { background: "", text: "" };
+  const { x } = positionOf(event, scene);
   const number = scene.numbers.get(event.id);
   if (event.node === undefined) {
-    const words = number === undefined ? label.text : `(${number}) ${label.text}`;
-    return patched({ x: x + 4, y: MARGIN_TOP - 32 }, words, 11, "fault", "start");
+    const caption = number === undefined ? label.text : `(${number}) ${label.text}`;
+    return labelWithBackground({ x: x + 4, y: MARGIN_TOP - 32 }, caption, 11, "fault", "start");
   }
   const y = scene.layout.y(event.node) + (label.level === "above" ? LABEL_ABOVE : LABEL_BELOW);
-  return patched({ x: x - 6, y }, label.text, 11, inkOf(event), "start");
+  return labelWithBackground({ x: x - 6, y }, label.text, 11, colourOf(event), "start");
 };
 
 /** A forged message that arrives is drawn only as an arrow, since the apparent sender took no step. */
@@ -80,7 +91,7 @@ export const eventShape = (event: TraceEvent, scene: Scene): string => {
     const bar = line({ x, y: MARGIN_TOP - 26 }, { x, y: layout.height - 66 }, "fault", ' stroke-dasharray="6 4"');
     return `<g>${titleOf(event, scene)}${bar}</g>`;
   }
-  const at = placeOf(event, scene);
+  const at = positionOf(event, scene);
   const ring = `<circle cx="${px(at.x)}" cy="${px(at.y)}" r="15" class="s-loss" fill="none" stroke-width="2"/>`;
   return `<g>${titleOf(event, scene)}${marked.has(event.id) ? ring : ""}${shape(event, scene)}</g>`;
 };

@@ -5,7 +5,7 @@
  * its label does not overlap an earlier one.
  */
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
-import { cutTo, displayWidth } from "../text/text-line.ts";
+import { displayWidth, truncate } from "../text/text-line.ts";
 import { eventText } from "../view/event-text.ts";
 import type { TraceView } from "../view/trace-view.ts";
 
@@ -15,8 +15,8 @@ export const MARGIN_TOP: number = 76;
 const GAP_MIN = 30;
 const GAP_MAX = 160;
 /** Minimum horizontal extent of an arrow, which leaves room for its label: a base plus an amount per lane crossed. */
-const LEAN_MIN = 46;
-const LEAN_OF_LANE = 40;
+const ARROW_WIDTH_MIN = 46;
+const ARROW_WIDTH_PER_LANE = 40;
 const STEP_GAP = 30;
 export const CHARACTER_WIDTH = 6.2;
 /** Offsets from a lane to the baselines of its upper and lower labels. */
@@ -55,7 +55,7 @@ export interface SvgLayout {
 const isLabelled = ({ kind }: TraceEvent): boolean => kind !== "send" && kind !== "deliver" && kind !== "drop";
 
 /** Assigns x coordinates to events, in trace order. */
-class Placing {
+class EventPlacer {
   readonly places = new Map<EventId, number>();
   readonly labels = new Map<EventId, Label>();
   readonly ticks: Tick[] = [];
@@ -82,11 +82,11 @@ class Placing {
   }
 
   add(event: TraceEvent): void {
-    if (event.at !== this.#at) this.#startMoment(event.at);
+    if (event.at !== this.#at) this.#startInstant(event.at);
     const { node } = event;
     const last = node === undefined ? undefined : this.#lastOnLane.get(node);
     const cause = event.cause === undefined ? undefined : this.places.get(event.cause);
-    let x = Math.max(this.#start, cause === undefined ? 0 : cause + this.#leanOf(event));
+    let x = Math.max(this.#start, cause === undefined ? 0 : cause + this.#distanceFromCause(event));
     // Messages that a node sends at the same instant start from one point.
     const isFan = last?.event.kind === "send" && event.kind === "send" && last.event.at === event.at;
     if (last !== undefined) x = Math.max(x, isFan ? last.x : last.x + STEP_GAP);
@@ -97,13 +97,13 @@ class Placing {
   }
 
   /** Minimum horizontal distance between an event and its cause. */
-  #leanOf({ kind, node, peer }: TraceEvent): number {
+  #distanceFromCause({ kind, node, peer }: TraceEvent): number {
     if ((kind !== "deliver" && kind !== "drop") || node === peer) return STEP_GAP / 2;
     const lanes = this.#view.header.nodes.map(({ id }) => id);
-    return LEAN_MIN + LEAN_OF_LANE * Math.abs(lanes.indexOf(node ?? 0) - lanes.indexOf(peer ?? 0));
+    return ARROW_WIDTH_MIN + ARROW_WIDTH_PER_LANE * Math.abs(lanes.indexOf(node ?? 0) - lanes.indexOf(peer ?? 0));
   }
 
-  #startMoment(at: number): void {
+  #startInstant(at: number): void {
     const gap = this.#at === undefined ? GAP_MIN : Math.abs(at - this.#at) * this.#scale;
     this.#start = this.#furthest + Math.min(GAP_MAX, Math.max(GAP_MIN, gap));
     this.#furthest = this.#start;
@@ -117,7 +117,7 @@ class Placing {
    */
   #addLabel(event: TraceEvent, x: number): number {
     const most = event.node === undefined ? BAND_CHARACTERS_MAX : LABEL_CHARACTERS_MAX;
-    const text = cutTo(eventText(event, this.#view, most).replace(/^(?:call|answer) /, ""), most);
+    const text = truncate(eventText(event, this.#view, most).replace(/^(?:call|answer) /, ""), most);
     const endOf = (level: Label["level"]): number => this.#labelEnds.get(`${event.node ?? ""} ${level}`) ?? 0;
     const level =
       event.node === undefined || endOf("above") <= x || endOf("above") <= endOf("below") ? "above" : "below";
@@ -132,16 +132,16 @@ class Placing {
 export const layoutSvg = (view: TraceView, drawn: readonly TraceEvent[]): SvgLayout => {
   const names = view.header.nodes.map(({ name }) => Math.min(LABEL_CHARACTERS_MAX, displayWidth(name)));
   const marginLeft = 36 + 8 * Math.max(2, ...names);
-  const placing = new Placing(view, drawn, marginLeft);
-  for (const event of drawn) placing.add(event);
+  const placer = new EventPlacer(view, drawn, marginLeft);
+  for (const event of drawn) placer.add(event);
   const lanes = new Map(view.header.nodes.map(({ id }, lane): [NodeId, number] => [id, MARGIN_TOP + lane * LANE_GAP]));
   return {
-    x: ({ id }) => placing.places.get(id) ?? marginLeft,
+    x: ({ id }) => placer.places.get(id) ?? marginLeft,
     y: (node) => lanes.get(node) ?? MARGIN_TOP,
-    labels: placing.labels,
-    ticks: placing.ticks,
+    labels: placer.labels,
+    ticks: placer.ticks,
     marginLeft,
-    end: placing.end + GAP_MIN,
+    end: placer.end + GAP_MIN,
     height: MARGIN_TOP + Math.max(1, lanes.size) * LANE_GAP,
   };
 };

@@ -1,15 +1,16 @@
 import type { TraceEvent } from "../../model/index.ts";
 import { eventText } from "../view/event-text.ts";
-import { numberBeside, placeOf, RADIUS, type Scene, TEXT_LENGTH_MAX } from "./svg-scene.ts";
-import { alongArrow, arrowHead, before, cross, line, type Point, path, px, type Words } from "./svg-shapes.ts";
+import { arrowLabel } from "./arrow-labels.ts";
+import { numberBeside, positionOf, RADIUS, type Scene, TEXT_LENGTH_MAX } from "./svg-scene.ts";
+import { arrowHead, cross, type LabelParts, line, type Point, path, pointBefore, px } from "./svg-shapes.ts";
 
 /** The SVG of a message's arrow and its label. */
 export interface Arrow {
   readonly lines: string;
-  readonly words: Words;
+  readonly label: LabelParts;
 }
 
-const nothing: Words = { patch: "", text: "" };
+const noLabel: LabelParts = { background: "", text: "" };
 
 /** A message from a node to itself: a shallow arc below the lane, clear of the labels. */
 const selfArrow = (from: Point, to: Point): string =>
@@ -25,14 +26,14 @@ const lostArrow = (event: TraceEvent, from: Point, to: Point, scene: Scene): Arr
   const number = numberBeside(event, { x: end.x + 10, y: end.y + 4 }, scene);
   return {
     lines: line(from, end, "loss", ' stroke-width="1.6"') + cross(end, 6, "loss") + number,
-    words: alongArrow(from, end, eventText(event, scene.view, TEXT_LENGTH_MAX), "loss", scene.room),
+    label: arrowLabel(from, end, eventText(event, scene.view, TEXT_LENGTH_MAX), "loss", scene.occupied),
   };
 };
 
 /** The arrow is dashed if the message is forged or its send is unknown, and double if it is a duplicate. */
 const arrowLines = (from: Point, to: Point, isSent: boolean, isCopy: boolean): string => {
-  const tip = before(from, to, RADIUS + 1);
-  const back = before(from, to, RADIUS + 8);
+  const tip = pointBefore(from, to, RADIUS + 1);
+  const back = pointBefore(from, to, RADIUS + 8);
   const dashes = isSent ? "" : ' stroke-dasharray="5 4"';
   const outer = line(from, back, "message", ` stroke-width="${isCopy ? 4.5 : 1.6}"${dashes}`);
   return outer + (isCopy ? line(from, back, "paper", ' stroke-width="1.5"') : "") + arrowHead(from, tip, "message");
@@ -40,25 +41,25 @@ const arrowLines = (from: Point, to: Point, isSent: boolean, isCopy: boolean): s
 
 /** The arrow of a delivery or a drop. It is empty if the trace does not name the sender. */
 export const messageArrow = (event: TraceEvent, scene: Scene): Arrow => {
-  const { view, layout, copies } = scene;
+  const { view, layout, duplicates } = scene;
   const send = view.sendOf(event);
   const sender = send?.node ?? event.peer;
-  if (sender === undefined || event.node === undefined) return { lines: "", words: nothing };
-  const to = placeOf(event, scene);
+  if (sender === undefined || event.node === undefined) return { lines: "", label: noLabel };
+  const to = positionOf(event, scene);
   const isSent = send?.kind === "send";
   const from = { x: send === undefined ? to.x - 40 : layout.x(send), y: layout.y(sender) };
   if (event.kind === "drop") return lostArrow(event, from, to, scene);
-  if (sender === event.node) return { lines: isSent ? selfArrow(from, to) : "", words: nothing };
-  const isCopy = copies.has(event.id);
+  if (sender === event.node) return { lines: isSent ? selfArrow(from, to) : "", label: noLabel };
+  const isCopy = duplicates.has(event.id);
   const origin = send === undefined ? "of unknown origin: " : isSent ? "" : "forged: ";
-  const words = `${origin}${isCopy ? "copy: " : ""}${eventText(event, view, TEXT_LENGTH_MAX)}`;
-  return { lines: arrowLines(from, to, isSent, isCopy), words: alongArrow(from, to, words, "message", scene.room) };
+  const label = `${origin}${isCopy ? "copy: " : ""}${eventText(event, view, TEXT_LENGTH_MAX)}`;
+  return { lines: arrowLines(from, to, isSent, isCopy), label: arrowLabel(from, to, label, "message", scene.occupied) };
 };
 
 /** A short dashed stub for a message whose delivery or loss is not in the diagram. */
 export const unlandedArrow = (event: TraceEvent, scene: Scene): string => {
   if (event.node === undefined || event.peer === undefined || event.node === event.peer) return "";
-  const from = placeOf(event, scene);
+  const from = positionOf(event, scene);
   const down = scene.layout.y(event.peer) > from.y ? 1 : -1;
   return line(from, { x: from.x + 18, y: from.y + 26 * down }, "message", ' stroke-width="1.6" stroke-dasharray="3 3"');
 };

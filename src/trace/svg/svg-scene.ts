@@ -4,9 +4,9 @@ import { countedAs } from "../view/counted-events.ts";
 import { kindsDrawn } from "../view/diagram-kinds.ts";
 import { selectedEvents } from "../view/diagram-rows.ts";
 import { type TraceView, viewOf } from "../view/trace-view.ts";
+import { OccupancyGrid, samplePoints } from "./occupancy-grid.ts";
 import { CHARACTER_WIDTH, LABEL_ABOVE, LABEL_BELOW, layoutSvg, type SvgLayout } from "./svg-layout.ts";
-import { alongText, Room } from "./svg-room.ts";
-import { type Ink, type Point, text } from "./svg-shapes.ts";
+import { type Colour, type Point, text } from "./svg-shapes.ts";
 
 /** Maximum number of events in an SVG diagram. Later events are omitted, and the subtitle says so. */
 export const SVG_EVENTS_MAX = 2_000;
@@ -36,11 +36,11 @@ export interface Scene {
   /** The sends whose delivery or loss is drawn. */
   readonly landed: ReadonlySet<EventId>;
   /** The deliveries of duplicates. */
-  readonly copies: ReadonlySet<EventId>;
+  readonly duplicates: ReadonlySet<EventId>;
   /** Number of selected events, including those beyond `SVG_EVENTS_MAX`. */
   readonly count: number;
   /** The space that markers and labels occupy. Arrow labels must avoid it. */
-  readonly room: Room;
+  readonly occupied: OccupancyGrid;
 }
 
 /** Maximum characters per value in an event's text. */
@@ -49,29 +49,31 @@ export const TEXT_LENGTH_MAX: number = 200;
 /** Radius of the marker of a delivery. */
 export const RADIUS: number = 8;
 
-const copiesAmong = (drawn: readonly TraceEvent[]): ReadonlySet<EventId> => {
+const duplicatesAmong = (drawn: readonly TraceEvent[]): ReadonlySet<EventId> => {
   const delivered = new Set<EventId>();
-  const copies = new Set<EventId>();
+  const duplicates = new Set<EventId>();
   for (const { kind, cause, id } of drawn) {
     if (kind !== "deliver" || cause === undefined) continue;
-    if (delivered.has(cause)) copies.add(id);
+    if (delivered.has(cause)) duplicates.add(id);
     delivered.add(cause);
   }
-  return copies;
+  return duplicates;
 };
 
-const roomOf = (drawn: readonly TraceEvent[], layout: SvgLayout): Room => {
-  const room = new Room();
+const occupancyOf = (drawn: readonly TraceEvent[], layout: SvgLayout): OccupancyGrid => {
+  const occupied = new OccupancyGrid();
   for (const event of drawn) {
     const [x, y] = [layout.x(event), layout.y(event.node ?? 0)];
     if (event.node === undefined || event.kind === "drop") continue;
-    room.take([{ x, y }]);
+    occupied.occupy([{ x, y }]);
     const label = layout.labels.get(event.id);
     if (label === undefined) continue;
     const middle = y + (label.level === "above" ? LABEL_ABOVE : LABEL_BELOW) - 4;
-    room.take(alongText({ x: x - 6, y: middle }, { x: x - 6 + displayWidth(label.text) * CHARACTER_WIDTH, y: middle }));
+    occupied.occupy(
+      samplePoints({ x: x - 6, y: middle }, { x: x - 6 + displayWidth(label.text) * CHARACTER_WIDTH, y: middle }),
+    );
   }
-  return room;
+  return occupied;
 };
 
 /** Selects, lays out and numbers the events to draw. */
@@ -80,8 +82,8 @@ export const sceneOf = (trace: Trace, { only, marked = new Set(), kinds = kindsD
   const chosen = selectedEvents(view, { kinds, only, marked });
   const landing = new Set(chosen.flatMap((event) => view.sendOf(event)?.id ?? []));
   // A partial diagram omits the sends whose delivery or loss it does not show.
-  const idle = ({ id, kind }: TraceEvent): boolean => kind === "send" && !landing.has(id) && !marked.has(id);
-  const selected = only === undefined ? chosen : chosen.filter((event) => !idle(event));
+  const isUnlandedSend = ({ id, kind }: TraceEvent): boolean => kind === "send" && !landing.has(id) && !marked.has(id);
+  const selected = only === undefined ? chosen : chosen.filter((event) => !isUnlandedSend(event));
   const drawn = selected.slice(0, SVG_EVENTS_MAX);
   const layout = layoutSvg(view, drawn);
   const counted = drawn.filter((event) => countedAs(event) !== undefined);
@@ -89,17 +91,17 @@ export const sceneOf = (trace: Trace, { only, marked = new Set(), kinds = kindsD
     view,
     drawn,
     layout,
-    room: roomOf(drawn, layout),
+    occupied: occupancyOf(drawn, layout),
     marked,
     numbers: new Map(counted.map(({ id }, index) => [id, index + 1])),
     landed: new Set(drawn.flatMap((event) => view.sendOf(event)?.id ?? [])),
-    copies: copiesAmong(drawn),
+    duplicates: duplicatesAmong(drawn),
     count: selected.length,
   };
 };
 
 /** The colour of an event. */
-export const inkOf = ({ kind }: TraceEvent): Ink => {
+export const colourOf = ({ kind }: TraceEvent): Colour => {
   switch (kind) {
     case "deliver":
     case "send":
@@ -120,7 +122,7 @@ export const inkOf = ({ kind }: TraceEvent): Ink => {
 };
 
 /** The position of an event's marker. */
-export const placeOf = (event: TraceEvent, { layout }: Scene): Point => ({
+export const positionOf = (event: TraceEvent, { layout }: Scene): Point => ({
   x: layout.x(event),
   y: layout.y(event.node ?? 0),
 });

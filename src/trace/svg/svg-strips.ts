@@ -7,7 +7,7 @@ import { px } from "./svg-shapes.ts";
 /** Target width of a strip in pixels. At this width, the text is still readable on a slide. */
 const STRIP_WIDTH = 1_900;
 /** Distance in pixels between a cut and the next tick. */
-export const BEFORE_MOMENT = 14;
+export const CUT_OFFSET = 14;
 
 /** The SVG of each strip, and their combined size. */
 export interface Strips {
@@ -17,22 +17,26 @@ export interface Strips {
 }
 
 /** A diagram's size, the width of its lane names (`margin`), and the x coordinates at which it may be cut. */
-export interface Cutting {
+export interface StripOptions {
   readonly width: number;
   readonly height: number;
   readonly margin: number;
-  readonly moments: readonly number[];
+  readonly cutPositions: readonly number[];
 }
 
 /** Splits a diagram into strips of roughly equal width, and repeats the lane names in each. */
-export const inStrips = (content: string, names: string, { width, height, margin, moments }: Cutting): Strips => {
+export const splitIntoStrips = (
+  content: string,
+  names: string,
+  { width, height, margin, cutPositions }: StripOptions,
+): Strips => {
   const count = Math.ceil((width - margin) / (STRIP_WIDTH - margin));
   if (count <= 1) return { width, height, parts: [content] };
-  const room = (width - margin) / count;
+  const stripWidth = (width - margin) / count;
   const cuts = Array.from({ length: count - 1 }, (_, at) => {
-    const wanted = margin + (at + 1) * room;
+    const wanted = margin + (at + 1) * stripWidth;
     const nearest = (best: number, x: number): number => (Math.abs(x - wanted) < Math.abs(best - wanted) ? x : best);
-    return moments.reduce(nearest, wanted + room / 4) - BEFORE_MOMENT;
+    return cutPositions.reduce(nearest, wanted + stripWidth / 4) - CUT_OFFSET;
   });
   const edges = [...new Set([margin, ...cuts, width])];
   const widest = Math.max(...edges.slice(1).map((edge, at) => edge - edges[at]!));

@@ -4,8 +4,8 @@ import type { ArrowRow } from "../view/diagram-rows.ts";
 /** The characters with which a text diagram is drawn. */
 export interface Glyphs {
   readonly lane: string;
-  readonly dead: string;
-  readonly idle: string;
+  readonly crashed: string;
+  readonly paused: string;
   readonly here: string;
   readonly right: string;
   readonly left: string;
@@ -18,14 +18,14 @@ export interface Glyphs {
   readonly band: readonly [string, string];
   readonly ellipsis: string;
   /** Converts text from the trace to this character set. */
-  readonly spell: (text: string) => string;
+  readonly transliterate: (text: string) => string;
 }
 
 /** Unicode box-drawing characters and arrows. */
-export const drawnGlyphs: Glyphs = {
+export const unicodeGlyphs: Glyphs = {
   lane: "│",
-  dead: "╳",
-  idle: "┊",
+  crashed: "╳",
+  paused: "┊",
   here: "●",
   right: "▸",
   left: "◂",
@@ -37,14 +37,14 @@ export const drawnGlyphs: Glyphs = {
   mark: "○",
   band: ["═", "╪"],
   ellipsis: "…",
-  spell: (text) => text,
+  transliterate: (text) => text,
 };
 
 /** For terminals and logs that support only ASCII. */
 export const asciiGlyphs: Glyphs = {
   lane: "|",
-  dead: "#",
-  idle: ":",
+  crashed: "#",
+  paused: ":",
   here: "o",
   right: ">",
   left: "<",
@@ -56,7 +56,7 @@ export const asciiGlyphs: Glyphs = {
   mark: "*",
   band: ["=", "|"],
   ellipsis: "...",
-  spell: (text) =>
+  transliterate: (text) =>
     text
       .replaceAll("…", "...")
       .replaceAll("×", "x")

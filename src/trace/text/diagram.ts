@@ -8,8 +8,8 @@ import { kindsDrawn } from "../view/diagram-kinds.ts";
 import { type ArrowRow, type BandRow, type DiagramRow, diagramRows, type SendsRow } from "../view/diagram-rows.ts";
 import { eventText, oneLine } from "../view/event-text.ts";
 import { type TraceView, viewOf } from "../view/trace-view.ts";
-import { asciiGlyphs, drawnGlyphs, type Glyphs } from "./diagram-glyphs.ts";
-import { cutTo, displayWidth, TextLine, type Tint, wrap } from "./text-line.ts";
+import { asciiGlyphs, type Glyphs, unicodeGlyphs } from "./diagram-glyphs.ts";
+import { displayWidth, TextLine, type Tint, truncate, wrap } from "./text-line.ts";
 
 /** Options of `drawDiagram`. */
 export interface DiagramOptions {
@@ -57,11 +57,11 @@ interface Times {
 }
 
 const timesOf = (rows: readonly DiagramRow[]): Times => {
-  const ats = rows.map(({ event }) => event.at);
-  const printed = (at: number): string => (ats.every(Number.isInteger) ? `${at}` : at.toFixed(1));
-  const widest = (zero: number): number => ats.reduce((width, at) => Math.max(width, printed(at - zero).length), 2);
+  const times = rows.map(({ event }) => event.at);
+  const printed = (at: number): string => (times.every(Number.isInteger) ? `${at}` : at.toFixed(1));
+  const widest = (zero: number): number => times.reduce((width, at) => Math.max(width, printed(at - zero).length), 2);
   if (widest(0) <= TIME_WIDTH_MAX) return { head: "ms", width: widest(0), format: printed };
-  const zero = ats[0] ?? 0;
+  const zero = times[0] ?? 0;
   return { head: "+ms", width: Math.max(3, widest(zero)), format: (at) => printed(at - zero) };
 };
 
@@ -96,15 +96,15 @@ const nameWidth = (name: string): number => {
 const lanesOf = (
   view: TraceView,
   rows: readonly DiagramRow[],
-  room: number,
+  availableWidth: number,
 ): { nodes: readonly NodeId[]; pitch: number } => {
   const busy = new Set(rows.flatMap(nodesOf));
   const all = view.header.nodes.map(({ id }) => id);
   for (const nodes of [all, all.filter((id) => busy.has(id))]) {
     const names = nodes.map((id) => Math.min(NAME_WIDTH_MAX, nameWidth(oneLine(view.nameOf(id)))));
     const least = Math.max(PITCH_MIN, Math.max(0, ...names) + 1);
-    const wanted = Math.floor((room - TEXT_WIDTH_WANTED) / nodes.length);
-    if (nodes.length > 0 && least * nodes.length + TEXT_WIDTH_MIN <= room) {
+    const wanted = Math.floor((availableWidth - TEXT_WIDTH_WANTED) / nodes.length);
+    if (nodes.length > 0 && least * nodes.length + TEXT_WIDTH_MIN <= availableWidth) {
       return { nodes, pitch: Math.max(least, Math.min(PITCH_MAX, wanted)) };
     }
   }
@@ -120,7 +120,7 @@ const layoutOf = (view: TraceView, rows: readonly DiagramRow[], options: Diagram
   const textColumn = gutter + nodes.length * pitch + 1;
   return {
     view,
-    glyphs: options.ascii === true ? asciiGlyphs : drawnGlyphs,
+    glyphs: options.ascii === true ? asciiGlyphs : unicodeGlyphs,
     colour: options.colour === true,
     marked: options.marked ?? new Set(),
     numberWidth,
@@ -158,9 +158,9 @@ const tintOf = (row: DiagramRow): Tint => {
 };
 
 const namesOf = ({ view, glyphs }: Layout, nodes: readonly NodeId[]): string =>
-  nodes.map((node) => glyphs.spell(oneLine(view.nameOf(node)))).join(", ");
+  nodes.map((node) => glyphs.transliterate(oneLine(view.nameOf(node)))).join(", ");
 
-const sendsWords = (row: SendsRow, text: string, layout: Layout): string => {
+const sendsText = (row: SendsRow, text: string, layout: Layout): string => {
   const names = row.to.every((node) => node === row.from) ? "itself" : namesOf(layout, row.to);
   return row.label === undefined ? `in flight to ${names}: ${text}` : `${row.label} to ${names}: ${text}`;
 };
@@ -169,11 +169,11 @@ const sendsWords = (row: SendsRow, text: string, layout: Layout): string => {
 export const originOf = (row: ArrowRow): string => (row.event.cause === undefined ? "of unknown origin" : "forged");
 
 /** A row's description, wrapped to at most `linesMax` lines. */
-const wordsOf = (row: DiagramRow, layout: Layout, linesMax: number): readonly string[] => {
+const descriptionOf = (row: DiagramRow, layout: Layout, linesMax: number): readonly string[] => {
   const { view, textWidth, glyphs } = layout;
-  const text = glyphs.spell(eventText(row.event, view, linesMax * textWidth));
+  const text = glyphs.transliterate(eventText(row.event, view, linesMax * textWidth));
   const lines = (words: string, most: number): readonly string[] => wrap(words, textWidth, most, glyphs.ellipsis);
-  if (row.kind === "sends") return lines(sendsWords(row, text, layout), linesMax);
+  if (row.kind === "sends") return lines(sendsText(row, text, layout), linesMax);
   if (row.kind !== "arrow") return lines(text, linesMax);
   if (row.line === "unsent") return lines(`${originOf(row)}: ${text}`, linesMax);
   const how = `${row.line === "again" ? "again: " : ""}${row.from === row.to ? `${row.label ?? ""} to itself: `.trimStart() : ""}`;
@@ -185,7 +185,7 @@ const wordsOf = (row: DiagramRow, layout: Layout, linesMax: number): readonly st
 class Lanes {
   readonly #layout: Layout;
   readonly #columns: ReadonlyMap<NodeId, number>;
-  readonly #states = new Map<NodeId, "dead" | "idle">();
+  readonly #states = new Map<NodeId, "crashed" | "paused">();
 
   constructor(layout: Layout, columns: ReadonlyMap<NodeId, number>) {
     this.#layout = layout;
@@ -201,25 +201,25 @@ class Lanes {
     return [...this.#columns.values()];
   }
 
-  isDead(column: number): boolean {
-    return [...this.#columns].some(([node, at]) => at === column && this.#states.get(node) === "dead");
+  isCrashed(column: number): boolean {
+    return [...this.#columns].some(([node, at]) => at === column && this.#states.get(node) === "crashed");
   }
 
   draw(line: TextLine): void {
     const { glyphs } = this.#layout;
     for (const [node, column] of this.#columns) {
       const state = this.#states.get(node);
-      line.put(column, state === undefined ? glyphs.lane : glyphs[state], state === "dead" ? "loss" : "faint");
+      line.put(column, state === undefined ? glyphs.lane : glyphs[state], state === "crashed" ? "loss" : "faint");
     }
   }
 
   /** Updates the state of the row's node. */
-  pass(row: DiagramRow): void {
+  update(row: DiagramRow): void {
     const { kind, node, name } = row.event;
     if (node === undefined || kind === "drop" || kind === "fault") return;
-    if (kind === "crash") this.#states.set(node, "dead");
-    else if (kind === "pause" && name?.endsWith(" end") !== true) this.#states.set(node, "idle");
-    else if (kind === "recover" || this.#states.get(node) === "idle") this.#states.delete(node);
+    if (kind === "crash") this.#states.set(node, "crashed");
+    else if (kind === "pause" && name?.endsWith(" end") !== true) this.#states.set(node, "paused");
+    else if (kind === "recover" || this.#states.get(node) === "paused") this.#states.delete(node);
   }
 }
 
@@ -235,7 +235,7 @@ const drawLine = (line: TextLine, row: ArrowRow, lanes: Lanes, { glyphs }: Layou
   const tint = tintOf(row);
   for (let column = Math.min(start, end) + 1; column < Math.max(start, end); column++) {
     const crossed = lanes.columns().includes(column);
-    if (crossed && lanes.isDead(column)) continue;
+    if (crossed && lanes.isCrashed(column)) continue;
     line.put(column, crossed ? glyphs.crossings[row.line] : glyphs.lines[row.line], tint);
   }
 };
@@ -275,7 +275,7 @@ const drawSends = (line: TextLine, row: SendsRow, lanes: Lanes, { glyphs }: Layo
 };
 
 const drawBand = (line: TextLine, { event }: BandRow, lanes: Lanes, { glyphs, gutter, textColumn }: Layout): void => {
-  const [stroke, crossing] = event.kind === "note" ? [" ", glyphs.idle] : glyphs.band;
+  const [stroke, crossing] = event.kind === "note" ? [" ", glyphs.paused] : glyphs.band;
   for (let column = gutter; column < textColumn - 1; column++) {
     line.put(column, lanes.columns().includes(column) ? crossing : stroke, "fault");
   }
@@ -311,7 +311,11 @@ const headLines = (layout: Layout, columns: ReadonlyMap<NodeId, number>): readon
 };
 
 const rowLines = (row: DiagramRow, lanes: Lanes, layout: Layout): readonly TextLine[] => {
-  const words = wordsOf(row, layout, row.kind === "arrow" || row.kind === "sends" ? MESSAGE_LINES_MAX : TEXT_LINES_MAX);
+  const words = descriptionOf(
+    row,
+    layout,
+    row.kind === "arrow" || row.kind === "sends" ? MESSAGE_LINES_MAX : TEXT_LINES_MAX,
+  );
   const tint = row.event.kind === "crash" || row.event.kind === "drop" ? "loss" : "plain";
   return words.map((text, index) => {
     const line = new TextLine();
@@ -319,7 +323,7 @@ const rowLines = (row: DiagramRow, lanes: Lanes, layout: Layout): readonly TextL
     if (index === 0) {
       drawGutter(line, row, layout);
       drawRow(line, row, lanes, layout);
-      lanes.pass(row);
+      lanes.update(row);
     }
     line.put(layout.textColumn, text, tint);
     return line;
@@ -339,7 +343,7 @@ const laneLines = (
 /** A row's participants in the list layout: `n1 ─▸ n2`. */
 const actorsOf = (row: DiagramRow, layout: Layout): string => {
   const { glyphs } = layout;
-  const name = (node: NodeId): string => cutTo(namesOf(layout, [node]), 2 * NAME_WIDTH_MAX, glyphs.ellipsis);
+  const name = (node: NodeId): string => truncate(namesOf(layout, [node]), 2 * NAME_WIDTH_MAX, glyphs.ellipsis);
   if (row.kind === "band") return glyphs.band[0].repeat(3);
   if (row.kind === "mark") return `${name(row.node)} ${glyphs.marks[row.event.kind] ?? glyphs.mark}`;
   if (row.kind === "sends")
@@ -357,21 +361,21 @@ const listLines = (rows: readonly DiagramRow[], layout: Layout): TextLine[][] =>
   return rows.map((row, index) => {
     const line = new TextLine();
     drawGutter(line, row, layout);
-    line.put(gutter + 1, cutTo(actors[index]!, actorsWidth, glyphs.ellipsis), tintOf(row));
-    line.put(gutter + actorsWidth + 3, wordsOf(row, narrower, 1)[0]!, "plain");
+    line.put(gutter + 1, truncate(actors[index]!, actorsWidth, glyphs.ellipsis), tintOf(row));
+    line.put(gutter + actorsWidth + 3, descriptionOf(row, narrower, 1)[0]!, "plain");
     return [line];
   });
 };
 
 /** A remark on its own line, without lanes. */
-const aside = (text: string, { gutter }: Layout): TextLine => {
+const remarkLine = (text: string, { gutter }: Layout): TextLine => {
   const line = new TextLine();
   line.put(gutter + 1, text, "faint");
   return line;
 };
 
 const gapLine = (count: number, layout: Layout): TextLine =>
-  aside(`${layout.glyphs.ellipsis} and ${count} more ${count === 1 ? "row" : "rows"}`, layout);
+  remarkLine(`${layout.glyphs.ellipsis} and ${count} more ${count === 1 ? "row" : "rows"}`, layout);
 
 /**
  * Splits the rows into ranges `[from, to, isShown]`. If there are too many rows, only the first, the last and the
@@ -409,6 +413,6 @@ export const drawDiagram = (whole: Trace, options: DiagramOptions = {}): string 
   for (const [from, to, isShown] of partsOf(rows, marked, rowsMax, Math.min(rowsLast, rowsMax)))
     lines.push(...(isShown ? blocks.slice(from, to).flat() : [gapLine(to - from, layout)]));
   for (const words of wrap(omitted, layout.textColumn + layout.textWidth - layout.gutter - 1, 2))
-    if (words !== "") lines.push(aside(words, layout));
+    if (words !== "") lines.push(remarkLine(words, layout));
   return lines.map((line) => `${line.toText(layout.colour)}\n`).join("");
 };

@@ -20,7 +20,7 @@ export const displayWidth = (text: string): number => {
 };
 
 /** The longest prefix of `text` that fits into `width` columns. */
-const headOf = (text: string, width: number): string => {
+const prefixOf = (text: string, width: number): string => {
   let taken = 0;
   let end = 0;
   for (const character of text) {
@@ -32,8 +32,8 @@ const headOf = (text: string, width: number): string => {
 };
 
 /** Truncates a text to `width` columns, with an ellipsis if it was too long. */
-export const cutTo = (text: string, width: number, ellipsis = "…"): string =>
-  displayWidth(text) <= width ? text : headOf(text, Math.max(0, width - ellipsis.length)) + ellipsis;
+export const truncate = (text: string, width: number, ellipsis = "…"): string =>
+  displayWidth(text) <= width ? text : prefixOf(text, Math.max(0, width - ellipsis.length)) + ellipsis;
 
 /**
  * Wraps a text at spaces into at most `linesMax` lines of `width` columns (at least 2). The last line may be truncated.
@@ -42,13 +42,13 @@ export const wrap = (text: string, width: number, linesMax: number, ellipsis = "
   const lines: string[] = [];
   let rest = text;
   while (lines.length < linesMax - 1 && displayWidth(rest) > width) {
-    const head = headOf(rest, width + 1);
+    const head = prefixOf(rest, width + 1);
     const space = head.lastIndexOf(" ");
-    const line = space > width / 2 ? head.slice(0, space) : headOf(rest, width);
+    const line = space > width / 2 ? head.slice(0, space) : prefixOf(rest, width);
     lines.push(line.trimEnd());
     rest = rest.slice(line.length).trimStart();
   }
-  return [...lines, cutTo(rest, width, ellipsis)];
+  return [...lines, truncate(rest, width, ellipsis)];
 };
 
 /** The colour roles of terminal output. */

@@ -28,17 +28,17 @@ export interface Condensed {
 /** A trace with at most this many counted events is not shortened. */
 const SHORT_MAX = 12;
 /** If an event occurs at least this often, every occurrence after the first is a repetition. */
-const TIMES_MIN = 4;
+const OCCURRENCES_MIN = 4;
 /** Minimum number of consecutive repetitions that are collapsed into a note. */
 const STRETCH_MIN = 6;
 /** Number of events before a marked one that are never collapsed. */
-const BEFORE_FAULT = 6;
+const CONTEXT_EVENTS = 6;
 /** Characters per value that are compared to detect a repetition. */
 const TEXT_COMPARED = 60;
 /** Maximum number of event names in a note. */
 const NAMED_MAX = 3;
 
-const isToItself = (event: TraceEvent, view: TraceView): boolean => {
+const isSelfMessage = (event: TraceEvent, view: TraceView): boolean => {
   const { kind, node, peer } = event;
   if (kind === "send") return node === peer;
   return (kind === "deliver" || kind === "drop") && node === (view.sendOf(event)?.node ?? peer);
@@ -51,7 +51,7 @@ const patternOf = (event: TraceEvent, view: TraceView): string => {
 };
 
 /** An event's name without its arguments: `heartbeat`, `timeout tick`, `lost heartbeat`. */
-const briefly = (event: TraceEvent, view: TraceView): string => {
+const shortName = (event: TraceEvent, view: TraceView): string => {
   const { kind } = event;
   const text = eventText(kind === "drop" ? (view.sendOf(event) ?? event) : event, view, TEXT_COMPARED);
   const name = /^(?:(?:timeout|request|indication) )?[^ (,]+/.exec(text)?.[0] ?? text;
@@ -61,7 +61,7 @@ const briefly = (event: TraceEvent, view: TraceView): string => {
 const repetitionText = (stretch: readonly TraceEvent[], view: TraceView): string => {
   const counts = new Map<string, number>();
   for (const event of stretch) {
-    const name = briefly(event, view);
+    const name = shortName(event, view);
     counts.set(name, (counts.get(name) ?? 0) + 1);
   }
   const named = [...counts].sort(([, a], [, b]) => b - a).slice(0, NAMED_MAX);
@@ -81,12 +81,12 @@ const repetitionsIn = (
   for (const pattern of patterns) times.set(pattern, (times.get(pattern) ?? 0) + 1);
   const seen = new Set<string>();
   const repeats = patterns.map((pattern) => {
-    const isRepeated = seen.has(pattern) && times.get(pattern)! >= TIMES_MIN;
+    const isRepeated = seen.has(pattern) && times.get(pattern)! >= OCCURRENCES_MIN;
     seen.add(pattern);
     return isRepeated;
   });
   for (const [at, { id }] of steps.entries())
-    if (marked.has(id)) repeats.fill(false, Math.max(0, at - BEFORE_FAULT), at + 1);
+    if (marked.has(id)) repeats.fill(false, Math.max(0, at - CONTEXT_EVENTS), at + 1);
   return repeats;
 };
 
@@ -110,9 +110,11 @@ const folded = (steps: readonly TraceEvent[], marked: ReadonlySet<EventId>, view
 const counted = (events: readonly TraceEvent[]): number =>
   events.filter((event) => countedAs(event) !== undefined).length;
 
-const omissionText = (toItself: number, idle: number): string => {
+const omissionText = (selfMessages: number, idle: number): string => {
   const parts = [
-    ...(toItself > 0 ? [`${toItself} ${toItself === 1 ? "message" : "messages"} of a process to itself`] : []),
+    ...(selfMessages > 0
+      ? [`${selfMessages} ${selfMessages === 1 ? "message" : "messages"} of a process to itself`]
+      : []),
     ...(idle > 0 ? [`${idle} ${idle === 1 ? "timeout" : "timeouts"} without effect`] : []),
   ];
   return parts.length === 0 ? "" : `not shown: ${parts.join(", ")}`;
@@ -125,12 +127,12 @@ export const condense = (trace: Trace, { only, marked = new Set() }: Focus = {})
   if (counted(steps) <= SHORT_MAX) return { trace: { ...trace, events: selected }, omitted: "" };
   const causes = new Set(trace.events.map(({ cause }) => cause));
   const isIdle = ({ kind, id }: TraceEvent): boolean => kind === "timer" && !causes.has(id);
-  const toItself = steps.filter((event) => !marked.has(event.id) && isToItself(event, view));
+  const selfMessages = steps.filter((event) => !marked.has(event.id) && isSelfMessage(event, view));
   const idle = steps.filter((event) => !marked.has(event.id) && isIdle(event));
-  const omitted = new Set([...toItself, ...idle]);
-  const among = steps.filter((event) => !omitted.has(event));
-  const kept = folded(among, marked, view);
+  const omitted = new Set([...selfMessages, ...idle]);
+  const remaining = steps.filter((event) => !omitted.has(event));
+  const kept = folded(remaining, marked, view);
   const sends = new Set(kept.flatMap((event) => view.sendOf(event) ?? []));
   const events = [...new Set([...kept, ...sends])].sort((a, b) => a.id - b.id);
-  return { trace: { ...trace, events }, omitted: omissionText(toItself.length, idle.length) };
+  return { trace: { ...trace, events }, omitted: omissionText(selfMessages.length, idle.length) };
 };

@@ -108,13 +108,13 @@ const sameText = (a: TraceEvent, b: TraceEvent, view: TraceView): boolean =>
 
 /** Groups consecutive sends of one broadcast. Every other event forms its own group. */
 const broadcastsOf = (drawn: readonly TraceEvent[], view: TraceView): readonly (readonly TraceEvent[])[] => {
-  const runs: TraceEvent[][] = [];
+  const groups: TraceEvent[][] = [];
   for (const event of drawn) {
-    const last = runs.at(-1);
+    const last = groups.at(-1);
     if (last !== undefined && isSameBroadcast(last[0]!, event, view)) last.push(event);
-    else runs.push([event]);
+    else groups.push([event]);
   }
-  return runs;
+  return groups;
 };
 
 /**
@@ -123,36 +123,36 @@ const broadcastsOf = (drawn: readonly TraceEvent[], view: TraceView): readonly (
  * folded, as a whole, if its messages land in order and by that bound.
  */
 const foldedSends = (
-  runs: readonly (readonly TraceEvent[])[],
+  groups: readonly (readonly TraceEvent[])[],
   { first, arrive }: Fates,
-  placeOf: (event: TraceEvent) => number,
+  indexOf: (event: TraceEvent) => number,
 ): ReadonlySet<EventId> => {
   const folded = new Set<EventId>();
   const bounds = new Map<NodeId, number>();
-  for (const run of runs.toReversed()) {
-    const [event] = run as readonly [TraceEvent];
+  for (const group of groups.toReversed()) {
+    const [event] = group as readonly [TraceEvent];
     const { node, kind } = event;
     if (node === undefined || kind === "drop" || kind === "fault") continue;
     if (kind !== "send") {
-      bounds.set(node, placeOf(event));
+      bounds.set(node, indexOf(event));
       continue;
     }
-    const arriving = run.filter(({ id }) => arrive.has(id));
-    const landed = run.flatMap(({ id }) => first.get(id) ?? []);
+    const arriving = group.filter(({ id }) => arrive.has(id));
+    const landed = group.flatMap(({ id }) => first.get(id) ?? []);
     const bound = bounds.get(node) ?? Number.POSITIVE_INFINITY;
     // The messages of a broadcast must also arrive in the order in which they were sent.
     const inOrder = arriving.every(({ id }, at) => at === 0 || first.get(arriving[at - 1]!.id)! < first.get(id)!);
     const folds = inOrder && landed.every((landing) => landing <= bound);
-    if (folds) for (const { id } of run) if (first.has(id)) folded.add(id);
+    if (folds) for (const { id } of group) if (first.has(id)) folded.add(id);
     for (const send of arriving) {
-      bounds.set(node, Math.min(bounds.get(node) ?? bound, folds ? first.get(send.id)! : placeOf(send)));
+      bounds.set(node, Math.min(bounds.get(node) ?? bound, folds ? first.get(send.id)! : indexOf(send)));
     }
   }
   return folded;
 };
 
 /** Builds the rows in order. It numbers the counted events and labels the messages that appear on several rows. */
-class RowPlan {
+class RowBuilder {
   readonly rows: DiagramRow[] = [];
   readonly #view: TraceView;
   readonly #selection: Selection;
@@ -167,21 +167,21 @@ class RowPlan {
     view: TraceView,
     selection: Selection,
     drawn: readonly TraceEvent[],
-    runs: readonly (readonly TraceEvent[])[],
+    groups: readonly (readonly TraceEvent[])[],
   ) {
     this.#view = view;
     this.#selection = selection;
     this.#fates = fatesOf(drawn);
     const places = new Map(drawn.map((event, at) => [event, at]));
-    this.#folded = foldedSends(runs, this.#fates, (event) => places.get(event) ?? 0);
+    this.#folded = foldedSends(groups, this.#fates, (event) => places.get(event) ?? 0);
   }
 
   /** Adds one group: the sends of a broadcast, or a single other event. */
-  add(run: readonly TraceEvent[]): void {
-    for (const event of run) {
+  add(group: readonly TraceEvent[]): void {
+    for (const event of group) {
       if (event.kind !== "send" || event.node === undefined || event.peer === undefined) this.#addEvent(event);
     }
-    const sends = run.filter(({ kind, node, peer }) => kind === "send" && node !== undefined && peer !== undefined);
+    const sends = group.filter(({ kind, node, peer }) => kind === "send" && node !== undefined && peer !== undefined);
     const landing = sends.filter(({ id }) => this.#fates.first.has(id));
     const folded = landing.every(({ id }) => this.#folded.has(id));
     const shown = folded ? sends.filter((send) => !landing.includes(send) && this.#showsUnlanded(send)) : sends;
@@ -242,8 +242,8 @@ class RowPlan {
 /** The rows of a diagram of the selected events, in the order of the trace. */
 export const diagramRows = (view: TraceView, selection: Selection): readonly DiagramRow[] => {
   const drawn = selectedEvents(view, selection);
-  const runs = broadcastsOf(drawn, view);
-  const plan = new RowPlan(view, selection, drawn, runs);
-  for (const run of runs) plan.add(run);
-  return plan.rows;
+  const groups = broadcastsOf(drawn, view);
+  const builder = new RowBuilder(view, selection, drawn, groups);
+  for (const group of groups) builder.add(group);
+  return builder.rows;
 };

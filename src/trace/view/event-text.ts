@@ -26,7 +26,7 @@ const timeoutText = (event: TraceEvent, limit: number): string => {
 };
 
 /** A name, followed by its data if there is any. */
-const factText = (name: string, data: unknown, limit: number): string => {
+const nameWithData = (name: string, data: unknown, limit: number): string => {
   if (data === undefined || (Array.isArray(data) && data.length === 0)) return name;
   return `${name} ${Array.isArray(data) ? listed(data, limit) : describe(data, limit)}`.trimStart();
 };
@@ -65,12 +65,12 @@ const detailsText = (details: { readonly [field: string]: unknown }, limit: numb
 /** Describes a fault, omitting the kind, time and node fields, which the diagram already shows. */
 const faultText = ({ name = "fault", data }: TraceEvent, view: TraceView, limit: number): string => {
   if (name.endsWith(" end")) return name.replace(/ end$/, " ends");
-  const said = name.replace(/ begin$/, "");
-  if (typeof data !== "object" || data === null || Array.isArray(data)) return factText(said, data, limit);
+  const faultName = name.replace(/ begin$/, "");
+  if (typeof data !== "object" || data === null || Array.isArray(data)) return nameWithData(faultName, data, limit);
   const { kind: _kind, at: _at, node: _node, ...details } = data as { readonly [field: string]: unknown };
   const groups = groupsText(details, view);
-  if (groups !== undefined) return `${said} ${groups}`;
-  return Object.keys(details).length === 0 ? said : `${said} ${detailsText(details, limit)}`;
+  if (groups !== undefined) return `${faultName} ${groups}`;
+  return Object.keys(details).length === 0 ? faultName : `${faultName} ${detailsText(details, limit)}`;
 };
 
 const crashText = (lost: unknown): string =>
@@ -120,11 +120,11 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
         ? `forged to ${view.nameOf(event.peer!)}: ${messageText(data, limit)}`
         : faultText(event, view, limit);
     case "note":
-      return factText(name ?? "", data, limit);
+      return nameWithData(name ?? "", data, limit);
     case "settled":
     case "durable":
     case "disk":
-      return factText(`${kind} ${name ?? ""}`.trimEnd(), data, limit);
+      return nameWithData(`${kind} ${name ?? ""}`.trimEnd(), data, limit);
   }
 };
 

@@ -12,17 +12,17 @@ interface Fields {
 }
 
 /** Fields in which an envelope holds the message of the layer above. */
-const carried: readonly string[] = ["message", "body", "relayed", "numbered", "invocation", "question", "answer"];
+const payloadFields: readonly string[] = ["message", "body", "relayed", "numbered", "invocation", "question", "answer"];
 
 /** Bookkeeping fields of envelopes. They are hidden only in an object that also has a payload field. */
-const counters: ReadonlySet<string> = new Set([
+const bookkeepingFields: ReadonlySet<string> = new Set([
   ..."origin sequence session life incarnation binding call id doneBelow deadline signer proof to".split(" "),
 ]);
 
 /** Kinds that always denote an envelope. */
-const carriers: ReadonlySet<unknown> = new Set([undefined, "data", "message"]);
+const envelopeKinds: ReadonlySet<unknown> = new Set([undefined, "data", "message"]);
 /** Kinds that denote an envelope only if the payload has its own kind. */
-const carriersOfKinds: ReadonlySet<unknown> = new Set(["request", "reply"]);
+const conditionalEnvelopeKinds: ReadonlySet<unknown> = new Set(["request", "reply"]);
 
 const DEPTH_MAX = 8;
 const ITEMS_MAX = 20;
@@ -35,12 +35,12 @@ const fieldsOf = (value: unknown): Fields | undefined => {
   return prototype === Object.prototype ? (value as Fields) : undefined;
 };
 
-const carriedIn = (fields: Fields): string | undefined => carried.find((name) => fields[name] !== undefined);
+const payloadFieldOf = (fields: Fields): string | undefined => payloadFields.find((name) => fields[name] !== undefined);
 
 /** The fields of an envelope other than its payload, kind and bookkeeping. */
-const saidBeside = (fields: Fields, name: string): Fields =>
+const extraFields = (fields: Fields, name: string): Fields =>
   Object.fromEntries(
-    Object.entries(fields).filter(([field]) => field !== name && field !== "kind" && !counters.has(field)),
+    Object.entries(fields).filter(([field]) => field !== name && field !== "kind" && !bookkeepingFields.has(field)),
   );
 
 /** Strips envelopes recursively. Any other fields of an envelope are appended to its payload. */
@@ -52,17 +52,18 @@ const unwrapped = (value: unknown, depth = 0): unknown => {
   }
   const fields = fieldsOf(value);
   if (fields === undefined) return value;
-  const name = carriedIn(fields);
+  const name = payloadFieldOf(fields);
   if (name === undefined)
     return Object.fromEntries(Object.entries(fields).map(([field, inner]) => [field, unwrapped(inner, depth + 1)]));
   const { kind } = fields;
   const content = unwrapped(fields[name], depth + 1);
   const inner = fieldsOf(content);
-  const beside = saidBeside(fields, name);
-  const isEnvelope = carriers.has(kind) || (carriersOfKinds.has(kind) && typeof inner?.["kind"] === "string");
-  if (!isEnvelope) return { kind, [name]: content, ...beside };
-  if (Object.keys(beside).length === 0) return content;
-  return inner === undefined ? { [name]: content, ...beside } : { ...inner, ...beside };
+  const extras = extraFields(fields, name);
+  const isEnvelope =
+    envelopeKinds.has(kind) || (conditionalEnvelopeKinds.has(kind) && typeof inner?.["kind"] === "string");
+  if (!isEnvelope) return { kind, [name]: content, ...extras };
+  if (Object.keys(extras).length === 0) return content;
+  return inner === undefined ? { [name]: content, ...extras } : { ...inner, ...extras };
 };
 
 const isNamedAlike = (kind: string, field: string): boolean =>
@@ -72,7 +73,7 @@ const isNamedAlike = (kind: string, field: string): boolean =>
 const listed = (fields: Fields, limit: number): string =>
   Object.entries(fields)
     .map(([name, value]) =>
-      carried.includes(name) && typeof value === "string"
+      payloadFields.includes(name) && typeof value === "string"
         ? describe(value, limit)
         : `${name} ${describe(value, limit)}`,
     )

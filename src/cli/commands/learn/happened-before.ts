@@ -14,9 +14,9 @@ import {
   type TraceView,
   viewOf,
 } from "../../../trace/index.ts";
-import { judgeCut, type Relation, relationsIn } from "../../../trace/view/causal-questions.ts";
+import { judgeCut, type Relation, relationsIn } from "../../../trace/view/causal-queries.ts";
+import { isStep } from "../../../trace/view/causality.ts";
 import { oneLine } from "../../../trace/view/event-text.ts";
-import { isStep } from "../../../trace/view/stamps.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { readInput } from "../../options/input-file.ts";
 import { print, printJson, terminalOf } from "../../terminal/terminal.ts";

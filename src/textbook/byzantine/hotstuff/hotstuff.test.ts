@@ -3,7 +3,7 @@ import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
 import { answersIn, failuresIn } from "../../../../test/support/outcomes.ts";
 import { runsOf } from "../../../../test/support/scale.ts";
 import { prepare, tellRun } from "../../../simulate/index.ts";
-import { play } from "../../../simulate/replay/scripted-run.ts";
+import { runSteps } from "../../../simulate/replay/scripted-run.ts";
 import { proposes, receives, type Steps, syncs, timesOut } from "../../consensus/story-steps.setup.ts";
 import { hotStuffScenario } from "./hotstuff.scenario.ts";
 import { threeChain } from "./hotstuff.story.ts";
@@ -47,8 +47,8 @@ describe("if one vote of each view arrives only in the next view", () => {
       .flatMap((step) => [step, ...all.flatMap(syncs)]);
     const timed = steps.map((step, ms) => ({ ...step, ms }));
     const prepared = prepare(hotStuffScenario, {}, {}, { rules });
-    const trace = play(prepared, { steps: timed, decisions: [] }, true, { trace: true, stopAtViolation: false }).result
-      .trace!;
+    const trace = runSteps(prepared, { steps: timed, decisions: [] }, true, { trace: true, stopAtViolation: false })
+      .result.trace!;
     return {
       commits: answersIn(trace),
       refusals: trace.events.filter(({ name }) => name?.startsWith("refuses")).length,

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { runsOf } from "../../../test/support/scale.ts";
 import { TraceBuilder } from "../../../test/support/trace-builder.ts";
 import type { Trace, TraceEvent } from "../../model/index.ts";
-import { causalityOf, causalSlice, chainText } from "./stamps.ts";
+import { causalityOf, causalSlice, chainText } from "./causality.ts";
 
 /** p sends to q, which sends to r. In addition, p and r each have a timeout. */
 const relay = () => {

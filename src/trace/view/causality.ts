@@ -72,7 +72,7 @@ const emptyColumns = (count: number, laneCount: number): Columns => {
 };
 
 /** Merges the clocks of the event at `from` into those of the event at `at`. */
-const learn = ({ vectors, lamports, laneCount }: Columns, at: number, from: number): void => {
+const mergeClocks = ({ vectors, lamports, laneCount }: Columns, at: number, from: number): void => {
   if (from === NONE) return;
   lamports[at] = Math.max(lamports[at]!, lamports[from]!);
   for (let lane = 0; lane < laneCount; lane++) {
@@ -81,7 +81,7 @@ const learn = ({ vectors, lamports, laneCount }: Columns, at: number, from: numb
   }
 };
 
-const fill = (view: TraceView, columns: Columns): void => {
+const computeClocks = (view: TraceView, columns: Columns): void => {
   const { laneCount, lanes, before, causes, lamports, vectors } = columns;
   const laneOf = new Map(view.header.nodes.map(({ id }, lane): [NodeId, number] => [id, lane]));
   const last = new Int32Array(laneCount).fill(NONE);
@@ -90,11 +90,11 @@ const fill = (view: TraceView, columns: Columns): void => {
     const cause = event.cause === undefined ? NONE : view.indexOf(event.cause);
     assert(cause < at, "an event comes after its cause");
     causes[at] = cause;
-    learn(columns, at, cause);
+    mergeClocks(columns, at, cause);
     if (lane !== undefined) {
       lanes[at] = lane;
       before[at] = last[lane]!;
-      learn(columns, at, last[lane]!);
+      mergeClocks(columns, at, last[lane]!);
       vectors[at * laneCount + lane]!++;
       last[lane] = at;
     }
@@ -108,7 +108,7 @@ const parentsOf = ({ before, causes }: Columns, at: number): readonly number[] =
 
 const pastOf = (columns: Columns, at: number): Set<number> => {
   const past = new Set([at]);
-  for (const place of past) for (const parent of parentsOf(columns, place)) if (parent !== NONE) past.add(parent);
+  for (const position of past) for (const parent of parentsOf(columns, position)) if (parent !== NONE) past.add(parent);
   return past;
 };
 
@@ -130,7 +130,7 @@ const linkBy = ({ lanes }: Columns, events: readonly TraceEvent[], from: number,
  * A 0-1 breadth-first search backwards from `to`, in which only edges between processes have a cost. Maps each visited
  * position to its successor on a cheapest path to `to`.
  */
-const nextTowards = (
+const shortestPathSuccessors = (
   { events }: TraceView,
   columns: Columns,
   from: number,
@@ -158,7 +158,7 @@ const nextTowards = (
 
 const chainBetween = (view: TraceView, columns: Columns, from: number, to: number): readonly ChainLink[] => {
   const { events } = view;
-  const next = nextTowards(view, columns, from, to);
+  const next = shortestPathSuccessors(view, columns, from, to);
   const chain: ChainLink[] = [];
   for (let at = from; at !== to; ) {
     const after = next.get(at);
@@ -178,21 +178,22 @@ export const causalityOf = (trace: Trace): Causality => {
   const view = viewOf(trace);
   const { events } = view;
   const columns = emptyColumns(events.length, trace.header.nodes.length);
-  fill(view, columns);
+  computeClocks(view, columns);
   const { laneCount, lamports, vectors } = columns;
-  const place = (id: EventId): number => {
+  const position = (id: EventId): number => {
     const at = view.indexOf(id);
     assert(at !== NONE, "causal queries refer to events in the trace");
     return at;
   };
   return {
-    lamport: (id) => lamports[place(id)]!,
-    vector: (id) => [...vectors.subarray(place(id) * laneCount, (place(id) + 1) * laneCount)],
-    happensBefore: (a, b) => reaches(columns, place(a), place(b)),
-    concurrent: (a, b) => a !== b && !reaches(columns, place(a), place(b)) && !reaches(columns, place(b), place(a)),
+    lamport: (id) => lamports[position(id)]!,
+    vector: (id) => [...vectors.subarray(position(id) * laneCount, (position(id) + 1) * laneCount)],
+    happensBefore: (a, b) => reaches(columns, position(a), position(b)),
+    concurrent: (a, b) =>
+      a !== b && !reaches(columns, position(a), position(b)) && !reaches(columns, position(b), position(a)),
     chain: (a, b) =>
-      reaches(columns, place(a), place(b)) ? chainBetween(view, columns, place(a), place(b)) : undefined,
-    causalPast: (id) => new Set([...pastOf(columns, place(id))].map((at) => events[at]!.id)),
+      reaches(columns, position(a), position(b)) ? chainBetween(view, columns, position(a), position(b)) : undefined,
+    causalPast: (id) => new Set([...pastOf(columns, position(id))].map((at) => events[at]!.id)),
   };
 };
 
@@ -202,13 +203,13 @@ export const causalityOf = (trace: Trace): Causality => {
  */
 export const chainText = (chain: readonly ChainLink[]): string => {
   const words: string[] = [];
-  const say = (word: string): void => {
+  const append = (word: string): void => {
     if (words.at(-1) !== word) words.push(word);
   };
   for (const [at, { from, to, by }] of chain.entries()) {
-    if (at === 0) say(by === "message" ? `m${from}` : `e${from}`);
-    if (by === "message") say(`m${from}`);
-    if (by !== "process" || at === chain.length - 1) say(`e${to}`);
+    if (at === 0) append(by === "message" ? `m${from}` : `e${from}`);
+    if (by === "message") append(`m${from}`);
+    if (by !== "process" || at === chain.length - 1) append(`e${to}`);
   }
   return words.join(" ⇒ ");
 };

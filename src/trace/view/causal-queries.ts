@@ -1,7 +1,7 @@
 // Queries on the happened-before order of a trace. A trace of real processes may not link every delivery to its send,
 // so an answer can be "unknown".
 import type { EventId, TraceEvent } from "../../model/index.ts";
-import { type Causality, isStep } from "./stamps.ts";
+import { type Causality, isStep } from "./causality.ts";
 import type { TraceView } from "./trace-view.ts";
 
 /** The causal relation of one event to another. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { TraceBuilder } from "../../../test/support/trace-builder.ts";
 import { exportSvg } from "../export/export-svg.ts";
 import { readTrace, writeTrace } from "../file/trace-file.ts";
-import { pictureOf } from "./picture.ts";
+import { summaryOf } from "./run-summary.ts";
 import { focusOn, withViolation } from "./violation-focus.ts";
 
 const build = new TraceBuilder(["p0", "p1", "p2"]);
@@ -22,7 +22,7 @@ describe("the summary of a run with a violation", () => {
   });
 
   it("marks the events that the violation mentions, and shows only their causal past", () => {
-    const { trace, marked } = pictureOf(saved);
+    const { trace, marked } = summaryOf(saved);
     expect([...marked].sort()).toEqual([call, answer]);
     expect(trace.events.map(({ data }) => data)).not.toContain("unrelated");
     expect(exportSvg(saved, { all: true })).toContain("unrelated");
@@ -44,7 +44,7 @@ describe("the summary of a run without a violation", () => {
       long.deliver(long.send(0, 1, request));
       long.add("answer", 1, { name: `got${request}`, data: [] });
     }
-    const { trace, title, subtitle } = pictureOf(long.trace());
+    const { trace, title, subtitle } = summaryOf(long.trace());
     expect([title, subtitle]).toEqual(["built-by-hand, seed 1", "events that led to the first 15 of 60 responses"]);
     expect(trace.events.filter(({ kind }) => kind === "answer")).toHaveLength(15);
   });

@@ -1,9 +1,9 @@
 import type { NodeId } from "../../model/index.ts";
 import type { Fault, FaultBudget } from "../faults/fault.ts";
-import { behavioursAll, faultKinds, formsAll } from "../faults/fault-plan.ts";
+import { allBehaviours, allPartitionForms, faultKinds } from "../faults/fault-plan.ts";
 import type { ParameterDefinition, Setup } from "./scenario.ts";
 import { dialDefinitions } from "./settings.ts";
-import { misshapenIn } from "./setup-shape.ts";
+import { shapeErrors } from "./setup-shape.ts";
 
 /** The fields of a fault budget, for detecting misspellings in files that were not type-checked. */
 const budgetNames: { readonly [K in keyof Required<FaultBudget>]: true } = {
@@ -30,17 +30,18 @@ const budgetNames: { readonly [K in keyof Required<FaultBudget>]: true } = {
   writes: true,
 };
 
-const strangers = (what: string, names: readonly string[], known: readonly string[]): readonly string[] =>
+const unknownNames = (what: string, names: readonly string[], known: readonly string[]): readonly string[] =>
   names
     .filter((name) => !known.includes(name))
     .map((name) => `unknown ${what} "${name}"; expected one of ${known.join(", ")}`);
 
-const inDials = (dials: Setup["dials"] = {}): readonly string[] => [
-  ...strangers("simulator setting", Object.keys(dials), Object.keys(dialDefinitions)),
+const settingErrors = (dials: Setup["dials"] = {}): readonly string[] => [
+  ...unknownNames("simulator setting", Object.keys(dials), Object.keys(dialDefinitions)),
   ...Object.entries(dials).flatMap(([name, value]) => {
     const definition = (dialDefinitions as { readonly [name: string]: ParameterDefinition })[name];
     if (definition === undefined) return [];
-    if ("options" in definition) return strangers(`value of the setting ${name}`, [String(value)], definition.options);
+    if ("options" in definition)
+      return unknownNames(`value of the setting ${name}`, [String(value)], definition.options);
     if (!("min" in definition)) return [];
     const fits = typeof value === "number" && value >= definition.min && value <= definition.max;
     return fits
@@ -49,10 +50,10 @@ const inDials = (dials: Setup["dials"] = {}): readonly string[] => [
   }),
 ];
 
-const inBudget = (budget: FaultBudget = {}): readonly string[] => [
-  ...strangers("fault budget field", Object.keys(budget), Object.keys(budgetNames)),
-  ...strangers("Byzantine behaviour", budget.behaviours ?? [], behavioursAll),
-  ...strangers("partition form", budget.forms ?? [], formsAll),
+const budgetErrors = (budget: FaultBudget = {}): readonly string[] => [
+  ...unknownNames("fault budget field", Object.keys(budget), Object.keys(budgetNames)),
+  ...unknownNames("Byzantine behaviour", budget.behaviours ?? [], allBehaviours),
+  ...unknownNames("partition form", budget.forms ?? [], allPartitionForms),
 ];
 
 const nodesOf = (fault: Fault): readonly NodeId[] => {
@@ -60,8 +61,8 @@ const nodesOf = (fault: Fault): readonly NodeId[] => {
   return "node" in fault ? [fault.node] : [];
 };
 
-const inPlan = (plan: readonly Fault[] = []): readonly string[] => [
-  ...strangers(
+const planErrors = (plan: readonly Fault[] = []): readonly string[] => [
+  ...unknownNames(
     "kind of fault",
     plan.map(({ kind }) => kind),
     faultKinds,
@@ -72,9 +73,9 @@ const inPlan = (plan: readonly Fault[] = []): readonly string[] => [
 ];
 
 /** Validates a setup. Returns one message per error. */
-export const faultsOfSetup = (setup: Setup): readonly string[] => {
-  const misshapen = misshapenIn(setup);
-  if (misshapen.length > 0) return misshapen;
+export const setupErrors = (setup: Setup): readonly string[] => {
+  const typeErrors = shapeErrors(setup);
+  if (typeErrors.length > 0) return typeErrors;
   const { processes, properties, dials, faults, plan } = setup;
   const named = [...(faults?.candidates ?? []), ...(plan ?? []).flatMap(nodesOf)];
   const ids = properties.map(({ id }) => id);
@@ -91,9 +92,9 @@ export const faultsOfSetup = (setup: Setup): readonly string[] => {
         .filter((node) => processes[node] === undefined)
         .map((node) => `process ${name} knows process ${node}, but the highest id is ${processes.length - 1}`),
     ),
-    ...inDials(dials),
-    ...inBudget(faults),
-    ...inPlan(plan),
+    ...settingErrors(dials),
+    ...budgetErrors(faults),
+    ...planErrors(plan),
     ...named
       .filter((node) => processes[node] === undefined)
       .map((node) => `a fault names process ${node}, but the highest id is ${processes.length - 1}`),

@@ -6,7 +6,7 @@ const CLEARANCE = 12;
 const CELL = CLEARANCE;
 
 /** Samples a text's centre line densely enough that no other text can cross it undetected. */
-export const alongText = (from: Point, to: Point): readonly Point[] => {
+export const samplePoints = (from: Point, to: Point): readonly Point[] => {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const steps = Math.max(1, Math.ceil(Math.sqrt(dx * dx + dy * dy) / (CLEARANCE / 2)));
   return Array.from({ length: steps + 1 }, (_, at) => ({
@@ -16,26 +16,26 @@ export const alongText = (from: Point, to: Point): readonly Point[] => {
 };
 
 /** A spatial hash of the points that labels and markers occupy, for collision checks. */
-export class Room {
-  readonly #taken = new Map<string, Point[]>();
+export class OccupancyGrid {
+  readonly #cells = new Map<string, Point[]>();
 
   /** Whether none of the points overlaps an occupied one. */
   isFree(points: readonly Point[]): boolean {
     return points.every((point) => this.#near(point).every((other) => distance(point, other) >= CLEARANCE));
   }
 
-  take(points: readonly Point[]): void {
+  occupy(points: readonly Point[]): void {
     for (const point of points) {
       const cell = cellOf(point, 0, 0);
-      const there = this.#taken.get(cell);
-      if (there === undefined) this.#taken.set(cell, [point]);
-      else there.push(point);
+      const occupants = this.#cells.get(cell);
+      if (occupants === undefined) this.#cells.set(cell, [point]);
+      else occupants.push(point);
     }
   }
 
   #near(point: Point): readonly Point[] {
     const steps = [-1, 0, 1];
-    return steps.flatMap((right) => steps.flatMap((down) => this.#taken.get(cellOf(point, right, down)) ?? []));
+    return steps.flatMap((right) => steps.flatMap((down) => this.#cells.get(cellOf(point, right, down)) ?? []));
   }
 }
 

@@ -3,12 +3,12 @@
  * violation or, if there is none, to the first responses.
  */
 import type { EventId, Trace } from "../../model/index.ts";
+import { causalSlice } from "./causality.ts";
 import { condense } from "./condense.ts";
-import { causalSlice } from "./stamps.ts";
 import { focusOn, sentenceOf } from "./violation-focus.ts";
 
 /** An excerpt of a run, with its headings. */
-export interface Picture {
+export interface RunSummary {
   readonly trace: Trace;
   readonly marked: ReadonlySet<EventId>;
   readonly title: string;
@@ -16,7 +16,7 @@ export interface Picture {
 }
 
 /** Number of events, not counting sends, that fit on a slide. */
-const EVENTS_OF_SLIDE = 40;
+const EVENTS_PER_SLIDE = 40;
 
 const runOf = ({ header }: Trace): string => `${header.scenario}, seed ${header.seed}`;
 
@@ -25,20 +25,20 @@ const joined = (...parts: readonly string[]): string => parts.filter((part) => p
 const lengthOf = ({ events }: Trace): number => events.filter(({ kind }) => kind !== "send").length;
 
 /** The causal past of the first responses. Their number is halved until the excerpt fits or only one is left. */
-const pictureOfAnswers = (trace: Trace): Picture => {
+const summaryOfResponses = (trace: Trace): RunSummary => {
   const answers = trace.events.flatMap(({ id, kind }) => (kind === "answer" ? [id] : []));
   for (let count = answers.length; ; count = Math.ceil(count / 2)) {
     const only = count === 0 ? undefined : causalSlice(trace, answers.slice(0, count));
     const { trace: short, omitted } = condense(trace, { only });
-    if (count > 1 && lengthOf(short) > EVENTS_OF_SLIDE) continue;
+    if (count > 1 && lengthOf(short) > EVENTS_PER_SLIDE) continue;
     const upTo = count < answers.length ? `events that led to the first ${count} of ${answers.length} responses` : "";
     return { trace: short, marked: new Set(), title: runOf(trace), subtitle: joined(upTo, omitted) };
   }
 };
 
-export const pictureOf = (whole: Trace): Picture => {
+export const summaryOf = (whole: Trace): RunSummary => {
   const { violation } = whole.header;
-  if (violation === undefined) return pictureOfAnswers(whole);
+  if (violation === undefined) return summaryOfResponses(whole);
   const { trace, marked, notes } = focusOn(whole, violation);
   const isWhole = violation.kind === "liveness" || violation.loop !== undefined;
   const only = isWhole ? undefined : new Set([...causalSlice(whole, violation.events), ...notes]);

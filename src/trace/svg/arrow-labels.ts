@@ -1,0 +1,72 @@
+import { displayWidth, truncate } from "../text/text-line.ts";
+import { type OccupancyGrid, samplePoints } from "./occupancy-grid.ts";
+import { type Colour, direction, type LabelParts, labelWithBackground, type Point, px } from "./svg-shapes.ts";
+
+const ABBREVIATIONS_MAX = 8;
+const SHORTEST_WIDTH = 12;
+/** Font size and average character width of arrow labels. */
+const ARROW_FONT = 11;
+const ARROW_CHARACTER = 5.9;
+/** Baseline offsets of a label above and below its arrow. */
+const SIDES = [-5, 13];
+/** Candidate positions of a label's centre, as fractions of the arrow's length, best first. */
+const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78];
+/** Minimum distance between a label and the ends of its arrow. */
+const END_CLEARANCE = 10;
+
+const countOf = (text: string, characters: RegExp): number => text.match(characters)?.length ?? 0;
+
+/** Whether a prefix of a message's text has balanced brackets, that is, ends outside any nested value. */
+const isBalanced = (head: string): boolean => countOf(head, /[[{]/g) === countOf(head, /[\]}]/g);
+
+/** Ever shorter forms of a message's text: `accept(ballot 4, value "a")`, `accept(ballot 4, …)`, `accept`. */
+const shorterTexts = (caption: string): readonly string[] => {
+  const open = caption.indexOf("(");
+  const heads = [...caption.matchAll(/, /g)]
+    .map(({ index }) => caption.slice(0, index))
+    .filter((head) => head.length > open && isBalanced(head))
+    .slice(0, ABBREVIATIONS_MAX)
+    .reverse();
+  const name = open > 0 ? caption.slice(0, open) : truncate(caption, SHORTEST_WIDTH);
+  return [caption, ...heads.map((head) => `${head}, …${open > 0 ? ")" : ""}`), name];
+};
+
+/**
+ * Places a label along an arrow, greedily. It tries the forms of the text from longest to shortest, each at several
+ * positions on both sides, and takes the first that overlaps nothing. If none fits, the arrow gets no label.
+ */
+export const arrowLabel = (
+  from: Point,
+  to: Point,
+  caption: string,
+  role: Colour,
+  occupied: OccupancyGrid,
+): LabelParts => {
+  const { cos, sin, length } = direction(from, to);
+  // Keep the text running left to right, whichever way the arrow points.
+  const turn = cos < 0 ? -1 : 1;
+  const [right, down] = [cos * turn, sin * turn];
+  for (const shown of shorterTexts(caption)) {
+    const half = (displayWidth(shown) * ARROW_CHARACTER) / 2;
+    for (const place of POSITIONS) {
+      if (half > length * Math.min(place, 1 - place) - END_CLEARANCE) continue;
+      for (const side of SIDES) {
+        const middle = { x: from.x + cos * length * place, y: from.y + sin * length * place };
+        const centre = side - ARROW_FONT / 3;
+        const end = (by: number): Point => ({
+          x: middle.x + right * by - down * centre,
+          y: middle.y + down * by + right * centre,
+        });
+        const points = samplePoints(end(-half), end(half));
+        if (!occupied.isFree(points)) continue;
+        occupied.occupy(points);
+        const matrix = [right, down, -down, right].map((value) => `${Math.round(value * 1000) / 1000}`).join(" ");
+        const rotated = (part: string): string =>
+          `<g transform="matrix(${matrix} ${px(middle.x)} ${px(middle.y)})">${part}</g>`;
+        const unrotated = labelWithBackground({ x: 0, y: side }, shown, ARROW_FONT, role, "middle");
+        return { background: rotated(unrotated.background), text: rotated(unrotated.text) };
+      }
+    }
+  }
+  return { background: "", text: "" };
+};
