@@ -1,6 +1,6 @@
 import type { EventId } from "../../model/index.ts";
+import type { EventDetails } from "../engine/event-details.ts";
 import { outcomes, type Scene } from "../engine/scene.ts";
-import type { EventDetails } from "../engine/worker-messages.ts";
 import type { Cut } from "./cut.ts";
 import type { Lanes } from "./lanes.ts";
 import { positionAt, type Viewport, xOf } from "./viewport.ts";

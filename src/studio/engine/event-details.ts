@@ -1,13 +1,12 @@
-import type { Edit, EventId, Trace, TraceEvent } from "../../model/index.ts";
+import type { Edit, EventId, NodeId, Trace, TraceEvent } from "../../model/index.ts";
 import type { MessageFate } from "../../simulate/index.ts";
 import { type Causality, causalityOf, eventText, type TraceView, viewOf } from "../../trace/index.ts";
-import type { MessageControl } from "./message-control.ts";
+import type { MessageControl, MessageLimits } from "./message-control.ts";
 import { outerTrace } from "./outer-trace.ts";
 import type { PerformedRun } from "./perform-run.ts";
 import { partsOfStep } from "./positions.ts";
 import { withProcessName } from "./process-notes.ts";
 import { type ProcessState, StateFollower } from "./process-states.ts";
-import type { EventDetails } from "./worker-messages.ts";
 
 const textLengthMax = 400;
 const chainTextLengthMax = 60;
@@ -136,4 +135,23 @@ export class EventBook {
         ?.kind === "crash";
     return follower.states(isDown);
   }
+}
+
+/** What the page knows of one event, in words. */
+export interface EventDetails {
+  readonly id: EventId;
+  /** `s2 receives from s1` */
+  readonly title: string;
+  readonly text: string;
+  readonly node: NodeId | undefined;
+  readonly atMs: number;
+  /** The wall clock of its process. */
+  readonly wallMs: number | undefined;
+  readonly lamport: number;
+  readonly vector: readonly number[];
+  /** Events that could have influenced it, and those that it could have influenced, in ascending order. */
+  readonly past: Float64Array;
+  readonly future: Float64Array;
+  /** What may happen to its message; null if it has none. */
+  readonly message: MessageLimits | null;
 }

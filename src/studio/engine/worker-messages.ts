@@ -1,11 +1,10 @@
-import type { Edit, EventId, NodeId, SystemModel } from "../../model/index.ts";
+import type { Edit, EventId, SystemModel } from "../../model/index.ts";
 import type { MessageFate } from "../../simulate/index.ts";
 import type { ExportFormat } from "../../trace/index.ts";
 import type { ListedChapter, ModelRow, ScenarioCard } from "./catalogue.ts";
-import type { Relation } from "./event-details.ts";
+import type { EventDetails, Relation } from "./event-details.ts";
 import type { Search } from "./find-violation.ts";
 import type { StepFate } from "./manual-steps.ts";
-import type { MessageLimits } from "./message-control.ts";
 import type { ModelCell } from "./model-cell.ts";
 import type { NearestPassing } from "./nearest-passing.ts";
 import type { RunSummary } from "./perform-run.ts";
@@ -13,25 +12,6 @@ import type { ProcessState } from "./process-states.ts";
 import type { RunRequest } from "./run-request.ts";
 import type { Layout, Scene } from "./scene.ts";
 import type { ScenarioFile } from "./user-scenario.ts";
-
-/** What the page knows of one event, in words. */
-export interface EventDetails {
-  readonly id: EventId;
-  /** `s2 receives from s1` */
-  readonly title: string;
-  readonly text: string;
-  readonly node: NodeId | undefined;
-  readonly atMs: number;
-  /** The wall clock of its process. */
-  readonly wallMs: number | undefined;
-  readonly lamport: number;
-  readonly vector: readonly number[];
-  /** Events that could have influenced it, and those that it could have influenced, in ascending order. */
-  readonly past: Float64Array;
-  readonly future: Float64Array;
-  /** What may happen to its message; null if it has none. */
-  readonly message: MessageLimits | null;
-}
 
 /** A run as the page shows it. */
 export interface ShownRun {

@@ -2,7 +2,7 @@ import { batch, computed, type ReadonlySignal, type Signal, signal } from "@prea
 import type { EventId } from "../../model/index.ts";
 import type { MessageFate } from "../../simulate/index.ts";
 import type { ScenarioCard } from "../engine/catalogue.ts";
-import type { Relation } from "../engine/event-details.ts";
+import type { EventDetails, Relation } from "../engine/event-details.ts";
 import type { Search } from "../engine/find-violation.ts";
 import type { NearestPassing } from "../engine/nearest-passing.ts";
 import type { RunSummary } from "../engine/perform-run.ts";
@@ -10,7 +10,7 @@ import { type RunRequest, withEdit } from "../engine/run-request.ts";
 import type { RunVerdict } from "../engine/run-verdicts.ts";
 import type { Layout } from "../engine/scene.ts";
 import type { ScenarioFile } from "../engine/user-scenario.ts";
-import type { EventDetails, ShownRun } from "../engine/worker-messages.ts";
+import type { ShownRun } from "../engine/worker-messages.ts";
 import type { Simulator } from "./simulator.ts";
 import { View, whole } from "./view.ts";
 
