@@ -2,9 +2,8 @@ import { hashText, hashWord } from "../model/plain/plain.ts";
 import { isMap, isSet, isUint8Array } from "../model/plain/realm.ts";
 
 /*
- * Equality of plain data by content. The model's own `equal` also compares the order of insertion, because a protocol
- * that iterates can see it. Abstract states, and answers that came over a wire, are what they contain: {a, b} is
- * {b, a}, and two sets with the same members are one state of the search.
+ * Equality of plain data by content. The model's `equal` also compares insertion order, because a protocol can observe
+ * that order by iterating. The checkers ignore it: {a, b} and {b, a} are the same state and the same output.
  */
 
 const float = new Float64Array(1);
@@ -17,7 +16,7 @@ const hashNumber = (value: number): number => {
   return hashWord(hashWord(2, halves[0] as number), halves[1] as number);
 };
 
-/** Parts in any order: a sum, each part mixed before. */
+/** Maps, sets and records sum the hashes of their entries, so that insertion order does not affect the result. */
 const hashObject = (value: object): number => {
   let hash = 0;
   if (Array.isArray(value)) {
@@ -41,7 +40,7 @@ const hashObject = (value: object): number => {
   return hashWord(hash, 7);
 };
 
-/** A 32-bit hash: data of equal content have equal hashes. */
+/** A 32-bit hash that is consistent with `equalContent`. */
 export const hashContent = (value: unknown): number => {
   if (typeof value === "number") return hashNumber(value);
   if (typeof value === "string") return hashText(8, value);
@@ -49,7 +48,7 @@ export const hashContent = (value: unknown): number => {
   return hashText(0, `${typeof value} ${String(value)}`);
 };
 
-/** Keys and members that are objects are looked for one by one. */
+/** Linear search for an object with equal content. `has` cannot find it, because it compares objects by identity. */
 const holds = (items: Iterable<unknown>, item: unknown): boolean => {
   if (typeof item !== "object" || item === null) return false;
   for (const other of items) if (equalContent(item, other)) return true;
@@ -94,7 +93,7 @@ const equalObjects = (a: object, b: object): boolean => {
   return equalTables(a, b);
 };
 
-/** Whether two values of plain data have the same content, whatever the order of keys and members. */
+/** Deep equality of plain data, ignoring the order of keys and set members. */
 export const equalContent = (a: unknown, b: unknown): boolean => {
   if (a === b) return true;
   return typeof a === "object" && typeof b === "object" && a !== null && b !== null && equalObjects(a, b);

@@ -1,21 +1,21 @@
 import { type History, HistoryError, type Operation, orderedByEvents } from "./history.ts";
 
-/** The rank of a return that never came: after everything. */
+/** The return rank of an operation that never returned. It is greater than every real rank. */
 export const never = 0x7fffffff;
 
 /**
- * All calls and returns of a history in one order, by rank: 0 is the first. Moments that cannot be told apart count as
- * concurrent (calls before returns), because a coarse clock must not accuse anybody; only a process that is alone at
- * such a moment is known to have ended one operation before it began the next.
+ * The calls and returns of a history, ranked from 0 in a single order. When timestamps tie, calls rank before returns:
+ * the operations count as concurrent, so a coarse clock cannot cause a false violation. If all tied endpoints belong to
+ * one process, they keep their program order.
  */
 export interface EndpointOrder<Input, Output> {
-  /** In the order of invocation; the index of an operation in this list is its number. */
+  /** Sorted by invocation. An operation's index in this list identifies it in the other arrays. */
   readonly operations: readonly Operation<Input, Output>[];
-  /** By operation: the rank of its call. */
+  /** The rank of each operation's call. */
   readonly invoked: Int32Array;
-  /** By operation: the rank of its return, or `never`. */
+  /** The rank of each operation's return, or `never`. */
   readonly returned: Int32Array;
-  /** The operations that returned, in the order of return. */
+  /** The indices of the completed operations, sorted by return. */
   readonly byReturn: Int32Array;
 }
 
@@ -29,7 +29,7 @@ const checkTimes = (operation: Operation<unknown, unknown>, invoked: number, ret
 
 const insertedMax = 1_000;
 
-/** Operations return nearly in the order of their calls, so insertion sorts a short history fastest. */
+/** Operations return almost in call order, so insertion sort is fastest for short histories. */
 const sortByReturn = (operations: number[], returns: readonly number[]): void => {
   if (operations.length > insertedMax) return void operations.sort((a, b) => returns[a]! - returns[b]! || a - b);
   for (let next = 1; next < operations.length; next++) {
@@ -40,7 +40,7 @@ const sortByReturn = (operations: number[], returns: readonly number[]): void =>
   }
 };
 
-/** Up to 64 bytes, a typed array is as cheap as an object. Beyond that, a buffer costs more than filling it. */
+/** Typed arrays of up to 64 bytes are cheap to allocate. Larger ones each need a buffer, so they share one. */
 const arraysFor = (count: number, complete: number): readonly [Int32Array, Int32Array, Int32Array] => {
   if (count <= 16) return [new Int32Array(count), new Int32Array(count), new Int32Array(complete)];
   const buffer = new ArrayBuffer(8 * count + 4 * complete);
@@ -51,7 +51,7 @@ const arraysFor = (count: number, complete: number): readonly [Int32Array, Int32
   ];
 };
 
-/** Ranks the calls and returns of a history. Throws `HistoryError` where an operation returns before its call. */
+/** Ranks the calls and returns of a history. Throws `HistoryError` if an operation returns before its call. */
 export const endpointOrder = <Input, Output>(history: History<Input, Output>): EndpointOrder<Input, Output> => {
   const byEvent = orderedByEvents(history);
   const start = ({ invokedAt, invokeEvent }: Operation<Input, Output>): number =>
@@ -82,7 +82,7 @@ export const endpointOrder = <Input, Output>(history: History<Input, Output>): E
   return order;
 };
 
-/** Merges calls (already in order) with returns, moment by moment. */
+/** Assigns ranks by merging the sorted calls with the sorted returns. */
 const fillRanks = (
   { operations, byReturn, invoked, returned }: EndpointOrder<unknown, unknown>,
   calls: readonly number[],
@@ -96,7 +96,7 @@ const fillRanks = (
     at < byReturn.length ? returns[byReturn[at]!]! : Number.POSITIVE_INFINITY;
   while (call < calls.length || back < byReturn.length) {
     const now = Math.min(callTime(call), returnTime(back));
-    // Only a moment with both calls and returns leaves a choice.
+    // Ties need special handling only if a call and a return share a timestamp.
     if (now < returnTime(back)) {
       invoked[call++] = rank++;
       continue;
@@ -121,7 +121,7 @@ interface Endpoint {
   readonly isReturn: boolean;
 }
 
-/** The calls and returns of one moment: in program order when they are of one process, else all calls first. */
+/** Orders endpoints that share a timestamp: in program order if they belong to one process, otherwise calls first. */
 const inOrder = (
   operations: readonly Operation<unknown, unknown>[],
   begun: readonly number[],

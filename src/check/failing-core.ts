@@ -1,31 +1,37 @@
-/** A part of a history for which no order was found. Operations are numbers. */
+/*
+ * Shrinks a failing history to a small counterexample. Two steps make a history easier to satisfy: removing a read-only
+ * operation, and making a write optional. If the history still fails after such a step, the original fails too. Delta
+ * debugging applies as many of these steps as it can.
+ */
+
+/** A part of a history that has no legal order. Operations and states are represented by their ids. */
 export interface Core {
-  /** The states that it can begin in; it fails from each of them. */
+  /** The possible start states. The core fails from each of them. */
   readonly starts: readonly number[];
-  /** What must be explained. */
+  /** Operations that a legal order must contain. */
   readonly needed: readonly number[];
-  /** What may take effect at any time after its call, or never; if it does, with the answer it gave. */
+  /** Operations that may take effect at any time after their call, or never. Their outputs must still match. */
   readonly loose: readonly number[];
 }
 
-/** An order that explains as much of a core as any. */
+/** A legal order that covers as much of a core as possible. */
 export interface Best {
   readonly start: number;
   readonly order: readonly number[];
-  /** The state that it leads to. */
+  /** The state after the last operation of `order`. */
   readonly state: number;
 }
 
-/** What was shed, and whether every attempt was decided (so that nothing more can be shed). */
+/** `complete` is false if the budget ran out, so that more items may be removable. */
 interface Shed {
   readonly shed: ReadonlySet<number>;
   readonly complete: boolean;
 }
 
 /**
- * Sheds as many items as can be while the rest still fails, in chunks of all, halves, quarters … down to single items
- * (after Zeller and Hildebrandt 2002). `stillFails` gets all that is shed and answers `undefined` when it cannot tell
- * within its budget; then the chunk is kept. When all is spent, it ends.
+ * Delta debugging (Zeller and Hildebrandt 2002): removes items in chunks of decreasing size, down to single items,
+ * while the rest still fails. `stillFails` receives the set of removed items. If it returns `undefined` (undecided),
+ * the chunk is kept. Stops early when `isExhausted` returns true.
  */
 export const shedWhileFailing = (
   items: readonly number[],
@@ -37,7 +43,7 @@ export const shedWhileFailing = (
   for (let size = items.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     const kept = items.filter((item) => !shed.has(item));
     for (let at = 0; at < kept.length; at += size) {
-      // With nothing left to try with, each further attempt would still cost its sets.
+      // Stop at once: even an attempt that gives up immediately has to build its set.
       if (isSpent()) return { shed, complete: false };
       const attempt = new Set([...shed, ...kept.slice(at, at + size)]);
       const fails = stillFails(attempt);
@@ -48,35 +54,35 @@ export const shedWhileFailing = (
   return { shed, complete };
 };
 
-/** A core without some operations. It fails only if the whole does, provided that they changed nothing. */
+/** Removes operations from a core. This cannot introduce a failure, provided that they are read-only. */
 export const without = ({ starts, needed, loose }: Core, shed: ReadonlySet<number>): Core => ({
   starts,
   needed: needed.filter((member) => !shed.has(member)),
   loose: loose.filter((member) => !shed.has(member)),
 });
 
-/** A core in which some operations are loose. It fails only if the whole does. */
+/** Makes some operations of a core optional. This cannot introduce a failure. */
 export const loosen = ({ starts, needed, loose }: Core, some: ReadonlySet<number>): Core => ({
   starts,
   needed: needed.filter((member) => !some.has(member)),
   loose: [...loose, ...some],
 });
 
-/** More writes than this are not tried one by one. */
+/** If a core has more writes than this, they all stay required. */
 const loosenedMax = 256;
 
-/** How to make a core smaller. */
+/** Parameters of `shrinkCore`. */
 export interface Reduction {
-  /** Operations that stay, whatever happens. */
+  /** Operations that must stay in the core. */
   readonly kept: ReadonlySet<number>;
   isReadOnly(member: number): boolean;
-  /** Whether a core fails, or `undefined` when that is not decided within the budget. */
+  /** Whether a core fails; `undefined` if the budget does not suffice to decide. */
   fails(core: Core): boolean | undefined;
-  /** Whether nothing is left to decide with. */
+  /** Whether the shrinking budget is used up. */
   isSpent?(): boolean;
 }
 
-/** Leaves out reads, then loosens writes, as long as the rest fails. `minimal`: nothing more can be left out. */
+/** Removes reads, then makes writes optional, while the core still fails. `minimal` means that no such step is left. */
 export const smallerCore = (
   core: Core,
   { kept, isReadOnly, fails, isSpent }: Reduction,
@@ -91,9 +97,9 @@ export const smallerCore = (
 };
 
 /**
- * The core to show: beside what is needed, what the best order uses, so that a read is reported with the write it read
- * from. What is shown keeps its place in time; then the best order may use something else, which is shown too.
- * `undefined` when a best order is not found within the budget.
+ * Prepares a core for the report. Optional operations that the best order uses become required, so that a read is shown
+ * with the write it read from. That restores their real-time constraints and may change the best order, so the step
+ * repeats until nothing is added. Returns `undefined` if the budget runs out.
  */
 export const shownCore = (
   core: Core,

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { endpointOrder, never } from "./endpoint-order.ts";
 import { HistoryBuilder, HistoryError, isDetermined } from "./history.ts";
 
-describe("a history is built from calls and answers", () => {
-  it("in the order of calls, with times, answers and events", () => {
+describe("HistoryBuilder", () => {
+  it("lists operations in call order with their times, outputs and events", () => {
     const builder = new HistoryBuilder<string, number>();
     builder.invoke(1, "a", 10);
     builder.invoke(2, "b", 10);
@@ -15,7 +15,7 @@ describe("a history is built from calls and answers", () => {
     ]);
   });
 
-  it("what crashed or is still open is indeterminate, what was refused is gone", () => {
+  it("keeps crashed and pending operations as indeterminate, and drops discarded ones", () => {
     const builder = new HistoryBuilder<string, number>();
     builder.invoke(1, "a", 0, 100);
     builder.crash(1);
@@ -31,20 +31,20 @@ describe("a history is built from calls and answers", () => {
     expect(history.some(isDetermined)).toBe(false);
   });
 
-  it("refuses what no client can do", () => {
+  it("throws on a malformed sequence of calls and responses", () => {
     const builder = new HistoryBuilder<string, number>();
     builder.invoke(1, "a", 5);
     expect(() => builder.invoke(1, "b", 6)).toThrow(HistoryError);
-    expect(() => builder.invoke(1, "b", 6)).toThrow("process 1 invokes an operation while its last one is open");
-    expect(() => builder.complete(2, 0, 6)).toThrow("process 2 gets an answer but has no operation open");
-    expect(() => builder.discard(2)).toThrow("process 2 gets a refusal but has no operation open");
-    expect(() => builder.invoke(2, "b", 4)).toThrow("time runs back from 5 to 4");
+    expect(() => builder.invoke(1, "b", 6)).toThrow("process 1 invokes an operation while its previous one is pending");
+    expect(() => builder.complete(2, 0, 6)).toThrow("process 2 gets a response but has no pending operation");
+    expect(() => builder.discard(2)).toThrow("process 2 gets a rejection but has no pending operation");
+    expect(() => builder.invoke(2, "b", 4)).toThrow("time goes backwards from 5 to 4");
     expect(() => builder.invoke(2, "b", Number.NaN)).toThrow(HistoryError);
     expect(() => builder.invoke(2, "b", 5, -3)).toThrow("event -3 comes after event 0");
   });
 });
 
-describe("calls and returns are ranked", () => {
+describe("endpointOrder", () => {
   const at = (process: number, invokedAt: number, returnedAt?: number) => ({
     process,
     input: `${process}`,
@@ -52,7 +52,7 @@ describe("calls and returns are ranked", () => {
     ...(returnedAt === undefined ? {} : { returnedAt }),
   });
 
-  it("by time, calls before returns at equal times, what never returned last", () => {
+  it("ranks by time, calls before returns on ties, and missing returns last", () => {
     const order = endpointOrder([at(2, 10, 30), at(1, 0, 10), at(3, 5)]);
     expect(order.operations.map(({ process }) => process)).toEqual([1, 3, 2]);
     expect([...order.invoked]).toEqual([0, 1, 2]);
@@ -60,13 +60,13 @@ describe("calls and returns are ranked", () => {
     expect([...order.byReturn]).toEqual([0, 2]);
   });
 
-  it("in program order when one process is alone at a moment", () => {
+  it("breaks ties within one process by program order", () => {
     const order = endpointOrder([at(1, 0, 10), at(1, 10, 10), at(1, 10, 20)]);
     expect([...order.invoked]).toEqual([0, 2, 4]);
     expect([...order.returned]).toEqual([1, 3, 5]);
   });
 
-  it("by events only when every call and answer has one", () => {
+  it("ranks by events only if every call and response has one", () => {
     const first = { ...at(1, 0, 10), invokeEvent: 5, returnEvent: 6 };
     const second = { ...at(2, 0, 10), invokeEvent: 7, returnEvent: 8 };
     expect([...endpointOrder([second, first]).returned]).toEqual([1, 3]);
@@ -74,7 +74,7 @@ describe("calls and returns are ranked", () => {
     expect([...endpointOrder([without, first]).returned]).toEqual([2, 3]);
   });
 
-  it("an operation that returns before its call is refused", () => {
+  it("throws if an operation returns before its call", () => {
     expect(() => endpointOrder([at(1, 10, 5)])).toThrow(HistoryError);
     expect(() => endpointOrder([at(1, Number.NaN, 5)])).toThrow(HistoryError);
   });

@@ -1,39 +1,43 @@
 /**
- * Histories of operations as clients saw them: who asked what, when, and what came back. The order of invocations and
- * returns is all that a consistency checker may know (Herlihy and Wing 1990, section 2).
+ * Operation histories as clients observe them. A consistency checker sees only the inputs, the outputs and the order of
+ * invocations and responses (Herlihy and Wing 1990, section 2).
  */
 
 /** One operation of one client process on a shared object. Plain data. */
 export interface Operation<Input, Output> {
-  /** The client that called. Its operations, one after the other, are its program order. */
+  /** The client that invoked the operation. The sequence of a client's operations is its program order. */
   readonly process: number;
   readonly input: Input;
-  /** When the client called, in milliseconds (any clock, the same one for the whole history). */
+  /** Time of the invocation in milliseconds. All operations of a history must use the same clock. */
   readonly invokedAt: number;
-  /** What came back. Absent when nothing came back, or when what came back is not known: then any output is allowed. */
+  /** The result. Absent if there is none or it is unknown; any output is then allowed. */
   readonly output?: Output;
-  /** When the answer came. Absent: indeterminate, so it may take effect at any later time, or never. */
+  /**
+   * Time of the response. If absent, the operation is indeterminate: it may take effect at any later time, or never.
+   */
   readonly returnedAt?: number;
-  /** The trace event of the call; orders operations exactly when every operation of the history carries events. */
+  /**
+   * The trace event of the invocation. If all operations carry events, the events order the history instead of times.
+   */
   readonly invokeEvent?: number;
-  /** The trace event of the answer. */
+  /** The trace event of the response. */
   readonly returnEvent?: number;
 }
 
-/** Operations in any order: what orders them are their times and events. */
+/** A list of operations. Their times or events order them; their positions in the list do not. */
 export type History<Input, Output> = readonly Operation<Input, Output>[];
 
-/** A history that no run can have: two open operations of one process, an answer without a call, time running back. */
+/** A malformed history: two pending operations of one process, a response without a call, or time going backwards. */
 export class HistoryError extends Error {
   override readonly name: string = "HistoryError";
-  /** Tells this class from others where `instanceof` cannot, as across workers. */
+  /** Identifies the error where `instanceof` does not work, such as across workers. */
   readonly code: "HISTORY" = "HISTORY";
 }
 
-/** Whether an answer came: an operation without one may have taken effect or not, now or later. */
+/** Whether the operation has a response. An operation without one is indeterminate. */
 export const isDetermined = (operation: Operation<unknown, unknown>): boolean => operation.returnedAt !== undefined;
 
-/** Whether trace events order this history: each call and each answer has one. Otherwise the times do. */
+/** Whether every invocation and response has a trace event. If so, events order the history; otherwise times do. */
 export const orderedByEvents = (history: History<unknown, unknown>): boolean =>
   history.every(
     ({ invokeEvent, returnedAt, returnEvent }) =>
@@ -48,8 +52,8 @@ interface Open<Input> {
 }
 
 /**
- * Collects a history from calls and answers in the order in which they happen. That order is kept exactly, in the
- * events, even where virtual times are equal. Throws `HistoryError` on a sequence that no client can produce.
+ * Builds a history from invocations and responses in the order they happen. Event numbers preserve that order even when
+ * virtual times are equal. Throws `HistoryError` if the sequence is malformed.
  */
 export class HistoryBuilder<Input, Output> {
   readonly #operations: (Operation<Input, Output> | undefined)[] = [];
@@ -58,13 +62,13 @@ export class HistoryBuilder<Input, Output> {
   #lastAt = Number.NEGATIVE_INFINITY;
 
   /**
-   * A process calls. `event` is the id of the trace event; left out, calls and answers are numbered as they come (a
-   * history takes either all ids from the trace or none). What different processes do in one event is concurrent.
+   * Records an invocation. `event` is the id of the trace event and defaults to the next number; pass it in every call
+   * or in none. Invocations and responses of different processes in the same event are concurrent.
    */
   invoke(process: number, input: Input, at: number, event: number = this.#lastEvent + 1): void {
     if (this.#open.has(process)) {
       throw new HistoryError(
-        `process ${process} invokes an operation while its last one is open: complete it, or crash the process, first`,
+        `process ${process} invokes an operation while its previous one is pending: complete it, or crash the process, first`,
       );
     }
     this.#advance(at, event);
@@ -72,9 +76,9 @@ export class HistoryBuilder<Input, Output> {
     this.#operations.push({ process, input, invokedAt: at, invokeEvent: event });
   }
 
-  /** The open operation of a process returns. Output `undefined` means that it is not known, or that there is none. */
+  /** Records the response to the process's pending operation. Pass `undefined` if the output is unknown or absent. */
   complete(process: number, output: Output | undefined, at: number, event: number = this.#lastEvent + 1): void {
-    const { position, input, invokedAt, invokeEvent } = this.#close(process, "an answer");
+    const { position, input, invokedAt, invokeEvent } = this.#close(process, "a response");
     this.#advance(at, event);
     this.#operations[position] =
       output === undefined
@@ -83,32 +87,34 @@ export class HistoryBuilder<Input, Output> {
   }
 
   /**
-   * No answer will come to what the process has open (a crash, a timeout): it stays indeterminate forever. A process
-   * with nothing open may crash too. Afterwards the process may invoke again.
+   * Leaves the process's pending operation, if any, indeterminate forever (after a crash or a timeout). The process may
+   * then invoke again.
    */
   crash(process: number): void {
     this.#open.delete(process);
   }
 
-  /** The open operation is known to have had no effect, now or later (a definite refusal): it leaves the history. */
+  /**
+   * Removes the process's pending operation from the history, because it definitely failed and will never take effect.
+   */
   discard(process: number): void {
-    this.#operations[this.#close(process, "a refusal").position] = undefined;
+    this.#operations[this.#close(process, "a rejection").position] = undefined;
   }
 
-  /** The history so far, in the order of invocation; what is open now is indeterminate in it. */
+  /** The history so far, in invocation order. Pending operations appear as indeterminate. */
   history(): History<Input, Output> {
     return this.#operations.filter((operation) => operation !== undefined);
   }
 
   #close(process: number, what: string): Open<Input> {
     const open = this.#open.get(process);
-    if (open === undefined) throw new HistoryError(`process ${process} gets ${what} but has no operation open`);
+    if (open === undefined) throw new HistoryError(`process ${process} gets ${what} but has no pending operation`);
     this.#open.delete(process);
     return open;
   }
 
   #advance(at: number, event: number): void {
-    if (!(at >= this.#lastAt)) throw new HistoryError(`time runs back from ${this.#lastAt} to ${at}`);
+    if (!(at >= this.#lastAt)) throw new HistoryError(`time goes backwards from ${this.#lastAt} to ${at}`);
     if (!(event >= this.#lastEvent)) throw new HistoryError(`event ${event} comes after event ${this.#lastEvent}`);
     this.#lastAt = at;
     this.#lastEvent = event;

@@ -1,19 +1,20 @@
-/** What a check throws to itself when its time is over; its callers get `unknown`. */
-const outOfTime = new Error("the time is over");
+/** Thrown inside a check when its time limit passes. The check catches it and returns `unknown`. */
+const outOfTime = new Error("time limit exceeded");
 
-/** Whether a check gave up because its time was over. */
 export const isOutOfTime = (thrown: unknown): boolean => thrown === outOfTime;
 
-/** What a check throws to itself when its memory is used up; its callers get `unknown`. */
-const outOfMemory = new Error("the memory is used up");
+/** Thrown inside a check that would exceed its memory limit. The check catches it and returns `unknown`. */
+const outOfMemory = new Error("memory limit exceeded");
 
-/** Whether a check gave up because it would have needed more memory than it may take. */
 export const isOutOfMemory = (thrown: unknown): boolean => thrown === outOfMemory;
 
-/** How many ticks go by between two looks at the clock. */
+/** Reading the clock is slow, so it is read only once per this many ticks. */
 const ticksALook = 4_096;
 
-/** How long a check may go on, and how much memory it may take. The pure rooms have no clock: the host brings one. */
+/**
+ * The time and memory limits of a check. The checkers have no clock, so the caller supplies `expired`. A method that
+ * finds a limit exceeded throws an error that `isOutOfTime` or `isOutOfMemory` recognizes.
+ */
 export class Patience {
   readonly #expired: () => boolean;
   readonly #bytesMax: number;
@@ -24,31 +25,31 @@ export class Patience {
     this.#bytesMax = bytesMax;
   }
 
-  /** Called before tables of so many bytes are made, in all. Throws what `isOutOfMemory` knows. */
+  /** Call before allocating tables, with their total size. */
   needs(bytes: number): void {
     if (bytes > this.#bytesMax) throw outOfMemory;
   }
 
-  /** Called once for each small piece of work. Throws what `isOutOfTime` knows. */
+  /** Counts one unit of work. */
   tick(): void {
     this.spend(1);
   }
 
-  /** Called for a piece of work as large as so many small ones. Throws what `isOutOfTime` knows. */
+  /** Counts `ticks` units of work. */
   spend(ticks: number): void {
     this.#ticks += ticks;
     if (this.#ticks >= ticksALook) this.look();
   }
 
-  /** Called before each large piece of work. Throws what `isOutOfTime` knows. */
+  /** Reads the clock now. Call before a large step that does not count ticks. */
   look(): void {
     this.#ticks = 0;
     if (this.#expired()) throw outOfTime;
   }
 }
 
-/** Why a history is undecided for which the memory was not enough. */
-export const memoryReason = (what: string): string => `the memory does not suffice to decide ${what}`;
+/** The `reason` of an `unknown` verdict at the memory limit. */
+export const memoryReason = (what: string): string => `memory limit exceeded while checking ${what}`;
 
-/** Why a history is undecided whose time was over. */
-export const timeReason = (what: string): string => `the time did not suffice to decide ${what}`;
+/** The `reason` of an `unknown` verdict at the time limit. */
+export const timeReason = (what: string): string => `time limit exceeded while checking ${what}`;

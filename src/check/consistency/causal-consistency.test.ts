@@ -32,10 +32,10 @@ describe("causal consistency of known histories", () => {
     expect(checkSequentialConsistency(opposite, store).verdict).toBe("violated");
   });
 
-  it("the same with causally ordered writes is not causal", () => {
+  it("causally ordered writes seen in opposite orders are not causal", () => {
     const ordered = history([0, "x=1"], [1, "x:1"], [1, "x=2"], [2, "x:1"], [3, "x:2"], [2, "x:2"], [3, "x:1"]);
     const result = checkCausalConsistency(ordered, initial);
-    // Process 2 sees both in the right order: it is not at fault.
+    // Process 2 sees the writes in the right order, so it is not in the culprit.
     expect(result).toMatchObject({
       verdict: "violated",
       culprit: {
@@ -47,7 +47,7 @@ describe("causal consistency of known histories", () => {
     });
   });
 
-  it("the reply is seen and the message it replies to is not", () => {
+  it("seeing a reply without the original message is not causal", () => {
     const reply = history([0, "x=1"], [1, "x:1"], [1, "y=2"], [2, "y:2"], [2, "x:0"]);
     expect(checkCausalConsistency(reply, initial)).toMatchObject({
       verdict: "violated",
@@ -66,12 +66,12 @@ describe("causal consistency of known histories", () => {
     expect(checkCausalConsistency(iriw, initial).verdict).toBe("holds");
   });
 
-  it("two reads of one process that no single order explains", () => {
+  it("alternating between two concurrent writes is not causal", () => {
     const backAndForth = history([0, "x=1"], [1, "x=2"], [2, "x:1"], [2, "x:2"], [2, "x:1"]);
     expect(checkCausalConsistency(backAndForth, initial).verdict).toBe("violated");
   });
 
-  it("a read of what nobody wrote, and one that causes what it reads", () => {
+  it("a read of an unwritten value and a causal cycle are both violations", () => {
     expect(checkCausalConsistency(history([0, "x=1"], [1, "x:7"]), initial)).toMatchObject({
       verdict: "violated",
       culprit: { sentence: "get(x) → 7 of process 1 returns a value that was never written" },
@@ -82,14 +82,14 @@ describe("causal consistency of known histories", () => {
     });
   });
 
-  it("a write without an answer may come after what its process did next", () => {
+  it("an indeterminate write may take effect after its process's next write", () => {
     const [write, other, seen, unseen] = history([0, "x=1"], [0, "y=1"], [1, "y:1"], [1, "x:0"]) as [Op, Op, Op, Op];
     expect(checkCausalConsistency([write, other, seen, unseen], initial).verdict).toBe("violated");
     const { returnedAt: _, ...open } = write;
     expect(checkCausalConsistency([open, other, seen, unseen], initial).verdict).toBe("holds");
   });
 
-  it("is unknown, not broken, when the budget ends", () => {
+  it("is unknown if the work limit is exceeded", () => {
     const long = Array.from({ length: 40 }, (_, at) => [at % 4, `x=${at + 1}`] as const);
     expect(checkCausalConsistency(history(...long), { ...initial, workMax: 20 }).verdict).toBe("unknown");
   });
@@ -97,7 +97,7 @@ describe("causal consistency of known histories", () => {
 
 const isRead = ({ input }: Op) => input.kind === "get";
 
-/** What took effect, and what causally precedes each of it; null where a read returns a value that was never written. */
+/** The causal predecessors of each operation that took effect; null if a read returns an unwritten value. */
 const causesIn = (all: readonly Op[]): ReadonlyMap<Op, readonly Op[]> | null => {
   const writes = all.filter((operation) => !isRead(operation));
   const foundSources = new Map<Op, Op | undefined>();
@@ -118,7 +118,7 @@ const causesIn = (all: readonly Op[]): ReadonlyMap<Op, readonly Op[]> | null => 
   return new Map(known.map((a) => [a, known.filter((b) => precedes(b, a))]));
 };
 
-/** Ahamad's definition, by trying every order for every process. */
+/** Ahamad's definition of causal memory, checked by trying every order for every process. */
 const isCausalMemory = (all: readonly Op[]): boolean => {
   const before = causesIn(all);
   if (before === null) return false;
@@ -140,7 +140,7 @@ const isCausalMemory = (all: readonly Op[]): boolean => {
   );
 };
 
-/** Whether a view has all that took effect but the reads of others, keeps causality and explains the reads in it. */
+/** Whether a view contains all effective writes and the process's reads, respects causality, and is legal. */
 const isView = (
   all: readonly Op[],
   { process, order }: { readonly process: number; readonly order: unknown },
@@ -178,7 +178,7 @@ describe("random histories with unique values", () => {
     return randomHistory(seed, store, { ...shape, ...more }) as Op[];
   };
 
-  it("the verdict is that of a search through all orders, and what is shown contradicts itself", () => {
+  it("verdicts, views and culprits agree with brute force", () => {
     const seen = { holds: 0, violated: 0, unknown: 0 };
     const runs = runsOf(400, 2_000);
     for (let seed = 1; seed <= runs; seed++) {
@@ -193,7 +193,7 @@ describe("random histories with unique values", () => {
           agree(isView(one, view), true, told);
           unseen.delete(view.process);
         }
-        // Who only has reads without an answer has seen nothing.
+        // A process may lack a view only if all its operations are reads.
         agree(
           [...unseen].every((process) => one.every((op) => op.process !== process || isRead(op))),
           true,
@@ -232,7 +232,7 @@ describe("random histories with unique values", () => {
     expect(seen.neither).toBeGreaterThan(0.33 * runs);
   });
 
-  it("what replicas answer that apply writes in causal order is causal, whatever else it is", () => {
+  it("a store with causal broadcast is always causal, but not always sequentially consistent", () => {
     const seen = { sequential: 0, notSequential: 0, monotonicWrites: 0, writesFollowReads: 0 };
     const runs = runsOf(200, 1_000);
     for (let seed = 1; seed <= runs; seed++) {
@@ -250,7 +250,7 @@ describe("random histories with unique values", () => {
   });
 });
 
-/** Three processes, each at a replica of its own; writes travel by causal broadcast. */
+/** Simulates three processes, each with its own replica. Writes spread by causal broadcast. */
 const causalStore = (draw: (bound: number) => number): Op[] => {
   const sites = [0, 1, 2].map(() => ({ values: new Map<string, number>(), delivered: [0, 0, 0] }));
   const sent: { readonly key: string; readonly value: number; readonly past: readonly number[] }[][] = [[], [], []];

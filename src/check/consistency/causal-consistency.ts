@@ -10,16 +10,24 @@ import {
 } from "./reads-from.ts";
 import { TransitiveRelation } from "./transitive-relation.ts";
 
-/** Why a history is not causal memory. */
+/*
+ * Checks causal memory by searching for the bad patterns of Bouajjani et al. (2017). Unique values determine the
+ * reads-from relation. The causal order is the transitive closure of reads-from and program order, and must be acyclic.
+ * Each process then extends that order to a fixed point with one rule: if a read of write w follows another write w' to
+ * the same key, then w' precedes w. The history is violated if this creates a cycle, or if a read of the initial value
+ * follows a write to its key.
+ */
+
+/** A counterexample to causal consistency. */
 export interface CausalCulprit {
-  /** The sub-history at fault, in the order of invocation. */
+  /** The failing subhistory, in invocation order. */
   readonly operations: ReadWriteHistory;
-  /** Whether the contradiction ends without any one of `operations`. */
+  /** True if removing any one of `operations` would remove the violation. */
   readonly minimal: boolean;
   readonly sentence: string;
 }
 
-/** How one process can have seen the history: all writes and its own reads, in an order that explains these. */
+/** A legal order of all writes and of one process's reads, as that process may have observed them. */
 export interface SerialView {
   readonly process: number;
   readonly order: ReadWriteHistory;
@@ -27,24 +35,26 @@ export interface SerialView {
 
 /** The verdict on one history; `holds` and `violated` are exact. */
 export type CausalVerdict =
-  /** `views`: one of each process. */
+  /** `views` has one entry per process. */
   | { readonly verdict: "holds"; readonly views: readonly SerialView[] }
   | { readonly verdict: "violated"; readonly culprit: CausalCulprit }
   | { readonly verdict: "unknown"; readonly reason: string };
 
-/** Limits of a check of causal consistency. */
+/** Options and resource limits of a causal consistency check. */
 export interface CausalLimits {
-  /** What a read answers before any write; null by default. */
+  /** The value of a key before its first write. Default: null. */
   readonly initial?: unknown;
-  /** Words of bits that may be written, 500 million by default: some seconds, and 2,000 operations or so. */
+  /**
+   * The work limit, in 32-bit words written to bit matrices. The default of 500 million takes a few seconds and covers
+   * about 2,000 operations.
+   */
   readonly workMax?: number;
-  /** Memory for the relations between operations, a bit a pair: 1 GiB by default. */
+  /** The memory limit for the bit matrices, which need one bit per pair of operations. Default: 1 GiB. */
   readonly bytesMax?: number;
-  /** Asked now and then: true ends the check as unknown. The host has the clock. */
+  /** Polled regularly. Return true to stop the check with the verdict `unknown`. */
   readonly expired?: () => boolean;
 }
 
-/** The result of looking for a contradiction. */
 type Finding =
   | { readonly kind: "none" }
   | { readonly kind: "contradiction"; readonly sentence: string }
@@ -53,7 +63,6 @@ type Finding =
 const none: Finding = { kind: "none" };
 const contradiction = (sentence: string): Finding => ({ kind: "contradiction", sentence });
 
-/** Looks for a contradiction in one history. */
 class CausalMemory {
   readonly #from: ReadsFrom;
   readonly #causal: TransitiveRelation;
@@ -63,7 +72,7 @@ class CausalMemory {
   readonly #views: SerialView[] | null;
   work = 0;
 
-  /** @param views Collects the views of the processes, where a witness is wanted. */
+  /** @param views If not null, collects each process's view as a witness. */
   constructor(from: ReadsFrom, workMax: number, patience: Patience, views: SerialView[] | null) {
     this.#from = from;
     this.#views = views;
@@ -88,7 +97,7 @@ class CausalMemory {
     return cycle;
   }
 
-  /** Program order and reads-from. What got no answer may take effect later, and precedes nothing by program order. */
+  /** Builds the causal order. An indeterminate write may take effect late, so it has no program-order successors. */
   #fillCausal(): Finding {
     const { accesses, sessions } = this.#from;
     const pairs: [number, number][] = [];
@@ -112,10 +121,7 @@ class CausalMemory {
     return none;
   }
 
-  /**
-   * The order in which a process must have taken things to happen: what causally precedes what it did; and where it
-   * reads a key from one write although another one came before the read, the other came before that write too.
-   */
+  /** Takes the causal past of a session and extends its order to a fixed point. */
   #ofSession(session: readonly number[]): Finding {
     const own = new Set(session);
     const past = [...this.#from.accesses.keys()].filter((number) => {
@@ -147,15 +153,15 @@ class CausalMemory {
   }
 
   /**
-   * What the process did in its own order, each after what must come before it and nothing else: so no write comes between
-   * one of its reads and the write that this read from. All other writes come last.
+   * Builds a process's view. Each of its operations is preceded only by what must precede it, so no write falls between
+   * a read and its source. The remaining writes come last.
    */
   #viewOf(session: readonly number[], past: readonly number[], order: TransitiveRelation): SerialView {
     const { accesses } = this.#from;
     const ranked = this.#ranked(past, order);
     const placed = new Set<number>();
     for (const own of session) {
-      // What got no answer may take effect later, or never.
+      // An indeterminate write need not appear at its place in the session.
       if (!this.#access(own).isDetermined) continue;
       for (const before of ranked) if (order.has(before, own)) placed.add(before);
       placed.add(own);
@@ -169,7 +175,7 @@ class CausalMemory {
     };
   }
 
-  /** Some operations so that each comes after all that precede it. */
+  /** Sorts topologically, by the number of predecessors in a transitive relation. */
   #ranked(some: readonly number[], relation: TransitiveRelation): readonly number[] {
     const ranks = new Map<number, number>();
     for (const number of some) {
@@ -187,7 +193,7 @@ class CausalMemory {
   }
 
   #unseen(read: number, write: number): Finding {
-    return contradiction(`${this.#told(read)} comes after ${this.#told(write)}, causally, and does not see it`);
+    return contradiction(`${this.#told(read)} causally follows ${this.#told(write)}, but does not see it`);
   }
 
   #reversed(read: number, write: number, source: number): Finding {
@@ -219,7 +225,7 @@ const foundWithin = (
   }
 };
 
-/** Leaves out what is not needed: reads, and writes together with the reads from them; neither adds a contradiction. */
+/** Shrinks a violation by removing reads, and writes together with their reads. Neither can create a violation. */
 const smallest = (
   from: ReadsFrom,
   initial: unknown,
@@ -235,7 +241,7 @@ const smallest = (
     if (work > workMax || expired()) return undefined;
     const memory = new CausalMemory(readsFrom(kept(some), initial), workMax, new Patience(), null);
     const { kind } = memory.finding();
-    // A part of a history that is too small to write words still takes its time.
+    // Also charge for the setup, which dominates on small histories.
     work += memory.work + from.accesses.length;
     return kind === "budget" ? undefined : kind === "contradiction";
   });
@@ -243,11 +249,11 @@ const smallest = (
 };
 
 /**
- * Whether each process can put all writes and its own reads in one order that keeps causality (program order and
- * reads-from) and explains its reads: causal memory (Ahamad et al. 1995), by the patterns that contradict it (Bouajjani
- * et al. 2017, CM). Processes may see concurrent writes in different orders.
+ * Checks causal memory (Ahamad et al. 1995; CM in Bouajjani et al. 2017). Each process must be able to order all writes
+ * and its own reads so that the reads are legal and causality (program order and reads-from) is respected. Different
+ * processes may see concurrent writes in different orders.
  *
- * Throws `HistoryError` when a value is written twice to a key, or is the initial one.
+ * Throws `HistoryError` if a value is written twice to a key, or equals the initial value.
  */
 export const checkCausalConsistency = (
   history: ReadWriteHistory,
@@ -255,15 +261,15 @@ export const checkCausalConsistency = (
 ): CausalVerdict => {
   const from = readsFrom(history, initial);
   const what = `${from.accesses.length} operations`;
-  // One relation for all, and one for what one process knows.
+  // Two bit matrices: the causal order, and one process's extension of it.
   if ((from.accesses.length * from.accesses.length) / 4 > bytesMax)
-    return { verdict: "unknown", reason: `${bytesMax} bytes do not suffice to decide ${what}` };
+    return { verdict: "unknown", reason: `memory limit of ${bytesMax} bytes exceeded while checking ${what}` };
   const views: SerialView[] = [];
   const found = foundWithin(from, workMax, new Patience(expired), views);
   if (found.kind === "none") return { verdict: "holds", views };
   if (found.kind === "late") return { verdict: "unknown", reason: timeReason(what) };
   if (found.kind === "budget") {
-    return { verdict: "unknown", reason: `${workMax} words of bits did not suffice to decide ${what}` };
+    return { verdict: "unknown", reason: `work limit of ${workMax} exceeded while checking ${what}` };
   }
   const { operations, minimal } = smallest(from, initial, workMax / 10, expired);
   const smaller = foundWithin(readsFrom(operations, initial), workMax, new Patience(expired));

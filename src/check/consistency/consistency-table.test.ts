@@ -19,7 +19,7 @@ type StoreHistory = Parameters<typeof checkLinearizability<ReadonlyMap<string, n
 
 const store = keyValue<number>(0) as never;
 const initial = { initial: 0 };
-/** Process 9 reads at one replica; where everybody else reads is not known. */
+/** Process 9 reads from replica A. The replicas of other processes are unknown. */
 const atReplica = {
   initial: 0,
   replicaOf: ({ process }: Operation<ReadWriteInput, unknown>) => (process === 9 ? "A" : undefined),
@@ -43,7 +43,7 @@ interface Pair {
 
 const overlapping: readonly [number, number] = [0, 100];
 
-/** A smallest history of each model, as strange as the model allows, and one that just is not of it. */
+/** For each model, a minimal history that satisfies it and a similar one that violates it. */
 const table: { readonly [Model in keyof typeof checkers]: Pair } = {
   linearizable: {
     has: readsAndWrites([1, "x=1", overlapping], [2, "x:0", [10, 20]]),
@@ -79,15 +79,15 @@ const table: { readonly [Model in keyof typeof checkers]: Pair } = {
   },
 };
 
-describe("each consistency model of single operations: a smallest history that has it, and one that just does not", () => {
+describe("each non-transactional model accepts one minimal history and rejects another", () => {
   it.each(Object.entries(table) as [keyof typeof checkers, Pair][])("%s", (model, { has, hasNot }) => {
     const check = checkers[model];
     expect(check(has)).toBe("holds");
     expect(check(hasNot)).toBe("violated");
-    // Smallest: without any of its operations it is not violated any more.
+    // The violation is minimal: removing any operation removes it.
     for (const left of hasNot.keys()) {
       const less = hasNot.filter((_, at) => at !== left);
-      // A value that nobody wrote breaks most models by itself: it goes together with its write.
+      // Remove a write's reads with it, because a read of an unwritten value is itself a violation.
       const written = new Set(less.flatMap(({ input }) => ("value" in input ? [`${input.key}${input.value}`] : [])));
       const grounded = less.filter(
         ({ input, output }) => "value" in input || output === 0 || written.has(`${input.key}${output}`),
@@ -96,7 +96,7 @@ describe("each consistency model of single operations: a smallest history that h
     }
   });
 
-  it("each model of all processes allows what the stronger ones allow", () => {
+  it("each model allows every history that a stronger one allows", () => {
     const order = ["linearizable", "sequential", "causal", "PRAM"] as const;
     for (const { has, hasNot } of Object.values(table)) {
       for (const history of [has, hasNot]) {

@@ -3,13 +3,13 @@ import type { History } from "../history.ts";
 import type { CounterInput } from "../specifications/counter.ts";
 import { faultless, type IntervalOptions, type IntervalVerdict } from "./interval-verdict.ts";
 
-/** What is known of a counter. */
+/** Options of `checkCounterInterval`. */
 export interface CounterIntervalOptions extends IntervalOptions<CounterInput, number> {
-  /** What it shows before all additions; 0 by default. */
+  /** The initial value of the counter. Default: 0. */
   readonly initial?: number;
 }
 
-/** Sums of additions by rank: what was added by calls, or by answers, before it. */
+/** Prefix sums of the positive and of the negative additions, by rank. */
 class SumsByRank {
   readonly #increases: Float64Array;
   readonly #decreases: Float64Array;
@@ -38,10 +38,9 @@ class SumsByRank {
 }
 
 /**
- * Whether each read of a counter lies between what it must show and what it may: every addition that was acknowledged
- * before the read was called counts, every other one that was called before the read returned may count or not. This is
- * necessary for linearizability and far from enough; it is what a counter that only converges guarantees (Jepsen's counter
- * check). An addition without an answer may count at any time after its call, or never.
+ * Checks that each read of a counter lies within its possible bounds, like Jepsen's counter checker. An addition
+ * acknowledged before the read was called must count. Any other addition called before the read returned may count,
+ * including an indeterminate one. This is much weaker than linearizability, and suits eventually consistent counters.
  */
 export const checkCounterInterval = (
   history: History<CounterInput, number>,
@@ -58,12 +57,13 @@ export const checkCounterInterval = (
     if (input.kind !== "read" || output === undefined || operation.returnedAt === undefined) continue;
     exercised++;
     const [from, to] = [invoked[at]!, returned[at]!];
-    // What is certain counts on both sides, what is open only on the side to which it moves the sum.
+    // Acknowledged additions move both bounds. Other increments raise only the upper, and decrements lower only the
+    // lower.
     const [up, down] = isSettled(operation) ? [answered.increasesBefore(from), answered.decreasesBefore(from)] : [0, 0];
     const least = initial + up + called.decreasesBefore(to);
     const most = initial + down + called.increasesBefore(to);
     if (output >= least && output <= most) continue;
-    const sentence = `read → ${output} of process ${process} is not between ${least} and ${most}, by what was added before and meanwhile`;
+    const sentence = `read → ${output} of process ${process} is not between ${least} and ${most}, the bounds given by earlier and concurrent additions`;
     return { verdict: "violated", exercised, culprit: { operations: [operation], sentence } };
   }
   return faultless(exercised);

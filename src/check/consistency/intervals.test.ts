@@ -22,23 +22,23 @@ const sum = (process: number, output: number, invokedAt: number, returnedAt: num
   returnedAt,
 });
 
-describe("the interval of a counter", () => {
+describe("checkCounterInterval", () => {
   const adds = [add(0, 5, 0, 10), add(1, 2, 5, 30), add(2, -1, 6), add(3, 4, 50, 60)];
   const verdictOf = (value: number): string => checkCounterInterval([...adds, sum(4, value, 20, 25)]).verdict;
 
-  it("begins with what was acknowledged before and ends with what was tried meanwhile", () => {
+  it("bounds a read by the acknowledged and the concurrent additions", () => {
     expect([3, 4, 5, 6, 7, 8].map(verdictOf)).toEqual(["violated", "holds", "holds", "holds", "holds", "violated"]);
     expect(checkCounterInterval([...adds, sum(4, 8, 20, 25)])).toEqual({
       verdict: "violated",
       exercised: 1,
       culprit: {
         operations: [sum(4, 8, 20, 25)],
-        sentence: "read → 8 of process 4 is not between 4 and 7, by what was added before and meanwhile",
+        sentence: "read → 8 of process 4 is not between 4 and 7, the bounds given by earlier and concurrent additions",
       },
     });
   });
 
-  it("a replica that has yet to hear owes nothing but not to invent", () => {
+  it("allows an unsettled read to be stale, but not to exceed what was added", () => {
     const later = { isSettled: ({ invokedAt }: CounterOp) => invokedAt > 100 };
     expect(checkCounterInterval([...adds, sum(4, 0, 20, 25)], later).verdict).toBe("holds");
     expect(checkCounterInterval([...adds, sum(4, 8, 20, 25)], later).verdict).toBe("violated");
@@ -46,7 +46,7 @@ describe("the interval of a counter", () => {
     expect(checkCounterInterval(adds).verdict).toBe("unknown");
   });
 
-  it("is never left by a linearizable counter", () => {
+  it("never rejects a linearizable history", () => {
     const shape = {
       operations: 8,
       processes: 3,
@@ -85,12 +85,12 @@ const members = (process: number, output: readonly number[], invokedAt: number, 
   returnedAt,
 });
 
-describe("the interval of a set", () => {
+describe("checkSetInterval", () => {
   const added = [change("add", 0, 1, 0, 10), change("add", 1, 2, 5, 30), change("add", 2, 3, 6)];
   const verdictOf = (history: readonly SetOp[], ...seen: readonly number[]): string =>
     checkSetInterval([...history, members(9, seen, 20, 25)]).verdict;
 
-  it("has what was acknowledged before, and nothing that nobody tried to add", () => {
+  it("requires acknowledged elements, and rejects unknown or repeated ones", () => {
     expect([[1], [1, 2], [1, 3], [1, 2, 3]].map((seen) => verdictOf(added, ...seen))).toEqual(Array(4).fill("holds"));
     expect([[], [2], [1, 4], [1, 1]].map((seen) => verdictOf(added, ...seen))).toEqual(Array(4).fill("violated"));
     expect(checkSetInterval([...added, members(9, [2], 20, 25)])).toMatchObject({
@@ -101,7 +101,7 @@ describe("the interval of a set", () => {
     });
   });
 
-  it("a removal takes away what it follows, and may take what it overlaps", () => {
+  it("a remove must hide an earlier add, and may hide a concurrent one", () => {
     const removed = [...added, change("remove", 3, 1, 12, 15)];
     expect(verdictOf(removed)).toBe("holds");
     expect(verdictOf(removed, 1)).toBe("violated");
@@ -111,18 +111,18 @@ describe("the interval of a set", () => {
     expect([verdictOf(again), verdictOf(again, 1)]).toEqual(["violated", "holds"]);
   });
 
-  it("has from the beginning what nobody removed", () => {
+  it("requires initial members that were not removed", () => {
     const read = (output: readonly number[]) => checkSetInterval([members(0, output, 0, 1)], { initial: [7] }).verdict;
     expect([read([]), read([7])]).toEqual(["violated", "holds"]);
   });
 
-  it("a replica that has yet to hear owes nothing but not to invent", () => {
+  it("allows an unsettled read to be stale, but rejects values never added", () => {
     const later = { isSettled: () => false };
     expect(checkSetInterval([...added, members(9, [], 20, 25)], later).verdict).toBe("holds");
     expect(checkSetInterval([...added, members(9, [4], 20, 25)], later).verdict).toBe("violated");
   });
 
-  it("is never left by a linearizable set", () => {
+  it("never rejects a linearizable history", () => {
     const shape = {
       operations: 8,
       processes: 3,

@@ -11,14 +11,14 @@ import type { ReadWriteInput } from "./reads-from.ts";
 const initial = { initial: 0 };
 const store = keyValue<number>(0);
 
-describe("pipelined memory of known histories", () => {
-  it("an answer before its question is PRAM, not causal", () => {
+describe("PRAM consistency of known histories", () => {
+  it("seeing a reply without the original message is PRAM, but not causal", () => {
     const history = readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=2"], [3, "y:2"], [3, "x:0"]);
     expect(checkPramConsistency(history, initial)).toMatchObject({ verdict: "holds" });
     expect(checkCausalConsistency(history, initial).verdict).toBe("violated");
   });
 
-  it("two writes of one process in the wrong order are not", () => {
+  it("seeing one process's writes out of order is not PRAM", () => {
     const history = readsAndWrites([1, "x=1"], [1, "y=2"], [3, "y:2"], [3, "x:0"]);
     expect(checkPramConsistency(history, initial)).toEqual({
       verdict: "violated",
@@ -31,7 +31,7 @@ describe("pipelined memory of known histories", () => {
     });
   });
 
-  it("is unknown, not broken, when the budget ends, and refuses values that are written twice", () => {
+  it("is unknown if the work limit is exceeded, and throws on duplicate values", () => {
     const long = readsAndWrites(...Array.from({ length: 40 }, (_, at) => [at % 4, `x=${at + 1}`] as const));
     expect(checkPramConsistency(long, { ...initial, workMax: 20 }).verdict).toBe("unknown");
     expect(() => checkPramConsistency(readsAndWrites([1, "x=1"], [2, "x=1"]), initial)).toThrow(HistoryError);
@@ -39,7 +39,7 @@ describe("pipelined memory of known histories", () => {
 });
 
 describe("random histories with unique values", () => {
-  it("the verdict is that of a search through all orders for each process", () => {
+  it("verdicts and views agree with brute force", () => {
     let value = 0;
     const shape: HistoryShape<ReadWriteInput & Parameters<typeof store.step>[1], number | string | boolean | null> = {
       operations: 7,
@@ -83,7 +83,7 @@ describe("random histories with unique values", () => {
     expect(seen.violated).toBeGreaterThan(80);
   });
 
-  it("what replicas answer that apply each other's writes first in, first out is PRAM, not always causal", () => {
+  it("a store with FIFO replication is always PRAM, but not always causal", () => {
     let notCausal = 0;
     for (let seed = 1; seed <= 300; seed++) {
       const history = fifoStore(drawing(seed));
@@ -94,7 +94,7 @@ describe("random histories with unique values", () => {
   });
 });
 
-/** Three processes, each at a replica of its own; writes come in the order in which each process made them, to a key of its own. */
+/** Simulates three processes, each with its own replica and its own key to write. Writes spread in FIFO order. */
 const fifoStore = (draw: (bound: number) => number): Operation<ReadWriteInput, number>[] => {
   const sites = [0, 1, 2].map(() => ({ values: new Map<string, number>(), delivered: [0, 0, 0] }));
   const sent: { readonly key: string; readonly value: number }[][] = [[], [], []];

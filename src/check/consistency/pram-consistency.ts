@@ -6,26 +6,26 @@ import {
 } from "./causal-consistency.ts";
 import { type ReadWriteHistory, readsFrom } from "./reads-from.ts";
 
-/** Why a history is not pipelined memory: what one process reads contradicts the order of one process's writes. */
+/** A counterexample to PRAM consistency. */
 export interface PramCulprit extends CausalCulprit {
-  /** The process whose reads no order explains. */
+  /** The process whose reads have no legal order. */
   readonly process: number;
 }
 
 /** The verdict on one history; `holds` and `violated` are exact. */
 export type PramVerdict =
-  /** `views`: one of each process. */
+  /** `views` has one entry per process. */
   | { readonly verdict: "holds"; readonly views: readonly SerialView[] }
   | { readonly verdict: "violated"; readonly culprit: PramCulprit }
   | { readonly verdict: "unknown"; readonly reason: string };
 
 /**
- * Whether each process can put all writes and its own reads in one order that keeps the order of each process and
- * explains its reads: pipelined memory (PRAM, Lipton and Sandberg 1988). What others had read before they wrote does not
- * bind it, so a process may see an answer before the question; that is what causal memory forbids beside. A history is
- * PRAM if and only if what each process can know, its own operations and the writes of the others, is causal by itself.
+ * Checks PRAM consistency (Lipton and Sandberg 1988). Each process must be able to order all writes and its own reads
+ * so that the reads are legal and every process's program order is respected. Unlike causal memory, PRAM ignores what a
+ * writer had read, so a process may see a reply before the question. For each process, the check drops the reads of all
+ * other processes and tests the rest for causal consistency.
  *
- * Throws `HistoryError` when a value is written twice to a key, or is the initial one.
+ * Throws `HistoryError` if a value is written twice to a key, or equals the initial value.
  */
 export const checkPramConsistency = (
   history: ReadWriteHistory,
@@ -45,7 +45,7 @@ export const checkPramConsistency = (
       return { verdict: "violated", culprit: { process, ...result.culprit } };
     }
     if (result.verdict === "holds") views.push(...result.views.filter((view) => view.process === process));
-    if (result.verdict === "unknown") reason ??= `of what process ${process} can know: ${result.reason}`;
+    if (result.verdict === "unknown") reason ??= `in the view of process ${process}: ${result.reason}`;
   }
   return reason === undefined ? { verdict: "holds", views } : { verdict: "unknown", reason };
 };

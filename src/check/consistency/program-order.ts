@@ -2,27 +2,27 @@ import { type History, HistoryError, type Operation } from "../history.ts";
 import { constraintWords, type OrderConstraint } from "../linearizability/order-search.ts";
 
 /**
- * Program order: of one process, an operation comes before those called after it returned (Lamport 1979). Nothing
- * orders operations of different processes. An operation without an answer comes after what its process did before
- * its call, but may take effect at any time after that, or never.
+ * The program-order constraint (Lamport 1979): each process's operations are placed in the order it executed them, and
+ * different processes are unordered. An indeterminate operation may be placed at any point after its predecessors, or
+ * not at all.
  *
- * What is placed is identified by the number of placed operations of each process; word 0 is their sum.
+ * A configuration stores the number of placed operations of each process; word 0 is their sum.
  */
 export class ProgramOrder implements OrderConstraint {
   readonly width: number;
   readonly goal: number;
   readonly twin: Int32Array;
-  /** By process (dense): its determined operations, in order. */
+  /** The required operations of each process, in order. Processes are renumbered from 0. */
   readonly #chains: readonly (readonly number[])[];
-  /** By operation: its process. */
+  /** The renumbered process of each operation. */
   readonly #process: Int32Array;
-  /** By indeterminate operation: how many determined ones of its process come before it. */
+  /** For each optional operation, the number of required operations that precede it in its process. */
   readonly #needs: Int32Array;
 
   /**
-   * @param operations In the order of invocation.
-   * @param determined By operation: 1 when it must be in the order.
-   * @param action By operation: what it does.
+   * @param operations In invocation order.
+   * @param required For each operation, 1 if it must be placed.
+   * @param action The action id of each operation.
    */
   constructor(operations: History<unknown, unknown>, determined: Uint8Array, action: Int32Array) {
     const dense = new Map<number, number>();
@@ -52,7 +52,7 @@ export class ProgramOrder implements OrderConstraint {
     this.goal = chains.reduce((sum, chain) => sum + chain.length, 0);
   }
 
-  /** Positions are operations: of those next in their processes, the ones called first come first. */
+  /** A position is simply an operation index, so candidates are tried in call order. */
   seek(configuration: Int32Array, from: number): number {
     let first = -1;
     for (let process = 0; process < this.#chains.length; process++) {
@@ -84,7 +84,7 @@ export class ProgramOrder implements OrderConstraint {
     return false;
   }
 
-  /** The operations that come next in their processes. */
+  /** The next unplaced operation of each process. */
   next(configuration: Int32Array): readonly number[] {
     return this.#chains
       .map((chain, process) => chain[configuration[constraintWords + process]!])
@@ -95,6 +95,6 @@ export class ProgramOrder implements OrderConstraint {
 const checkSequential = (first: Operation<unknown, unknown>, second: Operation<unknown, unknown>): void => {
   if (first.returnedAt !== undefined && first.returnedAt <= second.invokedAt) return;
   throw new HistoryError(
-    `process ${first.process} has two operations open at ${second.invokedAt}: it has no program order`,
+    `process ${first.process} has two overlapping operations at ${second.invokedAt}, so its program order is undefined`,
   );
 };

@@ -3,7 +3,7 @@ import { endpointOrder } from "../endpoint-order.ts";
 import { type History, HistoryError, type Operation } from "../history.ts";
 import { Interner } from "../linearizability/transitions.ts";
 
-/** A read or a write of one key; without a key there is only one. */
+/** A read or a write. Omit `key` for a single register. */
 export type ReadWriteInput =
   | { readonly kind: "read" | "get"; readonly key?: string | number }
   | { readonly kind: "write" | "put"; readonly key?: string | number; readonly value: unknown };
@@ -11,43 +11,42 @@ export type ReadWriteInput =
 /** A history of reads and writes in which no value is written twice to one key. */
 export type ReadWriteHistory = History<ReadWriteInput, unknown>;
 
-/** The source of a read that answered the value from before all writes. */
+/** The `source` of a read that returned the initial value. */
 export const initially = -1;
 
-/** One read or write, by number in the order of invocation. */
+/** A read or a write, identified by its index in invocation order. */
 export interface Access {
   readonly operation: Operation<ReadWriteInput, unknown>;
   readonly isRead: boolean;
-  /** Dense number of the key. */
+  /** The key, renumbered from 0. */
   readonly key: number;
-  /** Dense number of the session (the process). */
+  /** The session (process), renumbered from 0. */
   readonly session: number;
-  /** Its place in its session. */
+  /** The index within its session. */
   readonly position: number;
-  /** Of a read: the number of the write that it read from, or `initially`. Of a write: its own number. */
+  /** For a read, the index of the write it observed, or `initialWrite`. For a write, its own index. */
   readonly source: number;
-  /** Whether an answer came. */
+  /** Whether the operation has a response. */
   readonly isDetermined: boolean;
   /** Ranks of call and return among all calls and returns. */
   readonly invoked: number;
   readonly returned: number;
 }
 
-/** Who read from whom. Reads without a known answer are left out. */
+/** The reads-from relation of a history. Reads without a known result are omitted. */
 export interface ReadsFrom {
-  /** By number. */
   readonly accesses: readonly Access[];
-  /** By session: its accesses in program order. */
+  /** The accesses of each session, in program order. */
   readonly sessions: readonly (readonly number[])[];
-  /** How many keys there are. */
+  /** The number of keys. */
   readonly keys: number;
-  /** A read whose answer no client wrote, if there is one: then nothing else can be said. */
+  /** The first read of a value that was never written, if any. `source` is then unreliable. */
   readonly outOfThinAir: Operation<ReadWriteInput, unknown> | undefined;
 }
 
 const isReadInput = ({ kind }: ReadWriteInput): boolean => kind === "read" || kind === "get";
 
-/** Numbers of keys, of values, and of the writes of each value to each key. */
+/** An index from key and value to the write. */
 class Writes {
   readonly #keys = new Interner<string | number | undefined>();
   readonly #values = new Interner<unknown>();
@@ -77,7 +76,7 @@ class Writes {
     this.#writers.set(place, number);
   }
 
-  /** The number of the write of a value, `initially`, or `undefined` when no client wrote it. */
+  /** The write that produced a value: its index, `initialWrite`, or `undefined` if there is none. */
   sourceOf(input: ReadWriteInput, value: unknown): number | undefined {
     const id = this.#values.idOf(value);
     return id === 0 ? initially : this.#writers.get(`${this.keyOf(input)} ${id}`);
@@ -85,8 +84,8 @@ class Writes {
 }
 
 /**
- * Finds for each read the write that it read from. Throws `HistoryError` when a value is written twice to a key, or is
- * the initial value, so that a read would not tell whom it read from.
+ * Matches each read with the write it observed. Throws `HistoryError` if a value is written twice to a key or equals
+ * the initial value, because the match would be ambiguous.
  */
 export const readsFrom = (history: ReadWriteHistory, initial: unknown = null): ReadsFrom => {
   const order = endpointOrder(history);
@@ -123,7 +122,6 @@ export const readsFrom = (history: ReadWriteHistory, initial: unknown = null): R
   return { accesses, sessions, keys: writes.keys, outOfThinAir };
 };
 
-/** One access as a person reads it. */
 export const describeAccess = ({ input, output, process }: Operation<ReadWriteInput, unknown>): string => {
   const key = input.key === undefined ? "" : `${input.key}`;
   if ("value" in input) {

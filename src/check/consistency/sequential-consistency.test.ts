@@ -37,7 +37,7 @@ describe("sequential consistency of known histories", () => {
     expect(checkLinearizability(history, store).verdict).toBe("violated");
   });
 
-  it("two processes that see two concurrent writes in opposite orders are causal at best", () => {
+  it("concurrent writes seen in opposite orders are a violation", () => {
     const history = [
       put(0, "x", 1, 0),
       put(1, "x", 2, 1),
@@ -50,7 +50,7 @@ describe("sequential consistency of known histories", () => {
     expect(result).toMatchObject({ verdict: "violated", culprit: { minimal: true, operations: history } });
   });
 
-  it("two readers that see two independent writes in opposite orders (IRIW) are not", () => {
+  it("independent writes seen in opposite orders (IRIW) are a violation", () => {
     const iriw = [
       put(0, "x", 1, 0),
       put(1, "y", 1, 1),
@@ -66,10 +66,10 @@ describe("sequential consistency of known histories", () => {
     expect(checkSequentialConsistency(iriw.slice(0, 5), store).verdict).toBe("holds");
   });
 
-  it("store buffering (Dekker): both read the old value of what the other wrote", () => {
+  it("store buffering (Dekker) is a violation, although each key alone holds", () => {
     const dekker = [put(0, "x", 1, 0), get(0, "y", 0, 10), put(1, "y", 1, 0), get(1, "x", 0, 10)];
     const result = checkSequentialConsistency([...dekker, put(2, "z", 1, 0), get(3, "z", 1, 5)], store);
-    // The unrelated key is not shown, and neither key alone is at fault: the property is not local.
+    // The culprit omits the unrelated key z, but needs both x and y: sequential consistency is not local.
     expect(result).toMatchObject({ verdict: "violated", culprit: { minimal: true } });
     expect(result.verdict === "violated" && new Set(result.culprit.operations)).toEqual(new Set(dekker));
     for (const key of ["x", "y"]) {
@@ -78,40 +78,40 @@ describe("sequential consistency of known histories", () => {
     }
   });
 
-  it("says what cannot come next", () => {
+  it("the culprit names the operation that cannot come next", () => {
     const result = checkSequentialConsistency([put(0, "x", 1, 0), get(0, "x", 0, 10)], store);
     expect(result.verdict === "violated" && result.culprit.sentence).toBe(
-      "no order keeps every process's own: at best after put(x, 1), the key-value store holds " +
+      "no legal order respects program order: at best after put(x, 1), the key-value store holds " +
         'Map{"x" => 1}, and get(x) → 0 of process 0 cannot come next',
     );
   });
 
-  it("refuses a process that does two things at once, for it has no program order", () => {
+  it("throws if two operations of one process overlap", () => {
     const history = [put(0, "x", 1, 0), get(0, "x", 0, 3)];
     expect(() => checkSequentialConsistency(history, store)).toThrow(HistoryError);
-    expect(() => checkSequentialConsistency(history, store)).toThrow("process 0 has two operations open at 3");
+    expect(() => checkSequentialConsistency(history, store)).toThrow("process 0 has two overlapping operations at 3");
   });
 
-  it("is unknown, not broken, when the budget ends", () => {
+  it("is unknown if the step limit is exceeded", () => {
     const history = Array.from({ length: 16 }, (_, process) => put(process, `${process}`, 1, 0)).concat(
       Array.from({ length: 16 }, (_, process) => get(process, `${(process + 1) % 16}`, 0, 10)),
     );
     expect(checkSequentialConsistency(history, store, { stepsMax: 50 })).toEqual({
       verdict: "unknown",
-      reason: "50 steps did not suffice to decide 32 operations",
+      reason: "limit of 50 steps exceeded while checking 32 operations",
       steps: expect.any(Number),
     });
   });
 });
 
-describe("the verdict is that of a search through all permutations", () => {
+describe("checkSequentialConsistency agrees with brute force", () => {
   const shapes = [
     { operations: 6, processes: 3, indeterminate: 0 },
     { operations: 6, processes: 2, indeterminate: 25 },
     { operations: 7, processes: 4, indeterminate: 10 },
   ];
 
-  it("two keys of a store", () => {
+  it("on a store with two keys", () => {
     const shape: Pick<HistoryShape<StoreInput, number | string | boolean | null>, "input" | "output"> = {
       input: (draw) => {
         const key = "xy"[draw(2)]!;
@@ -143,7 +143,7 @@ describe("the verdict is that of a search through all permutations", () => {
     expect(seen.onlySequential).toBeGreaterThan(runs / 40);
   });
 
-  it("a queue, and a register", () => {
+  it("on a queue and on a register", () => {
     const fifo = queue<number>();
     const ofQueue: Pick<HistoryShape<Parameters<typeof fifo.step>[1], number | null>, "input" | "output"> = {
       input: (draw) => (draw(2) === 0 ? { kind: "dequeue" } : { kind: "enqueue", value: draw(3) }),

@@ -8,15 +8,15 @@ import { Transitions } from "../linearizability/transitions.ts";
 import { describeOperation, type Specification } from "../specifications/specification.ts";
 import { ProgramOrder } from "./program-order.ts";
 
-/** Why a history is not sequentially consistent. */
+/** A counterexample to sequential consistency. */
 export interface SequentialCulprit<State, Input, Output> {
-  /** The sub-history at fault: no order of these operations keeps program order and is explained. */
+  /** The failing subhistory. No legal order of these operations respects program order. */
   readonly operations: History<Input, Output>;
-  /** Whether every way to make do with fewer operations was ruled out. */
+  /** True if shrinking finished, so that no further operation can be removed. */
   readonly minimal: boolean;
-  /** An order of `operations` that goes as far as any, from the first state to the state `after`. */
+  /** A longest legal order of `operations`. It leads from the initial state to the state `after`. */
   readonly best: { readonly order: readonly Operation<Input, Output>[]; readonly after: State };
-  /** After the best order, what comes next in each process; none of these is legal in the state `after`. */
+  /** The next operation of each process after `best.order`. None of them is legal in the state `after`. */
   readonly blocked: readonly Operation<Input, Output>[];
   readonly sentence: string;
 }
@@ -34,7 +34,7 @@ const turnSteps = 262_144;
 interface Found<State, Input, Output> {
   readonly search: OrderSearch<State, Input, Output>;
   readonly programOrder: ProgramOrder;
-  /** By operation of the search: its number. */
+  /** Maps the search's operation indices to those of the history. */
   readonly numbers: readonly number[];
 }
 
@@ -73,8 +73,9 @@ class Check<State, Input, Output> {
     }
     const { steps } = search;
     if (search.result === "open") {
-      const limit = isLate ? "the time" : steps >= stepsMax ? `${stepsMax} steps` : `${bytesMax} bytes`;
-      const reason = `${limit} did not suffice to decide ${this.#order.operations.length} operations`;
+      const budget = steps >= stepsMax ? `limit of ${stepsMax} steps` : `memory limit of ${bytesMax} bytes`;
+      const limit = isLate ? "time limit" : budget;
+      const reason = `${limit} exceeded while checking ${this.#order.operations.length} operations`;
       return { verdict: "unknown", reason, steps };
     }
     if (search.result === "found") {
@@ -111,7 +112,7 @@ class Check<State, Input, Output> {
     return { search: new OrderSearch(this.#transitions, problem, programOrder), programOrder, numbers };
   }
 
-  /** A search, run; `undefined` when it is not decided within the steps. */
+  /** Runs the search on a core. Returns `undefined` if the steps run out. */
   #search(core: Core, steps: number): Found<State, Input, Output> | undefined {
     this.#stepsLeft -= core.needed.length + core.loose.length;
     if (this.#stepsLeft <= 0) return undefined;
@@ -140,7 +141,7 @@ class Check<State, Input, Output> {
     return this.#told(shown?.core ?? whole, shown !== undefined && minimal);
   }
 
-  /** A sequentially consistent history is so on any of its keys: keys without which it fails are not at fault. */
+  /** Removes whole keys while the core still fails. This is sound: dropping a key preserves sequential consistency. */
   #fewerKeys(core: Core): Core {
     const { keyOf } = this.#specification;
     if (keyOf === undefined) return core;
@@ -159,7 +160,7 @@ class Check<State, Input, Output> {
     return { start: this.#start, order: order.map((at) => found.numbers[at]!), state };
   }
 
-  /** The search of a core that is known to fail is run again, for what comes next where the best order ends. */
+  /** Repeats the search on a failing core, to find the operations that are blocked after the best order. */
   #told(core: Core, minimal: boolean): SequentialCulprit<State, Input, Output> {
     const { search, programOrder, numbers } = this.#prepare(core);
     while (search.result === "open") search.run(turnSteps);
@@ -185,16 +186,17 @@ const sentenceOf = <State, Input, Output>(
   const named = (operation: Operation<Input, Output>): string => describeOperation(specification, operation);
   const next = blocked.map((operation) => `${named(operation)} of process ${operation.process}`).join(" and ");
   const order = best.order.slice(-namedMax).map(named).join(", then ");
-  const from = order === "" ? "at once" : `at best after ${best.order.length > namedMax ? "…, " : ""}${order}`;
-  return `no order keeps every process's own: ${from}, the ${specification.name} holds ${describe(best.after)}, and ${next} cannot come next`;
+  const from = order === "" ? "initially" : `at best after ${best.order.length > namedMax ? "…, " : ""}${order}`;
+  return `no legal order respects program order: ${from}, the ${specification.name} holds ${describe(best.after)}, and ${next} cannot come next`;
 };
 
 /**
- * Whether some order of all operations keeps the order of each process and is explained by the specification (Lamport
- * 1979). Real time between processes does not matter, and keys cannot be checked one by one: sequential consistency is
- * not local. Indeterminate operations may take effect at any place after what their process did before, or never.
+ * Checks sequential consistency (Lamport 1979): whether some legal order of all operations respects each process's
+ * program order. Real time between processes is ignored. An indeterminate operation may take effect at any point after
+ * its predecessors, or never. This uses the same search as linearizability, but on the whole history at once, because
+ * sequential consistency is not a local property.
  *
- * Throws `HistoryError` when a process has two completed operations open at once.
+ * Throws `HistoryError` if two completed operations of one process overlap.
  */
 export const checkSequentialConsistency = <State, Input, Output>(
   history: History<Input, Output>,

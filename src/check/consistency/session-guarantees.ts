@@ -10,19 +10,26 @@ import {
 } from "./reads-from.ts";
 import { type SessionKnowledge, VersionKnowledge } from "./version-knowledge.ts";
 
-/** The operations at fault, in the order in which the sentence tells them. */
+/*
+ * The four session guarantees of Terry et al. (1994). Unique values identify the write that each read observed.
+ * Read-your-writes and monotonic reads scan each session and track the newest version seen per key. The two write
+ * guarantees constrain replicas: once a replica returns a write, it must also hold that write's dependencies, so a
+ * later read there must not return anything older.
+ */
+
+/** The operations that violate a session guarantee, and a description. */
 export interface SessionCulprit {
   readonly operations: readonly Operation<ReadWriteInput, unknown>[];
   readonly sentence: string;
 }
 
-/** The verdict on one guarantee. `exercised` counts the operations that could have broken it. */
+/** The verdict on one guarantee. `exercised` is the number of cases checked. */
 export type SessionVerdict =
   | { readonly verdict: "holds"; readonly exercised: number }
   | { readonly verdict: "violated"; readonly exercised: number; readonly culprit: SessionCulprit }
   | { readonly verdict: "unknown"; readonly exercised: number; readonly reason: string };
 
-/** A walk over a history in search of one violation. */
+/** The state of one check: the history, the count of cases and the first violation. */
 class Walk {
   readonly from: ReadsFrom;
   readonly versions: VersionKnowledge;
@@ -38,7 +45,7 @@ class Walk {
     return this.from.accesses[number]!;
   }
 
-  /** Keeps the first violation. */
+  /** Records a violation, unless one was found already. */
   violated(numbers: readonly number[], tell: (names: readonly string[]) => string): void {
     const operations = numbers.map((number) => this.access(number).operation);
     this.culprit ??= { operations, sentence: tell(operations.map(describeAccess)) };
@@ -58,8 +65,8 @@ class Walk {
 }
 
 /**
- * Read your writes (Terry et al. 1994): a read does not answer anything older than what its own session wrote before.
- * Throws `HistoryError` for a history in which a value is written twice.
+ * Checks read-your-writes (Terry et al. 1994): a read never returns a version older than its session's earlier writes.
+ * Throws `HistoryError` if a value is written twice to a key.
  */
 export const checkReadYourWrites = (history: ReadWriteHistory, knowledge: SessionKnowledge = {}): SessionVerdict => {
   const walk = new Walk(history, knowledge);
@@ -73,7 +80,7 @@ export const checkReadYourWrites = (history: ReadWriteHistory, knowledge: Sessio
       } else if (own !== undefined) {
         walk.exercised++;
         if (walk.versions.isOlder(source, own)) {
-          walk.violated([own, number], ([write, read]) => `${read} answers something older than its own ${write}`);
+          walk.violated([own, number], ([write, read]) => `${read} returns a version older than its own ${write}`);
         }
       }
     }
@@ -82,8 +89,8 @@ export const checkReadYourWrites = (history: ReadWriteHistory, knowledge: Sessio
 };
 
 /**
- * Monotonic reads (Terry et al. 1994): a read does not answer anything older than what its own session read before. A
- * value that was replaced by another in a session's reads is older, whatever else is known.
+ * Checks monotonic reads (Terry et al. 1994): a read never returns a version older than one that its session read
+ * before. Returning to a value after reading a different one is always a violation.
  */
 export const checkMonotonicReads = (history: ReadWriteHistory, knowledge: SessionKnowledge = {}): SessionVerdict => {
   const walk = new Walk(history, knowledge);
@@ -104,7 +111,7 @@ export const checkMonotonicReads = (history: ReadWriteHistory, knowledge: Sessio
       if (walk.versions.isOlder(source, lastSource) || replaced.has(`${key} ${source}`)) {
         walk.violated(
           [last, number],
-          ([before, after]) => `${after} comes after ${before} and answers something older`,
+          ([before, after]) => `${after} comes after ${before} but returns an older version`,
         );
       } else {
         replaced.add(`${key} ${lastSource}`);
@@ -116,9 +123,8 @@ export const checkMonotonicReads = (history: ReadWriteHistory, knowledge: Sessio
 };
 
 /**
- * Monotonic writes (Terry et al. 1994): no replica has a write without the earlier writes of the same session, and in
- * their order. A history shows it only through what one replica answers (`replicaOf`), or by the order of versions
- * (`versionOrder`); without either the verdict is unknown.
+ * Checks monotonic writes (Terry et al. 1994): every replica applies a session's writes in order, without gaps. This
+ * needs `replicaOf` or `versionOrder`; without either, the verdict is unknown.
  */
 export const checkMonotonicWrites = (history: ReadWriteHistory, knowledge: SessionKnowledge = {}): SessionVerdict =>
   checkReplicas(history, knowledge, {
@@ -129,8 +135,8 @@ export const checkMonotonicWrites = (history: ReadWriteHistory, knowledge: Sessi
   });
 
 /**
- * Writes follow reads (Terry et al. 1994): no replica has a write without the writes that its session had read before,
- * and in that order. A history shows it only through `replicaOf` or `versionOrder`, as for monotonic writes.
+ * Checks writes-follow-reads (Terry et al. 1994): every replica applies a write only after the writes that its session
+ * had read. This needs `replicaOf` or `versionOrder`; without either, the verdict is unknown.
  */
 export const checkWritesFollowReads = (history: ReadWriteHistory, knowledge: SessionKnowledge = {}): SessionVerdict =>
   checkReplicas(history, knowledge, {
@@ -144,30 +150,30 @@ export const checkWritesFollowReads = (history: ReadWriteHistory, knowledge: Ses
     },
   });
 
-/** What a write promises of every replica that has it. */
+/** Defines which earlier writes a write depends on. */
 interface WritePromise {
   readonly premise: string;
   readonly breaks: string;
-  /** Whether an earlier access of the writer's session implies that its source is there too. */
+  /** Whether a write depends on the `source` of this earlier access of its session. */
   isImplied(earlier: Access): boolean;
-  /** Whether one write comes after another of the same key by this promise. */
+  /** Whether this guarantee orders `newer` after `older`. Both write the same key. */
   isReplacedBy(walk: Walk, older: number, newer: number): boolean;
 }
 
-/** Why a replica has a write: because it showed a later one. */
+/** A replica must hold `write`, because the read `shownBy` returned `implying`, which is or depends on `write`. */
 interface Evidence {
   readonly write: number;
   readonly implying: number;
   readonly shownBy: number;
 }
 
-/** What one replica must have, by key. */
+/** The writes that one replica is known to hold, by key. */
 class Replica {
   readonly #walk: Walk;
   readonly #promise: WritePromise;
   readonly #evidence = new Map<number, Evidence[]>();
   readonly #has = new Set<number>();
-  /** By session: how many of its accesses have been looked at for what they imply. */
+  /** For each session, the number of accesses already scanned for dependencies. */
   readonly #looked = new Map<number, number>();
 
   constructor(walk: Walk, promise: WritePromise) {
@@ -175,7 +181,7 @@ class Replica {
     this.#promise = promise;
   }
 
-  /** The replica answered with a write: it has that one and all that it implies. */
+  /** Records that the replica returned a write, and so holds it and its transitive dependencies. */
   shows(write: number, shownBy: number): void {
     const open = [write];
     for (let next = open.pop(); next !== undefined; next = open.pop()) {
@@ -194,7 +200,7 @@ class Replica {
     }
   }
 
-  /** The replica answers a read: with nothing older than what it has. */
+  /** Checks that a read returns nothing older than the writes that the replica holds. */
   answers(read: number): void {
     const { key, source } = this.#walk.access(read);
     for (const { write, implying, shownBy } of this.#evidence.get(key) ?? []) {
@@ -206,18 +212,19 @@ class Replica {
 
   #isMissing(source: number, write: number, implying: number): boolean {
     if (source === write) return false;
-    // What the replica showed itself says nothing about this promise, unless it now shows what that write follows.
+    // Going back from a write that was itself returned breaks this guarantee only if that write depends on the older
+    // one.
     if (write === implying) return source !== initially && this.#promise.isReplacedBy(this.#walk, source, write);
     return this.#walk.versions.isOlder(source, write);
   }
 
   #sentence([write, implying, shownBy, read]: readonly string[]): string {
     const why = write === implying ? "" : `, so it has ${write} too`;
-    return `${this.#promise.breaks}: the replica showed ${implying} in ${shownBy}${why}; yet ${read} answers something older`;
+    return `${this.#promise.breaks}: the replica showed ${implying} in ${shownBy}${why}; yet ${read} returns an older version`;
   }
 }
 
-/** All calls and returns of reads whose replica is known, in order. */
+/** The calls and returns of the reads whose replica is known, in time order. */
 const replicaMoments = (
   { from: { accesses } }: Walk,
   replicaOf: NonNullable<SessionKnowledge["replicaOf"]>,
@@ -240,7 +247,7 @@ const checkReplicas = (
 ): SessionVerdict => {
   const walk = new Walk(history, knowledge);
   if (knowledge.replicaOf === undefined && knowledge.versionOrder === undefined) {
-    const reason = `${promise.breaks} can only be told when it is known which replica answered, or how versions are ordered`;
+    const reason = `${promise.breaks} can be checked only if the replica of each read or the version order is known`;
     return { verdict: "unknown", exercised: 0, reason };
   }
   if (knowledge.versionOrder !== undefined) checkVersions(walk, promise);
@@ -257,7 +264,7 @@ const checkReplicas = (
   return walk.verdict(promise.premise);
 };
 
-/** By the order of versions alone: a write comes after what it promises to follow. */
+/** Checks that the version order puts each write after its dependencies on the same key. */
 const checkVersions = (walk: Walk, promise: WritePromise): void => {
   for (const session of walk.from.sessions) {
     const newest = new Map<number, number>();
@@ -269,7 +276,7 @@ const checkVersions = (walk: Walk, promise: WritePromise): void => {
         if (walk.versions.isOlder(number, before)) {
           walk.violated(
             [before, number],
-            ([first, second]) => `${promise.breaks}: ${second} became older than ${first}`,
+            ([first, second]) => `${promise.breaks}: ${second} is ordered before ${first}`,
           );
         }
       }

@@ -4,13 +4,13 @@ import type { History, Operation } from "../history.ts";
 import type { SetInput, SetOutput } from "../specifications/set.ts";
 import { faultless, type IntervalCulprit, type IntervalOptions, type IntervalVerdict } from "./interval-verdict.ts";
 
-/** What is known of a set. */
+/** Options of `checkSetInterval`. */
 export interface SetIntervalOptions<V> extends IntervalOptions<SetInput<V>, SetOutput<V>> {
-  /** Its members before all additions; none by default. */
+  /** The initial members. Default: none. */
   readonly initial?: readonly V[];
 }
 
-/** One addition or removal of an element, with the ranks of its call and its answer. */
+/** An add or remove of an element, with the ranks of its call and return. */
 interface Change {
   readonly operation: number;
   readonly isAdd: boolean;
@@ -18,7 +18,9 @@ interface Change {
   readonly returned: number;
 }
 
-/** A change that every read must see that is called after it: it was over, and none that undoes it came later. */
+/**
+ * A change that a read from `from` to `to` must reflect: it returned earlier, and no opposite change can lie between.
+ */
 const lastCertain = (changes: readonly Change[], from: number, to: number): Change | undefined =>
   changes.find(
     (change) =>
@@ -49,7 +51,7 @@ class SetReads<V extends string | number> {
     }
   }
 
-  /** What is wrong with a read of some values, those that are shown and, when all are, those that are not. */
+  /** Checks one read: the elements it returns and, if it is settled, those it omits. */
   fault(
     read: number,
     from: number,
@@ -96,10 +98,10 @@ class SetReads<V extends string | number> {
         isShown ? `shows ${named}, which was removed` : `misses ${named}, which was added`,
       );
     }
-    // Before all changes there was the beginning.
+    // Without a decisive change, an initial member must be present unless a remove was called.
     const isUntouched = !changes.some(({ isAdd, invoked }) => isAdd !== isInitial && invoked < to);
     if (!isInitial || !isUntouched || isShown) return undefined;
-    return this.#told(read, undefined, `misses ${named}, which was there from the beginning`);
+    return this.#told(read, undefined, `misses ${named}, which is an initial member`);
   }
 
   #told(read: number, change: Change | undefined, what: string): IntervalCulprit<SetInput<V>, SetOutput<V>> {
@@ -112,10 +114,11 @@ class SetReads<V extends string | number> {
 }
 
 /**
- * Whether each read of a set shows every element whose addition was acknowledged before the read was called, unless a
- * removal may have come after it, and none that no client had tried to add, or whose removal was acknowledged and that
- * no client may have added again. This is necessary for linearizability and not enough; it is what a set that only
- * converges guarantees (Jepsen's set check). A change without an answer may show at any time after its call, or never.
+ * Checks each read of a set against the adds and removes, like Jepsen's set checker. A read must include an element
+ * whose add was acknowledged before its call, unless a remove may have followed. It must not include an element that
+ * was never added, or whose remove was acknowledged, unless an add may have followed. An indeterminate change may
+ * appear at any time after its call, or never. This is weaker than linearizability, and suits eventually consistent
+ * sets.
  */
 export const checkSetInterval = <V extends string | number>(
   history: History<SetInput<V>, SetOutput<V>>,

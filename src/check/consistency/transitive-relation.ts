@@ -1,4 +1,4 @@
-/** A transitive relation over the numbers below `size`, as rows of bits. */
+/** A transitively closed relation on the integers below `size`, stored as a bit matrix. */
 export class TransitiveRelation {
   readonly size: number;
   readonly #words: number;
@@ -11,7 +11,7 @@ export class TransitiveRelation {
     this.#rows = new Int32Array(size * this.#words);
   }
 
-  /** Words written so far: what it has cost. */
+  /** The number of words written so far, as a measure of cost. */
   get work(): number {
     return this.#work;
   }
@@ -20,7 +20,7 @@ export class TransitiveRelation {
     return ((this.#rows[first * this.#words + (second >> 5)]! >>> (second & 31)) & 1) === 1;
   }
 
-  /** Adds a pair, and all that follows from it. */
+  /** Adds a pair and restores transitive closure. */
   add(first: number, second: number): void {
     if (this.has(first, second)) return;
     for (let before = 0; before < this.size; before++) {
@@ -34,7 +34,7 @@ export class TransitiveRelation {
     }
   }
 
-  /** The relation among some of the numbers. */
+  /** A copy restricted to a subset. */
   among(some: ReadonlySet<number>): TransitiveRelation {
     const relation = new TransitiveRelation(this.size);
     const mask = new Int32Array(this.#words);

@@ -2,26 +2,24 @@ import type { Operation } from "../history.ts";
 import { Interner } from "../linearizability/transitions.ts";
 import { type Access, initially, type ReadsFrom, type ReadWriteInput } from "./reads-from.ts";
 
-/** What a checker of session guarantees may know beside the history. */
+/** Additional information for checking session guarantees. */
 export interface SessionKnowledge {
-  /** What a read answers before any write; null by default. */
+  /** The value of a key before its first write. Default: null. */
   readonly initial?: unknown;
   /**
-   * The order in which the system itself puts the values of a key, oldest first (by timestamps, versions, a log).
-   * Without it, the only order that is known is that of one session's own writes.
+   * The values of a key in the system's own version order, oldest first. Without it, only writes of the same session
+   * can be compared.
    */
   versionOrder?(key: string | number | undefined): readonly unknown[];
-  /**
-   * The replica that answered a read. A replica only ever gains writes: what it once showed, it has.
-   */
+  /** The replica that served a read. Replicas are assumed never to lose a write. */
   replicaOf?(read: Operation<ReadWriteInput, unknown>): string | number | undefined;
 }
 
-/** Which of two writes is the older one, as far as anybody can know. */
+/** The known part of the version order of each key. */
 export class VersionKnowledge {
   readonly #accesses: readonly Access[];
   readonly #versionOrder: SessionKnowledge["versionOrder"];
-  /** By key: the place of each write in the version order. */
+  /** For each key, the position of each write in the version order. */
   readonly #places = new Map<number, ReadonlyMap<number, number>>();
 
   constructor({ accesses }: ReadsFrom, { versionOrder }: SessionKnowledge) {
@@ -29,7 +27,7 @@ export class VersionKnowledge {
     this.#versionOrder = versionOrder;
   }
 
-  /** Whether `first` is known to be older than `second`. What was there before all writes is older than any. */
+  /** Whether `first` is known to be older than `second`. The initial value is older than every write. */
   isOlder(first: number, second: number): boolean {
     if (first === second || second === initially) return false;
     if (first === initially) return true;
@@ -40,7 +38,7 @@ export class VersionKnowledge {
     return this.isEarlierOfSession(first, second);
   }
 
-  /** Whether two writes are one session's, the first completed before the second was called. */
+  /** Whether both writes belong to one session, and the first completed before the second. */
   isEarlierOfSession(first: number, second: number): boolean {
     const [a, b] = [this.#accesses[first]!, this.#accesses[second]!];
     return a.session === b.session && a.position < b.position && a.isDetermined;

@@ -44,7 +44,7 @@ const correct: CoordinationRecord[] = [
 const notHolding = (records: CoordinationRecord[]) =>
   checkCoordination(records).flatMap(({ id, kind }) => (kind === "holds" ? [] : `${id} ${kind}`));
 
-it("a correct history holds, and an empty one decides nothing", () => {
+it("a correct history holds, and an empty one is unknown", () => {
   expect(notHolding(correct)).toEqual([]);
   expect(notHolding([...correct, { kind: "lease revoked", lease: 1, startMs: 50 }, seen(false, 50)])).toEqual([]);
   expect(new Set(checkCoordination([]).map(({ kind }) => kind))).toEqual(new Set(["unknown"]));
@@ -68,7 +68,7 @@ it.each([
   expect(notHolding([...correct, ...more])).toEqual([`${id} violated`]);
 });
 
-it("reads records with CRLF, and names the line and field of a wrong one", () => {
+it("reads records with CRLF, and names the line and field of an invalid one", () => {
   expect(readCoordinationRecords(correct.map((record) => `${JSON.stringify(record)}\r\n`).join(""), "h")).toEqual(
     correct,
   );

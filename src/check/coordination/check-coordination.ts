@@ -6,20 +6,20 @@ import { checkLocks } from "./lock-checks.ts";
 import { type CoordinationRecord, recordsBy } from "./records.ts";
 import { checkWatches } from "./watch-checks.ts";
 
-/** The verdict on one guarantee: unknown if the history has no case of it. */
+/** The verdict on one guarantee. It is unknown if the history has nothing to check it on. */
 export interface CoordinationVerdict {
   readonly id: GuaranteeId;
   readonly title: string;
   readonly kind: Outcome;
-  /** The number of cases. */
+  /** The number of cases checked. */
   readonly checked: number;
   /** The first violation, or why the verdict is unknown. */
   readonly why?: string;
 }
 
 /**
- * Checks the guarantees of watches, leases and locks on what clients recorded. A change that no client saw or got
- * acknowledged cannot be missed.
+ * Checks the guarantees of watches, leases and locks against what clients recorded. Only changes that were acknowledged
+ * or seen by some watch are known, so only those can be reported as missed.
  *
  * @throws HistoryError unless each watch with events was started exactly once.
  */
@@ -41,6 +41,6 @@ export const checkCoordination = (records: readonly CoordinationRecord[]): reado
     if (why !== undefined) return { ...verdict, kind: "violated", why };
     return verdict.checked > 0
       ? { ...verdict, kind: "holds" }
-      : { ...verdict, kind: "unknown", why: "the history has no case of it" };
+      : { ...verdict, kind: "unknown", why: "the history has nothing to check it on" };
   });
 };

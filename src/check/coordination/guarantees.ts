@@ -1,7 +1,7 @@
 /** The id of a guarantee. */
 export type GuaranteeId = `WATCH${1 | 2 | 3 | 4 | 5}` | `LEASE${1 | 2 | 3}` | `LOCK${1 | 2 | 3}`;
 
-/** What watches, leases and locks promise. */
+/** The statement of each guarantee. */
 export const guarantees: Readonly<Record<GuaranteeId, string>> = {
   WATCH1: "A watch delivers events in the order of their revisions",
   WATCH2: "A watch delivers no event twice",
@@ -16,5 +16,5 @@ export const guarantees: Readonly<Record<GuaranteeId, string>> = {
   LOCK3: "No write is accepted after one with a greater token",
 };
 
-/** Counts one case of a guarantee. `why` is called only for the first violation. */
+/** Records one checked case of a guarantee. `why` is called only for the first violation. */
 export type Judge = (id: GuaranteeId, holds: boolean, why: () => string) => void;

@@ -4,7 +4,7 @@ import { type CoordinationRecord, recordsBy } from "./records.ts";
 const neighbours = <T>(items: readonly T[]): (readonly [T, T])[] =>
   items.slice(1).map((item, at) => [items[at]!, item]);
 
-/** Checks the holders of each lock in the order of time, and their writes in the order of revisions. */
+/** Checks that each lock's holders do not overlap, and that fencing tokens increase over time and over revisions. */
 export const checkLocks = (records: readonly CoordinationRecord[], judge: Judge): void => {
   for (const [name, holds] of recordsBy(records, "lock held", (hold) => JSON.stringify(hold.name)))
     for (const [before, { token, startMs }] of neighbours(

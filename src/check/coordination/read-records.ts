@@ -47,13 +47,13 @@ const faultOf = (record: Fields | null): string | null => {
   return Number(record.endMs) < Number(record.startMs) ? '"endMs" is before "startMs": take both from one clock' : null;
 };
 
-/** Whether a text begins with such a record. Histories of registers have writes too, but without `changes`. */
+/** Whether a text starts with a coordination record. Register histories have writes too, but without `changes`. */
 export const isCoordinationText = (content: string): boolean => {
   const first = parsed(/^\s*(\{.*)/.exec(content)?.[1] ?? "");
   return first !== null && fieldsByKind.has(first.kind) && (first.kind !== "write" || "changes" in first);
 };
 
-/** Reads one JSON record a line. @throws HistoryFormatError. */
+/** Parses one JSON record per line. Throws `HistoryFormatError` for an invalid record. */
 export const readCoordinationRecords = (content: string, file: string): CoordinationRecord[] =>
   content.split("\n").flatMap((line, at) => {
     if (line.trim() === "") return [];

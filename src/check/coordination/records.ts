@@ -4,13 +4,16 @@ export interface RecordedChange {
   readonly value: string | null;
 }
 
-/** What clients observed of watches, leases and locks. All times come from one clock. Only the batches of a watch need to be in order. */
+/**
+ * A client's observation of a watch, lease or lock. All times must come from one clock. Records may be in any order,
+ * except that the batches of each watch must be in delivery order.
+ */
 export type CoordinationRecord =
   /** An acknowledged write, with all changes of its revision. */
   | { readonly kind: "write"; readonly revision: number; readonly changes: readonly RecordedChange[] }
   /** The start of a watch, under a unique name. */
   | { readonly kind: "watch"; readonly watch: string; readonly prefix: string; readonly fromRevision: number }
-  /** A batch of a watch, which claims to be complete up to `revision`. */
+  /** A batch of events delivered by a watch. It claims to be complete up to `revision`. */
   | {
       readonly kind: "events";
       readonly watch: string;
@@ -27,7 +30,9 @@ export type CoordinationRecord =
     }
   /** An attempt to revoke, whatever its outcome. */
   | { readonly kind: "lease revoked"; readonly lease: number; readonly startMs: number }
-  /** A linearizable read of a lease. `overdue`: it was abandoned long ago, and the cluster has been healthy since. */
+  /**
+   * A linearizable read of a lease. `overdue` means that it was abandoned long enough ago that it must have expired.
+   */
   | {
       readonly kind: "lease seen";
       readonly lease: number;
@@ -36,7 +41,7 @@ export type CoordinationRecord =
       readonly endMs: number;
       readonly overdue?: boolean;
     }
-  /** A time in which a client believed that it held a lock. */
+  /** An interval during which a client believed that it held a lock. */
   | {
       readonly kind: "lock held";
       readonly name: string;
@@ -50,7 +55,7 @@ export type CoordinationRecord =
 /** The records of one kind. */
 export type RecordOf<Kind> = Extract<CoordinationRecord, { readonly kind: Kind }>;
 
-/** The records of one kind, in groups. */
+/** Groups the records of one kind by a key. */
 export const recordsBy = <Kind extends CoordinationRecord["kind"], Key>(
   records: readonly CoordinationRecord[],
   kind: Kind,

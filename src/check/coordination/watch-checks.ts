@@ -1,16 +1,18 @@
 import type { Judge } from "./guarantees.ts";
 import { type CoordinationRecord, type RecordOf, recordsBy } from "./records.ts";
 
-/** What is known of one revision. */
+/**
+ * The known changes of one revision. `witness` is the first watch that saw a change, or null for an acknowledged write.
+ */
 interface Known {
   readonly changes: Map<string, { readonly value: string | null; readonly witness: string | null }>;
-  /** Its writer has listed all changes. */
+  /** True if an acknowledged write lists all changes of the revision. */
   readonly isWhole: boolean;
 }
 
 const quoted = JSON.stringify;
 
-/** Collects the changes of each revision. A write without an acknowledgement is known from the watches that saw it. */
+/** Collects the changes of each revision, from acknowledged writes and from the events of watches. */
 const knownRevisions = (records: readonly CoordinationRecord[], judge: Judge): Map<number, Known> => {
   const known = new Map<number, Known>();
   for (const [revision, writes] of recordsBy(records, "write", (write) => write.revision)) {
@@ -36,7 +38,7 @@ const knownRevisions = (records: readonly CoordinationRecord[], judge: Judge): M
   return known;
 };
 
-/** Checks the batches of one watch by themselves. Returns its events, each as revision and key. */
+/** Checks the order, uniqueness and atomicity of one watch's events. Returns them as "revision key" strings. */
 const checkBatches = (
   { watch, prefix, fromRevision }: RecordOf<"watch">,
   batches: readonly RecordOf<"events">[],

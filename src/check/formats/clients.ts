@@ -2,20 +2,20 @@ import type { HistoryEvent } from "./history-event.ts";
 import { contentText } from "./key-names.ts";
 import type { SourceText } from "./source-text.ts";
 
-/** Who called what: the events of clients, each with the number of its client. */
+/** The events of a history's clients, without those of fault injectors. */
 export interface ClientEvents {
   readonly events: readonly HistoryEvent[];
-  /** By event: the number of its client. */
+  /** The process number of each event. */
   readonly processes: readonly number[];
-  /** The names of clients that have one, by number. */
+  /** The original names of the clients that were assigned a number. */
   readonly names: ReadonlyMap<number, string>;
-  /** What was left out, in a sentence. */
+  /** A note on the ignored events, if there are any. */
   readonly notes: readonly string[];
 }
 
-/** What is known of a process before it is known whether it is a client. */
+/** A process that may be a client or a fault injector. */
 interface Candidate {
-  /** Its own number; undefined where it has a name. */
+  /** Its number in the history; undefined if it has a name instead. */
   readonly number: number | undefined;
   readonly name: string;
   readonly functions: Set<string | undefined>;
@@ -58,8 +58,8 @@ const candidatesOf = (events: readonly HistoryEvent[]): ReadonlyMap<unknown, Can
 };
 
 /**
- * Whether a process is a client: it has a number, or it calls or gets answers. What injects faults only says what it does,
- * or calls itself the nemesis and does what no client does.
+ * A process is a client if it has a non-negative number, or has any event other than `info`. A process named "nemesis"
+ * (Jepsen's fault injector) must also share a function with a numbered process.
  */
 const isClient = (candidate: Candidate, all: Iterable<Candidate>): boolean => {
   if (candidate.number !== undefined && candidate.number >= 0) return true;
@@ -76,13 +76,13 @@ const noteOn = (leftOut: readonly Candidate[]): readonly string[] => {
   const names = leftOut.slice(0, 3).map(({ name }) => name);
   const more = leftOut.length > names.length ? ` and ${leftOut.length - names.length} more` : "";
   const what = events === 1 ? "1 event" : `${events} events`;
-  return [`${what} of ${names.join(", ")}${more} left out: no operations of a client`];
+  return [`${what} of ${names.join(", ")}${more} ignored: not client operations`];
 };
 
-/** Events that name no process are of one client where calls and completions alternate, else each is of its own. */
+/** Assigns processes if no event names one: one in all if calls and completions alternate, else one per operation. */
 const unnamed = (source: SourceText, events: readonly HistoryEvent[]): ClientEvents => {
   if (events.some(({ call }) => call !== undefined)) {
-    // Records of whole operations: each call has its own answer.
+    // Each record holds a whole operation, so calls and completions are already paired.
     const numbers = new Map(events.filter(({ type }) => type === "invoke").map((event, at) => [event, at]));
     const processes = events.map((event) => numbers.get(event.call ?? event)!);
     return { events, processes, names: new Map(), notes: [] };
@@ -91,14 +91,14 @@ const unnamed = (source: SourceText, events: readonly HistoryEvent[]): ClientEve
   const stray = events.find(({ type }, at) => (type === "invoke") !== (at % 2 === 0));
   if (!isWithoutCalls && stray !== undefined) {
     throw source.error(
-      "expected the process of this event, found none: without it a completion cannot be told from those of other calls",
+      "expected the process of this event, found none: it is needed to match completions with calls",
       stray.offset,
     );
   }
   return { events, processes: events.map((_event, at) => (isWithoutCalls ? at : 0)), names: new Map(), notes: [] };
 };
 
-/** Tells clients from what injects faults, and gives a number to each client that has a name. */
+/** Drops the events of fault injectors, and assigns numbers to named clients. */
 export const clientEvents = (source: SourceText, events: readonly HistoryEvent[]): ClientEvents => {
   const nameless = events.find(({ client }) => client === undefined);
   if (nameless !== undefined) {

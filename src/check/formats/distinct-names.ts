@@ -1,11 +1,11 @@
 /**
- * Keeps values apart that would become one text. EDN's `:a` and `"a"` differ, and so do the keys `[1 2]` and `"[1,2]"`, but
- * specifications and reports get both as text. The kind that comes first keeps the plain text; the others are marked.
+ * Keeps distinct values distinct when they are converted to strings. For example, EDN's `:a` and `"a"` differ, as do
+ * the keys `[1 2]` and `"[1,2]"`. The first kind to use a string keeps it; other kinds get a marked variant.
  */
 export class DistinctNames {
   readonly #kinds = new Map<string, string>();
 
-  /** The text that stands for a value of some kind, the same each time. */
+  /** The string for a value of the given kind. Equal arguments always give the same result. */
   of(kind: string, text: string): string {
     const owner = this.#kinds.get(text);
     if (owner === kind) return text;

@@ -7,26 +7,26 @@ import type { SourceText } from "./source-text.ts";
 const number = /[+-]?\d+(?:\.\d*)?(?:[eE][+-]?\d+)?(?:\/\d+)?[NM]?(?=[\s,;()[\]{}"]|$)/y;
 const hexNumber = /[+-]?0[xX][0-9a-fA-F]+(?=[\s,;()[\]{}"]|$)/y;
 const symbol = /[^\s,;()[\]{}"\\@^`~]+/y;
-/** A float that is whole: in EDN `1.0` and `1` differ. */
+/** Matches a float with an integer value. In EDN, `1.0` and `1` are different values. */
 const wholeFloat = /\d(?:\.0*|[eE]\+?\d+)(?=[\s,;()[\]{}"]|$)/;
 const words: { readonly [name: string]: boolean | null } = { true: true, false: false, nil: null };
 
-/** Keywords that name what a transaction does: they are themselves, whatever texts a history has. */
+/** Keywords that name transaction operations. They are reserved first, so that `DistinctNames` never marks them. */
 const functions: readonly string[] = ["append", "r", "w", "read", "write", "get", "put", "send", "poll"];
 
-/** The fields of an event whose content is compared. Names elsewhere, as in errors, may well be one. */
+/** The event fields whose values the checkers compare. Only these need distinct strings. */
 const comparedFields: ReadonlySet<string> = new Set(["value", "key"]);
 
 /**
- * Reads EDN, the notation of Clojure's data: keywords and symbols become strings, vectors, lists and sets become
- * arrays, maps become objects; a tag such as that of a record is passed over. Values that differ in EDN stay different.
+ * Parses EDN, Clojure's data notation. Keywords and symbols become strings; vectors, lists and sets become arrays; maps
+ * become objects. Tags are skipped. Values that differ in EDN remain different.
  */
 class EdnReader extends FormScanner {
   readonly #names = new DistinctNames();
   readonly #fields = new DistinctNames();
-  /** By whole number: whether it was written as a float; undefined where no float of the text is whole. */
+  /** For each integer, whether it first appeared as a float. Undefined if the text has no such float. */
   readonly #isFloat: Map<number, boolean> | undefined;
-  /** Whether what is read is compared with other values. */
+  /** True while parsing one of the `comparedFields`. */
   #isCompared = false;
 
   constructor(source: SourceText) {
@@ -68,7 +68,7 @@ class EdnReader extends FormScanner {
     }
   }
 
-  /** The value that begins at an offset, as that of an event, and where it ends. */
+  /** Parses the event value that starts at `offset`, and returns it with its end offset. */
   valueAt(offset: number): { readonly value: unknown; readonly end: number } {
     this.at = offset;
     this.#isCompared = true;
@@ -91,7 +91,7 @@ class EdnReader extends FormScanner {
     this.deeper(() => this.read());
   }
 
-  /** Metadata stands before the value that it describes. */
+  /** Skips `^metadata`, which precedes the value it annotates. */
   #discardMetadata(): void {
     this.at++;
     this.skip();
@@ -140,7 +140,7 @@ class EdnReader extends FormScanner {
     return text;
   }
 
-  /** What begins with "#": a set, a pattern, a number such as ##Inf, a map of one namespace, or a value with a tag. */
+  /** Parses a form that starts with "#": a set, a regex, a number such as ##Inf, a namespaced map or a tagged value. */
   #dispatched(): unknown {
     const next = this.text[this.at + 1] ?? "";
     this.at++;
@@ -157,7 +157,7 @@ class EdnReader extends FormScanner {
     return this.deeper(() => this.read());
   }
 
-  /** A regular expression: its backslashes are its own. */
+  /** Parses a regex literal, keeping its backslashes. */
   #pattern(): string {
     const start = this.at + 1;
     for (let at = start; at < this.text.length; at++) {
@@ -170,7 +170,7 @@ class EdnReader extends FormScanner {
     throw this.source.error("this pattern has no closing quote", start - 1);
   }
 
-  /** What older versions of Clojure print of an object: #<TimeoutException …>. */
+  /** Parses an object as old Clojure versions print it: #<TimeoutException …>. */
   #unreadable(): string {
     const start = this.at;
     const end = this.text.indexOf(">", start);
@@ -220,7 +220,7 @@ class EdnReader extends FormScanner {
     return map;
   }
 
-  /** The key of a field, as text. */
+  /** Parses a map key and converts it to a string. */
   #field(namespace: string): string {
     const isKeyword = this.text[this.at] === ":";
     const isText = this.text[this.at] === '"';
@@ -244,8 +244,8 @@ class EdnReader extends FormScanner {
   }
 }
 
-/** The EDN values of a text: a stream of them, or the elements of one vector or list. */
+/** Parses a sequence of EDN values, or the elements of one top-level vector or list. */
 export const readEdn = (source: SourceText): readonly Form[] => new EdnReader(source).forms("[(");
 
-/** Reads single EDN values out of a text that is not EDN as a whole, such as a log. */
+/** A parser for individual EDN values embedded in other text, such as a log. */
 export const ednValues = (source: SourceText): Pick<EdnReader, "valueAt"> => new EdnReader(source);

@@ -9,7 +9,7 @@ const characterNames: { readonly [name: string]: string } = {
   backspace: "\b",
 };
 
-/** The character that a text begins with, as EDN writes it behind the backslash: `a`, `newline`, `u00e9`, `o101`. */
+/** Parses the EDN character literal that follows a backslash: `a`, `newline`, `u00e9`, `o101`. */
 export const characterOf = (text: string): { readonly text: string; readonly length: number } => {
   const code = /^u([0-9a-fA-F]{4})/.exec(text)?.[1];
   if (code !== undefined) return { text: String.fromCharCode(Number.parseInt(code, 16)), length: 5 };
@@ -23,7 +23,7 @@ export const characterOf = (text: string): { readonly text: string; readonly len
   return { text: letter, length: letter.length };
 };
 
-/** The elements of a set in an order that is the same however they were written: sets have none. */
+/** Sorts the elements of a set, so that equal sets become equal arrays. */
 export const orderedSet = (elements: readonly unknown[]): readonly unknown[] => {
   if (elements.every((element) => typeof element === "number")) return [...elements].sort((a, b) => a - b);
   const texts = new Map(elements.map((element) => [element, contentText(element)]));

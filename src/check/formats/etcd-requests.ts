@@ -47,7 +47,7 @@ const textOf = (value: EtcdValue | undefined): string | null => {
 
 const isOfOneKey = ({ End = "", Revision = 0 }: EtcdRange): boolean => End === "" && Revision === 0;
 
-/** One request on one key as a function of a key-value store; undefined where it is more than that. */
+/** Converts a single-key get, put or delete. Returns `undefined` for any other request. */
 const functionOf = (
   { Type, Range, Txn }: EtcdRequest,
   response: EtcdResponse,
@@ -72,8 +72,9 @@ const functionOf = (
 };
 
 /**
- * A record of etcd's robustness tests (operations.json) as an operation of a key-value store; undefined where it is none.
- * Requests of several keys, conditions and leases are refused: a key-value store does not know them.
+ * Converts a record from etcd's robustness tests (operations.json) to a key-value operation. Returns `undefined` if the
+ * record is not in that format. Throws for requests that the key-value model cannot express, such as ranges and
+ * conditional transactions.
  */
 export const etcdRequest = (source: SourceText, fields: Fields, offset: number): Fields | undefined => {
   const { ClientId, Input, Output, Call, Return } = fields;
@@ -82,7 +83,7 @@ export const etcdRequest = (source: SourceText, fields: Fields, offset: number):
   const operation = functionOf(Input as EtcdRequest, response);
   if (operation === undefined) {
     throw source.error(
-      `this request of etcd is not a get, put or delete of one key: leave out the clients that make such requests, found ${JSON.stringify((Input as EtcdRequest).Type)}`,
+      `this etcd request is not a get, put or delete of one key: exclude the clients that make such requests, found ${JSON.stringify((Input as EtcdRequest).Type)}`,
       offset,
     );
   }

@@ -1,19 +1,19 @@
 import type { HistoryEvent } from "./history-event.ts";
 import type { SourceText } from "./source-text.ts";
 
-/** What orders the events of a history: the lines of its text, or the times in them. */
+/** Whether events are ordered by their position in the text or by their timestamps. */
 export type EventOrder = "lines" | "time";
 
-/** Events in the order in which they happened. */
+/** Events in chronological order. */
 export interface OrderedEvents {
   readonly events: readonly HistoryEvent[];
   readonly processes: readonly number[];
-  /** By event: its place. Events of one moment share a place, for nothing tells which came first. */
+  /** The position of each event. When timestamps order the events, simultaneous events share a position. */
   readonly positions: ArrayLike<number>;
   readonly notes: readonly string[];
 }
 
-/** The events at which time runs back, compared with the event before. */
+/** The indices of the events whose timestamp is earlier than the previous one. */
 const contradictions = (events: readonly HistoryEvent[]): readonly number[] => {
   const found: number[] = [];
   let before = Number.NEGATIVE_INFINITY;
@@ -25,7 +25,7 @@ const contradictions = (events: readonly HistoryEvent[]): readonly number[] => {
   return found;
 };
 
-/** Whether a text is the logs of several clients, one after the other: no client goes on where time has run back. */
+/** Whether the text concatenates separate logs: no client appears on both sides of a backward jump in time. */
 const isOfSeveralLogs = (
   events: readonly HistoryEvent[],
   processes: readonly number[],
@@ -43,14 +43,14 @@ const isOfSeveralLogs = (
   return true;
 };
 
-/** Refuses the events of a file in which the time of a client runs back: its events would change their order. */
+/** Throws if a client's timestamps decrease, because sorting by time would reorder that client's events. */
 export const refuseTimeRunningBack = (source: SourceText, events: readonly HistoryEvent[]): void => {
   const last = new Map<unknown, number>();
   for (const { client, atMs, isWhole, call, offset } of events) {
-    // Records of whole operations may stand in any order.
+    // Records of whole operations may appear in any order.
     if (client === undefined || atMs === undefined || isWhole === true || call !== undefined) continue;
     if (atMs < (last.get(client) ?? Number.NEGATIVE_INFINITY)) {
-      throw source.error("time runs back in the events of one client: expected its events in their order", offset);
+      throw source.error("time goes backwards within one client: expected its events in chronological order", offset);
     }
     last.set(client, atMs);
   }
@@ -63,7 +63,7 @@ const byTime = (
 ): Omit<OrderedEvents, "notes"> => {
   const timeless = events.find(({ atMs }) => atMs === undefined);
   if (timeless !== undefined) {
-    const message = "this event has no time that can be read: expected one, since times order this history";
+    const message = "this event has no valid timestamp: expected one, because this history is ordered by time";
     throw source.error(message, timeless.offset);
   }
   const order = Int32Array.from(events.keys()).sort((a, b) => events[a]!.atMs! - events[b]!.atMs! || a - b);
@@ -79,10 +79,7 @@ const byTime = (
   };
 };
 
-/**
- * Puts events into the order in which they happened. The lines tell it, unless times are asked for, or the text is plainly
- * the logs of several clients one after the other.
- */
+/** Orders events by line, unless time order is requested or the text is a concatenation of several clients' logs. */
 export const orderedEvents = (
   source: SourceText,
   events: readonly HistoryEvent[],
@@ -102,6 +99,6 @@ export const orderedEvents = (
   }
   const times = breaks.length === 1 ? "once" : `${breaks.length} times`;
   const where = source.place(events[first]!.offset);
-  const notes = [`time runs back ${times}, first in ${where}: the order of the lines counts (--order time: the times)`];
+  const notes = [`time goes backwards ${times}, first in ${where}: using line order (--order time uses the timestamps)`];
   return { ...lines, notes: asked === undefined ? notes : [] };
 };

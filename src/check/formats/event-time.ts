@@ -1,9 +1,9 @@
 const nanosecondsAMillisecond = 1e6;
 
-/** A date and a time as ISO 8601 has them. */
+/** An ISO 8601 date and time. */
 const isoTime = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?\s?(?:Z|UTC|([+-])(\d\d):?(\d\d)?)?$/;
 
-/** Days since 1970 of a date in the Gregorian calendar: years begin in March, so that the leap day is their last. */
+/** Days since 1970-01-01. The calculation starts each year in March, which puts the leap day last. */
 const daysOf = (year: number, month: number, day: number): number => {
   const shifted = month > 2 ? year : year - 1;
   const dayOfYear = Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day - 1;
@@ -18,13 +18,13 @@ const daysOf = (year: number, month: number, day: number): number => {
 };
 
 /**
- * Reads the times of events, in milliseconds. Nanoseconds since 1970 do not fit a number: they are counted from the first
- * one that is read, so one clock serves all files of a history.
+ * Converts timestamps to milliseconds. Nanoseconds since 1970 exceed the precision of a double, so such timestamps are
+ * taken relative to the first one read. All files of a history must therefore share one instance.
  */
 export class EventClock {
   #firstNs: bigint | undefined;
 
-  /** A time in nanoseconds, or as text; undefined where it is none. */
+  /** Parses nanoseconds, given as a number or a string, or an ISO 8601 time. Returns `undefined` for anything else. */
   fromNanoseconds(value: unknown): number | undefined {
     if (typeof value === "number") return Number.isFinite(value) ? value / nanosecondsAMillisecond : undefined;
     if (typeof value !== "string") return undefined;
@@ -32,7 +32,7 @@ export class EventClock {
     return /^\d{16,30}$/.test(value) ? this.#since(BigInt(value)) : this.#fromIso(value);
   }
 
-  /** A time in milliseconds, or as text; undefined where it is none. */
+  /** Parses milliseconds, given as a number or a string, or an ISO 8601 time. Returns `undefined` for anything else. */
   fromMilliseconds(value: unknown): number | undefined {
     if (typeof value === "number") return Number.isFinite(value) ? value : undefined;
     if (typeof value !== "string") return undefined;

@@ -1,12 +1,12 @@
 import type { SourceText } from "./source-text.ts";
 
-/** A value read from a text, and where it begins. */
+/** A parsed value and its start offset. */
 export interface Form {
   readonly value: unknown;
   readonly offset: number;
 }
 
-/** Deeper data is not a history. */
+/** The nesting limit, which protects the call stack. Real histories are much shallower. */
 const depthMax = 64;
 
 const quote = 34;
@@ -25,11 +25,11 @@ const escapes: { readonly [letter: string]: string } = {
 
 const hex = /^[0-9a-fA-F]{4}$/;
 
-/** What JSON and EDN share: a text that is read once from left to right, strings, numbers, and maps with unique keys. */
+/** The base of the JSON and EDN parsers: a cursor over the text, and the parsing of strings, numbers and map keys. */
 export abstract class FormScanner {
   protected readonly source: SourceText;
   protected readonly text: string;
-  /** The offset of what is read next. */
+  /** The offset of the next character. */
   protected at = 0;
   #depth = 0;
 
@@ -38,13 +38,13 @@ export abstract class FormScanner {
     this.text = source.text;
   }
 
-  /** Passes over what separates values. */
+  /** Skips whitespace and other separators. */
   protected abstract skip(): void;
 
-  /** The value that begins at the offset. */
+  /** Parses the value at the cursor. */
   protected abstract read(): unknown;
 
-  /** Reads all values of the text, one after the other; where there is one list around them, its elements. */
+  /** Parses all top-level values. If the text starts with a bracket in `opening`, returns the elements of that list. */
   forms(opening: string): readonly Form[] {
     const forms: Form[] = [];
     this.skip();
@@ -66,15 +66,14 @@ export abstract class FormScanner {
     return forms;
   }
 
-  /** What closes each opening bracket. */
   protected readonly closings: { readonly [opening: string]: string } = { "[": "]", "(": ")", "{": "}" };
 
-  /** Passes over what stands between two values of the outermost list. */
+  /** Skips the separator between two top-level values. */
   protected skipBetween(_isInList: boolean, _closing: string | undefined): void {
     this.skip();
   }
 
-  /** Runs a reader one level deeper. */
+  /** Parses a nested value, enforcing the nesting limit. */
   protected deeper<Value>(read: () => Value): Value {
     if (++this.#depth > depthMax) throw this.source.error(`nested more than ${depthMax} deep`, this.at);
     const value = read();
@@ -82,7 +81,7 @@ export abstract class FormScanner {
     return value;
   }
 
-  /** A string; the offset is at its opening quote. */
+  /** Parses a string. The cursor must be at its opening quote. */
   protected readString(): string {
     const start = ++this.at;
     for (;;) {
@@ -117,17 +116,17 @@ export abstract class FormScanner {
     return value;
   }
 
-  /** A number as written; one that does not fit a double exactly is kept as its digits, so that no two become one. */
+  /** Converts a numeric literal. An integer beyond 2^53 stays a string, so that rounding cannot merge two values. */
   protected numberOf(written: string): number | string {
     const value = Number(written);
     const isExact = Number.isSafeInteger(value) || (/[.eE]/.test(written) && Number.isFinite(value));
     return isExact ? value + 0 : written;
   }
 
-  /** Sets a key of a map that is being read; a key that comes twice is refused. */
+  /** Adds an entry to a map. Throws on a duplicate key. */
   protected put(map: { [key: string]: unknown }, key: string, value: unknown, offset: number): void {
     if (Object.hasOwn(map, key))
-      throw this.source.error(`the key ${JSON.stringify(key)} stands twice in one map`, offset);
+      throw this.source.error(`the key ${JSON.stringify(key)} appears twice in one map`, offset);
     if (key === "__proto__") Object.defineProperty(map, key, { value, enumerable: true });
     else map[key] = value;
   }

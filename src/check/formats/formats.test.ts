@@ -29,7 +29,7 @@ const complaint = (text: string, model?: string, consistency?: ObjectConsistency
 
 const log = (...all: readonly string[]): string => lines(...all.map((line) => `INFO  jepsen.util - ${line}`));
 
-describe("porcupine's logs of an etcd register", () => {
+describe("Porcupine's etcd logs", () => {
   const stale = log(
     "0\t:invoke\t:read\tnil",
     "1\t:invoke\t:write\t4",
@@ -39,7 +39,7 @@ describe("porcupine's logs of an etcd register", () => {
     "2 :fail :cas [4 2]",
   );
 
-  it("a compare-and-set that failed must have met another value", () => {
+  it("a failed compare-and-set is violated if the register held the expected value", () => {
     expect(readHistory(stale).format).toBe("porcupine-etcd");
     expect(verdictOf(stale)).toMatchObject({
       verdict: "violated",
@@ -48,7 +48,7 @@ describe("porcupine's logs of an etcd register", () => {
     expect(verdictOf(stale.replaceAll("[4 2]", "[3 2]")).verdict).toBe("holds");
   });
 
-  it("what timed out stays open; a read that failed says nothing", () => {
+  it("a timed-out write is indeterminate, and a failed read is ignored", () => {
     const late = log(
       "0 :invoke :write 1",
       "0 :info :write :timed-out",
@@ -65,7 +65,7 @@ describe("porcupine's logs of an etcd register", () => {
     expect(verdictOf(late + log("1 :invoke :read nil", "1 :ok :read nil")).verdict).toBe("violated");
   });
 
-  it("each error says where and what was expected", () => {
+  it("errors give the position and what was expected", () => {
     expect(complaint(`${stale}INFO something else\n`)).toMatch(
       /^line 7, column 1: expected a line such as .* found "INFO/,
     );
@@ -73,22 +73,22 @@ describe("porcupine's logs of an etcd register", () => {
       /^line 2, column 31: unknown function "swap"/,
     );
     expect(complaint(log("0 :invoke :cas 3"))).toMatch(/^line 1, column 36: expected two numbers such as \[3 0\]/);
-    expect(complaint(log("0 :invoke :write 3", "0 :invoke :write 4"))).toMatch(/^line 2, .*call of line 1 is open/);
-    expect(complaint(log("0 :ok :write 3"))).toMatch(/^line 1, .*has not called/);
+    expect(complaint(log("0 :invoke :write 3", "0 :invoke :write 4"))).toMatch(/^line 2, .*call of line 1 is pending/);
+    expect(complaint(log("0 :ok :write 3"))).toMatch(/^line 1, .*without a call/);
   });
 });
 
 const kv = (process: number, type: string, f: string, key: string, value: string): string =>
   `{:process ${process}, :type :${type}, :f :${f}, :key "${key}", :value ${value}}`;
 
-describe("porcupine's key-value histories", () => {
+describe("Porcupine's key-value histories", () => {
   const get = (process: number, value: string, ...between: readonly string[]): readonly string[] => [
     kv(process, "invoke", "get", "x", "nil"),
     ...between,
     kv(process, "ok", "get", "x", `"${value}"`),
   ];
 
-  it("porcupine's README: concurrent reads in both orders, and a stale one", () => {
+  it("the README example: concurrent reads hold, and a stale read is violated", () => {
     const put = (type: string, value: string): string => kv(0, type, "put", "x", `"${value}"`);
     const both = lines(
       put("invoke", "100"),
@@ -103,7 +103,7 @@ describe("porcupine's key-value histories", () => {
     expect(verdictOf(stale).verdict).toBe("violated");
   });
 
-  it("appends answer nothing, a get answers the text; a key begins as the empty text", () => {
+  it("keys start as the empty string, and a get returns all appends", () => {
     const append = (value: string): readonly string[] => [
       kv(0, "invoke", "append", "x", `"${value}"`),
       kv(0, "ok", "append", "x", `"${value}"`),
@@ -124,7 +124,7 @@ describe("Jepsen's and Knossos's EDN", () => {
     "{:process 2, :type :invoke, :f :read, :value nil} {:process 2, :type :ok, :f :read, :value 2N}",
   ];
 
-  it("a stream, a vector and a list say the same", () => {
+  it("a stream, a vector and a list parse to the same operations", () => {
     const stream = readHistory(lines(...register));
     expect(stream.format).toBe("jepsen");
     expect(stream.operations.map(({ name, outcome, result }) => [name, outcome, result])).toEqual([
@@ -140,14 +140,14 @@ describe("Jepsen's and Knossos's EDN", () => {
     }
   });
 
-  it("what failed did not happen, what nobody knows may have, or not", () => {
+  it("a failed write has no effect, and an indeterminate one may have", () => {
     const text = lines(...register);
     expect(verdictOf(text)).toMatchObject({ verdict: "holds", witness: [{ text: "write(2)" }, { text: "read → 2" }] });
     expect(verdictOf(text.replace("2N", "1")).verdict).toBe("violated");
     expect(verdictOf(text.replace("2N", "nil")).verdict).toBe("holds");
   });
 
-  it("keys stand in pairs, or apart", () => {
+  it("keys are read from [key value] pairs", () => {
     const cas = lines(
       "{:process 0, :type :invoke, :f :write, :value [7 1]}",
       "{:process 0, :type :ok, :f :write, :value [7 1]}",
@@ -161,14 +161,14 @@ describe("Jepsen's and Knossos's EDN", () => {
     expect(verdictOf(cas.replace("[7 2]}\n", "[7 1]}\n"))).toMatchObject({ verdict: "violated", culprit: { key: 7 } });
   });
 
-  it("each error says where and what was expected", () => {
+  it("errors give the position and what was expected", () => {
     const open = "{:process 0, :type :invoke, :f :read, :value nil}";
     expect(complaint(`[${open}`)).toMatch(/^line 1, column 51: expected "\]" at the end of the list, found the end/);
     expect(complaint(`${open}\n{:process 0, :type :ok`)).toMatch(
       /^line 2, column 1: expected "}" for the "{" that opens/,
     );
     expect(complaint(`${open}\n{:process 0, :type}`)).toMatch(/^line 2, column 19: expected a value for the last key/);
-    expect(complaint("{:process 0, :type :ok, :type :ok}")).toMatch(/^line 1, column 25: the key "type" stands twice/);
+    expect(complaint("{:process 0, :type :ok, :type :ok}")).toMatch(/^line 1, column 25: the key "type" appears twice/);
     expect(complaint("{:process 0, :type :began}")).toMatch(
       /expected the type .* invoke, ok, fail or info, found "began"/,
     );
@@ -185,7 +185,7 @@ const event = (process: number, type: string, f: string, value: unknown, more: o
   JSON.stringify({ process, type, f, value, ...more });
 
 describe("JSON lines", () => {
-  it("every object: the model is guessed by its functions", () => {
+  it("the model is guessed from the function names", () => {
     const one = (f: string, argument: unknown, result: unknown): readonly string[] => [
       event(0, "invoke", f, argument, { at: 1.5 }),
       event(0, "ok", f, result, { at: 2 }),
@@ -208,7 +208,7 @@ describe("JSON lines", () => {
     }
   });
 
-  it("a client may go on after what nobody knows; its numbers are kept exactly", () => {
+  it("a client may continue after info, and large integers stay distinct", () => {
     const text = lines(
       event(0, "invoke", "write", 1),
       event(0, "info", "write", null),
@@ -223,8 +223,8 @@ describe("JSON lines", () => {
     expect(verdictOf(text.replace("740992", "740993")).verdict).toBe("holds");
   });
 
-  it("weaker models, and what they cannot be told from", () => {
-    // Stale for another process; and two writes seen in opposite orders.
+  it("weaker consistency models give their verdicts, or say that they do not apply", () => {
+    // Process 1 reads a stale value.
     const stale = [
       event(0, "invoke", "write", 1),
       event(0, "ok", "write", 1),
@@ -246,7 +246,7 @@ describe("JSON lines", () => {
     expect(complaint(cas, "cas-register", "causal")).toMatch(/^line 1, .*applies to reads and writes/);
   });
 
-  it("each error says where and what was expected", () => {
+  it("errors give the position and what was expected", () => {
     const first = event(0, "invoke", "write", 1);
     expect(complaint(`${first}\n{"process":0,"type":"ok"`)).toMatch(
       /^line 2, column 25: expected "," or "}", found the end/,
@@ -262,13 +262,13 @@ describe("JSON lines", () => {
     expect(complaint(`${"[".repeat(100)}{`)).toMatch(/line 1/);
     expect(complaint(lines(first, event(0, "ok", "write", 2)))).toMatch(/^line 2, .*called with 1, expected the same/);
     expect(complaint(lines(event(0, "invoke", "enqueue", 1)), "register")).toMatch(
-      /^line 1, column 1: the model register has no function "enqueue": expected read, .*; --model queue has/,
+      /^line 1, column 1: the model register has no function "enqueue": expected read, .*; --model queue supports/,
     );
     expect(complaint(lines(event(0, "invoke", "get", null), event(0, "ok", "get", 1)), "kv")).toMatch(/expected a key/);
   });
 });
 
-describe("elle's transactions", () => {
+describe("Elle's transactions", () => {
   const transaction = (process: number, called: unknown, answered: unknown): readonly object[] => [
     { process, type: "invoke", f: "txn", value: called },
     { process, type: "ok", f: "txn", value: answered },
@@ -322,7 +322,7 @@ describe("elle's transactions", () => {
             ? `:${value}`
             : `${value}`;
 
-  it("list-append: JSON and EDN, with or without a name", () => {
+  it("list-append: JSON and EDN give the same verdict, with or without a function name", () => {
     for (const text of [
       JSON.stringify(interleaved),
       interleaved.map((one) => JSON.stringify(one)).join("\n"),
@@ -360,12 +360,12 @@ describe("elle's transactions", () => {
       ]);
     const of = (text: string): string =>
       checkRecordedTransactions(readHistory(text), "list-append", "snapshot-isolation").verdict;
-    // Each missed the other, and both changed the same lists.
+    // A lost update: both transactions read x as empty and append to it.
     expect(of(events([], []))).toBe("violated");
     expect(of(events([], [1]))).toBe("holds");
   });
 
-  it("rw-register: a read of what nobody wrote; and a witness", () => {
+  it("rw-register: reading an unwritten value is violated, and a legal history gets a witness", () => {
     const write = transaction(0, [["w", "x", 2]], [["w", "x", 2]]);
     const read = (value: number): readonly object[] => transaction(0, [["r", "x", null]], [["r", "x", value]]);
     const of = (value: number): RecordedVerdict =>
@@ -381,7 +381,7 @@ describe("elle's transactions", () => {
     });
   });
 
-  it("each error says where and what was expected", () => {
+  it("errors give the position and what was expected", () => {
     const said = (events: readonly object[], workload: "list-append" | "rw-register"): string => {
       try {
         checkRecordedTransactions(
@@ -398,10 +398,10 @@ describe("elle's transactions", () => {
       /^line 1, .*no operation "append": expected w, .*--model list-append has it/,
     );
     expect(said(transaction(0, [["append", "x", 1]], [["append", "x", 2]]), "list-append")).toMatch(
-      /^line 2, .*other operations/,
+      /^line 2, .*different operations/,
     );
     expect(said(transaction(0, [["r", "x", null]], [["r", "x", 1]]), "list-append")).toMatch(
-      /^line 2, .*expected a list as what was read/,
+      /^line 2, .*expected a list as the value read/,
     );
     expect(said(transaction(0, 5, 5), "list-append")).toMatch(
       /^line 1, .*expected a list of operations such as \[\["append"/,
@@ -412,8 +412,8 @@ describe("elle's transactions", () => {
   });
 });
 
-describe("any text", () => {
-  it("is read, or refused with a line: no format breaks in another way", () => {
+describe("corrupted input", () => {
+  it("either parses or throws HistoryFormatError, in every format", () => {
     const formats: readonly (HistoryFormat | undefined)[] = [
       undefined,
       "porcupine-etcd",

@@ -7,7 +7,7 @@ const synonyms: ReadonlyMap<string, string> = new Map([
   ["unlock", "release"],
 ]);
 
-/** The name that the built-in models have for a recorded function: `put` for `Put` and `SET`. */
+/** Normalizes a recorded function name to the one that the built-in models use: `Put` and `SET` become `put`. */
 export const standardName = (name: string): string => {
   const plain = name.replace(/[_-]/g, "").toLowerCase();
   return synonyms.get(plain) ?? plain;

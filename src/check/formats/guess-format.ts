@@ -3,19 +3,19 @@ import { isJepsenLog } from "./jepsen-log.ts";
 import { isOperationText } from "./operation-records.ts";
 import type { SourceText } from "./source-text.ts";
 
-/** What passes before the first value: blanks, commas, comments of EDN. */
+/** Leading whitespace, commas and EDN comments. */
 const lead = /^(?:[\s,]|;[^\n]*(?:\n|$))*/;
 
 const isKeyValue = /:f\s+:(?:get|put|append)\b[^}]*:key\b/;
 const isEtcdLog = /^INFO\s+jepsen\.util\s+-\s+\S+\s+:\w+\s+:(?:read|write|cas)\b/;
 
-/** Lines that Porcupine's logs don't have: of other loggers, with keys, or with an error. */
+/** Matches lines that never occur in Porcupine's etcd logs: from other loggers, with keys, or with an error column. */
 const isOtherLog =
   /^(?:INFO|WARN|ERROR)\s+(?!jepsen\.util\b)\S+\s+-|:invoke\s+:(?:(?:read|write)\s+\[|cas\s+\[\S+ \[)|\d\t:(?:info|fail)\t[^\t\n]+\t[^\t\n]+\t\S/m;
 
-/** How much of a text is looked at. */
+/** The number of characters examined to detect a format. */
 const headLength = 2_000;
-/** A log may begin with much that is not a history. */
+/** Logs get a larger window, because they may start with many unrelated lines. */
 const logHeadLength = 1_000_000;
 
 const ofMaps = (head: string, inner: string): HistoryFormat | undefined => {
@@ -28,7 +28,7 @@ const ofMaps = (head: string, inner: string): HistoryFormat | undefined => {
   return isKeyValue.test(inner.split("\n")[0] ?? "") ? "porcupine-kv" : "jepsen";
 };
 
-/** Tells the format of a history by how it begins. Throws `HistoryFormatError` where it begins like none. */
+/** Detects the format of a history from its beginning. Throws `HistoryFormatError` if no format matches. */
 export const guessFormat = (source: SourceText): HistoryFormat => {
   const start = lead.exec(source.text)?.[0].length ?? 0;
   const head = source.text.slice(start, start + headLength);

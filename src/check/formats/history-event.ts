@@ -1,30 +1,30 @@
 /**
- * What one line of a recorded history says. A completion is `ok` (it happened, with this value), `fail` (it did not
- * happen), `info` (unknown), `refused` (it happened and answered no, as a compare-and-set does) or `unseen` (it happened,
- * the answer was lost).
+ * One event of a recorded history: an invocation or a completion. A completion is `ok` (succeeded with this value),
+ * `fail` (had no effect), `info` (indeterminate), `refused` (executed and returned false, like a failed
+ * compare-and-set) or `unseen` (executed, but the result was lost).
  */
 export interface HistoryEvent {
-  /** The client as the history names it: a number, a name, or undefined where it has none. */
+  /** The client as the history identifies it: a number, a name, or undefined. */
   readonly client: unknown;
   readonly type: "invoke" | "ok" | "fail" | "info" | "refused" | "unseen";
-  /** What was called; undefined where the history does not name it, as some with transactions only. */
+  /** The function called. Some transaction histories omit it. */
   readonly name: string | undefined;
-  /** The key, where it stands apart from the value. */
+  /** The key, if it is recorded separately from the value. */
   readonly key: unknown;
   readonly value: unknown;
-  /** In milliseconds; undefined where the history has no times. */
+  /** Undefined if the history has no timestamps. */
   readonly atMs: number | undefined;
-  /** Where it stands in the text. */
+  /** The event's offset in the text. */
   readonly offset: number;
-  /** Whether the recorder marked it as one of the reads at the end, when all replicas have settled. */
+  /** Whether the recorder marked it as a final read, taken after the replicas converged. */
   readonly isFinal?: boolean;
-  /** Whether it is the call of a record that tells the whole operation. */
+  /** Set on an invocation that comes from a record of a whole operation. */
   readonly isWhole?: boolean;
-  /** Of the completion in such a record: its call. */
+  /** For a completion that comes from a record of a whole operation: its invocation. */
   readonly call?: HistoryEvent;
 }
 
-/** The formats that are read. */
+/** A supported history format. */
 export type HistoryFormat =
   | "porcupine-etcd"
   | "porcupine-kv"
@@ -34,7 +34,7 @@ export type HistoryFormat =
   | "jsonl"
   | "operations";
 
-/** The names of the formats. */
+/** All supported history formats. */
 export const historyFormats: readonly HistoryFormat[] = [
   "porcupine-etcd",
   "porcupine-kv",

@@ -1,14 +1,14 @@
-/** A recorded history that cannot be read, or that no run can have produced. It names the place, what was expected and what was found. */
+/** Thrown if a recorded history is malformed. The message gives the position, what was expected and what was found. */
 export class HistoryFormatError extends Error {
   override readonly name: string = "HistoryFormatError";
-  /** Tells this class from others where `instanceof` cannot, as across workers. */
+  /** Identifies the error where `instanceof` does not work, such as across workers. */
   readonly code: "HISTORY_FORMAT" = "HISTORY_FORMAT";
-  /** The line of the text, from 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
-  /** The column in that line, from 1, in UTF-16 units. */
+  /** The column, starting at 1, in UTF-16 code units. */
   readonly column: number;
 
-  /** The name of the file, where a history has several. */
+  /** The file name, if the history has several files. */
   readonly file: string | undefined;
 
   constructor(message: string, { line, column, file }: TextPosition) {
@@ -19,10 +19,10 @@ export class HistoryFormatError extends Error {
   }
 }
 
-/** A place in a text, as editors count it: both from 1. */
+/** A position in a text. Lines and columns start at 1. */
 export interface TextPosition {
   readonly line: number;
   readonly column: number;
-  /** The name of the file, where there are several. */
+  /** The file name, if the history has several files. */
   readonly file?: string;
 }

@@ -2,25 +2,25 @@ import { ednValues } from "./edn-reader.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import type { SourceText } from "./source-text.ts";
 
-/** One operation as Jepsen prints it: process, type, function and value, with tabs or blanks between them. */
+/** An event as Jepsen prints it: process, type and function, separated by tabs or spaces. The value follows. */
 const printed =
   /(?:^|[\s:])(\d+|:[\w.-]+|"[^"\t]+"|[\w.-]+(?=\t))[ \t]+:(invoke|ok|fail|info)[ \t]+(?::([^\s"[\](){},;]+)|nil)(?=[ \t]|$)/;
 
-/** Whether a text has operations as Jepsen prints them, alone in their line or behind what a logger writes. */
+/** Whether any line contains a Jepsen event, with or without a logger prefix. */
 export const isJepsenLog = (head: string): boolean => head.split("\n").some((line) => printed.test(line));
 
-/** Whether a line is one of a log, where other things stand too. */
+/** Matches a line that starts with a log level or a date. */
 const isLogged = /^\s*(?:\[?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b|\d{4}-\d\d-\d\d[ T])/;
 
-/** Several words in one column: as EDN, only the first of them would count. */
+/** Returns a column of several unquoted words as one string. The EDN parser would read only the first word. */
 const unquotedText = (columns: string): string | undefined => {
   const column = /^ *\t([\p{L}\p{N}][^\t]*)/u.exec(columns)?.[1]?.trimEnd();
   return column?.includes(" ") === true ? column : undefined;
 };
 
 /**
- * Reads what Jepsen prints: `history.txt` of its store, which has nothing but operations, or `jepsen.log`, where they stand
- * between other lines, which are passed over.
+ * Reads Jepsen's text output: `history.txt`, which contains only events, or `jepsen.log`, whose other lines are
+ * skipped.
  */
 export const readJepsenLog = (source: SourceText): readonly HistoryEvent[] => {
   const values = ednValues(source);

@@ -5,7 +5,7 @@ const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 const word = /true|false|null/y;
 const words: { readonly [name: string]: boolean | null } = { true: true, false: false, null: null };
 
-/** Reads JSON values: one after the other, or as one array. */
+/** A JSON parser that reports offsets, rejects duplicate keys and preserves large integers. */
 class JsonReader extends FormScanner {
   protected override skip(): void {
     for (;;) {
@@ -83,5 +83,5 @@ class JsonReader extends FormScanner {
   }
 }
 
-/** The JSON values of a text: a stream of them (JSON Lines is one), or the elements of one array. */
+/** Parses a sequence of JSON values (such as JSON Lines), or the elements of one top-level array. */
 export const readJson = (source: SourceText): readonly Form[] => new JsonReader(source).forms("[");

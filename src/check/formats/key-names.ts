@@ -1,7 +1,7 @@
 import type { Key } from "../specifications/key-value.ts";
 import { DistinctNames } from "./distinct-names.ts";
 
-/** A value as text, the same for equal content: the fields of maps in the order of their names. */
+/** Canonical JSON: object keys are sorted, so equal content gives equal text. */
 export const contentText = (value: unknown): string =>
   JSON.stringify(value, (_name, part: unknown) =>
     typeof part === "object" && part !== null && !Array.isArray(part)
@@ -9,14 +9,14 @@ export const contentText = (value: unknown): string =>
       : part,
   ) ?? "null";
 
-/** Names what histories have as keys and elements: text and numbers as they are, anything else, as a pair, by its text. */
+/** Converts recorded keys and elements to scalars. Strings and numbers are kept; other values become canonical JSON. */
 export class KeyNames {
   readonly #names = new DistinctNames();
 
   of(value: unknown): Key {
     if (typeof value === "number") return value;
     if (typeof value !== "string") return this.#names.of("composite", contentText(value));
-    // Only text that looks like a composite can be taken for one.
+    // Only a string that looks like such JSON can collide with it.
     return /^[[{"]|^composite |^(?:true|false|null)$/.test(value) ? this.#names.of("text", value) : value;
   }
 }

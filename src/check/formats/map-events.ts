@@ -5,12 +5,11 @@ import type { SourceText } from "./source-text.ts";
 
 const types: ReadonlySet<unknown> = new Set(["invoke", "ok", "fail", "info"]);
 
-/** The fields of a record. */
 export interface Fields {
   readonly [name: string]: unknown;
 }
 
-/** The fields of a value that should be a map. */
+/** The fields of a parsed value. Throws if the value is not a map. */
 export const fieldsOf = (source: SourceText, { value, offset }: Form): Fields => {
   if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Fields;
   throw source.expected("a map with process, type, f and value", offset);
@@ -43,6 +42,6 @@ const eventOf = (source: SourceText, clock: EventClock, form: Form): HistoryEven
   };
 };
 
-/** The events of a history whose lines are maps, as Jepsen, Knossos, elle and we have it. */
+/** Reads a history with one map per event, as in Jepsen, Knossos, Elle and our JSON Lines format. */
 export const mapEvents = (source: SourceText, forms: readonly Form[], clock: EventClock): readonly HistoryEvent[] =>
   forms.map((form) => eventOf(source, clock, form));

@@ -2,7 +2,7 @@ import { standardName } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import type { Fields } from "./map-events.ts";
 
-/** `start`, `started_at`, `startTimeNs` and the like. */
+/** Normalized spellings of a time field, to match `start`, `started_at`, `startTimeNs` and so on. */
 const timeNames = (...stems: readonly string[]): readonly string[] =>
   ["at", "time", "timestamp", "ts", ""].flatMap((noun) =>
     ["ns", "nanos", "us", "ms", ""].flatMap((unit) => stems.map((stem) => stem + noun + unit)),
@@ -23,7 +23,7 @@ type Field =
   | "exists"
   | "unknown";
 
-/** The names that recorders give to the fields of an operation. If a record has several, the first of the list counts. */
+/** The accepted names of each field. If a record has several of them, the one listed first wins. */
 const names: { readonly [Name in Field]: readonly string[] } = {
   client: ["client", "process", "clientid", "worker", "workerid", "thread", "session", "pid"],
   f: ["f", "op", "operation", "function", "method", "action", "command", "cmd", "kind", "name"],
@@ -40,7 +40,7 @@ const names: { readonly [Name in Field]: readonly string[] } = {
   unknown: ["unknown"],
 };
 
-/** The fields of a record, under our names. */
+/** The fields of a record, under their canonical names. */
 export type OperationFields = { -readonly [Name in Field]?: unknown };
 
 const known: ReadonlyMap<string, { readonly field: Field; readonly rank: number }> = new Map(
@@ -52,14 +52,13 @@ const lookUp = (name: string) => known.get(name) ?? known.get(name.replace(/[_\s
 /** Whether a field holds the time of a call. */
 export const isStartField = (name: string): boolean => lookUp(name)?.field === "start";
 
-/** By the word for it, the outcome of an operation. One with an error may have taken effect. */
+/** Maps outcome words to event types. An operation that ended in an error may still have taken effect. */
 export const outcomes: ReadonlyMap<string, HistoryEvent["type"]> = new Map([
   ...["ok", "success", "succeeded", "true"].map((word) => [word, "ok"] as const),
   ...["fail", "failed"].map((word) => [word, "fail"] as const),
   ...["info", "unknown", "timeout", "error", "pending", "false"].map((word) => [word, "info"] as const),
 ]);
 
-/** Whether a value has named fields. */
 export const isMap = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
@@ -75,11 +74,11 @@ const renamed = (fields: Fields): OperationFields => {
   return operation;
 };
 
-/** An operation with its function in `f` and its argument in `value`. */
+/** Normalizes a record, so that its function is in `f` and its argument in `value`. */
 export const operationOf = (fields: Fields): OperationFields => {
   const operation = renamed(fields);
   const { type, input } = operation;
-  // Some recorders call the function the type.
+  // Some recorders put the function in `type`.
   if (operation.f === undefined && typeof type === "string" && !outcomes.has(type.toLowerCase())) operation.f = type;
   else operation.outcome ??= type;
   if (input !== undefined && input !== null) {
@@ -87,7 +86,7 @@ export const operationOf = (fields: Fields): OperationFields => {
     operation.value = input;
   }
   if (operation.f !== undefined || !isMap(operation.value)) return operation;
-  // Porcupine's operations have function, key and value in their input.
+  // Porcupine nests the function, key and value inside the input.
   const { f, key, value = null } = operationOf(operation.value);
   return { ...operation, f, key: operation.key ?? key, value };
 };
@@ -96,7 +95,9 @@ const answerFields: ReadonlySet<Field | undefined> = new Set(["value", "outcome"
 const updates: ReadonlySet<string> = new Set(["put", "write", "append", "delete", "add", "enqueue"]);
 const attempts: ReadonlySet<string> = new Set(["cas", "acquire", "release"]);
 
-/** Takes the answer out of a struct such as `{Value, Ok, Exists, Unknown}`, whose unused fields hold Go's zero values. */
+/**
+ * Extracts the result from a Go struct such as `{Value, Ok, Exists, Unknown}`, whose unused fields hold zero values.
+ */
 export const withPlainOutput = (operation: OperationFields): OperationFields => {
   const { f, output } = operation;
   if (!isMap(output) || !Object.keys(output).every((name) => answerFields.has(lookUp(name)?.field))) return operation;

@@ -16,7 +16,7 @@ import type { SourceText } from "./source-text.ts";
 /** Whether the first map of a text has keywords as keys. */
 export const isEdnRecords = (text: string): boolean => /^[^{]*\{\s*:/.test(text);
 
-/** Whether the first record of a text tells a whole operation: it has a start, and no `type` that says "invoke". */
+/** Whether the text has one record per operation: the first has a start time, and no `type` is "invoke". */
 export const isOperationText = (text: string): boolean => {
   const [record = ""] = text.split("\n{", 1);
   if (/"type"\s*:\s*"invoke"|:type\s+:invoke/.test(text)) return false;
@@ -26,11 +26,11 @@ export const isOperationText = (text: string): boolean => {
 
 const int64Max = Number((1n << 63n) - 1n);
 
-/** Whether an operation never returned. Recorders without null write 0, -1 or the largest integer for that. */
+/** Whether an operation never returned. Some recorders write 0, -1 or the largest int64 instead of null. */
 const hasNoEnd = ({ start, end = null }: OperationFields): boolean =>
   end === null || Number(end) >= int64Max || ((end === 0 || end === -1) && Number(start) > end);
 
-/** What came of an operation. One with an error may have taken effect: only `fail` says that it did not. */
+/** The outcome of an operation. An error makes it indeterminate; only an explicit failure means "no effect". */
 const typeOf = (source: SourceText, operation: OperationFields, offset: number): HistoryEvent["type"] => {
   const { error, outcome } = operation;
   const isOpen = hasNoEnd(operation);
@@ -68,7 +68,7 @@ const eventsOf = (
   return [call, { ...shared, type, value: output === undefined ? value : output, atMs, call }];
 };
 
-/** The events of a history that has one record an operation, with its start and its end. */
+/** Reads a history with one record per operation, each with a start and an end time. */
 export const operationEvents = (
   source: SourceText,
   forms: readonly Form[],
@@ -78,7 +78,7 @@ export const operationEvents = (
     const fields = fieldsOf(source, form);
     return etcdRequest(source, fields, form.offset) ?? operationOf(fields);
   });
-  // If clients write maps, a map in an answer is a value, not a struct around one.
+  // If clients write maps, then a map in a result is the value itself, not a result struct.
   const writesMaps = operations.some(({ value }) => isMap(value));
   return operations.flatMap((operation, at) =>
     eventsOf(source, clock, writesMaps ? operation : withPlainOutput(operation), forms[at]!.offset),

@@ -6,30 +6,30 @@ import type { SourceText } from "./source-text.ts";
 
 type Draft = { -readonly [Field in keyof RecordedOperation]: RecordedOperation[Field] };
 
-/** What the events of a format say. */
+/** The format-specific rules for matching invocations with completions. */
 export interface PairingRules {
-  /** Jepsen gives a client that crashed a new number: one that goes on under the old number is two clients. */
+  /** Whether a process ends at `info`, as in Jepsen, where a crashed client continues under a new number. */
   readonly endsAtInfo: boolean;
-  /** Whether completions may stand without their calls: all of them, or the first of a client, where the head is cut off. */
+  /** Whether a completion may lack its invocation: if none are recorded, or the start of the log was cut off. */
   readonly mayLackCalls: boolean;
 }
 
-/** Puts calls and completions together. */
+/** Matches each completion with its invocation. */
 class Pairing {
   readonly #source: SourceText;
   readonly #rules: PairingRules;
   readonly #names: ReadonlyMap<number, string>;
   readonly #open = new Map<number, Draft>();
-  /** By call: the operations whose records name both. */
+  /** Unfinished operations from whole-operation records, by invocation event. */
   readonly #whole = new Map<HistoryEvent, Draft>();
   readonly #ended = new Map<number, HistoryEvent>();
-  /** By process: where its last completion stands. */
+  /** The position of each process's latest completion. */
   readonly #last = new Map<number, number>();
   readonly operations: Draft[] = [];
   #now = Number.NEGATIVE_INFINITY;
   #start: number | undefined;
   #hasCalls = false;
-  /** How many completions stand alone. */
+  /** The number of completions without an invocation. */
   callsMissing = 0;
 
   constructor(source: SourceText, rules: PairingRules, names: ReadonlyMap<number, string>) {
@@ -39,7 +39,7 @@ class Pairing {
   }
 
   add(event: HistoryEvent, process: number, position: number): void {
-    // Recorders take times before they write lines, so neighbours may be swapped.
+    // Keep time monotonic: recorders read the clock before they write, so adjacent timestamps may be out of order.
     this.#now = Math.max(this.#now, event.atMs ?? position);
     this.#start ??= this.#now;
     if (event.type === "invoke") this.#invoke(event, process, position);
@@ -55,14 +55,14 @@ class Pairing {
     const open = this.#open.get(process);
     if (open !== undefined) {
       throw this.#source.error(
-        `process ${this.#nameOf(process)} calls while its call of ${this.#source.place(open.invokeOffset)} is open: expected a completion of that one first`,
+        `process ${this.#nameOf(process)} calls while its call of ${this.#source.place(open.invokeOffset)} is pending: expected a completion of that one first`,
         event.offset,
       );
     }
     const ended = this.#ended.get(process);
     if (ended !== undefined) {
       throw this.#source.error(
-        `process ${this.#nameOf(process)} calls after its :info of ${this.#source.place(ended.offset)}: expected a crashed process to come back under a new number`,
+        `process ${this.#nameOf(process)} calls after its :info of ${this.#source.place(ended.offset)}: expected a crashed process to continue under a new number`,
         event.offset,
       );
     }
@@ -89,12 +89,12 @@ class Pairing {
     return operation;
   }
 
-  /** The call of a completion that was recorded alone: some time after the completion before it. */
+  /** Synthesizes a missing invocation at the earliest possible position: just after the process's last completion. */
   #missing(event: HistoryEvent, process: number): Draft {
     const last = this.#last.get(process);
     if (!this.#rules.mayLackCalls || (this.#hasCalls && last !== undefined)) {
       throw this.#source.error(
-        `process ${this.#nameOf(process)} completes what it has not called: expected an invocation of it before`,
+        `process ${this.#nameOf(process)} has a completion without a call: expected an invocation before it`,
         event.offset,
       );
     }
@@ -121,7 +121,7 @@ class Pairing {
     operation.returnOffset = offset;
     if (isFinal === true) operation.isFinal = true;
     if (type === "info") {
-      // A client with a name keeps it after a timeout.
+      // A named client keeps its name after a timeout, so it may continue.
       if (this.#rules.endsAtInfo && !this.#names.has(process)) this.#ended.set(process, event);
       return;
     }
@@ -129,7 +129,7 @@ class Pairing {
     operation.returnEvent = position;
   }
 
-  /** A completion may name the key that its call left out, but not a different one. */
+  /** A completion may supply a key that its call omitted, but must not name a different one. */
   #takeKey(operation: Draft, { key, offset }: HistoryEvent): void {
     operation.key ??= key;
     if (key === undefined || key === operation.key || contentText(key) === contentText(operation.key)) return;
@@ -144,7 +144,7 @@ class Pairing {
   }
 }
 
-/** The operations of a history, in the order of their calls, and how many completions have no call. */
+/** Pairs events into operations, in call order, and counts the completions without a call. */
 export const pairedOperations = (
   source: SourceText,
   { events, processes, positions }: OrderedEvents,

@@ -14,7 +14,7 @@ const parsedValue = (text: string): unknown => {
   return text.startsWith("[") ? text.slice(1, -1).split(" ").map(Number) : Number(text);
 };
 
-/** A read that failed was made, its answer is lost; a compare-and-set that failed answered no. */
+/** In these logs, a failed read means that the result was lost, and a failed compare-and-set returned false. */
 const typeOf = (type: string, name: string): HistoryEvent["type"] => {
   if (type === "fail" && name === "read") return "unseen";
   if (type === "fail" && name === "cas") return "refused";
@@ -48,7 +48,7 @@ const eventOf = (source: SourceText, text: string, offset: number): HistoryEvent
   };
 };
 
-/** Reads the logs of one compare-and-set register that porcupine has among its test data. */
+/** Reads the etcd logs from Porcupine's test data, which describe a single compare-and-set register. */
 export const readPorcupineEtcd = (source: SourceText): readonly HistoryEvent[] => {
   const events: HistoryEvent[] = [];
   for (let offset = 0; offset < source.text.length; ) {

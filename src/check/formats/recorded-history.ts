@@ -15,52 +15,54 @@ import { separateClients } from "./separate-clients.ts";
 import { type SourceFile, SourceFiles, SourceText } from "./source-text.ts";
 import { threadsOf } from "./threads.ts";
 
-/** One call of a recorded history with what came of it. */
+/** One operation of a recorded history: an invocation and its outcome. */
 export interface RecordedOperation {
   readonly process: number;
-  /** What was called; undefined where the history does not name it. */
+  /** The function called; undefined if the history does not record it. */
   readonly name: string | undefined;
   readonly key: unknown;
-  /** What was called with. */
+  /** The value of the invocation. */
   readonly argument: unknown;
-  /** `info` also where no completion was recorded. */
+  /** Also `info` if no completion was recorded. */
   readonly outcome: "ok" | "fail" | "info" | "refused" | "unseen";
-  /** What the completion says; null where there is none. */
+  /** The value of the completion; null if there is none. */
   readonly result: unknown;
-  /** In milliseconds, or positions in the history where it has no times. */
+  /** In milliseconds. If the history has no timestamps, event positions are used instead. */
   readonly invokedAt: number;
   readonly returnedAt: number | undefined;
-  /** Positions in the history: they order calls and returns. */
+  /** Event positions, which determine the order of calls and returns. */
   readonly invokeEvent: number;
   readonly returnEvent: number | undefined;
-  /** Where call and completion stand in the text. */
+  /** The offsets of the invocation and the completion in the text. */
   readonly invokeOffset: number;
   readonly returnOffset: number | undefined;
-  /** The thread of a client that came back under a new number after a crash. */
+  /** The original process number, if the client continued under a new one after a crash. */
   readonly thread?: number;
-  /** Whether the recorder marked it as a read at the end, when all replicas have settled. */
+  /** Whether the recorder marked it as a final read, taken after the replicas converged. */
   readonly isFinal?: boolean;
 }
 
-/** A history as it was recorded, before anybody says what the object is. */
+/** A parsed history, not yet interpreted by a model. */
 export interface RecordedHistory {
   readonly format: HistoryFormat;
   readonly source: SourceText;
-  /** In the order of their calls. */
+  /** In call order. */
   readonly operations: readonly RecordedOperation[];
-  /** The names of clients that have one, by the number that stands for them. */
+  /** The names of named clients, by their assigned process number. */
   readonly clients?: ReadonlyMap<number, string>;
-  /** What a reader should know of how the text was understood, each in a sentence. */
+  /** Notes for the user on how the text was interpreted, one sentence each. */
   readonly notes?: readonly string[];
-  /** How many completions have no call in the text: such a call may have been made at any time before. */
+  /**
+   * The number of completions without a recorded invocation. Each is assumed to have been called as early as possible.
+   */
   readonly callsMissing?: number;
 }
 
-/** How to read a history. */
+/** Options for reading a history. */
 export interface ReadHistoryOptions {
-  /** The format; without one, the content tells it. */
+  /** The format. By default it is detected from the content. */
   readonly format?: HistoryFormat | undefined;
-  /** What orders the events; by default the lines of one text, and the times of several. */
+  /** How to order the events. The default is by line for one text, and by timestamp for several files. */
   readonly order?: EventOrder | undefined;
 }
 
@@ -94,7 +96,6 @@ const markThreads = (
   }
 };
 
-/** The history that events tell. */
 const historyOf = (
   source: SourceText,
   format: HistoryFormat,
@@ -118,8 +119,8 @@ const historyOf = (
 };
 
 /**
- * Reads a recorded history. Without a format, the content tells it. Throws `HistoryFormatError` where the text is
- * malformed or truncated, where a completion has no invocation, and where a process has two calls open.
+ * Parses a recorded history, detecting its format unless one is given. Throws `HistoryFormatError` if the text is
+ * malformed or truncated, if a completion cannot be matched, or if a process has two pending calls.
  */
 export const readHistory = (
   text: string,
@@ -135,8 +136,8 @@ export const readHistory = (
 };
 
 /**
- * Reads a history that was recorded in several files, such as one a client, and orders it by the times in them. Throws
- * `HistoryFormatError` as `readHistory` does, and where an event has no time.
+ * Parses a history recorded in several files, such as one per client, and merges them by timestamp. Throws
+ * `HistoryFormatError` like `readHistory`, and also if an event has no timestamp.
  */
 export const readHistoryFiles = (
   files: readonly SourceFile[],
@@ -151,7 +152,7 @@ export const readHistoryFiles = (
     formats.add(known);
     const events = readers[known](part.source, clock);
     if (order === "time") refuseTimeRunningBack(part.source, events);
-    // The offsets of readers are those in their own text.
+    // Convert offsets within this file to offsets within the whole history.
     for (const event of events) (event as { offset: number }).offset += part.base;
     return events;
   });
@@ -161,5 +162,4 @@ export const readHistoryFiles = (
   return historyOf(source, known, events, order);
 };
 
-/** Whether a value can name a key. */
 export const isKey = (value: unknown): value is Key => typeof value === "string" || typeof value === "number";

@@ -29,7 +29,7 @@ const go = (Op: string, Value: unknown, Output: unknown, Call: number, Return: u
 
 describe("a write of 1 and a read", () => {
   it.each<[string, (read: number) => readonly (object | string)[]]>([
-    ["structs as answers", (Value) => [go("Put", 1, { Value: 0 }, 1), go("Get", 0, { Value }, 3)]],
+    ["structs as results", (Value) => [go("Put", 1, { Value: 0 }, 1), go("Get", 0, { Value }, 3)]],
     ["a read that omits its key", (read) => [...call(0, "add", [7, 1]), ...call(0, "read", [7, null], [read])]],
     [
       "unquoted words in columns",
@@ -79,11 +79,11 @@ describe("a write of 1 and a read", () => {
           (line) => `INFO  jepsen.util - ${line}`,
         ),
     ],
-  ])("are understood with %s", (_what, records) => {
+  ])("are parsed with %s", (_what, records) => {
     expect([verdictOf(records(1)), verdictOf(records(2))]).toEqual(["holds", "violated"]);
   });
 
-  it.each([-1, 0, "9223372036854775807"])("overlap if the write returns at %s", (end) => {
+  it.each([-1, 0, "9223372036854775807"])("treat an end time of %s as no response", (end) => {
     expect(verdictOf([go("put", 1, null, 1, end), go("get", null, null, 3), go("get", null, 1, 5)])).toBe("holds");
   });
 });
@@ -92,37 +92,37 @@ describe("the key of a completion", () => {
   const keyed = (events: readonly object[], ...keys: readonly unknown[]) =>
     events.map((event, at) => ({ ...event, key: keys[at] }));
 
-  it("counts if the call has none", () => {
+  it("is used if the call has none", () => {
     expect(verdictOf(keyed([...call(0, "write", 1), ...call(0, "read", null)], null, "a", null, "b"))).toBe("holds");
   });
 
-  it("must be that of the call", () => {
+  it("must match that of the call", () => {
     expect(() => verdictOf(keyed(call(0, "write", 1), "a", "b"))).toThrow(/has the key "a"/);
     expect(() => verdictOf(call(0, "read", [1, null], [2, null]))).toThrow(/expected the key 1/);
   });
 });
 
 describe("initial values", () => {
-  it.each(["nil", '""'])("a key in EDN may begin as %s", (value) => {
+  it.each(["nil", '""'])("a key in EDN may start as %s", (value) => {
     expect(
       verdictOf(["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f :get :key "a" :value ${value}}`)),
     ).toBe("holds");
   });
 
-  it("a lock may begin with a client that has a name", () => {
+  it("a lock may start out held by a named client", () => {
     expect(["a", "b"].map((initial) => verdictOf(call("a", "release", null), { initial }))).toEqual([
       "holds",
       "violated",
     ]);
   });
 
-  it("one read of a bank decides nothing without them", () => {
+  it("a single bank read is unknown unless initial balances are given", () => {
     const read = call(0, "read", null, { a: 5 });
     expect([verdictOf(read), verdictOf(read, { initial: { a: 6 } })]).toEqual(["unknown", "violated"]);
   });
 });
 
-it("identifiers are unique under sequential consistency too", () => {
+it("duplicate ids are also found under sequential consistency", () => {
   const verdict = (...ids: readonly unknown[]) =>
     verdictOf(
       ids.flatMap((id) => call(0, "generate", null, id)),
@@ -142,7 +142,7 @@ describe("without a search", () => {
     );
   });
 
-  it("a long queue is decided that two clients drain at once", () => {
+  it("a long queue with two concurrent drains is decided", () => {
     const enqueues = values.map((value) => ({ op: "enqueue", value, start: value, end: value + 9 }));
     const verdict = (order: readonly number[]): string => {
       const drains = [0, 1].map((half) => ({
@@ -159,7 +159,7 @@ describe("without a search", () => {
   });
 });
 
-describe("a drain without an answer", () => {
+describe("an indeterminate drain", () => {
   const filled = [1, 2, 3, 4].flatMap((value) => call(0, "enqueue", value));
   const lost = call(1, "drain", null, null, "info");
 
@@ -169,7 +169,7 @@ describe("a drain without an answer", () => {
     [[2, 4], "holds"],
     [[4, 2], "violated"],
     [[5], "violated"],
-  ])("and then one of %j: %s", (rest, verdict) => {
+  ])("followed by a drain that returns %j: %s", (rest, verdict) => {
     expect(verdictOf([...filled, ...lost, ...call(0, "drain", null, rest)])).toBe(verdict);
   });
 
@@ -193,7 +193,7 @@ describe("balances", () => {
     ...call(0, "read", null, seen),
   ];
 
-  it("are never missing, even if the total is right", () => {
+  it("must not be null, even if the total is right", () => {
     expect([0, null].map((rest) => verdictOf(moved(5, [rest, 10])))).toEqual(["holds", "violated"]);
   });
 
@@ -207,7 +207,7 @@ describe("balances", () => {
     ).toEqual(["holds", "unknown"]);
   });
 
-  it("are negative only in a bank that allows it", () => {
+  it("may be negative only if the bank allows overdrafts", () => {
     expect(verdictOf(moved(7, [-2, 12]))).toBe("holds");
     expect(verdictOf(moved(7, [-2, 12]), {}, "bank-no-overdraft")).toBe("violated");
     expect(verdictOf(moved(5, [0, 10]), {}, "bank-no-overdraft")).toBe("holds");
@@ -226,7 +226,7 @@ it("takes the last read of each client as final if no read is marked", () => {
   ]);
 });
 
-it("does not take a record for lost that a poll without an answer may have consumed", () => {
+it("does not report a record as lost if an indeterminate poll may have consumed it", () => {
   const sent = [1, 2, 3].flatMap((at) => call(0, "send", [["send", 7, at]], [["send", 7, [at, at]]]));
   const poll = (at: number) => call(1, "poll", [["poll"]], [["poll", { 7: [[at, at]] }]]);
   const unanswered = call(1, "poll", [["poll"]], null, "info");

@@ -15,7 +15,7 @@ const spansOf = (events: readonly HistoryEvent[]): ReadonlyMap<unknown, Span> =>
   return spans;
 };
 
-/** Whether a client is at work in two files at the same time: then they are two clients that count from 0 each. */
+/** Whether the same client id is active in two files at the same time. */
 const overlap = (parts: readonly (readonly HistoryEvent[])[]): boolean => {
   const known = new Map<unknown, Span[]>();
   for (const events of parts) {
@@ -29,8 +29,8 @@ const overlap = (parts: readonly (readonly HistoryEvent[])[]): boolean => {
 };
 
 /**
- * The events of all files, by clients that differ. A client that stands in several files is one where they follow one
- * another, as in logs that were rotated; else each file has clients of its own.
+ * Concatenates the events of all files. A client id that appears in several files denotes one client if its time spans
+ * are disjoint, as in rotated logs. If any spans overlap, every id is qualified with its file name.
  */
 export const separateClients = (
   files: readonly SourceFile[],
@@ -40,7 +40,7 @@ export const separateClients = (
     for (const [at, events] of parts.entries()) {
       for (const event of events) {
         const { client } = event;
-        // The readers made these events for this history only.
+        // Mutation is safe, because nothing else holds these events.
         if (client !== undefined) (event as { client: unknown }).client = `${String(client)} of ${files[at]!.name}`;
       }
     }

@@ -3,10 +3,10 @@ import { HistoryFormatError, type TextPosition } from "./history-format-error.ts
 const lineFeed = 10;
 const foundMax = 40;
 
-/** A text whose places are reported by line and column. Offsets are indices of its string. */
+/** A text that converts string offsets to lines and columns, for error messages. */
 export class SourceText {
   readonly text: string;
-  /** The name of the file, where a history has several. */
+  /** The file name, if the history has several files. */
   readonly file: string | undefined;
   #lineStarts: number[] | undefined;
 
@@ -16,7 +16,6 @@ export class SourceText {
     this.text = text.charCodeAt(0) === 0xfeff ? text.slice(1) : text;
   }
 
-  /** Where an offset stands. */
   position(offset: number): TextPosition {
     const starts = this.#starts();
     let low = 0;
@@ -30,18 +29,18 @@ export class SourceText {
     return this.file === undefined ? place : { ...place, file: this.file };
   }
 
-  /** The line of an offset, in words. */
+  /** Formats the line of an offset: "line 3" or "a.log, line 3". */
   place(offset: number): string {
     const { line, file } = this.position(offset);
     return file === undefined ? `line ${line}` : `${file}, line ${line}`;
   }
 
-  /** The error of something else standing at an offset than what was expected. */
+  /** Creates an "expected …, found …" error that quotes the text at the offset. */
   expected(what: string, offset: number): HistoryFormatError {
     return this.error(`expected ${what}, found ${this.#found(offset)}`, offset);
   }
 
-  /** An error with the place where it is. */
+  /** Creates an error at an offset. */
   error(message: string, offset: number): HistoryFormatError {
     return new HistoryFormatError(message, this.position(offset));
   }
@@ -70,7 +69,7 @@ export interface SourceFile {
   readonly text: string;
 }
 
-/** Several texts, one behind the other: an offset is that in its own text, after the lengths of those before. */
+/** Several files that share one offset space. Each file's offsets start at its `base`. */
 export class SourceFiles extends SourceText {
   readonly parts: readonly { readonly source: SourceText; readonly base: number }[];
 

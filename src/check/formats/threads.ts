@@ -1,8 +1,8 @@
 import type { HistoryEvent } from "./history-event.ts";
 
 /**
- * How many clients Jepsen runs at once, by the numbers in a history: a client that crashed comes back under its number plus
- * theirs. Undefined where none came back.
+ * Infers Jepsen's concurrency n from the process numbers: after a crash, process p continues as p + n. Returns
+ * `undefined` if no n fits.
  */
 const concurrencyOf = (
   crashes: ReadonlyMap<number, number>,
@@ -18,7 +18,7 @@ const concurrencyOf = (
   return undefined;
 };
 
-/** By process: the thread that it runs on, the same for a client and for those that took its place after a crash. */
+/** Maps each process to its Jepsen thread, which a crashed process shares with its successors. */
 export const threadsOf = (
   events: readonly HistoryEvent[],
   processes: readonly number[],

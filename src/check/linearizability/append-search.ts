@@ -1,32 +1,35 @@
 /*
- * A fast path for a text that is read, written and appended to, also where values repeat. The general search tries the
- * k! orders of k concurrent appends. This one places a write only where a read can see it, or where it must.
- * It pays for the rows "linearizability of c01 … c50" of `npm run bench -- checkers`.
+ * A specialized search for a string register with reads, writes and appends, whose values may repeat. The general
+ * search tries all k! orders of k concurrent appends. This one places a write or an append early only if the result is
+ * a prefix of a value that some unplaced read returned. No order is missed: an operation that no read observes is
+ * followed by a write before the next read. It can therefore wait until its return, and then either takes effect or
+ * counts as overwritten by a concurrent write.
+ *
+ * Benchmark: the rows "linearizability of c01 … c50" of `npm run bench -- checkers`.
  */
 import { type EndpointOrder, never } from "../endpoint-order.ts";
 import type { Patience } from "../patience.ts";
 import type { Specification } from "../specifications/specification.ts";
 
-/** An operation on the text. */
 interface Access {
-  /** Its number in the history, in the order of invocation. */
+  /** The operation's index in the history. */
   readonly member: number;
   readonly kind: "read" | "write" | "append";
-  /** Null for a read that found no text. */
+  /** Null for a read of an absent value. */
   readonly text: string | null;
   readonly invoked: number;
-  /** The rank by which it takes effect in the current search; `never` if it need not. */
+  /** The rank by which it must take effect in the current search, or `never` if it is optional. */
   deadline: number;
 }
 
-/** A value of the register, as a node in a trie of what was read. */
+/** A value of the register, as a node in the trie of all values that were read. */
 interface Prefix {
   readonly id: number;
-  /** -1 if there is no text. */
+  /** -1 for the absent value. */
   readonly length: number;
-  /** The reads whose answer begins with it. */
+  /** The reads whose result starts with this prefix. */
   readonly reads: readonly Access[];
-  /** Most prefixes are extended by one piece only, and need no map. */
+  /** The first child is stored inline, because most nodes have only one. */
   first: { readonly piece: string; readonly longer: Prefix } | undefined;
   others: Map<string, Prefix> | undefined;
 }
@@ -39,28 +42,30 @@ const prefixOf = (id: number, length: number, reads: readonly Access[]): Prefix 
   others: undefined,
 });
 
-/** All texts with which no answer begins are equivalent. */
+/** Stands for every string that is not a prefix of any read result. The search need not distinguish them. */
 const unread: Prefix = prefixOf(0, 0, []);
 
 interface Configuration {
   readonly parent: Configuration | undefined;
   /** The operation that led here from the parent. */
   readonly placed: Access | undefined;
-  /** Whether it took effect unseen, just before the last write. */
+  /** Whether `placed` took effect unobserved, just before the last write. */
   readonly isOverwritten: boolean;
   readonly value: Prefix;
-  /** How many operations were called so far, and those of them that are not placed. */
+  /** The number of operations called so far. `pending` lists those that are not placed yet. */
   readonly called: number;
   readonly open: readonly Access[];
-  /** The operation whose return comes next; `undefined` if all returns are explained. */
+  /** The pending operation that returns first; `undefined` if all required operations are placed. */
   readonly urgent: Access | undefined;
-  /** The rank just before which the last write took effect: it can have overwritten all that was open then. */
+  /**
+   * The last write took effect just before this rank, so it may have overwritten any operation pending at that time.
+   */
   readonly writtenAt: number;
-  /** How many of its moves were tried. */
+  /** The number of moves already tried from this configuration. */
   tried: number;
 }
 
-/** The order that explains the most returns, and the operation whose return it can't explain, if any. */
+/** The longest order found. `misfit` is the operation that could not be linearized, if any. */
 export interface AppendOrder {
   readonly order: readonly number[];
   readonly misfit: number | undefined;
@@ -72,7 +77,7 @@ const keyOf = ({ value, open, writtenAt }: Configuration): string => {
   return key;
 };
 
-/** Whether a read that is not placed yet begins with a value. */
+/** Whether the result of some unplaced read starts with the prefix. */
 const isAwaited = ({ reads }: Prefix, { open, urgent }: Configuration): boolean => {
   for (let at = reads.length - 1; at >= 0; at--) {
     const read = reads[at]!;
@@ -94,13 +99,8 @@ const orderOf = (last: Configuration): AppendOrder => {
   return { order: order.reverse(), misfit: last.urgent?.member };
 };
 
-/**
- * Searches for linearizations of the operations on one text. No order is missed: an operation that no read sees is
- * followed by a write before the next read. So it can wait until its return, and then either takes effect, or counts as
- * overwritten by a write that took effect while it was open.
- */
 export class AppendSearch {
-  /** The work of the last search. */
+  /** The number of steps that the last `run` took. */
   steps = 0;
   readonly #accesses: readonly Access[];
   readonly #patience: Patience;
@@ -117,7 +117,7 @@ export class AppendSearch {
     this.#initial = initial === "" ? this.#empty : prefixOf(2, -1, reads);
   }
 
-  /** `undefined` unless the operations are reads, writes and at least one append of one text. */
+  /** Returns `undefined` unless the operations read, write and append to one string, with at least one append. */
   static of<State, Input, Output>(
     { operations, invoked, returned }: EndpointOrder<Input, Output>,
     { register }: Specification<State, Input, Output>,
@@ -143,14 +143,15 @@ export class AppendSearch {
   }
 
   /**
-   * Searches from the initial value; `undefined` if the steps don't suffice.
-   * @param deadlineOf The rank of an operation's return, or `never` if it may take effect at any later time, or not at all.
+   * Searches from the initial value. Returns `undefined` if it needs more than `stepsMax` steps.
+   * @param dueRankOf The rank of an operation's return, or `never` if the operation is optional.
    */
   run(deadlineOf: (member: number) => number, stepsMax: number): AppendOrder | undefined {
     for (const access of this.#accesses) access.deadline = deadlineOf(access.member);
     this.#selected = this.#accesses.filter(({ kind, deadline }) => kind !== "read" || deadline !== never);
     this.steps = 0;
-    // By number of calls, so that no key is built until the search returns to where it has failed.
+    // Dead ends, indexed by the number of calls. The index avoids building keys until the search has failed at that
+    // depth.
     const failed: Set<string>[] = [];
     let best = this.#after(undefined, undefined, this.#initial, false);
     for (let here: Configuration | undefined = best; here !== undefined; ) {
@@ -188,7 +189,7 @@ export class AppendSearch {
     return undefined;
   }
 
-  /** Places a write or an append if a read can see its result. */
+  /** Places a write or an append, provided that a read can observe its result. */
   #seen(here: Configuration, access: Access, isOptional: boolean): Configuration | undefined {
     if (access.kind === "read" || (access.deadline === never) !== isOptional) return undefined;
     const isFirst = access.kind === "write" || here.value.length < 0;
@@ -196,7 +197,7 @@ export class AppendSearch {
     return isAwaited(value, here) ? this.#after(here, access, value, false) : undefined;
   }
 
-  /** Places the urgent operation where no read sees it: before the last write, or now. */
+  /** Places the urgent operation so that no read observes it: either before the last write, or now. */
   #unseen(here: Configuration, isOverwritten: boolean): Configuration | undefined {
     const urgent = here.urgent!;
     if (urgent.kind === "read") return undefined;

@@ -4,8 +4,8 @@ import { ConfigurationTable } from "./configuration-table.ts";
 
 const tuple = (...words: number[]) => Int32Array.from(words);
 
-describe("visited configurations", () => {
-  it("are found again, by their words and not by their hash", () => {
+describe("ConfigurationTable", () => {
+  it("recognizes exactly the tuples added before, and loads them unchanged", () => {
     const table = new ConfigurationTable(3, 0);
     const draw = drawing(7);
     const seen = new Map<string, number>();
@@ -24,7 +24,7 @@ describe("visited configurations", () => {
     }
   });
 
-  it("are dominated by one with the same core and fewer bits, not by one with others", () => {
+  it("rejects a tuple if an entry has the same core and a subset of its bits", () => {
     const table = new ConfigurationTable(1, 2);
     expect(table.add(tuple(5, 0b110, 1))).toBe(0);
     expect(table.add(tuple(5, 0b110, 1))).toBe(-1);

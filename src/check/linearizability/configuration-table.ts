@@ -1,18 +1,18 @@
 /**
- * The configurations that a search has visited, in typed arrays. A JavaScript `Set` ends at 16,777,216 entries and
- * costs an object an entry; here an entry costs its own words and three more.
+ * The visited set of a search, stored in typed arrays. A JavaScript `Set` is limited to 16,777,216 entries and would
+ * need an object for each.
  *
- * A configuration is a tuple of 32-bit integers: a core, and after it a set of bits. One that has the same core as an
- * earlier one and all the bits of it is dominated: the search can do nothing from it that it cannot do from the
- * earlier one. Tuples are compared whole, so that no collision of hashes ever prunes a search.
+ * A configuration is a tuple of 32-bit words: a core, followed by a bit set of the indeterminate operations used. It is
+ * dominated if an earlier configuration has the same core and a subset of its bits, because the earlier one allows all
+ * the same continuations. Tuples are compared in full, so a hash collision never prunes the search.
  */
 export class ConfigurationTable {
   readonly #coreWidth: number;
   readonly #width: number;
   #tuples: Int32Array;
-  /** By entry: the next entry with the same core, plus 1. */
+  /** For each entry, 1 + the previous entry with the same core, or 0. */
   #siblings: Int32Array;
-  /** Open addressing by core; 0 is free, otherwise 1 + the latest entry with that core. */
+  /** Open-addressing hash table keyed by core. A slot holds 1 + the latest entry with that core, or 0 if it is free. */
   #slots: Int32Array;
   #cores = 0;
   #size = 0;
@@ -30,17 +30,16 @@ export class ConfigurationTable {
     return this.#size;
   }
 
-  /** The memory that the table holds. */
   get bytes(): number {
     return this.#tuples.byteLength + this.#siblings.byteLength + this.#slots.byteLength;
   }
 
-  /** How many sets of bits were compared: the work beyond one step for each `add`. */
+  /** The number of bit sets compared so far. The search counts these as steps. */
   get comparisons(): number {
     return this.#comparisons;
   }
 
-  /** Adds a tuple and gives its entry number (0, 1, 2 …), or -1 when it is dominated by an entry or equal to one. */
+  /** Adds a tuple and returns its entry number. Returns -1 if an existing entry equals or dominates it. */
   add(tuple: Int32Array): number {
     const slot = this.#slotOf(this.#slots, tuple, 0);
     const latest = this.#slots[slot]! - 1;
@@ -57,18 +56,16 @@ export class ConfigurationTable {
     return entry;
   }
 
-  /** Copies an entry. */
   load(entry: number, into: Int32Array): void {
     const offset = entry * this.#width;
     for (let at = 0; at < this.#width; at++) into[at] = this.#tuples[offset + at]!;
   }
 
-  /** One word of an entry. */
   word(entry: number, at: number): number {
     return this.#tuples[entry * this.#width + at]!;
   }
 
-  /** Whether all bits of the entry at an offset are in the tuple. The cores are equal. */
+  /** Whether the bit set of the entry at `offset` is a subset of the tuple's. */
   #isWithin(offset: number, tuple: Int32Array): boolean {
     for (let at = this.#coreWidth; at < this.#width; at++) {
       if ((this.#tuples[offset + at]! & ~tuple[at]!) !== 0) return false;
@@ -76,7 +73,7 @@ export class ConfigurationTable {
     return true;
   }
 
-  /** The slot of a core: its own, or the free one where it belongs. */
+  /** The slot that holds a core, or the free slot where it would be inserted. */
   #slotOf(slots: Int32Array, tuples: Int32Array, offset: number): number {
     const mask = slots.length - 1;
     let slot = this.#hash(tuples, offset) & mask;
@@ -116,7 +113,7 @@ export class ConfigurationTable {
   }
 }
 
-/** The same words in an array of twice the length. */
+/** Copies an array into one of twice the length. */
 export const grown = (words: Int32Array): Int32Array => {
   const more = new Int32Array(words.length * 2);
   more.set(words);

@@ -10,67 +10,73 @@ import { RegisterPart } from "./register-part.ts";
 import { noState, type Transitions } from "./transitions.ts";
 import type { ZoneVerdict } from "./zones.ts";
 
-/** Why a history is not linearizable, small enough to look at. */
+/*
+ * Turns a failed linearizability search into a small counterexample. It starts with all operations called before the
+ * return of the misfit, the operation that could not be linearized. If the zone algorithm named conflicting operations,
+ * it keeps only those. Otherwise it replaces a long prefix of the history by the few states that the prefix can lead
+ * to. Delta debugging (failing-core.ts) then shrinks what is left.
+ */
+
+/** A small counterexample that shows why a history is not linearizable. */
 export interface Culprit<State, Input, Output> {
-  /** The key at fault, where the specification has keys. */
+  /** The key whose history is not linearizable, if the specification has keys. */
   readonly key?: string | number;
   /**
-   * The sub-history at fault, in the order of invocation: whichever of the states `before` it begins in, no order
-   * explains these operations up to the return of the misfit, and no other operation can help, whenever it takes effect.
+   * The failing subhistory, in invocation order. From none of the states in `before` can it be linearized up to the
+   * return of `misfit`, even with the help of other operations.
    */
   readonly operations: History<Input, Output>;
-  /** Whether every way to make do with fewer operations was ruled out, within the same beginning. */
+  /** True if shrinking finished: from this starting point, no further operation can be removed. */
   readonly minimal: boolean;
   /**
-   * The states that all operations which returned before `beginsAt` can have led to. What was open then is among the
-   * operations that may have taken effect by then, or later, or never.
+   * The possible states after all operations that returned before `beginsAt`. Operations pending at that time may take
+   * effect earlier, later or never.
    */
   readonly before: readonly State[];
-  /** The time of the call at which the sub-history begins, in milliseconds; the first call of all when it is short. */
+  /** The invocation time at which the subhistory starts, in milliseconds. Short histories are not cut at the front. */
   readonly beginsAt: number;
-  /** The operation whose answer finds no place. */
+  /** The operation that cannot be linearized. */
   readonly misfit: Operation<Input, Output>;
-  /** An order of `operations` that goes as far as any: from one of the states `before` to the state `after`. */
+  /** A longest legal order of `operations`. It leads from the state `before` to the state `after`. */
   readonly best: { readonly before: State; readonly order: readonly Operation<Input, Output>[]; readonly after: State };
   /**
-   * Of the whole history (of this key), an order that explains all that returned before the misfit did; empty where
-   * none was found in time.
+   * A linearization of all operations (on this key) that returned before `misfit` did. Empty if none was found in time.
    */
   readonly longestPrefix: readonly Operation<Input, Output>[];
-  /** All of it in one sentence. */
+  /** A one-sentence description of the violation. */
   readonly sentence: string;
 }
 
-/** A failed search, to be explained. Operations are numbers in `order`. */
+/** The input for shrinking. Operations are indices into `order`. */
 export interface Violation<State, Input, Output> {
   readonly specification: Specification<State, Input, Output>;
   readonly transitions: Transitions<State, Input, Output>;
   readonly order: EndpointOrder<Input, Output>;
   readonly key: string | number | undefined;
   readonly members: readonly number[];
-  /** The order that explains the most returns. */
+  /** The legal order that covers the most returns. */
   readonly longest: LongestLinearization;
-  /** Operations that contradict each other whatever else happened, where that is known. */
+  /** Operations known to contradict each other, regardless of the rest of the history. */
   readonly suspects?: readonly number[];
-  /** The search that found the violation, if the object is a text with appends. */
+  /** Set if `AppendSearch` found the violation. */
   readonly appends?: AppendSearch;
-  /** Steps that may be spent on making the culprit small. */
+  /** The step budget for shrinking. */
   readonly stepsMax: number;
 }
 
-/** Histories up to this size are shown from their beginning, where a reader looks for it. */
+/** Histories up to this size are not cut at the front, because they are easier to follow from the initial state. */
 const shownWholeMax = 24;
-/** One attempt at leaving something out may take this share of all steps. */
+/** The fraction of the budget that one shrinking attempt may use. */
 const attemptShare = 1 / 20;
-/** Moments that are tried as the beginning: each `beginningFactor` times as far back as the one before. */
+/** The number of starting points to try. Each is `beginningFactor` times as far before the misfit as the last. */
 const beginningsMax = 4;
 const beginningFactor = 8;
-/** More possible states than this explain nothing. */
+/** A starting point with more possible states than this is too confusing to report. */
 const statesMax = 8;
-/** A search over appends explains histories up to this size from their beginning. */
+/** Replaces `uncutMax` if `AppendSearch` found the violation. */
 const appendsWholeMax = 256;
 
-/** The state after an order that is legal according to the register view of the specification. */
+/** Replays an order that was derived from the specification's register view, and returns the final state. */
 export const stateAfter = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
   { operations }: EndpointOrder<Input, Output>,
@@ -81,7 +87,7 @@ export const stateAfter = <State, Input, Output>(
     const { input, output, returnedAt } = operations[member]!;
     const after = specification.step(state, input, returnedAt === undefined ? undefined : output);
     if (after === illegal)
-      throw new SpecificationError(`${specification.name}: its register view contradicts its steps`);
+      throw new SpecificationError(`${specification.name}: its register view disagrees with its step function`);
     state = after;
   }
   return state;
@@ -92,7 +98,7 @@ class Explanation<State, Input, Output> {
   readonly #misfit: number;
   readonly #endRank: number;
   #stepsLeft: number;
-  /** Set while the cores begin where the history does. */
+  /** Set only if the core starts at the initial state, which `AppendSearch` requires. */
   #appends: AppendSearch | undefined;
 
   constructor(violation: Violation<State, Input, Output>) {
@@ -107,7 +113,7 @@ class Explanation<State, Input, Output> {
     try {
       return this.#smallest(whole);
     } catch (thrown) {
-      // What is violated stays so when there is no time left to say it in few operations.
+      // If shrinking runs out of time or memory, report the unshrunk violation.
       if (isOutOfTime(thrown) || isOutOfMemory(thrown)) return this.#toldWhole(whole);
       throw thrown;
     }
@@ -141,7 +147,7 @@ class Explanation<State, Input, Output> {
     return this.#toldWhole(whole);
   }
 
-  /** Everything called before the return that no order explains. What is open then need not have happened. */
+  /** All operations called before the misfit's return. Those still pending at that point are optional. */
   #whole(): Core {
     const { order, members, specification, transitions } = this.#violation;
     const called = members.filter((member) => order.invoked[member]! < this.#endRank);
@@ -150,7 +156,7 @@ class Explanation<State, Input, Output> {
     return { starts: [transitions.stateOf(specification.init())], needed, loose };
   }
 
-  /** The suspects alone, provided that they do not go together: no other operation can help, since each value was written once. */
+  /** Restricts the core to the suspects, if they fail on their own. No other operation could resolve their conflict. */
   #accused({ starts, needed, loose }: Core): Core | undefined {
     if (this.#violation.suspects === undefined) return undefined;
     const suspects = new Set(this.#violation.suspects);
@@ -159,7 +165,7 @@ class Explanation<State, Input, Output> {
     return this.#fails(core) === true ? core : undefined;
   }
 
-  /** A search over a core from one of its states, run; `undefined` when it is not decided within the steps. */
+  /** Runs the general search on a core from one start state. Returns `undefined` if the steps run out. */
   #search(
     { needed, loose }: Core,
     start: number,
@@ -167,7 +173,7 @@ class Explanation<State, Input, Output> {
     finalStates?: Set<number>,
   ): Linearization<State, Input, Output> | undefined {
     const members = [...needed, ...loose].sort((a, b) => a - b);
-    // Preparing a search costs as much as some steps for each operation.
+    // Charge one step per operation for setting up the search.
     this.#stepsLeft -= members.length;
     if (this.#stepsLeft <= 0) return undefined;
     const selection = { start, members, loose: new Set(loose), endRank: this.#endRank };
@@ -178,7 +184,7 @@ class Explanation<State, Input, Output> {
     return search.result === "open" ? undefined : search;
   }
 
-  /** Only reads are ever left out of a core, so all that is not needed counts as loose. */
+  /** Treats every operation that is not required as optional. This is sound because shrinking removes only reads. */
   #searchAppends(core: Core): AppendOrder | undefined {
     if (this.#appends === undefined || this.#stepsLeft <= 0) return undefined;
     const { order, members, stepsMax } = this.#violation;
@@ -201,7 +207,7 @@ class Explanation<State, Input, Output> {
     return true;
   }
 
-  /** Whether a core that begins with nothing written has no order, by who read from whom, where values tell. */
+  /** Whether a core fails according to the zone algorithm; `undefined` if that algorithm does not apply. */
   #failsByValues(core: Core): boolean | undefined {
     const decided = this.#decideByValues(core, this.#endRank);
     return decided === undefined || decided.kind === "undecided" ? undefined : decided.kind === "violated";
@@ -217,7 +223,7 @@ class Explanation<State, Input, Output> {
     return RegisterPart.of(order, specification, members)?.decide(endRank, { loose: new Set(loose) });
   }
 
-  /** The order of a core up to the return that breaks it. */
+  /** Uses the zone algorithm to order a core up to, but excluding, the misfit's return. */
   #bestByValues(core: Core): Best | undefined {
     if (this.#failsByValues(core) !== true) return undefined;
     const decided = this.#decideByValues(core, this.#endRank - 1);
@@ -232,7 +238,7 @@ class Explanation<State, Input, Output> {
     return { start: core.starts[0]!, order: decided.order, state };
   }
 
-  /** Begins late: at a call where few states are possible, provided that the rest fails from each of them. */
+  /** Cuts off a prefix of the core, at a call where few states are possible and the rest fails from each of them. */
   #begun(core: Core): Core {
     const last = core.needed.indexOf(this.#misfit);
     for (let back = 0, tried = 0; back <= last && tried < beginningsMax; tried++) {
@@ -243,7 +249,7 @@ class Explanation<State, Input, Output> {
     return core;
   }
 
-  /** What is left of a core when it begins at the call of an operation. What is open then may have happened or not. */
+  /** The suffix of a core from the call of `first` on. Operations pending at that call become optional. */
   #restFrom({ starts, needed, loose }: Core, first: number): Core | undefined {
     const { invoked, returned } = this.#violation.order;
     const rank = invoked[first]!;
@@ -268,7 +274,7 @@ class Explanation<State, Input, Output> {
     return this.#violation.specification.readOnly?.(input, output) ?? false;
   }
 
-  /** The order that goes as far as any, from any state that a core can begin in. */
+  /** The longest legal order of a core, over all its start states. */
   #best(core: Core): Best | undefined {
     const found = this.#searchAppends(core);
     if (found !== undefined) {
@@ -325,12 +331,12 @@ const sentenceOf = <State, Input, Output>(
   );
 };
 
-/** Makes a failed search small and puts it into words. */
+/** Shrinks a violation and describes it. */
 export const explainViolation = <State, Input, Output>(
   violation: Violation<State, Input, Output>,
 ): Culprit<State, Input, Output> => new Explanation(violation).culprit();
 
-/** Operations that a monitor found to contradict each other, as a culprit. */
+/** Converts a contradiction found by a monitor to a culprit. */
 export const contradictionCulprit = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
   { operations, returned }: EndpointOrder<Input, Output>,

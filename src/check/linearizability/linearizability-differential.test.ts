@@ -21,16 +21,16 @@ import type { Culprit } from "./linearizability-culprit.ts";
 
 type Shape<I, O> = Omit<HistoryShape<I, O>, "operations" | "processes" | "indeterminate">;
 
-/** Proves by brute force what a culprit claims. */
+/** Verifies a culprit by brute force. */
 const isCulprit = <S, I, O>(
   { operations, best, before, misfit, longestPrefix }: Culprit<S, I, O>,
   history: History<I, O>,
   { init, step }: Specification<S, I, O>,
 ): boolean => {
-  // The answer goes into the input, so that an operation without a return keeps it.
+  // Move the output into the input, so that it is still checked for an optional operation.
   type Told = { readonly input: I; readonly output: O | undefined };
   const told: Specification<S, Told, O> = {
-    name: "told",
+    name: "wrapped",
     init,
     step: (s, { input, output }) => step(s, input, output),
   };
@@ -41,7 +41,7 @@ const isCulprit = <S, I, O>(
     invokedAt: operation.invokedAt,
     ...(isLoose || operation.returnedAt === undefined ? {} : { returnedAt: operation.returnedAt }),
   });
-  // What returned after the misfit, or is not shown, may take effect at any time: the rest must fail all the same.
+  // The history must still fail if operations outside the culprit, or returning after the misfit, are optional.
   const all = history.map((operation) => tell(operation, !operations.includes(operation) || !isEarly(operation)));
   return (
     before.every((state) => !explains(all, { ...told, init: () => state }, inRealTime)) &&
@@ -63,7 +63,7 @@ const isCulprit = <S, I, O>(
   );
 };
 
-/** Compares verdicts, and proves every witness and every culprit by brute force. */
+/** Verifies every verdict, witness and culprit by brute force. */
 const compare = <S, I, O>(specification: Specification<S, I, O>, shape: Shape<I, O>, histories: number) => {
   const seen = { holds: 0, violated: 0, unknown: 0, shrunk: 0 };
   for (let seed = 1; seed <= histories; seed++) {
@@ -78,7 +78,7 @@ const compare = <S, I, O>(specification: Specification<S, I, O>, shape: Shape<I,
   return seen;
 };
 
-describe("the verdict is that of a search through all permutations", () => {
+describe("checkLinearizability agrees with brute force", () => {
   const value = (draw: (bound: number) => number) => draw(3);
 
   it("register", () => {
@@ -142,7 +142,7 @@ describe("the verdict is that of a search through all permutations", () => {
     expect(compare(lock(), ofLock, 1000).violated).toBeGreaterThan(100);
   });
 
-  it("counter with many lost additions, of which different ones can make up the same sum", () => {
+  it("counter with many indeterminate additions, whose subsets have equal sums", () => {
     const shape: HistoryShape<CounterInput, number> = {
       operations: 8,
       processes: 5,
@@ -153,7 +153,7 @@ describe("the verdict is that of a search through all permutations", () => {
     const seen = { holds: 0, violated: 0, unknown: 0 };
     const runs = runsOf(400, 2_000);
     for (let seed = 1; seed <= runs; seed++) {
-      // Only additions are lost.
+      // Make all additions indeterminate.
       const history = randomHistory(seed, counter(), shape).map(({ process, input, invokedAt, returnedAt, output }) =>
         input.kind === "add" || returnedAt === undefined
           ? { process, input, invokedAt }
@@ -167,7 +167,7 @@ describe("the verdict is that of a search through all permutations", () => {
     expect(seen.violated).toBeGreaterThan(runs / 4);
   });
 
-  it("culprits that begin late: from every state they name, and from no other", () => {
+  it("a culprit that starts mid-history fails from each listed state, and no other state is possible", () => {
     const seen = { late: 0, small: 0, several: 0, excluded: 0 };
     const runs = runsOf(200, 1_000);
     for (let seed = 1; seed <= runs; seed++) {
@@ -189,14 +189,14 @@ describe("the verdict is that of a search through all permutations", () => {
         input,
         invokedAt,
       });
-      // Other writes, if not over before, may take effect at any time; other reads say nothing.
+      // Make the other writes optional unless they returned before the culprit starts, and drop the other reads.
       const rest = history.flatMap((o) => {
         if (operations.includes(o) && isEarly(o)) return [o];
         return o.input.kind === "write" && !(o.returnedAt !== undefined && o.returnedAt < beginsAt) ? [open(o)] : [];
       });
       for (const state of before)
         expect(checkLinearizability(rest, register(state)).verdict, `seed ${seed}`).toBe("violated");
-      // A read at that moment answers one of the states, by what had returned by then, or what an open write wrote.
+      // A read just before `beginsAt` can return only a listed state or the value of a pending write.
       const past = history.filter((o) => o.invokedAt < beginsAt);
       const cut = past.map((o) => (o.returnedAt !== undefined && o.returnedAt < beginsAt ? o : open(o)));
       const possible: readonly unknown[] = [
@@ -222,7 +222,7 @@ describe("the verdict is that of a search through all permutations", () => {
     expect(seen.excluded).toBeGreaterThan(runs / 10);
   });
 
-  it("key-value store: key by key as a whole", () => {
+  it("key-value store: checking each key separately gives the same verdict as checking all at once", () => {
     const whole = keyValue<number>();
     const { keyOf: _, ...unsplit } = whole;
     const shape: HistoryShape<Parameters<typeof whole.step>[1], number | string | null | boolean> = {
@@ -256,9 +256,9 @@ describe("the verdict is that of a search through all permutations", () => {
   });
 });
 
-describe.each(["", null])("the search over appends to a text that begins as %j", (initial) => {
+describe.each(["", null])("AppendSearch with the initial value %j", (initial) => {
   const store = keyValue<string>(initial);
-  // Pieces repeat and overlap, so a text can be put together in several ways.
+  // Pieces repeat and overlap, so a string can be split in several ways.
   const pieces = ["a", "b", "ab", "c", "d", ""];
   const shape: Shape<KeyValueInput<string>, string | boolean | null> = {
     input: (draw) => {

@@ -43,13 +43,13 @@ describe("linearizability of known histories", () => {
     );
   });
 
-  it("with write-back the later read sees the value too", () => {
+  it("quorum reads with write-back are linearizable", () => {
     expect(checkLinearizability([write(0, 1, 0), read(1, 1, 10, 20), read(2, 1, 30, 40)], register(0))).toMatchObject({
       verdict: "holds",
     });
   });
 
-  it("new-old inversion, and the regular history without it", () => {
+  it("a new-old inversion is violated, and the same reads in the other order hold", () => {
     const inversion = [write(0, 7, 0, 100), read(1, 7, 10, 20), read(2, 0, 30, 40)];
     expect(violation(inversion).operations).toEqual(inversion);
     const regular = [write(0, 7, 0, 100), read(1, 0, 10, 20), read(2, 7, 30, 40)];
@@ -76,14 +76,14 @@ describe("linearizability of known histories", () => {
     expect(checkLinearizability([cas(1, 1, false), cas(2, 2, false)], casRegister<number>(0)).verdict).toBe("violated");
   });
 
-  it("the pair in porcupine's README: concurrent reads in both orders, and a stale one", () => {
+  it("Porcupine's README example: concurrent reads hold, and a stale read is violated", () => {
     const legal = [write(0, 100, 0, 100), read(1, 100, 25, 75), read(2, 0, 30, 60)];
     expect(checkLinearizability(legal, register(0)).verdict).toBe("holds");
     const stale = [write(0, 200, 0, 100), read(1, 200, 10, 30), read(2, 0, 40, 90)];
     expect(checkLinearizability(stale, register(0)).verdict).toBe("violated");
   });
 
-  it("append, append, get is linearizable with at-most-once, and not without", () => {
+  it("a read after two appends must show each exactly once and in order", () => {
     const run = (seen: string) => {
       const history = new HistoryBuilder<Parameters<typeof store.step>[1], string>();
       const call = (input: Parameters<typeof store.step>[1], at: number, output?: string) => {
@@ -102,19 +102,19 @@ describe("linearizability of known histories", () => {
     expect(run("yx")).toBe("violated");
   });
 
-  it("a sequentially consistent history that is not linearizable", () => {
+  it("a stale read is violated, although it is sequentially consistent", () => {
     expect(violation([write(0, 1, 0, 10), read(1, 0, 20, 30)]).operations).toHaveLength(2);
   });
 });
 
 describe("indeterminate operations", () => {
-  it("a write without an answer may take effect late", () => {
+  it("an indeterminate write may take effect late", () => {
     const late = [write(0, 1, 0), read(1, 0, 10, 20), read(1, 0, 30, 40), read(1, 1, 50, 60)];
     const result = checkLinearizability(late, register(0));
     expect(result).toMatchObject({ verdict: "holds", witness: [late[1], late[2], late[0], late[3]] });
   });
 
-  it("or never, and then it is absent from the witness", () => {
+  it("an indeterminate write may never take effect, and is then absent from the witness", () => {
     const never = [write(0, 1, 0), read(1, 0, 10, 20), read(1, 0, 30, 40)];
     expect(checkLinearizability(never, register(0))).toMatchObject({
       verdict: "holds",
@@ -122,18 +122,18 @@ describe("indeterminate operations", () => {
     });
   });
 
-  it("but not twice", () => {
+  it("an indeterminate write cannot take effect twice", () => {
     const twice = [write(0, 1, 0), read(1, 1, 10, 20), write(2, 2, 30, 40), read(1, 1, 50, 60)];
     expect(violation(twice).operations).toEqual(twice);
     const twoWrites = [...twice, write(3, 1, 5)];
     expect(checkLinearizability(twoWrites, register(0)).verdict).toBe("holds");
   });
 
-  it("and not before its call", () => {
+  it("an indeterminate write cannot take effect before its call", () => {
     expect(violation([read(1, 1, 0, 10), write(0, 1, 20)]).operations).toHaveLength(1);
   });
 
-  it("an answer that came but is not known allows any output", () => {
+  it("a completed read with an unknown output is always legal", () => {
     const unread: History<RegisterInput<number>, number> = [
       write(0, 1, 0, 10),
       { process: 1, input: { kind: "read" }, invokedAt: 20, returnedAt: 30 },
@@ -141,7 +141,7 @@ describe("indeterminate operations", () => {
     expect(checkLinearizability(unread, register(0))).toMatchObject({ verdict: "holds", witness: unread });
   });
 
-  it("a thousand lost writes do not hide a stale read", () => {
+  it("a read of an unwritten value is found among a thousand indeterminate writes", () => {
     const lost = Array.from({ length: 1000 }, (_, at) => write(at + 10, 2 + (at % 3), at));
     const history = [...lost, write(0, 1, 2000, 2010), read(1, 9, 2020, 2030)];
     const result = checkLinearizability(history, register(0));
@@ -149,17 +149,17 @@ describe("indeterminate operations", () => {
   });
 });
 
-describe("moments", () => {
-  it("equal times count as concurrent", () => {
+describe("equal timestamps", () => {
+  it("count as concurrent across processes", () => {
     expect(checkLinearizability([write(0, 1, 0, 10), read(1, 0, 10, 20)], register(0)).verdict).toBe("holds");
     expect(checkLinearizability([write(0, 1, 0, 10), read(1, 0, 11, 20)], register(0)).verdict).toBe("violated");
   });
 
-  it("unless they are one process's own", () => {
+  it("follow program order within one process", () => {
     expect(checkLinearizability([write(0, 1, 0, 10), read(0, 0, 10, 20)], register(0)).verdict).toBe("violated");
   });
 
-  it("events decide where every call and answer has one", () => {
+  it("are ordered by events if every call and response has one", () => {
     const builder = new HistoryBuilder<RegisterInput<number>, number>();
     builder.invoke(0, { kind: "write", value: 1 }, 5);
     builder.complete(0, undefined, 5);
@@ -209,14 +209,14 @@ describe("keys", () => {
     expect(result.verdict === "violated" && result.culprit.operations).toHaveLength(2);
   });
 
-  it("a key that is hard does not keep an illegal one from being found", () => {
-    // Distinct lost appends to one key: 2^40 sets of them can have taken effect.
+  it("a hard key does not hide a violation on another key", () => {
+    // Any of the 2^40 subsets of these indeterminate appends may have taken effect.
     const hard = Array.from({ length: 40 }, (_, i) => ({
       process: 100 + i,
       input: { kind: "append", key: "hard", suffix: `${i};` } as Input,
       invokedAt: i,
     }));
-    // By search: who read from whom would tell at once that nobody wrote what was read.
+    // Force the general search: the zone algorithm would see at once that the value was never written.
     const { register: _, ...text } = keyValue<string>();
     const never = {
       process: 1,
@@ -241,12 +241,12 @@ describe("keys", () => {
     const unknown = checkLinearizability(history.slice(0, -1), text, limits);
     expect(unknown).toEqual({
       verdict: "unknown",
-      reason: "100000 steps did not suffice to decide key hard (41 operations)",
+      reason: "limit of 100000 steps exceeded while checking key hard (41 operations)",
       steps: 100_000,
     });
   });
 
-  it("memory has a limit too", () => {
+  it("the verdict is unknown if the memory limit is exceeded", () => {
     const lost = Array.from({ length: 40 }, (_, i) => ({
       process: 100 + i,
       input: { kind: "append", key: 1, suffix: `${i};` } as Input,
@@ -259,13 +259,13 @@ describe("keys", () => {
     const { register: _, ...searched } = keyValue<number>();
     expect(checkLinearizability(history as History<Input, string>, searched, { bytesMax: 1_000_000 })).toMatchObject({
       verdict: "unknown",
-      reason: expect.stringContaining("1000000 bytes did not suffice"),
+      reason: expect.stringContaining("memory limit of 1000000 bytes exceeded"),
     });
   });
 });
 
 describe("culprits", () => {
-  it("begin where all orders of what came before agree, in a long history", () => {
+  it("replace a long prefix by the state that it leads to", () => {
     const history: Op[] = [];
     for (let at = 0; at < 500; at++) {
       history.push(write(0, at, 20 * at, 20 * at + 10), read(1, at, 20 * at + 12, 20 * at + 18));
@@ -281,7 +281,7 @@ describe("culprits", () => {
     );
   });
 
-  it("leave out reads that are not needed and writes that could have gone anywhere", () => {
+  it("omit irrelevant reads and writes", () => {
     const history = [
       write(0, 1, 0, 10),
       read(5, 1, 11, 12),
@@ -293,7 +293,7 @@ describe("culprits", () => {
     expect(violation(history).operations).toEqual([history[0], history[2], history[5]]);
   });
 
-  it("are given without a budget too, as found", () => {
+  it("are reported unshrunk if the shrinking budget is 0", () => {
     const history = [write(0, 1, 0, 10), read(5, 1, 11, 12), write(1, 2, 20, 30), read(2, 1, 50, 60)];
     const result = checkLinearizability(history, register(0), { explainStepsMax: 0 });
     expect(result).toMatchObject({

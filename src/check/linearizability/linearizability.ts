@@ -16,65 +16,73 @@ import { isLinearization, type MonitorVerdict, type ObservedOperations } from ".
 import { RegisterPart, type RegisterViolation } from "./register-part.ts";
 import { Transitions } from "./transitions.ts";
 
-/** Limits of a check. */
+/*
+ * The linearizability checker. The problem is NP-complete, so the checker splits the history by key and tries cheap
+ * methods on each part first: invocation order for tiny parts, the zone algorithm for registers (zones.ts), a search
+ * for appended strings (append-search.ts), the specification's monitor, and a windowed search for long parts. What
+ * remains goes to the general Wing-Gong search (order-search.ts). The parts take turns with growing budgets, so a hard
+ * key cannot hide a violation on an easy one.
+ */
+
+/** Resource limits of a check. */
 export interface CheckLimits {
-  /** Steps of the search in all (placements tried, about); 10 million by default, some seconds. */
+  /** The total number of search steps (roughly, placements tried). Default: 10 million, which takes a few seconds. */
   readonly stepsMax?: number;
-  /** Memory for visited configurations in all, in bytes; 512 MiB by default. */
+  /** The total memory for visited configurations, in bytes. Default: 512 MiB. */
   readonly bytesMax?: number;
   /**
-   * Further steps for making a culprit small, 0 leaves it as found. By default 200,000, or twice the steps of the check
-   * where that is more.
+   * Additional steps for shrinking the counterexample; 0 disables shrinking. Default: 200,000 or twice the steps of the
+   * check, whichever is greater.
    */
   readonly explainStepsMax?: number;
-  /** Asked now and then, also within a turn: true ends the check as unknown. The host has the clock. */
+  /** Polled regularly. Return true to stop the check with the verdict `unknown`. */
   readonly expired?: () => boolean;
 }
 
-/** The verdict on one history. It is exact: `holds` and `violated` rest on an order and on its impossibility. */
+/** The verdict on one history. `holds` and `violated` are exact; `unknown` means that a limit was reached. */
 export type LinearizabilityVerdict<State, Input, Output> =
   | {
       readonly verdict: "holds";
-      /** The operations in an order in which they can have taken effect; indeterminate ones that need not are absent. */
+      /** A linearization. It may omit indeterminate operations. */
       readonly witness: readonly Operation<Input, Output>[];
       readonly steps: number;
     }
   | { readonly verdict: "violated"; readonly culprit: Culprit<State, Input, Output>; readonly steps: number }
   | { readonly verdict: "unknown"; readonly reason: string; readonly steps: number };
 
-/** One key's share of a history (or the whole of it) and the search over it. */
+/** A subhistory that is checked on its own: one key, one element, or the whole history. */
 interface Part<State, Input, Output> {
   readonly key: string | number | undefined;
-  /** Numbers of operations, in the order of invocation. */
+  /** Operation indices, in invocation order. */
   readonly members: number[];
   search: Linearization<State, Input, Output> | undefined;
   done: boolean;
-  /** Known without a search, which then only looks for an earlier one. */
+  /** A violation found by the zone algorithm. The search then only looks for an earlier one. */
   violation: RegisterViolation | undefined;
-  /** Whether the monitor of the specification has had its say. */
+  /** Whether the specification's monitor has already run. */
   isMonitored: boolean;
 }
 
-/** Parts of so many operations may be explained by the order of their calls. */
+/** For parts up to this size, invocation order is tried first. */
 const smallPart = 8;
-/** Histories of so many operations are given to the monitor at once; smaller ones when the search takes long. */
+/** Parts of at least this size go to the monitor at once; smaller ones only after `monitoredAfterSteps` steps. */
 const monitoredMin = 500;
 const monitoredAfterSteps = 50_000;
-/** Parts of so many operations are looked at window by window, before a search that remembers everything. */
+/** Parts of at least this size try the windowed search before the general one. */
 const windowedMin = 10_000;
 
-/** Up to this size, a brief search over appends costs less than working out who read from whom. */
+/** Up to this size, a brief append search is cheaper than the zone algorithm. */
 const brieflySearchedMax = 256;
-/** Steps for each operation in a search over appends, and the memory that a step may take. */
+/** The step budget per operation of an append search. */
 const appendSteps = { brief: 16, thorough: 256 };
 const bytesAnAppendStep = 512;
 
 const firstTurnSteps = 1_000;
 const turnGrowth = 4;
-/** Steps for an earlier violation than the one that is known. */
+/** The step budget for finding a violation earlier than a known one. */
 const earlierStepsMax = 200_000;
 const explainStepsMin = 200_000;
-/** Memory is looked at after each turn, so no turn may be long. */
+/** Bounds the length of a turn, because the searches' memory is checked only between rounds. */
 const turnStepsMax = 262_144;
 
 const partsOf = <State, Input, Output>(
@@ -111,15 +119,15 @@ const partsOf = <State, Input, Output>(
 };
 
 /**
- * Puts the orders of the parts together into one. Each operation takes effect at the latest call among those before it
- * in its part's order, which lies between its own call and return; sorted by these moments, all parts' operations
- * respect the order of real time (Herlihy and Wing 1990, theorem 1: linearizability is local).
+ * Merges the linearizations of the parts. An operation's linearization point is the latest call among itself and its
+ * predecessors in its part, which lies between its own call and return. Sorting by these points therefore respects
+ * real-time order (locality: Herlihy and Wing 1990, theorem 1).
  */
 const mergedWitness = <Input, Output>(
   order: EndpointOrder<Input, Output>,
   witnesses: readonly (readonly number[])[],
 ): readonly Operation<Input, Output>[] => {
-  // A counting sort. Numbers of operations are in the order of their calls, so the highest one stands for the moment.
+  // Counting sort. Indices follow call order, so the largest index so far identifies the linearization point.
   const places: number[] = new Array(order.operations.length + 1).fill(0);
   const forEach = (visit: (moment: number, operation: number) => void): void => {
     for (const witness of witnesses) {
@@ -146,7 +154,6 @@ interface Limits {
   readonly expired: () => boolean;
 }
 
-/** Runs the searches in turns, so that one key that is hard does not keep an illegal key from being found. */
 class Check<State, Input, Output> {
   readonly #order: EndpointOrder<Input, Output>;
   readonly #specification: Specification<State, Input, Output>;
@@ -171,8 +178,8 @@ class Check<State, Input, Output> {
       return this.#searched();
     } catch (thrown) {
       const open = this.#parts.filter(({ done }) => !done);
-      if (isOutOfTime(thrown)) return this.#unknown("the time did not suffice", open);
-      if (isOutOfMemory(thrown)) return this.#unknown(`${this.#limits.bytesMax} bytes did not suffice`, open);
+      if (isOutOfTime(thrown)) return this.#unknown("time limit exceeded", open);
+      if (isOutOfMemory(thrown)) return this.#unknown(`memory limit of ${this.#limits.bytesMax} bytes exceeded`, open);
       throw thrown;
     }
   }
@@ -187,7 +194,7 @@ class Check<State, Input, Output> {
       }
       open = open.filter(({ done }) => !done);
       if (open.length > 0 && this.#steps >= this.#limits.stepsMax) {
-        return this.#unknown(`${this.#limits.stepsMax} steps did not suffice`, open);
+        return this.#unknown(`limit of ${this.#limits.stepsMax} steps exceeded`, open);
       }
       this.#patience.needs(bytesOf(open) + this.#transitions.bytes);
     }
@@ -195,8 +202,8 @@ class Check<State, Input, Output> {
   }
 
   /**
-   * The members of a small part that returned, if the order of their calls explains them. A history may have a million
-   * such parts, and a search takes far more memory than they do.
+   * The completed operations of a small part in invocation order, if that order is legal. A history may have a million
+   * small parts, and a search for each would take far more memory than the history itself.
    */
   #inOrderOfCalls({ members }: Part<State, Input, Output>): readonly number[] | undefined {
     if (members.length > smallPart) return undefined;
@@ -207,7 +214,7 @@ class Check<State, Input, Output> {
     for (const member of order) {
       const { input, output } = operations[member]!;
       const after = this.#specification.step(state, input, output);
-      // The search tells of a specification that is wrong about what is read-only.
+      // If `readOnly` looks wrong, fall back to the search, which reports that error.
       const isReadOnly = readOnly?.(input, output) === true;
       if (after === illegal || (isReadOnly && after !== state)) return undefined;
       state = after;
@@ -215,7 +222,7 @@ class Check<State, Input, Output> {
     return order;
   }
 
-  /** One turn of one part; a verdict when this part alone decides it. */
+  /** Gives one part a turn. Returns a verdict only if the part is violated. */
   #take(part: Part<State, Input, Output>, turn: number): LinearizabilityVerdict<State, Input, Output> | undefined {
     if (part.search === undefined) {
       const order = this.#inOrderOfCalls(part);
@@ -248,7 +255,7 @@ class Check<State, Input, Output> {
     this.#steps += search.steps - before;
     if (search.result === "exhausted") return this.#violated(part, search.longest());
     if (search.result === "found") this.#found(part, search.longest().order);
-    // It is violated, known before the search: only for so long an earlier return is looked for that breaks it.
+    // A violation is already known, so limit the effort spent on finding an earlier one.
     if (part.violation !== undefined && search.steps > earlierStepsMax) return this.#violatedAs(part, part.violation);
     return undefined;
   }
@@ -259,7 +266,7 @@ class Check<State, Input, Output> {
     part.done = true;
   }
 
-  /** Decides a part by who read from whom, where its values tell; it takes a step for each operation. */
+  /** Tries the zone algorithm, which is charged one step per operation. */
   #decide(part: Part<State, Input, Output>): LinearizabilityVerdict<State, Input, Output> | "holds" | undefined {
     const register = RegisterPart.of(this.#order, this.#specification, part.members);
     const decided = register?.decide();
@@ -273,7 +280,7 @@ class Check<State, Input, Output> {
     return part.violation.isFirst ? this.#violatedAs(part, part.violation) : undefined;
   }
 
-  /** Decides a part that is a text with appends. It leaves most steps to the other parts and the general search. */
+  /** Tries the append search, with a budget that leaves most steps to other parts and to the general search. */
   #searchAppends(
     part: Part<State, Input, Output>,
     stepsEach: number,
@@ -297,7 +304,7 @@ class Check<State, Input, Output> {
     return "holds";
   }
 
-  /** Decides a part by the monitor of the specification. An order that it finds is looked at again. */
+  /** Tries the specification's monitor. An order that the monitor returns is verified before it is trusted. */
   #monitor(part: Part<State, Input, Output>): LinearizabilityVerdict<State, Input, Output> | "holds" | undefined {
     const { monitor, step } = this.#specification;
     if (monitor === undefined || part.isMonitored) return undefined;
@@ -375,7 +382,7 @@ class Check<State, Input, Output> {
     if (violated?.violation !== undefined) return this.#violatedAs(violated, violated.violation);
     const named = open.slice(0, 5).map(({ key }) => (key === undefined ? "the whole history" : `key ${key}`));
     const more = open.length > named.length ? ` and ${open.length - named.length} more` : "";
-    const reason = `${why} to decide ${named.join(", ")}${more} (${this.#order.operations.length} operations)`;
+    const reason = `${why} while checking ${named.join(", ")}${more} (${this.#order.operations.length} operations)`;
     return { verdict: "unknown", reason, steps: this.#steps };
   }
 }
@@ -387,13 +394,12 @@ const bytesOf = (parts: readonly Part<never, never, never>[] | readonly Part<unk
 };
 
 /**
- * Whether each operation can have taken effect at one moment between its call and its return, so that the specification
- * explains all answers (Herlihy and Wing 1990). Indeterminate operations may take effect at any moment after their
- * call, or never. Where the specification names keys, each key is decided on its own, in turns with growing budgets,
- * and the first illegal one ends the check.
+ * Checks whether a history is linearizable (Herlihy and Wing 1990): whether each operation can take effect atomically
+ * between its invocation and its response, so that all outputs match the specification. An indeterminate operation may
+ * take effect at any time after its invocation, or never. If the specification has keys, each key is checked separately
+ * and the first violation ends the check.
  *
- * Throws `HistoryError` for a history that no run can have, `SpecificationError` for a specification that contradicts
- * itself.
+ * Throws `HistoryError` if the history is malformed, and `SpecificationError` if the specification contradicts itself.
  */
 export const checkLinearizability = <State, Input, Output>(
   history: History<Input, Output>,

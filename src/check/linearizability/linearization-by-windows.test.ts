@@ -9,7 +9,7 @@ import { isLinearization } from "./monitors/monitor.ts";
 
 type SetOperation = Operation<SetInput<number>, SetOutput<number>>;
 
-/** An atomic set that five clients add to, remove from and read; now and then an answer is lost. */
+/** A linearizable history of a set with five clients. About 1% of its operations are indeterminate. */
 const atomicSet = (seed: number, count: number): SetOperation[] => {
   const draw = drawing(seed);
   const members = new Set<number>();
@@ -48,12 +48,12 @@ const windowed = (history: readonly SetOperation[]): boolean => {
   return true;
 };
 
-describe("an order found window by window", () => {
-  it("explains a history of several windows", () => {
+describe("linearizeByWindows", () => {
+  it("linearizes a history that spans several windows", () => {
     for (const seed of [1, 2, 3]) expect(windowed(atomicSet(seed, 5_000)), `seed ${seed}`).toBe(true);
   });
 
-  it("is not found where the last read is wrong", () => {
+  it("finds no order if the last read is illegal", () => {
     const history = atomicSet(1, 2_500);
     const now = Math.max(...history.map(({ returnedAt = 0 }) => returnedAt)) + 1;
     const wrong: SetOperation = {

@@ -4,29 +4,27 @@ import { illegal, type Specification } from "../specifications/specification.ts"
 import { Linearization } from "./linearization.ts";
 import { Transitions } from "./transitions.ts";
 
-/** Returns that a window settles, and that it looks ahead, so that it settles them in a way that can go on. */
+/** Each window commits the order of `windowReturns` returns. It searches `lookAhead` further to avoid dead ends. */
 const windowReturns = 2_000;
 const lookAhead = 200;
-/** Operations without an answer that a window tries: those that took effect mostly did so soon. */
+/** Only the latest indeterminate operations carry over to the next window: most take effect soon or never. */
 const unansweredTried = 64;
-/** Steps for each operation of a window. A window that takes more is left to a search that remembers everything. */
+/** The step budget per operation. If a window exceeds it, the general search takes over. */
 const stepsAnOperation = 200;
 
-/** An order that was found, and the steps that it took. */
 export interface WindowedOrder {
-  /** Numbers of operations; `undefined` where a window had no order, or took too long. */
+  /** Operation indices; `undefined` if some window had no linearization or exceeded its budget. */
   readonly order: readonly number[] | undefined;
   readonly steps: number;
 }
 
 /**
- * Looks for a linearization window by window: each one goes on from the state that the one before it settled. A search
- * through the whole history remembers every configuration, and with each the operations without an answer: memory that
- * grows with the product of both. This one needs that of two windows.
+ * Linearizes a long history one window at a time, starting each window from the state that the previous one committed.
+ * The general search stores a bit per indeterminate operation in every visited configuration, so its memory grows with
+ * the product of the two. Here the memory is bounded by the window size. Committed choices are never revisited, so a
+ * failure does not prove a violation.
  *
- * It finds orders only. Where it finds none there may be one all the same, since what is settled stays.
- *
- * @param members Numbers of operations, in the order of invocation.
+ * @param members Operation indices, in invocation order.
  */
 export const linearizeByWindows = <State, Input, Output>(
   history: EndpointOrder<Input, Output>,
@@ -74,7 +72,7 @@ export const linearizeByWindows = <State, Input, Output>(
   return { order, steps };
 };
 
-/** What a window leaves to the next one, of those without an answer the last ones. */
+/** The unplaced operations of a window, without all but the latest indeterminate ones. */
 const stillOpen = (window: readonly number[], placed: ReadonlySet<number>, returned: Int32Array): readonly number[] => {
   const left = window.filter((member) => !placed.has(member));
   let unanswered = left.filter((member) => returned[member] === never).length;

@@ -3,34 +3,34 @@ import { OrderSearch } from "./order-search.ts";
 import { RealTimeOrder } from "./real-time-order.ts";
 import type { Transitions } from "./transitions.ts";
 
-/** Some of the operations of a history, to be linearized. */
+/** A subset of a history's operations to linearize. */
 export interface Selection {
-  /** The state before them. */
+  /** The start state. */
   readonly start: number;
-  /** Numbers of operations, in the order of invocation. */
+  /** Operation indices, in invocation order. */
   readonly members: readonly number[];
-  /** Operations that may take effect at any time after their call, or never; if they do, with the answer they gave. */
+  /** Operations that may take effect at any time after their call, or never. Their outputs must still match. */
   readonly loose?: ReadonlySet<number>;
-  /** What returns after this rank is loose too. */
+  /** Operations that return after this rank are optional too. */
   readonly endRank?: number;
 }
 
-/** The order that explains the most returns, in numbers of operations of the history. */
+/** The legal order that covers the most returns, as indices into the history. */
 export interface LongestLinearization {
   readonly order: readonly number[];
-  /** The state that it leaves. */
+  /** The state after `order`. */
   readonly state: number;
-  /** The operation whose return comes next and finds no place; `undefined` when every return is explained. */
+  /** The operation with the first return that `order` does not cover; `undefined` if it covers all. */
   readonly misfit: number | undefined;
 }
 
-/** The search for a linearization of a selection; its operations are identified by their numbers in the whole history. */
+/** Runs `OrderSearch` under real-time order on a selection, and maps the results back to history indices. */
 export class Linearization<State, Input, Output> {
   readonly #search: OrderSearch<State, Input, Output>;
   readonly #realTime: RealTimeOrder;
   readonly #numbers: Int32Array;
 
-  /** @param finalStates As for `OrderSearch`: collects all states that the selection can end in. */
+  /** @param finalStates If given, collects all states in which the selection can end; see `OrderSearch`. */
   constructor(
     order: EndpointOrder<Input, Output>,
     transitions: Transitions<State, Input, Output>,
@@ -45,7 +45,7 @@ export class Linearization<State, Input, Output> {
     this.#search = new OrderSearch(transitions, problem, this.#realTime, finalStates);
   }
 
-  /** `found`: linearizable. `exhausted`: not. `open`: run on. */
+  /** `found`: linearizable. `exhausted`: not linearizable. `open`: not decided yet. */
   get result(): "open" | "found" | "exhausted" {
     return this.#search.result;
   }
@@ -62,7 +62,7 @@ export class Linearization<State, Input, Output> {
     this.#search.run(stepsMax);
   }
 
-  /** When found, a linearization; else the best there is so far. */
+  /** A linearization if one was found, otherwise the longest legal order so far. */
   longest(): LongestLinearization {
     const { order, state, explained } = this.#search.longest();
     const next = this.#realTime.returning(explained);
@@ -74,7 +74,7 @@ export class Linearization<State, Input, Output> {
   }
 }
 
-/** Operations that are indeterminate or loose, and read-only, are left out: whether they took effect does not matter. */
+/** Builds the search's input. It omits optional read-only operations, which cannot affect the result. */
 const selected = <State, Input, Output>(
   order: EndpointOrder<Input, Output>,
   transitions: Transitions<State, Input, Output>,

@@ -1,84 +1,80 @@
 import { ConfigurationTable, grown } from "./configuration-table.ts";
 import { noState, type Transitions } from "./transitions.ts";
 
-/** Operations to be put in an order, by number. */
+/** The operations to order, identified by their index. */
 export interface SearchProblem {
   /** The state before the first operation. */
   readonly start: number;
-  /** By operation: what it does. */
+  /** The action id of each operation; see `Transitions`. */
   readonly action: Int32Array;
-  /** By operation: 1 when it must be in the order, 0 when it may be (indeterminate). */
+  /** For each operation, 1 if it must be placed and 0 if it is optional (indeterminate). */
   readonly determined: Uint8Array;
 }
 
 /**
- * Which operation may come next: real time, program order. What it remembers of the order so far are the words of a
- * configuration from `constraintWords` on, and word 0: how much of the history is explained.
+ * Decides which operations may be placed next, by real-time order or by program order. It keeps its state in the
+ * configuration: a progress counter in word 0, and further data from index `constraintWords` on.
  */
 export interface OrderConstraint {
-  /** How many words it uses. */
+  /** The number of words it uses from `constraintWords` on. */
   readonly width: number;
-  /** The value of word 0 when all determined operations are placed. */
+  /** The value of the progress counter once all required operations are placed. */
   readonly goal: number;
-  /** The first position, from `from` on, of a determined operation that may come next, or -1. */
+  /** The first position at or after `from` of a required operation that may be placed next, or -1. */
   seek(configuration: Int32Array, from: number): number;
-  /** The operation at a position that `seek` gave. */
+  /** The operation at a position returned by `seek`. */
   operationAt(configuration: Int32Array, position: number): number;
-  /** Places a determined operation. */
+  /** Records that a required operation is placed. */
   place(configuration: Int32Array, operation: number): void;
-  /** Whether an indeterminate operation may come next, were it not placed yet. */
+  /** Whether the constraint allows an optional operation next. It does not check whether that is already placed. */
   allows(configuration: Int32Array, operation: number): boolean;
-  /**
-   * Whether another determined operation that does and answers the same may come next and is to go first: the two
-   * could be exchanged, so one of the two orders suffices.
-   */
+  /** Whether an interchangeable required operation (same input and output) is available and should be placed first. */
   isRedundant(configuration: Int32Array, operation: number): boolean;
-  /** The determined operation that all others wait for, or -1. */
+  /** The required operation that must be placed before the progress counter can advance, or -1. */
   urgent(configuration: Int32Array): number;
-  /** By operation: an indeterminate one that does the same and is allowed whenever this one is, or -1. */
+  /** For each operation, an interchangeable one that should be placed before it, or -1. */
   readonly twin: Int32Array;
 }
 
-/** Where the constraint's words begin: after what is explained, and the state. */
+/** Word 0 of a configuration is the progress counter, and word 1 the state. The constraint's own words follow. */
 export const constraintWords = 2;
 
-/** Positions are tried in three rounds. */
+/** Candidates are tried in three passes; see `#belongsToPass`. A cursor is `pass * passStride + position`. */
 const lastRank = 2;
 const rankStride = 0x2000_0000;
 
-/** Steps. The figure hardly matters to the speed (8 to 256 were tried); a low one makes small histories take turns. */
+/** Steps without progress before a branch is suspended. It is low so that small histories exercise suspension too. */
 const patienceMin = 8;
-/** Once the search has looked elsewhere, it does so often, and only slowly less so. */
+/** After a suspension, the limit is at least this and grows slowly, by 1/64 each time. */
 const patienceLater = 64;
 const patienceGrowthShift = 6;
-/** Of how many placements a stride back consists: about those open at a time, where many clients are. */
+/** The unit of a backjump, in placements: about the number of concurrent operations in a busy history. */
 const backStride = 32;
 
-/** How far an order got that explains as much as any. */
+/** The legal order that made the most progress. */
 export interface LongestOrder {
   readonly order: readonly number[];
-  /** The state that it leaves. */
+  /** The state after `order`. */
   readonly state: number;
-  /** How much it explains: word 0 of its configuration. */
+  /** The progress counter after `order`. */
   readonly explained: number;
-  /** Its configuration. */
   readonly configuration: Int32Array;
 }
 
 /**
- * The search for an order of operations that a specification explains (Wing and Gong 1993), with a memory of the
- * configurations seen (Lowe 2017). A configuration says which operations are placed, and the state; it is a few
- * integers however long the history. The search can be run in turns.
+ * A resumable backtracking search for a legal order of operations (Wing and Gong 1993), with memoization of visited
+ * configurations (Lowe 2017). A configuration encodes the set of placed operations and the object's state in a few
+ * integers.
  *
- * It goes depth first over the determined operations. Indeterminate ones are put off until these are at an end, or have
- * brought nothing for a while, and are then placed where the most is explained: most are never needed, and each one
- * placed too early doubles what is left.
+ * The search runs depth-first over the required operations. It tries optional (indeterminate) ones only at a dead end
+ * or after a stall, starting from the configuration with the most progress. Most optional operations are never needed,
+ * and each one placed too early doubles the remaining search space.
  *
- * Branches that are cut, none of which can hide an order:
- * - a read-only operation that is legal now is placed now: wherever it stands in an order, it can be moved here;
- * - an indeterminate operation that would change nothing is not placed: an order without it does as well;
- * - of two operations that can be exchanged, one is tried;
- * - a configuration is not entered when one was that differs only in having more indeterminate operations left.
+ * These pruning rules lose no solution:
+ * - A read-only operation that is legal now is placed now, because any solution can be reordered that way.
+ * - An optional operation that would not change the state is skipped.
+ * - Of two interchangeable operations, only one order is tried.
+ * - A configuration is skipped if a visited one differs only in having used a subset of its optional operations.
  */
 export class OrderSearch<State, Input, Output> {
   readonly #transitions: Transitions<State, Input, Output>;
@@ -86,28 +82,28 @@ export class OrderSearch<State, Input, Output> {
   readonly #action: Int32Array;
   readonly #determined: Uint8Array;
   readonly #readOnly: Uint8Array;
-  /** Indeterminate operations; the position of one here is its bit in a configuration. */
+  /** The optional operations. An operation's position here is its bit in a configuration. */
   readonly #optional: readonly number[];
   readonly #optionalBit: Int32Array;
   readonly #optionalWords: number;
   readonly #finalStates: Set<number> | undefined;
   readonly #table: ConfigurationTable;
-  /** The configuration of the node, and the next one in the making. */
+  /** The current configuration, and scratch space for its successor. */
   #here: Int32Array;
   #there: Int32Array;
   /**
-   * By entry of the table: the entry it came from, the operation placed, and what to try next: a position, or -1 when
-   * there is none, or -2 - n when only indeterminate operations are left to try, from the nth on.
+   * For each table entry: its parent, the operation placed, and a cursor to the next candidate. A cursor of -1 means
+   * that no candidate is left, and -2 - n that only optional operations from the nth on are left.
    */
   #parents: Int32Array = new Int32Array(16);
   #placed: Int32Array = new Int32Array(16);
   #cursors: Int32Array = new Int32Array(16);
-  /** The entry that is being extended by determined operations, or -1. */
+  /** The entry that the depth-first search is extending, or -1. */
   #node = -1;
-  /** A read-only operation that is the node's only choice, or -1. */
+  /** A legal read-only operation, which is placed without branching; or -1. */
   #only = -1;
   readonly #waiting: WaitingEntries;
-  /** How long the search goes on without explaining more before it looks elsewhere, and until when now. */
+  /** The steps allowed without progress, and the step count at which the current branch is suspended. */
   #patience = patienceMin;
   #patientUntil = patienceMin;
   #goesBack = false;
@@ -118,9 +114,8 @@ export class OrderSearch<State, Input, Output> {
   #placements = 0;
 
   /**
-   * @param finalStates When given, the search does not stop at an order: it collects the states that the orders of all
-   * determined operations lead to, and ends `exhausted`. Indeterminate operations after the last determined one are
-   * left out.
+   * @param finalStates If given, the search does not stop at the first solution. It collects the final state of every
+   * solution and ends as `exhausted`. It places no optional operations after the last required one.
    */
   constructor(
     transitions: Transitions<State, Input, Output>,
@@ -147,22 +142,22 @@ export class OrderSearch<State, Input, Output> {
     this.#arrive(-1, -1);
   }
 
-  /** `found`: an order explains all. `exhausted`: none does. `open`: run on. */
+  /** `found`: a legal order exists. `exhausted`: none exists. `open`: not decided yet. */
   get result(): "open" | "found" | "exhausted" {
     return this.#result;
   }
 
-  /** The work done: placements tried and sets of indeterminate operations compared. */
+  /** The work done so far: placements tried plus bit sets compared. */
   get steps(): number {
     return this.#placements + this.#table.comparisons;
   }
 
-  /** The memory of the visited configurations. */
+  /** The memory used by the visited configurations. */
   get bytes(): number {
     return this.#table.bytes + 12 * this.#parents.length;
   }
 
-  /** The order that explains the most; of those, one with the fewest indeterminate operations. When found: all. */
+  /** The order with the most progress. Ties go to the one with the fewest optional operations. */
   longest(): LongestOrder {
     const order: number[] = [];
     for (let entry = this.#longest; this.#parents[entry]! >= 0; entry = this.#parents[entry]!) {
@@ -173,7 +168,7 @@ export class OrderSearch<State, Input, Output> {
     return { order: order.reverse(), state: configuration[1]!, explained: configuration[0]!, configuration };
   }
 
-  /** Works for about `stepsMax` steps. */
+  /** Continues the search for about `stepsMax` steps. */
   run(stepsMax: number): void {
     const end = this.steps + stepsMax;
     while (this.#result === "open" && this.steps < end) {
@@ -183,7 +178,7 @@ export class OrderSearch<State, Input, Output> {
     }
   }
 
-  /** Places the next determined operation at the node, or goes back. */
+  /** Tries the next required operation at the current node, or backtracks. */
   #extend(): void {
     if (this.#only >= 0) {
       const only = this.#only;
@@ -210,9 +205,9 @@ export class OrderSearch<State, Input, Output> {
   }
 
   /**
-   * When to try an operation. First what is legal now and not always: the opportunity may not come again. Then the
-   * urgent one, and what makes it legal. Everything else only makes a detour. What is selective becomes known on the
-   * way, so the second and the third round go by the rest alone: nothing may fall between them.
+   * The move-ordering heuristic. Pass 0 tries selective operations that are legal now, since they may not be later.
+   * Pass 1 tries the urgent operation and those that make it legal. Pass 2 tries the rest. Selectivity is learned
+   * during the search, so passes 1 and 2 include selective operations again; otherwise one could be missed.
    */
   #isOfRank(operation: number, rank: number): boolean {
     const action = this.#action[operation]!;
@@ -222,7 +217,7 @@ export class OrderSearch<State, Input, Output> {
     return this.#helpsUrgent(operation, after) === (rank === 1);
   }
 
-  /** Whether the urgent operation is legal after another one. It is taken for legal until it was illegal once. */
+  /** Whether the urgent operation is legal after `operation`. Assumed true if it has never been illegal. */
   #helpsUrgent(operation: number, after: number): boolean {
     const urgent = this.#constraint.urgent(this.#here);
     if (urgent < 0 || operation === urgent) return true;
@@ -230,7 +225,7 @@ export class OrderSearch<State, Input, Output> {
     return !this.#transitions.isSelective(action) || this.#transitions.next(after, action) !== noState;
   }
 
-  /** Back to where the node came from; where an indeterminate operation was placed, others wait to be. */
+  /** Backtracks to the parent. Stops at an optional operation, because `#resume` has already queued its parent. */
   #retreat(): void {
     const operation = this.#placed[this.#node]!;
     this.#node = operation < 0 || this.#determined[operation] === 0 ? -1 : this.#parents[this.#node]!;
@@ -243,9 +238,9 @@ export class OrderSearch<State, Input, Output> {
   }
 
   /**
-   * Goes on elsewhere: every other time with what waits, else further back on the way to this node, since what keeps it
-   * from explaining more was often done some operations ago. How far back goes 1, 2, 1, 4, 1, 2, 1, 8 … (Luby,
-   * Sinclair and Zuckerman 1993): where the cause lies is not known, and near causes are cheap to look for.
+   * Leaves a stalled branch. It alternates between resuming a queued entry and jumping back along the current path,
+   * since a stall is often caused by an earlier choice. Jump lengths follow a sequence like 1, 2, 1, 4, 1, 2, 1, 8
+   * (after Luby, Sinclair and Zuckerman 1993), which tries short, cheap jumps most often.
    */
   #suspend(): void {
     this.#suspensions++;
@@ -260,7 +255,7 @@ export class OrderSearch<State, Input, Output> {
     this.#node = -1;
   }
 
-  /** Leaves a number of nodes for later. */
+  /** Backtracks by `count` nodes and queues those that have untried candidates. */
   #goBack(count: number): void {
     for (let left = count; left > 0 && this.#node >= 0; left--) {
       if (this.#cursors[this.#node]! >= 0) this.#wait(this.#node, this.#cursors[this.#node]!);
@@ -268,7 +263,9 @@ export class OrderSearch<State, Input, Output> {
     }
   }
 
-  /** Goes on where the most is explained: with determined operations, or else with the next indeterminate one. */
+  /**
+   * Resumes the queued entry with the most progress, with its remaining required operations or its next optional one.
+   */
   #resume(): void {
     if (this.#waiting.isEmpty) {
       this.#result = "exhausted";
@@ -300,7 +297,7 @@ export class OrderSearch<State, Input, Output> {
     return ((this.#here[this.#optionalWords + (bit >> 5)]! >>> (bit & 31)) & 1) === 1;
   }
 
-  /** Tries an operation at an entry whose configuration is `#here`; if it leads to something new, goes there. */
+  /** Applies an operation to entry `from`, whose configuration is `#here`, and moves to the result if it is new. */
   #place(from: number, operation: number): void {
     this.#placements++;
     const state = this.#here[1]!;
@@ -319,7 +316,7 @@ export class OrderSearch<State, Input, Output> {
     this.#arrive(from, operation);
   }
 
-  /** Goes to the configuration `#there` unless it was visited. */
+  /** Moves to the configuration `#there` unless it was already visited. */
   #arrive(from: number, operation: number): void {
     const entry = this.#table.add(this.#there);
     if (entry < 0) return;
@@ -380,7 +377,7 @@ export class OrderSearch<State, Input, Output> {
   }
 }
 
-/** Entries that wait, by how much they explain: the most first, among equals the one that waits longest. */
+/** A bucket queue of suspended entries: most progress first, and FIFO among equals. */
 class WaitingEntries {
   readonly #levels: number[][] = [];
   readonly #taken: Int32Array;
@@ -402,7 +399,7 @@ class WaitingEntries {
     return this.#top < 0;
   }
 
-  /** Only when not empty. */
+  /** Call only after `isEmpty` returned false, which also updates `#top`. */
   pop(): number {
     const taken = this.#taken[this.#top]!;
     this.#taken[this.#top] = taken + 1;

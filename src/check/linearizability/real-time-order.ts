@@ -2,9 +2,10 @@ import { never } from "../endpoint-order.ts";
 import { constraintWords, type OrderConstraint } from "./order-search.ts";
 
 /**
- * Real time: an operation that returned before another was called comes before it (Herlihy and Wing 1990). All that
- * returned before the first return still to be explained is placed, and nothing called after that return is; so what
- * is placed is identified by that return's number (word 0) and one bit for each operation that is open at it.
+ * The real-time constraint: if an operation returns before another is called, it is placed first (Herlihy and Wing
+ * 1990). Consider the earliest return whose operation is not placed yet. Every operation that returned before it is
+ * placed, and none called after it is. The index of that return (word 0) and one bit per operation pending at it
+ * therefore identify the placed set.
  */
 export class RealTimeOrder implements OrderConstraint {
   readonly width: number;
@@ -14,14 +15,14 @@ export class RealTimeOrder implements OrderConstraint {
   readonly #returned: Int32Array;
   readonly #byReturn: Int32Array;
   readonly #bit: Int32Array;
-  /** The operations open at the nth return: `#open` from `#openFrom[n]` to `#openFrom[n + 1]`. */
+  /** The operations pending at the nth return are `#pending[#pendingFrom[n] … #pendingFrom[n + 1] - 1]`. */
   readonly #open: Int32Array;
   readonly #openFrom: Int32Array;
 
   /**
-   * @param action By operation (in the order of invocation): what it does.
-   * @param invoked By operation: the rank of its call.
-   * @param returned By operation: the rank of its return, or `never` for an indeterminate one.
+   * @param action The action id of each operation, in invocation order.
+   * @param invoked The rank of each operation's call.
+   * @param returned The rank of each operation's return, or `never` if it is indeterminate.
    */
   constructor(action: Int32Array, invoked: Int32Array, returned: Int32Array) {
     this.#invoked = invoked;
@@ -53,7 +54,7 @@ export class RealTimeOrder implements OrderConstraint {
   place(configuration: Int32Array, operation: number): void {
     this.#flip(configuration, operation);
     let returns = configuration[0]!;
-    // What has returned is no longer open, and its bit is free for others.
+    // Advance past the returns of placed operations, and clear their bits for reuse.
     while (returns < this.goal && this.#isPlaced(configuration, this.#byReturn[returns]!)) {
       this.#flip(configuration, this.#byReturn[returns]!);
       returns++;
@@ -76,12 +77,12 @@ export class RealTimeOrder implements OrderConstraint {
     return this.#invoked[twin]! < now && this.#returned[twin]! >= now && !this.#isPlaced(configuration, twin);
   }
 
-  /** The operation at a number of returns: the one that must be placed before anything later can be explained. */
+  /** The operation that returns next after `returns` earlier returns. */
   returning(returns: number): number | undefined {
     return this.#byReturn[returns];
   }
 
-  /** Whether an operation that is open now is placed. */
+  /** Valid only for an operation that is pending at the configuration's next return. */
   #isPlaced(configuration: Int32Array, operation: number): boolean {
     const bit = this.#bit[operation]!;
     return ((configuration[constraintWords + (bit >> 5)]! >>> (bit & 31)) & 1) === 1;
@@ -102,7 +103,7 @@ const byReturn = (returned: Int32Array): Int32Array => {
   return Int32Array.from(determined).sort((a, b) => returned[a]! - returned[b]!);
 };
 
-/** Gives each determined operation the lowest bit that is free while it is open. */
+/** Assigns each required operation a bit. Operations that do not overlap in time can share one. */
 const bits = (
   invoked: Int32Array,
   returned: Int32Array,
@@ -120,7 +121,7 @@ const bits = (
   return { bit, width };
 };
 
-/** Lists the operations that are open at each return: the one that returns, then the others as they were called. */
+/** Lists the operations pending at each return: the returning one first, then the others in call order. */
 const openAtReturns = (
   invoked: Int32Array,
   returned: Int32Array,
@@ -144,8 +145,8 @@ const openAtReturns = (
 };
 
 /**
- * For each operation the one before it, in order of return or (indeterminate) of invocation, that does the same. Of
- * two open ones the first to return goes first, of two indeterminate ones the first invoked.
+ * Links each operation to the previous one with the same action, which the search must place first. Required operations
+ * are chained in return order, indeterminate ones in call order.
  */
 const twins = (action: Int32Array, returned: Int32Array, inReturnOrder: Int32Array): Int32Array => {
   const twin = new Int32Array(action.length).fill(-1);

@@ -3,32 +3,31 @@ import type { RegisterAccess } from "../specifications/register-view.ts";
 import type { Specification } from "../specifications/specification.ts";
 import { decideByZones, type ZoneVerdict } from "./zones.ts";
 
-/** How often a violation is looked for among what returned before the last one found; then the rest is halved. */
+/** `violation` first probes just before the latest known violation, this many times. Then it bisects. */
 const leapsMax = 4;
 
 const readOnlyKinds: ReadonlySet<string> = new Set(["read", "differs", "nothing"]);
 
-/** What is known of a violation. Operations are numbers of the whole history. */
+/** A violation found by the zone algorithm. Operations are indices into the whole history. */
 export interface RegisterViolation {
-  /** The operation with whose return the history becomes illegal. */
+  /** The operation at whose return the history stops being linearizable. */
   readonly misfit: number;
-  /** An order that explains all that returned before, or all but the compare-and-sets that failed; or none. */
+  /** A linearization of the operations that returned earlier, possibly without failed compare-and-sets; or empty. */
   readonly order: readonly number[];
-  /** Whether the order explains them all. If not, one of those may have been illegal before the misfit. */
+  /** Whether `order` covers all earlier returns. If not, there may be a violation before `misfit`. */
   readonly isFirst: boolean;
-  /** Operations that contradict each other, the misfit among them. */
+  /** Operations that contradict each other, including `misfit`. */
   readonly suspects: readonly number[];
 }
 
-/** What a decision may leave open. */
 interface DecisionOptions {
-  /** Operations that need not have taken effect, nor by their return. */
+  /** Operations that may take effect at any time after their call, or never. */
   readonly loose?: ReadonlySet<number>;
-  /** Leaves out compare-and-sets that failed. */
+  /** Ignores failed compare-and-sets. */
   readonly ignoresFailed?: boolean;
 }
 
-/** Operations on one register, or on what is one at a key: decided by who read from whom. */
+/** Applies the zone algorithm (zones.ts) to the operations on one register. */
 export class RegisterPart<Input, Output> {
   readonly #members: readonly number[];
   readonly #accesses: readonly RegisterAccess[];
@@ -47,7 +46,7 @@ export class RegisterPart<Input, Output> {
     this.#initial = initial;
   }
 
-  /** `undefined` where the operations are not those of a register. */
+  /** Returns `undefined` unless all operations are accesses to the same register. */
   static of<State, Input, Output>(
     order: EndpointOrder<Input, Output>,
     { register }: Specification<State, Input, Output>,
@@ -61,14 +60,14 @@ export class RegisterPart<Input, Output> {
       if (register.keyOf?.(input) !== key) return undefined;
       const isDetermined = order.returned[member] !== never;
       const access = register.access(input, isDetermined ? output : undefined);
-      // Whether an update took effect whose answer was lost is not known; if nothing came back, it need not have.
+      // A compare-and-set that returned an unknown result is required, but may have failed. Zones cannot express that.
       if (access === undefined || (access.kind === "update" && isDetermined && output === undefined)) return undefined;
       accesses.push(access);
     }
     return new RegisterPart(order, members, accesses, register.initial);
   }
 
-  /** Decides what returned up to a rank; what returned later, or is loose, may have taken effect or not. */
+  /** Checks the history up to `endRank`. Operations that return later are optional. */
   decide(endRank: number = never, { loose, ignoresFailed = false }: DecisionOptions = {}): ZoneVerdict {
     const { invoked, returned } = this.#order;
     const numbers: number[] = [];
@@ -96,11 +95,11 @@ export class RegisterPart<Input, Output> {
     return verdict.kind === "violated" ? { kind: "violated", suspects: told(verdict.suspects) } : verdict;
   }
 
-  /** Of a history that is violated: the first return that makes it so. */
+  /** Finds the earliest return at which the history is violated. Call it only if `decide` reported a violation. */
   violation(): RegisterViolation {
     const { returned, byReturn } = this.#order;
     let found = this.#suspectsAt(never);
-    // Operations that contradict each other do so as soon as the last of them returns. Mostly no others did before.
+    // A contradiction exists once its last operation has returned. Usually there is no earlier one.
     let low = 0;
     let high = returned[this.#lastOf(found)]!;
     for (let leaps = leapsMax; low < high; leaps--) {
@@ -124,7 +123,7 @@ export class RegisterPart<Input, Output> {
     return verdict.kind === "violated" ? verdict.suspects : [];
   }
 
-  /** Of some operations, the one that returns last. */
+  /** The operation among `members` that returns last. */
   #lastOf(members: readonly number[]): number {
     const { returned } = this.#order;
     let last = -1;

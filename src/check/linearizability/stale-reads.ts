@@ -1,16 +1,16 @@
 import { never } from "../endpoint-order.ts";
 import { Interner } from "./transitions.ts";
-import type { RegisterOperations } from "./zones.ts";
+import type { RegisterOperations } from "./register-operations.ts";
 
-/** The writes of one value, as far as reads of it can tell. */
+/** The writes of one value. */
 interface Writes {
   readonly operations: number[];
-  /** The first call and the last return. */
+  /** The earliest call and the latest return among them. */
   firstCall: number;
   lastReturn: number;
 }
 
-/** By first call: the write that returns first among those called later. */
+/** Finds, among the writes called after a given rank, the one that returns first. */
 class ReturnsAfter {
   readonly #calls: readonly number[];
   readonly #earliest: readonly number[];
@@ -27,7 +27,7 @@ class ReturnsAfter {
     this.#returned = returned;
   }
 
-  /** A write that lies between two ranks, or -1. */
+  /** A write that is called after `start` and returns before `end`, or -1. */
   between(start: number, end: number): number {
     let [low, high] = [0, this.#calls.length];
     while (low < high) {
@@ -41,10 +41,10 @@ class ReturnsAfter {
 }
 
 /**
- * Looks for a read, or a compare-and-set that succeeded, of a value that cannot be there whatever the order: no client had
- * called a write of it, or all who had were done before another write began that was over before the read. It finds in
- * O(n log n) what a search among many clients would drown in. Answers operations that contradict each other, or
- * `undefined`. Appends are not looked at: call it where there are none.
+ * A fast, incomplete test for registers whose values repeat. It looks for a read or successful compare-and-set that
+ * observed an impossible value: either no write of that value had been called, or another write ran entirely between
+ * the last such write and the read. This takes O(n log n), where a search may take exponential time. Returns the
+ * conflicting operations, or `undefined`. The history must not contain appends.
  */
 export const staleRead = (operations: RegisterOperations, initial: unknown): readonly number[] | undefined => {
   const { accesses, invoked, returned } = operations;
@@ -72,17 +72,17 @@ export const staleRead = (operations: RegisterOperations, initial: unknown): rea
     if (returned[at] === never || (access.kind !== "read" && access.kind !== "update")) continue;
     const those = writesOf(access.kind === "read" ? access.value : access.expected);
     if (those.firstCall > returned[at]!) return [at];
-    // Writes that are called after the read returns cannot be read: without them the last return may be earlier.
+    // Ignore writes called after the read returned, because it cannot have observed them.
     const other = others.between(lastReturnBefore(those, operations, returned[at]!), invoked[at]!);
     if (other >= 0) return [at, other, ...those.operations.filter((write) => invoked[write]! < returned[at]!)];
   }
   return undefined;
 };
 
-/** How many writes of one value are looked through for each read of it. */
+/** For a value with more writes than this, use their overall last return instead of scanning them for each read. */
 const lookedAtMax = 16;
 
-/** The last return among writes of a value that were called before a rank. */
+/** The latest return among the writes of a value that were called before `rank`. */
 const lastReturnBefore = (
   { operations, lastReturn }: Writes,
   { invoked, returned }: RegisterOperations,

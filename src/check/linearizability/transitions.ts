@@ -3,18 +3,18 @@ import { equalContent, hashContent } from "../content-equality.ts";
 import { Patience } from "../patience.ts";
 import { illegal, type Specification, SpecificationError } from "../specifications/specification.ts";
 
-/** A step of a specification, beside what its state costs. */
+/** The base cost of one call of `step`, in deadline ticks. The size of the state is added to it. */
 const ticksAStep = 16;
 
-/** A small value with its places in two lists. */
+/** Estimated memory per interned value, including its entries in the two arrays. */
 const bytesAValue = 100;
 
-/** Bytes of an item of a list, a set or a map, about. */
+/** Estimated memory per item of a list, set or map. */
 const bytesAnItem = 32;
-/** Of larger data only so many items are looked into. */
+/** The size of a collection is extrapolated from this many of its items. */
 const itemsLookedAt = 8;
 
-/** How many items some data has, about: what it costs to copy it and to compare it. */
+/** Estimates the number of items in a value, as a measure of the cost of copying or comparing it. */
 const extentOf = (value: unknown, depth = 3): number => {
   if (typeof value === "string") return value.length >> 4;
   if (typeof value !== "object" || value === null || depth === 0) return 0;
@@ -31,15 +31,14 @@ const extentOf = (value: unknown, depth = 3): number => {
   return size + (looked === 0 ? 0 : Math.round((within / looked) * size));
 };
 
-/** Gives equal data one small integer: 0, 1, 2 … in the order of first sight. */
+/** Assigns consecutive integer ids to values. Values with equal content get the same id. */
 export class Interner<Value> {
   readonly #values: Value[] = [];
   readonly #hashes: number[] = [];
-  // Up to 64 bytes, a typed array is as cheap as an object. The explorer checks a tiny history for each new state.
+  // Starts at 64 bytes, which is cheap to allocate: the explorer checks a tiny history for every new state.
   #slots = new Int32Array(16);
   #items = 0;
 
-  /** The number of a value. */
   idOf(value: Value): number {
     const hash = hashContent(value);
     const mask = this.#slots.length - 1;
@@ -65,7 +64,7 @@ export class Interner<Value> {
     return this.#values.length;
   }
 
-  /** The memory that it takes, about. Values that share data count as if they did not. */
+  /** Estimated memory use. Data shared between values is counted repeatedly. */
   get bytes(): number {
     return this.#slots.byteLength + this.#values.length * bytesAValue + this.#items * bytesAnItem;
   }
@@ -82,21 +81,21 @@ export class Interner<Value> {
   }
 }
 
-/** What an operation does, apart from who does it and when: operations with the same action are interchangeable. */
+/** An operation without its process and times. Operations with the same action have the same effect. */
 export interface Action<Input, Output> {
   readonly input: Input;
   readonly output: Output | undefined;
 }
 
-/** No state: the action is illegal. */
+/** The result of an illegal action. */
 export const noState = -1;
 
-/** (first, second) → value, in open addressing over typed arrays. */
+/** An open-addressing hash table from pairs of integers to integers. */
 class PairTable {
   #cells = new Int32Array(3 * 4).fill(-1);
   #size = 0;
 
-  /** The place of a pair: its own, or the free one where it belongs. */
+  /** The offset of the cell that holds a pair, or of the free cell where it would be inserted. */
   #placeOf(cells: Int32Array, first: number, second: number): number {
     const mask = cells.length / 3 - 1;
     let hash = Math.imul(Math.imul(first, 0x9e3779b1) ^ second, 0x85ebca6b);
@@ -111,7 +110,6 @@ class PairTable {
     return this.#cells.byteLength;
   }
 
-  /** The value of a pair, or `undefined`. */
   get(first: number, second: number): number | undefined {
     const place = this.#placeOf(this.#cells, first, second);
     return this.#cells[place] === -1 ? undefined : this.#cells[place + 2];
@@ -142,8 +140,8 @@ class PairTable {
 }
 
 /**
- * The specification as a table that fills itself: states and actions are small integers, and each (state, action) asks
- * the specification once. Searches then work on integers only.
+ * A memoized specification. States and actions are interned as integers, and `step` is called at most once per (state,
+ * action) pair, so the searches work on integers only.
  */
 export class Transitions<State, Input, Output> {
   readonly #specification: Specification<State, Input, Output>;
@@ -154,13 +152,13 @@ export class Transitions<State, Input, Output> {
   readonly #next = new PairTable();
   readonly #patience: Patience;
 
-  /** @param patience Asked before each step of the specification: with large states a single turn can take minutes. */
+  /** @param deadline Charged for each call of `step`: with large states, one turn of a search can take minutes. */
   constructor(specification: Specification<State, Input, Output>, patience: Patience = new Patience()) {
     this.#specification = specification;
     this.#patience = patience;
   }
 
-  /** The memory that it takes, about. */
+  /** Estimated memory use. */
   get bytes(): number {
     return this.#states.bytes + this.#actions.bytes + this.#next.bytes;
   }
@@ -179,12 +177,12 @@ export class Transitions<State, Input, Output> {
     return id;
   }
 
-  /** Whether an action changes no state at all, by the word of the specification. */
+  /** Whether the specification declares the action read-only. */
   readOnly(action: number): boolean {
     return this.#readOnly[action]!;
   }
 
-  /** Whether an action was illegal in some state so far. */
+  /** Whether the action has been illegal in some state so far. */
   isSelective(action: number): boolean {
     return this.#selective[action] === true;
   }
@@ -203,7 +201,7 @@ export class Transitions<State, Input, Output> {
     const next = after === illegal ? noState : this.#states.idOf(after);
     if (next !== noState && next !== state && this.#readOnly[action]) {
       throw new SpecificationError(
-        `${this.#specification.name}: an operation that it calls read-only changes the state; check readOnly`,
+        `${this.#specification.name}: an operation declared read-only changed the state; check readOnly`,
       );
     }
     if (next === noState) this.#selective[action] = true;

@@ -1,44 +1,49 @@
 import type { RegisterAccess } from "../specifications/register-view.ts";
 import { Interner } from "./transitions.ts";
 
-/** The version that is there before all writes. */
+/*
+ * Recovers the reads-from relation of a register from its values. Every write or append creates a version. If values
+ * are unique, each read identifies the version it observed. A successful compare-and-set also reveals which version it
+ * replaced, and a read of a list or string reveals the order of the appends that built it.
+ */
+
 export const initialVersion = 0;
-/** No version: an operation that says nothing of the value. */
+/** Marks an operation that has no version, or a value that no operation wrote. */
 export const noVersion = -1;
 
-/** Who wrote what, and who saw it. Operations are numbers. */
+/** The versions of a register, and the operations that wrote and read them. */
 export interface Versions {
-  /** By operation: the version that it leaves (a write) or finds (a read). */
+  /** For each operation, the version that it wrote or read. */
   readonly versionOf: Int32Array;
-  /** By version: who wrote it, or -1 for the initial one. */
+  /** For each version, the operation that wrote it; -1 for the initial version. */
   readonly writers: Int32Array;
-  /** By version: the one that it was written upon, where that is known, else -1. */
+  /** For each version, its immediate predecessor if that is known, otherwise -1. */
   readonly basis: Int32Array;
-  /** By operation that failed because the value was another one: that version, or -1 when no client ever wrote it. */
+  /** For each failed compare-and-set, the version it expected; -1 if that value was never written. */
   readonly differsFrom: ReadonlyMap<number, number>;
-  /** By operation whose answer cannot have been: what contradicts it, itself among them. */
+  /** For each operation with an impossible result, the conflicting operations, including itself. */
   readonly impossible: ReadonlyMap<number, readonly number[]>;
 }
 
 /**
- * Tells for each read which write it read from. `undefined` when values do not tell: one is written twice or is the
- * initial one, or a text that was read can be put together in two ways.
+ * Matches each read with the write it observed. Returns `undefined` if that is ambiguous: a value is written twice or
+ * equals the initial value, or a string that was read can be split into appends in two ways.
  */
 export const versionsOf = (accesses: readonly RegisterAccess[], initial: unknown): Versions | undefined => {
   const resolution = new Resolution(accesses, initial);
   return resolution.isTold ? resolution.versions() : undefined;
 };
 
-/** What is appended, as pieces of what reads answer. */
+/** Splits a value that was read into the appends that built it. */
 interface Pieces {
-  /** The version that a value is, `noVersion` when no client can have written it, `undefined` when that is ambiguous. */
+  /** The version of a value: `noVersion` if no operations can have produced it, `undefined` if it is ambiguous. */
   versionOf(value: unknown): number | undefined;
 }
 
 class Resolution {
   readonly #accesses: readonly RegisterAccess[];
   readonly #values = new Interner<unknown>();
-  /** By value number: its version. */
+  /** The version of each interned value. */
   readonly #versions: number[] = [];
   readonly #versionOf: Int32Array;
   readonly #writers: number[] = [-1];
@@ -102,7 +107,7 @@ class Resolution {
     return version;
   }
 
-  /** False when the value has a version. */
+  /** Registers the version of a value. Returns false if the value already has one. */
   #note(value: unknown, version: number): boolean {
     const id = this.#values.idOf(value);
     if (this.#versions[id] !== undefined) return false;
@@ -118,11 +123,11 @@ class Resolution {
     return this.#versions[this.#values.idOf(value)] ?? noVersion;
   }
 
-  /** Texts where the values are texts, lists where they are lists; not told when they are mixed. */
+  /** Chooses the parser for lists or for strings. Any other mix of values counts as ambiguous. */
   #piecesOf(items: ReadonlyMap<unknown, number>, initial: unknown): Pieces | undefined {
     const written = this.#accesses.flatMap((access) => (access.kind === "write" ? [access.value] : []));
     const builder = { items, bases: this.#bases, known: (value: unknown) => this.#known(value) };
-    // A compare-and-set names a text that need not have been there.
+    // The expected string of a compare-and-set may never have existed, so it is no evidence of append order.
     if (this.#accesses.some(({ kind }) => kind === "update" || kind === "differs")) this.isTold = false;
     if (Array.isArray(initial) && initial.length === 0 && written.length === 0) return new ListPieces(builder);
     const isText = (value: unknown): value is string => typeof value === "string" && value !== "";
@@ -134,23 +139,25 @@ class Resolution {
   }
 }
 
-/** What each version was written upon, and who told so. */
+/** Records the predecessor of each version, and the read that revealed it. */
 class Bases {
-  /** By version: the one that it was written upon, or -1 while that is unknown. */
+  /** For each version, its predecessor; -1 while unknown. */
   readonly basis: number[] = [-1];
-  /** By version: the operation that told, and by that the versions of its answer. */
+  /**
+   * `#readerOf` maps a version to the read that revealed its predecessor; `#sequences` maps that read to all it saw.
+   */
   readonly #tellers: number[] = [];
   readonly #told = new Map<number, readonly number[]>();
   #teller = -1;
   #contradicted: readonly [version: number, versions: readonly number[]] | undefined;
 
-  /** What follows is identified by an operation. */
+  /** Attributes the following calls of `record` to this operation. */
   from(teller: number): void {
     this.#teller = teller;
     this.#contradicted = undefined;
   }
 
-  /** An answer consists of versions, each written upon the one before; false when that contradicts another answer. */
+  /** Records that `versions` followed `start` in this order. Returns false if an earlier read contradicts that. */
   tell(versions: readonly number[], start: number): boolean {
     let before = start;
     for (const version of versions) {
@@ -169,7 +176,7 @@ class Bases {
     return true;
   }
 
-  /** What contradicts the operation that tells now: the one that told otherwise, and what both say was written. */
+  /** After `record` failed: the earlier, conflicting read, and the writes that either read observed. */
   contradicting(writers: readonly number[]): readonly number[] {
     if (this.#contradicted === undefined) return [];
     const [version, versions] = this.#contradicted;
@@ -181,14 +188,14 @@ class Bases {
 }
 
 interface PieceBuilder {
-  /** By item: the version that its append leaves. */
+  /** For each appended item, the version that its append created. */
   readonly items: ReadonlyMap<unknown, number>;
-  /** Filled while values are identified. */
+  /** Updated as values are parsed. */
   readonly bases: Bases;
   known(value: unknown): number;
 }
 
-/** Lists: the last item tells the version, the one before it what it was appended to. */
+/** Parses lists. The last item identifies the version, and each item's predecessor is the item before it. */
 class ListPieces implements Pieces {
   readonly #builder: PieceBuilder;
 
@@ -209,20 +216,20 @@ class ListPieces implements Pieces {
   }
 }
 
-/** How many texts that were identified last are looked at as the beginning of the next. */
+/** The number of recently parsed strings that are tried as a prefix of the next one. */
 const toldMax = 4;
 
 /**
- * Texts: put together from one that was written as a whole, or from nothing, and the pieces appended to it. Where there
- * are two ways to put one together, it does not tell.
+ * Parses strings into a written or empty prefix followed by appended pieces. Dynamic programming over prefix lengths
+ * counts the possible parses; a string with more than one is ambiguous.
  */
 class TextPieces implements Pieces {
   readonly #builder: PieceBuilder;
   readonly #lengths: readonly number[];
   readonly #writtenLengths: ReadonlySet<number>;
-  /** What is read when nothing was written. */
+  /** The version of the empty string. */
   readonly #empty: number;
-  /** The texts told last: they are put together in one way only. */
+  /** Recently parsed strings. Each has exactly one parse, so parsing can stop at such a prefix. */
   readonly #told: { readonly text: string; readonly version: number }[] = [];
 
   constructor(builder: PieceBuilder, initial: string | null, written: readonly string[]) {
@@ -244,12 +251,12 @@ class TextPieces implements Pieces {
     return version;
   }
 
-  /** The one way to put a text together, `noVersion` if there is none, `undefined` if there are several. */
+  /** The only parse of a string; `noVersion` if there is none, `undefined` if there are several. */
   #wayTo(text: string): { readonly start: number; readonly versions: readonly number[] } | -1 | undefined {
     const starts = new Map<number, number>();
     const pieces = new Map<number, readonly number[]>();
     this.#explore(text, starts, pieces);
-    // From the beginning: how many ways lead to each length.
+    // The number of parses of each prefix, capped at 2.
     const ways = new Map<number, number>();
     for (const length of [...pieces.keys()].sort((a, b) => a - b)) {
       let count = starts.has(length) ? 1 : 0;
@@ -267,7 +274,10 @@ class TextPieces implements Pieces {
     return { start: starts.get(length) as number, versions: versions.reverse() };
   }
 
-  /** Takes pieces off the end: by length of what is left, the version that it is, and the pieces at its end. */
+  /**
+   * Strips appended pieces from the end in every possible way. For each prefix length reached, `starts` gets the
+   * prefix's own version, if any, and `pieces` the lengths of the pieces that end there.
+   */
   #explore(text: string, starts: Map<number, number>, pieces: Map<number, readonly number[]>): void {
     const waiting = [text.length];
     const seen = new Set(waiting);
@@ -286,7 +296,7 @@ class TextPieces implements Pieces {
     }
   }
 
-  /** The version that the beginning of a text is by itself; whether there is no other way to come to it. */
+  /** The version of a prefix taken as a whole. `isFinal` means that the prefix need not be split further. */
   #startOf(text: string, length: number): { readonly version: number; readonly isTold: boolean } {
     if (length === 0) return { version: initialVersion, isTold: true };
     const told = this.#told.find((one) => one.text.length === length && text.startsWith(one.text));

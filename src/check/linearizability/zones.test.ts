@@ -13,7 +13,7 @@ import { checkLinearizability } from "./linearizability.ts";
 
 type Draw = (bound: number) => number;
 
-/** The general search against who read from whom, and both against all permutations. */
+/** Compares the zone algorithm, the general search and brute force on random histories. */
 const compare = <S, I, O>(
   specification: Specification<S, I, O>,
   shape: (numbered: () => number) => Omit<HistoryShape<I, O>, "operations" | "processes" | "indeterminate">,
@@ -32,7 +32,7 @@ const compare = <S, I, O>(
     const result = verdictByPermutations(history, specification, told);
     agree(checkLinearizability(history, searched as Specification<S, I, O>).verdict, result.verdict, told);
     seen[result.verdict]++;
-    // With more steps, a short history of appends is searched first.
+    // A limit of one step disables the append search, which would otherwise run before the zone algorithm.
     const byValues = checkLinearizability(history, specification, { stepsMax: 1 });
     if (byValues.verdict !== "unknown") {
       seen.withoutSearch++;
@@ -53,7 +53,7 @@ const compare = <S, I, O>(
   return seen;
 };
 
-/** Whether operations alone, those that return late as if they never did, have no order. */
+/** Whether the operations have no legal order if those that return after `end` are indeterminate. */
 const breaks = <S, I, O>(operations: History<I, O>, end: number, specification: Specification<S, I, O>): boolean =>
   !explains(
     operations.map((operation) => {
@@ -64,7 +64,7 @@ const breaks = <S, I, O>(operations: History<I, O>, end: number, specification: 
     inRealTime,
   );
 
-describe("values that are written once tell who read from whom", () => {
+describe("the zone algorithm agrees with brute force on unique values", () => {
   const any = (draw: Draw) => draw(4);
 
   it("register", () => {
@@ -81,7 +81,7 @@ describe("values that are written once tell who read from whom", () => {
     expect(seen.withoutSearch).toBe(600);
   });
 
-  it("register with compare-and-set: values that replace each other are chains", () => {
+  it("register with compare-and-set", () => {
     const seen = compare(
       casRegister<number>(0),
       (fresh) => ({
@@ -100,7 +100,7 @@ describe("values that are written once tell who read from whom", () => {
     expect(seen.withoutSearch).toBeGreaterThan(450);
   });
 
-  it("text that is put and appended to", () => {
+  it("string with puts and appends", () => {
     for (const absent of ["", null]) {
       const store = keyValue<string>(absent);
       const seen = compare(
@@ -122,7 +122,7 @@ describe("values that are written once tell who read from whom", () => {
     }
   });
 
-  it("lists that are appended to", () => {
+  it("append-only list", () => {
     const seen = compare(
       listAppend<number>(),
       (fresh) => ({
@@ -138,7 +138,7 @@ describe("values that are written once tell who read from whom", () => {
   });
 });
 
-describe("where values do not tell, a search decides", () => {
+describe("the checker falls back to a search", () => {
   const at = (process: number, input: object, invokedAt: number, returnedAt: number, output?: unknown) => ({
     ...{ process, input, invokedAt, returnedAt },
     ...(output === undefined ? {} : { output }),
@@ -146,8 +146,8 @@ describe("where values do not tell, a search decides", () => {
   const verdict = (history: readonly object[]) =>
     checkLinearizability(history as never, keyValue<string>("") as never).verdict;
 
-  it("a text that can be put together in two ways", () => {
-    // ab + c or a + bc: only the second order is right.
+  it("if a string can be split into appends in two ways", () => {
+    // "abc" is ab + c or a + bc, but only the second split fits the timing.
     const history = [
       at(0, { kind: "put", key: 1, value: "ab" }, 0, 1),
       at(0, { kind: "put", key: 1, value: "a" }, 2, 3),
@@ -159,7 +159,7 @@ describe("where values do not tell, a search decides", () => {
     expect(verdict([...history, at(1, { kind: "get", key: 1 }, 10, 11, "abc")])).toBe("violated");
   });
 
-  it("a value that is written twice, or that was there at first", () => {
+  it("if a value is written twice or equals the initial value", () => {
     const twice = [
       at(0, { kind: "put", key: 1, value: "a" }, 0, 1),
       at(0, { kind: "put", key: 1, value: "b" }, 2, 3),
@@ -172,7 +172,7 @@ describe("where values do not tell, a search decides", () => {
     ).toBe("holds");
   });
 
-  it("keys that are not kept apart", () => {
+  it("if the specification does not split the history by key", () => {
     const { keyOf: _, ...whole } = keyValue<string>("");
     const history = [
       at(0, { kind: "put", key: 1, value: "a" }, 0, 1),
@@ -183,8 +183,8 @@ describe("where values do not tell, a search decides", () => {
   });
 });
 
-describe("among many clients, where values come again", () => {
-  // 40 writes of three values are open at once, again and again: no search gets through that.
+describe("with repeated values and many concurrent clients", () => {
+  // Each round has 40 concurrent writes of three values, which is too many for the general search.
   const crowd = (rounds: number) =>
     Array.from({ length: rounds * 40 }, (_, at) => ({
       process: at % 40,
@@ -200,13 +200,13 @@ describe("among many clients, where values come again", () => {
     output,
   });
 
-  it("a value that nobody wrote, or not yet", () => {
+  it("finds a read of a value that was not yet written", () => {
     const late = { process: 98, input: { kind: "write" as const, value: 7 }, invokedAt: 5_000, returnedAt: 5_001 };
     const result = checkLinearizability([...crowd(12), read(7, 1_095), late], register(0), { stepsMax: 1_000_000 });
     expect(result).toMatchObject({ verdict: "violated", culprit: { operations: [{ output: 7 }], minimal: true } });
   });
 
-  it("a value that was replaced before the read began", () => {
+  it("finds a read of a value that was overwritten before the read began", () => {
     const twice = [3, 5].map((at) => ({
       process: 98,
       input: { kind: "write" as const, value: 7 },

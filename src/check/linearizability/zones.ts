@@ -1,32 +1,34 @@
 import { never } from "../endpoint-order.ts";
-import type { RegisterAccess } from "../specifications/register-view.ts";
 import { staleRead } from "./stale-reads.ts";
+import type { RegisterOperations } from "./register-operations.ts";
 import { initialVersion, noVersion, type Versions, versionsOf } from "./versions.ts";
 
-/** Operations on one register, by number. */
-export interface RegisterOperations {
-  readonly accesses: readonly RegisterAccess[];
-  /** By operation: the rank of its call. */
-  readonly invoked: Int32Array;
-  /** By operation: the rank of its return; `never` for one that may take effect at any time after its call, or not. */
-  readonly returned: Int32Array;
-}
 
-/** `undecided`: only a search can tell. */
+/*
+ * The zone algorithm for registers with unique values (Gibbons and Korach 1997, section 3). In any linearization, a
+ * write and the reads of its value are contiguous. This file extends such groups to chains of versions that directly
+ * follow each other through compare-and-set or append. A chain's zone is the interval between its first return and its
+ * last call. If the return comes first, the zone is forward: the chain occupies the register for the whole interval.
+ * Otherwise it is backward: the chain fits at any one point of the interval. The history is linearizable if and only if
+ * each chain is ordered consistently with real time, no two forward zones overlap, and no backward zone lies inside a
+ * forward one. Failed compare-and-sets are inserted afterwards; if one does not fit, the result is undecided.
+ */
+
+/** `undecided` means that a search is needed. */
 export type ZoneVerdict =
   | { readonly kind: "holds"; readonly order: readonly number[] }
   | {
       readonly kind: "violated";
-      /** Operations that contradict each other, whatever else happened. */
+      /** Operations that contradict each other, regardless of the rest of the history. */
       readonly suspects: readonly number[];
     }
   | { readonly kind: "undecided" };
 
-/** It need not have taken effect. */
+/** Marks an indeterminate operation that nothing depends on. It is left out of the order. */
 const unkept = -1;
 const undecided: ZoneVerdict = { kind: "undecided" };
 
-/** A contradiction between operations. */
+/** Thrown to end the check at the first contradiction. */
 class Contradiction {
   readonly suspects: readonly number[];
 
@@ -35,36 +37,28 @@ class Contradiction {
   }
 }
 
-/** Versions that follow each other at once, since each was written upon the one before. */
+/** A maximal sequence of versions in which each directly replaces the previous one. */
 interface Chain {
   readonly versions: readonly number[];
-  /** The operations of all its versions, in the order in which they take effect. */
+  /** The writes and reads of its versions, in linearization order. */
   readonly operations: readonly number[];
-  /** The first return and the last call, and whose they are. */
+  /** The ranks of the earliest return and the latest call. `first` and `last` are the operations they belong to. */
   readonly firstReturn: number;
   readonly lastCall: number;
   readonly first: number;
   readonly last: number;
 }
 
-/** A chain must hold the register from its first return to its last call, if the latter is later. */
 const isForward = ({ firstReturn, lastCall }: Chain): boolean => firstReturn < lastCall;
 
-/**
- * Decides a history of a register in which every value is written once. All operations of one value stand together in
- * every order, the write first; so do those of values that were written upon each other. Let a chain's zone reach from
- * its first return to its last call: if the former is earlier, the chain holds the register all that time, and no two
- * such zones may overlap; if the latter is, the chain fits into any moment between them, and only must not lie
- * within a zone of the first sort (Gibbons and Korach 1997, section 3; the chains, and what failed, are added here).
- */
 class Zones {
   readonly #operations: RegisterOperations;
   readonly #versions: Versions;
-  /** By operation: itself, if it must take effect; else one that needs it to have, or `unkept`. */
+  /** For each operation: itself if it is required, else an operation that depends on it, else `notNeeded`. */
   readonly #keeper: Int32Array;
-  /** By version: its readers. */
+  /** The reads of each version. */
   readonly #readers: number[][];
-  /** By version: the one that was written upon it, or -1. */
+  /** The immediate successor of each version, or -1. */
   readonly #next: Int32Array;
 
   constructor(operations: RegisterOperations, versions: Versions) {
@@ -89,7 +83,7 @@ class Zones {
     }
   }
 
-  /** What must take effect, and the writes that it depends on. Others need not have happened. */
+  /** Marks the required operations and, transitively, the writes they depend on. */
   #keepNeeded(): void {
     const { returned } = this.#operations;
     const { versionOf, writers, basis } = this.#versions;
@@ -112,7 +106,7 @@ class Zones {
     return this.#keeper[operation] !== unkept;
   }
 
-  /** With a write that need not have happened goes what it is needed for. */
+  /** Adds, for each indeterminate suspect, the operations that prove that it took effect. */
   #withKeepers(suspects: readonly number[]): readonly number[] {
     const all = new Set<number>();
     for (const suspect of suspects) {
@@ -126,7 +120,7 @@ class Zones {
     return version !== noVersion && this.#versions.writers[version] === operation;
   }
 
-  /** Gives each version its readers and the one version that may follow it at once. */
+  /** Fills `#readers` and `#next`. Two versions with the same predecessor are a contradiction. */
   #link(): void {
     const { versionOf, writers, basis, impossible } = this.#versions;
     for (const [at, suspects] of impossible) if (this.#isKept(at)) throw new Contradiction(suspects);
@@ -164,7 +158,7 @@ class Zones {
     return chains;
   }
 
-  /** Versions that are in no chain were written upon each other in a circle. */
+  /** Versions that belong to no chain form a cycle of predecessors. Returns their writers. */
   #cycle(chains: readonly Chain[]): readonly number[] {
     const { writers } = this.#versions;
     const chained = new Set(chains.flatMap((chain) => chain.versions));
@@ -177,7 +171,7 @@ class Zones {
     const versions: number[] = [];
     const operations: number[] = [];
     let [first, last] = [-1, -1];
-    // Before all time: the initial value was written there.
+    // The initial value counts as written before rank 0.
     let firstReturn = start === initialVersion ? -1 : never;
     let lastCall = -1;
     for (let version = start; version >= 0; version = this.#next[version]!) {
@@ -195,7 +189,7 @@ class Zones {
     return { versions, operations, firstReturn, lastCall, first, last };
   }
 
-  /** Operations of one or two chains, with what tells that they belong together: the writes between them. */
+  /** Throws a contradiction between `operations`, adding the writes that link them within their chains. */
   #contradict(operations: readonly number[], ...chains: readonly (readonly number[])[]): never {
     const told = new Set(operations.filter((at) => at >= 0));
     for (const versions of chains) {
@@ -209,7 +203,7 @@ class Zones {
     throw new Contradiction([...told]);
   }
 
-  /** What was appended to needs all that was appended before. */
+  /** Prepends the versions that the first one was appended to, since its value includes theirs. */
   #grounded(versions: readonly number[]): readonly number[] {
     const { writers, basis } = this.#versions;
     const before: number[] = [];
@@ -221,14 +215,14 @@ class Zones {
     return [...before, ...versions];
   }
 
-  /** What ties versions together: that each was written upon the one before. */
+  /** The operations that prove that these versions are consecutive. */
   #spanOf(versions: readonly number[]): readonly number[] {
     const { writers } = this.#versions;
     const told = versions.flatMap((version) => (writers[version]! >= 0 ? [writers[version]!] : []));
     return versions.length > 1 ? [...told, ...this.#tie(versions.at(-1)!)] : told;
   }
 
-  /** An append does not say what it was appended to; a read of it, or of a later version, does. */
+  /** A read that reveals an append's predecessor: any read of that version or of a later one in its chain. */
   #tie(version: number): readonly number[] {
     const writer = this.#versions.writers[version]!;
     if (writer >= 0 && this.#operations.accesses[writer]!.kind !== "append") return [];
@@ -238,7 +232,7 @@ class Zones {
     return [];
   }
 
-  /** Puts the chains in an order, and gives each kept operation a moment. */
+  /** Checks the zone conditions and assigns each chain's operations their linearization points. */
   #placed(chains: readonly Chain[]): Placement {
     const forward = chains.filter(isForward).sort((a, b) => a.firstReturn - b.firstReturn);
     for (let at = 1; at < forward.length; at++) {
@@ -261,7 +255,7 @@ class Zones {
     return placement;
   }
 
-  /** Adds what says or changes nothing, and what failed because the value was another one. */
+  /** Inserts failed compare-and-sets and operations without effect. Returns `undefined` if one does not fit. */
   #withFailed(placement: Placement): readonly number[] | undefined {
     const { accesses } = this.#operations;
     const { versionOf, differsFrom } = this.#versions;
@@ -276,7 +270,7 @@ class Zones {
   }
 }
 
-/** The last of the chains, sorted by their first return, that has begun to hold the register before a rank. */
+/** The last forward chain whose zone starts before `rank`. `forward` is sorted by first return. */
 const lastBefore = (forward: readonly Chain[], rank: number): Chain | undefined => {
   let [low, high] = [0, forward.length];
   while (low < high) {
@@ -287,11 +281,11 @@ const lastBefore = (forward: readonly Chain[], rank: number): Chain | undefined 
   return forward[low - 1];
 };
 
-/** Moments between ranks: four to a rank. */
+/** Linearization points. They are ranks scaled by 4, which leaves room between adjacent endpoints. */
 class Placement {
   readonly #operations: RegisterOperations;
   readonly #moments: number[] = [];
-  /** Chains that stand at one moment stay together. */
+  /** Breaks ties between equal points, so that each chain stays contiguous. */
   readonly #groups: number[] = [];
   readonly #placed: number[] = [];
   #group = 0;
@@ -309,7 +303,7 @@ class Placement {
     }
   }
 
-  /** At the moment after a call. */
+  /** Places the whole chain just after the rank `call`. */
   addBackward({ operations }: Chain, call: number): void {
     this.#group++;
     for (const at of operations) this.#add(at, 4 * call + 2);
@@ -325,8 +319,8 @@ class Placement {
   }
 
   /**
-   * The order with operations at moments when the register does not hold a certain version: after the first write
-   * within their time, if it is held when they are called. `undefined` when one finds no place in this order.
+   * The order with failed compare-and-sets inserted. Each goes right after its call or, if the register holds its
+   * expected version then, after the next write. Returns `undefined` if that write comes too late or never.
    */
   orderWith(
     failed: readonly number[],
@@ -376,7 +370,7 @@ class Placement {
   }
 }
 
-/** Decides a history of one register where its values tell who read from whom, or where one cannot have been there. */
+/** Checks one register with the zone algorithm. If its values are ambiguous, falls back to looking for a stale read. */
 export const decideByZones = (operations: RegisterOperations, initial: unknown): ZoneVerdict => {
   const { accesses } = operations;
   const versions = versionsOf(accesses, initial);

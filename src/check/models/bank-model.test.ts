@@ -8,7 +8,10 @@ import { isLinearization } from "../linearizability/monitors/monitor.ts";
 import { Patience } from "../patience.ts";
 import { bankModel, bankTotalModel } from "./bank-model.ts";
 
-/** One transfer in 20 has no answer, and half of those have no effect. The one at `lostAt` is answered and has none. */
+/**
+ * A bank history in which one transfer in 20 is indeterminate, and half of those have no effect. The transfer at
+ * `lostAt` is acknowledged but has no effect.
+ */
 const historyOf = (seed: number, length: number, amountMax: number, lostAt = -1): History<never, never> => {
   const draw = drawing(seed);
   const balances = [0, 0, 0];
@@ -31,7 +34,7 @@ const historyOf = (seed: number, length: number, amountMax: number, lostAt = -1)
 };
 
 it.each([[undefined], [[0, 0, 0]]])(
-  "the monitor of a bank finds an order exactly if the search does, from %j",
+  "the bank monitor finds an order exactly if the search does, with initial balances %j",
   (initial) => {
     const { monitor, ...plain } = bankModel.specification(initial);
     const seen = new Set<string>();
@@ -54,12 +57,12 @@ it.each([[undefined], [[0, 0, 0]]])(
   },
 );
 
-it("a bank with a hundred transfers without an answer is decided in a step for each operation", () => {
+it("a bank with a hundred indeterminate transfers is decided in linearly many steps", () => {
   const found = checkLinearizability(historyOf(1, 4_000, 1e6), bankModel.specification(undefined), { stepsMax: 8_000 });
   expect(found.verdict).toBe("holds");
 });
 
-it("a lost transfer leaves the total as it is", () => {
+it("bank-total accepts a lost transfer, but not a wrong initial total", () => {
   const history = historyOf(1, 4_000, 1e6, 2_000);
   const verdictFrom = (initial: unknown) =>
     checkLinearizability(history, bankTotalModel.specification(initial)).verdict;

@@ -5,12 +5,12 @@ import { illegal, type Specification } from "../specifications/specification.ts"
 import { type HistoryModel, InitialValueError, type Translate } from "./history-model.ts";
 import { UnfitOperation } from "./recorded-call.ts";
 
-/** Balances by account. In a list, the index is the account. */
+/** Balances by account. If a history records an array, its indices are the accounts. */
 interface Accounts {
   readonly [account: string]: number;
 }
 
-/** What a read returns. A balance of null is an account that the database has lost. */
+/** The result of a read. A null balance means that the database has lost the account. */
 interface Seen {
   readonly [account: string]: number | null;
 }
@@ -19,7 +19,7 @@ type Input =
   | { readonly kind: "read" }
   | { readonly kind: "transfer"; readonly from: string; readonly to: string; readonly amount: number };
 
-/** Balances, or, before the first read, only what transfers have changed. */
+/** If `isKnown` is false, the initial balances are unknown and `accounts` holds only the net transfers so far. */
 interface State {
   readonly isKnown: boolean;
   readonly accounts: Accounts;
@@ -35,7 +35,7 @@ const transferred = (accounts: Accounts, from: string, to: string, amount: numbe
   return after;
 };
 
-/** Whether each account of the first has the same balance in the second; an account that is not named has nothing. */
+/** Whether every account in `accounts` has the same balance in `others`. A missing account counts as 0. */
 const agrees = (accounts: Accounts, others: Accounts): boolean => {
   for (const account in accounts) if (accounts[account] !== (others[account] ?? 0)) return false;
   return true;
@@ -63,12 +63,12 @@ const step = (state: State, input: Input, seen: Seen | undefined, balanceMin: nu
   return isSame(accounts, seen) ? state : illegal;
 };
 
-/** Sums of fractions differ by rounding. */
+/** The tolerance for totals, because sums of fractional balances have rounding errors. */
 const roundingMax = 0.5;
 
 const totalOf = (seen: Seen): number => Object.values(seen).reduce((sum: number, balance) => sum + (balance ?? 0), 0);
 
-/** No order of transfers changes the total, so a wrong one needs no search, however many transfers timed out. */
+/** Transfers preserve the total in any order, so a wrong total is a violation that needs no search. */
 const checkTotals = (
   outputs: readonly (Seen | undefined)[],
   initial: Accounts | undefined,
@@ -156,7 +156,7 @@ const initialAccounts = (initial: unknown): Accounts | undefined => {
   throw new InitialValueError("bank", 'the balance of each account such as {"0": 10}', initial);
 };
 
-/** Accounts between which money is moved. */
+/** A bank: transfers between accounts, and reads of all balances. */
 export const bankModel: HistoryModel<State, Input, Seen> = {
   name: "bank",
   text: "accounts between which money is moved: transfer, read",
@@ -169,7 +169,7 @@ export const bankModel: HistoryModel<State, Input, Seen> = {
   specification: (initial) => specification(initialAccounts(initial), Number.NEGATIVE_INFINITY),
 };
 
-/** A bank that refuses a transfer of more than the account has, as Jepsen's does by default. */
+/** A bank that rejects overdrafts, like Jepsen's default bank test. */
 export const noOverdraftModel: HistoryModel<State, Input, Seen> = {
   ...bankModel,
   name: "bank-no-overdraft",
@@ -177,7 +177,7 @@ export const noOverdraftModel: HistoryModel<State, Input, Seen> = {
   specification: (initial) => specification(initialAccounts(initial), 0),
 };
 
-/** A bank of which only the total is checked, as Jepsen does. The state is that total, or null before the first read. */
+/** Checks only the total balance, as Jepsen does. The state is that total, or null until the first read. */
 export const bankTotalModel: HistoryModel<number | null, Input, Seen> = {
   ...bankModel,
   name: "bank-total",
@@ -194,7 +194,7 @@ export const bankTotalModel: HistoryModel<number | null, Input, Seen> = {
       },
       monitor: {
         decide: ({ outputs }) => checkTotals(outputs, initial, Number.NEGATIVE_INFINITY),
-        // It finds no order, so it confirms none.
+        // `decide` never returns an order, so there is nothing to verify.
         replay: () => ({ next: () => false }),
       },
       readOnly: ({ kind }) => kind === "transfer",

@@ -11,7 +11,6 @@ const changeSet =
   (kind: "add" | "remove" | "contains"): Translate<SetInput<string | number>, SetAnswer> =>
   (call) => ({ input: { kind, value: call.scalar() }, output: call.agreed });
 
-/** A set of scalars. */
 export const setModel: HistoryModel<unknown, SetInput<string | number>, SetAnswer> = {
   name: "set",
   text: "a set: add, remove, contains, read",
@@ -24,7 +23,7 @@ export const setModel: HistoryModel<unknown, SetInput<string | number>, SetAnswe
   specification: (initial) => set(initialList("set", initial)) as never,
 };
 
-/** A set that replicas spread among themselves. */
+/** An eventually consistent grow-only set. */
 export const gSetModel: HistoryModel<unknown, SetInput<string | number>, SetAnswer> = {
   ...setModel,
   name: "g-set",
@@ -32,7 +31,7 @@ export const gSetModel: HistoryModel<unknown, SetInput<string | number>, SetAnsw
   usual: "final-interval",
 };
 
-/** Messages that every replica gets some time. */
+/** Broadcast, checked as an eventually consistent set of messages. */
 export const broadcastModel: HistoryModel<unknown, SetInput<string | number>, SetAnswer> = {
   ...gSetModel,
   name: "broadcast",
@@ -40,11 +39,10 @@ export const broadcastModel: HistoryModel<unknown, SetInput<string | number>, Se
   functions: { ...setModel.functions, broadcast: changeSet("add") },
 };
 
-/** Who asks for a lock: whom the call names, else the client, which has a new number after a crash. */
+/** The owner is the call's argument or else the client. Prefer the thread, which survives a crash, to the process. */
 const ownerOf = (call: RecordedCall): string | number =>
   call.argument === null ? (call.client ?? call.operation.thread ?? call.process) : call.scalar();
 
-/** A lock that is not re-entrant. */
 export const lockModel: HistoryModel<unknown, LockInput, boolean> = {
   name: "lock",
   text: "a lock that is not re-entrant: acquire, release",
@@ -58,13 +56,12 @@ export const lockModel: HistoryModel<unknown, LockInput, boolean> = {
   },
 };
 
-/** A counter. */
 export const counterModel: HistoryModel<unknown, CounterInput, number> = {
   name: "counter",
   text: "a counter: add, read",
   functions: {
     add: (call) => ({ input: { kind: "add", delta: call.typed("number") }, output: undefined }),
-    // A store has no value for a counter before the first addition.
+    // A store returns null for a counter that was never incremented.
     read: (call) => ({ input: { kind: "read" }, output: call.result === null ? 0 : call.number() }),
   },
   specification: (initial = 0) => {
@@ -73,7 +70,7 @@ export const counterModel: HistoryModel<unknown, CounterInput, number> = {
   },
 };
 
-/** A counter of replicas that converge. */
+/** An eventually consistent counter. */
 export const gCounterModel: HistoryModel<unknown, CounterInput, number> = {
   ...counterModel,
   name: "g-counter",

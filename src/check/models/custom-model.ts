@@ -4,27 +4,27 @@ import type { RecordedHistory, RecordedOperation } from "../formats/recorded-his
 import { illegal, type Specification } from "../specifications/specification.ts";
 import type { HistoryModel } from "./history-model.ts";
 
-/** What a custom specification gets as input: an operation as the history has it. */
+/** The input of a custom specification: an operation as it was recorded. */
 export interface RecordedInput {
   readonly process: number;
   /** The function that was called. */
   readonly f: string;
   readonly key: unknown;
-  /** What it was called with. */
+  /** The value of the invocation. */
   readonly value: unknown;
 }
 
-/** A custom specification; its output is the value of the completion. */
+/** A custom specification. An operation's output is the value of its completion. */
 export interface RecordedSpecification extends Specification<unknown, RecordedInput, unknown> {
-  /** The object before its first operation; `initial` is what `--initial` says, undefined without it. */
+  /** The initial state. `initial` is the value of `--initial`, or undefined. */
   init(initial?: unknown): unknown;
 }
 
-/** Runs the rules of a specification; where they throw, the operation that they were asked about is to blame. */
+/** Wraps a user's specification, so that an exception is reported at the line of the operation that caused it. */
 class Guard {
   readonly #history: RecordedHistory;
   readonly #specification: RecordedSpecification;
-  /** By input: where it stands. */
+  /** The recorded operation behind each input. */
   readonly #records = new Map<RecordedInput, RecordedOperation>();
 
   constructor(history: RecordedHistory, specification: RecordedSpecification) {
@@ -48,7 +48,7 @@ class Guard {
       step: (state, input, output) => {
         const after = this.#run("step", input, () => step.call(specification, state, input, output));
         if (after !== undefined || after === illegal) return after;
-        throw this.#error(input, "step gave nothing: expected the next state, or illegal");
+        throw this.#error(input, "step returned undefined: expected the next state, or illegal");
       },
       ...(keyOf === undefined
         ? {}
@@ -97,7 +97,7 @@ const told = ({ f, key, value }: RecordedInput, output: unknown): string => {
   return `${f}(${words.join(", ")})${output === undefined ? "" : ` → ${describe(output)}`}`;
 };
 
-/** The model of a custom specification, for one history. Where a rule throws, so does the check, with the line. */
+/** Builds a model from a custom specification. If it throws, the check fails with the line of the operation. */
 export const ownModel = (history: RecordedHistory, specification: RecordedSpecification): HistoryModel => {
   const guard = new Guard(history, specification);
   return {

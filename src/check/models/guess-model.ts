@@ -3,7 +3,7 @@ import { isMap } from "../formats/operation-fields.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import { isTransaction, keyingOf } from "./keying.ts";
 
-/** Functions that only one model has. */
+/** Function names that identify a model. */
 const models: { readonly [name: string]: string } = {
   enqueue: "queue",
   dequeue: "queue",
@@ -19,7 +19,7 @@ const models: { readonly [name: string]: string } = {
   remove: "set",
 };
 
-/** Whether reads in transactions answer single values: lists are read as lists. */
+/** Whether some transactional read returns a scalar, which rules out list-append. */
 const readsScalars = ({ operations }: RecordedHistory, keying: ReturnType<typeof keyingOf>): boolean =>
   operations.some(({ result }) => {
     const answers = keying === "pairs" && Array.isArray(result) ? (result[1] as unknown) : result;
@@ -29,7 +29,7 @@ const readsScalars = ({ operations }: RecordedHistory, keying: ReturnType<typeof
     );
   });
 
-/** The workload of transactions, by what they are made of. */
+/** Detects the workload of a transaction history from its micro-operations. */
 const workloadOf = (history: RecordedHistory, keying: ReturnType<typeof keyingOf>): string => {
   const kinds = new Set<unknown>();
   for (const { argument } of history.operations) {
@@ -43,14 +43,14 @@ const workloadOf = (history: RecordedHistory, keying: ReturnType<typeof keyingOf
 
 const microOperations: ReadonlySet<unknown> = new Set(["r", "read", "w", "write", "append", "send", "poll"]);
 
-/** Tells a transaction from a value that is a list of pairs. */
+/** Distinguishes a transaction from an ordinary value that happens to be a list of pairs. */
 const hasMicroOperations = (value: unknown): boolean =>
   isTransaction(value) && (value as unknown[][]).some(([kind]) => microOperations.has(kind));
 
 const isBalances = (value: unknown): boolean =>
   isMap(value) && Object.values(value).every((balance) => typeof balance === "number");
 
-/** The object that a history is most likely one of, by its functions. */
+/** Guesses the name of a history's model from the functions that it calls. */
 export const guessModel = (history: RecordedHistory): string => {
   const { operations } = history;
   const names = new Set([...new Set(operations.map(({ name }) => name ?? "txn"))].map(standardName));
@@ -66,7 +66,7 @@ export const guessModel = (history: RecordedHistory): string => {
   if (has("append")) return returnsLists ? "list-append" : "kv";
   if (has("add")) return returnsLists ? "set" : "counter";
   if (names.size === 1 && has("read") && operations.some(({ result }) => isBalances(result))) return "bank";
-  // A read of a register is called with nothing; where reads name a key, there are several.
+  // Operations that name a key imply several registers.
   if (keying !== "none") return "kv";
   return has("cas") ? "cas-register" : "register";
 };

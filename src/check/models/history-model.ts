@@ -2,44 +2,44 @@ import type { RecordedHistory, RecordedOperation } from "../formats/recorded-his
 import type { Specification } from "../specifications/specification.ts";
 import type { RecordedCall } from "./recorded-call.ts";
 
-/** What an operation was, for a specification. An output that no client saw is undefined. */
+/** A recorded operation, converted for a specification. `output` is undefined if it was not observed. */
 export interface Translated<Input, Output> {
   readonly input: Input;
   readonly output: Output | undefined;
-  /** What an operation was that stands for several, one after the other; then input and output are those of the first. */
+  /** Set if the recorded operation stands for a sequence of operations. `input` and `output` are then the first's. */
   readonly parts?: readonly Translated<Input, Output>[];
 }
 
-/** What a function calls for that histories know by some name. */
+/** Converts the calls of one recorded function. */
 export type Translate<Input, Output> = (call: RecordedCall) => Translated<Input, Output>;
 
-/** How recorded operations are those of an object. */
+/** Maps recorded operations to those of a specification. */
 export interface HistoryModel<State = unknown, Input = unknown, Output = unknown> {
   readonly name: string;
-  /** What it is, in one line. */
+  /** A one-line description. */
   readonly text: string;
-  /** By function, as histories name it. */
+  /** The translation of each function, by its recorded name. */
   readonly functions: { readonly [name: string]: Translate<Input, Output> };
-  /** What any other function calls for; absent where there is no other. */
+  /** The translation of all other functions. If absent, they are an error. */
   readonly other?: Translate<Input, Output>;
-  /** Whether its operations name their key themselves. */
+  /** Whether the translations handle keys themselves. */
   readonly isKeyed?: boolean;
-  /** The model of several such objects; where it is absent, one is made of this one. */
+  /** The model to use for histories with keys. If absent, one is derived from this model. */
   readonly keyed?: HistoryModel;
-  /** What it is held to by default; linearizable when absent. */
+  /** The default consistency model to check. If absent, it is `linearizable`. */
   readonly usual?: "linearizable" | "interval" | "final-interval" | "log";
-  /** Why these operations would hold whatever their answers are; undefined if they can show a violation. */
+  /** Says why these operations could not reveal a violation, whatever their results; undefined if they could. */
   readonly whyUndecided?: (operations: readonly RecordedOperation[], initial: unknown) => string | undefined;
-  /** The operations to check in place of the recorded ones, if the meaning of one depends on the others. */
+  /** Rewrites the operations before translation, for models in which an operation's meaning depends on the others. */
   readonly expanded?: (history: RecordedHistory, initial: unknown) => readonly RecordedOperation[];
-  /** The object, given what it holds at first; undefined where that is not known. */
+  /** The specification for the given initial value, which is undefined if the user gave none. */
   specification(initial: unknown): Specification<State, Input, Output>;
 }
 
-/** A value for `--initial` that an object cannot hold. */
+/** Thrown if the value of `--initial` does not fit the model. */
 export class InitialValueError extends Error {
   override readonly name: string = "InitialValueError";
-  /** Tells this class from others where `instanceof` cannot, as across workers. */
+  /** Identifies the error where `instanceof` does not work, such as across workers. */
   readonly code: "INITIAL_VALUE" = "INITIAL_VALUE";
 
   constructor(model: string, expected: string, found: unknown) {

@@ -6,7 +6,7 @@ import { queueModel } from "./queue-model.ts";
 import { casModel, kvModel, listAppendModel, registerModel } from "./register-models.ts";
 import { uniqueIdsModel } from "./unique-ids-model.ts";
 
-/** The objects that a recorded history can be one of. */
+/** The built-in models for recorded histories. */
 export const historyModels: readonly HistoryModel[] = [
   registerModel,
   casModel,

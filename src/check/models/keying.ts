@@ -5,18 +5,18 @@ import type { Key } from "../specifications/key-value.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import type { HistoryModel, Translate, Translated } from "./history-model.ts";
 
-/** How a history names the object that an operation is on: in a field, in pairs [key value], or not at all. */
+/** How a history records keys: in a separate field, as `[key value]` pairs, or not at all. */
 export type Keying = "field" | "pairs" | "none";
 
 const isPair = (value: unknown): value is readonly [unknown, unknown] => Array.isArray(value) && value.length === 2;
 
-/** Whether a value is a list of operations of a transaction: `[["append", 1, 2], ["r", 1, null]]`. */
+/** Whether a value is a list of micro-operations, such as `[["append", 1, 2], ["r", 1, null]]`. */
 export const isTransaction = (value: unknown): boolean =>
   Array.isArray(value) &&
   value.length > 0 &&
   value.every((part) => Array.isArray(part) && typeof part[0] === "string" && (part.length >= 2 || part[0] === "poll"));
 
-/** Whether what an operation was called with is a key and its argument, as Jepsen's `independent` has them. */
+/** Whether an argument is a `[key value]` pair, as in Jepsen's `independent` tests. */
 const isKeyAndArgument = ({ name, argument }: RecordedOperation): boolean => {
   if (!isPair(argument)) return false;
   if (name === "cas") return isPair(argument[1]);
@@ -24,13 +24,11 @@ const isKeyAndArgument = ({ name, argument }: RecordedOperation): boolean => {
   return true;
 };
 
-/** How a history names its objects. */
 export const keyingOf = ({ operations }: RecordedHistory): Keying => {
   if (operations.some(({ key }) => key !== undefined)) return "field";
   return operations.length > 0 && operations.every(isKeyAndArgument) ? "pairs" : "none";
 };
 
-/** An operation on one of several objects. */
 interface KeyedInput {
   readonly key: Key;
   readonly input: unknown;
@@ -45,7 +43,7 @@ const partKeyOf = (specification: AnySpecification, { key, input }: KeyedInput):
   return part === undefined ? key : contentText([key, part]);
 };
 
-/** The monitor of one object, for operations that name its key. */
+/** Adapts a single-object monitor to keyed inputs. */
 const keyedMonitor = ({ decide, replay }: Monitor<unknown, unknown>): Monitor<KeyedInput, unknown> => ({
   decide: (observed, patience) => decide({ ...observed, inputs: observed.inputs.map(({ input }) => input) }, patience),
   replay: () => {
@@ -55,8 +53,8 @@ const keyedMonitor = ({ decide, replay }: Monitor<unknown, unknown>): Monitor<Ke
 });
 
 /**
- * Several objects of one kind, by key. Where each key is looked at alone (`isLocal`), the state is that of its object, else
- * that of all.
+ * Lifts a specification to one object per key. If keys are checked separately (`isLocal`), the state is that of a
+ * single object; otherwise it is a map of all of them.
  */
 export const keyedSpecification = (one: AnySpecification, isLocal: boolean): AnySpecification => {
   const { register, readOnly, describe, monitor, elementOf } = one;
@@ -105,7 +103,7 @@ const keyedTranslation =
     return keyed(translate(call));
   };
 
-/** The model of several objects, by key, of which a model knows one. */
+/** Lifts a single-object model to one object per key. */
 export const keyedModel = (model: HistoryModel, isLocal: boolean): HistoryModel => {
   if (model.keyed !== undefined) return model.keyed;
   const functions = Object.entries(model.functions).map(([name, translate]) => [name, keyedTranslation(translate)]);
@@ -117,7 +115,7 @@ export const keyedModel = (model: HistoryModel, isLocal: boolean): HistoryModel 
   };
 };
 
-/** The histories of the single objects, by key. Throws `HistoryFormatError` where an operation names none. */
+/** Splits a history by key. Throws `HistoryFormatError` if an operation has no key. */
 export const historiesByKey = (
   history: RecordedHistory,
   keying: Exclude<Keying, "none">,

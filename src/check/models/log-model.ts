@@ -4,24 +4,24 @@ import type { RecordedOperation } from "../formats/recorded-history.ts";
 import type { Specification } from "../specifications/specification.ts";
 import { type HistoryModel, InitialValueError, type Translate } from "./history-model.ts";
 
-/** A record of a log, where a client says which. */
+/** A record of a Kafka-style log, as a client reported it. */
 export interface LogRecord {
   readonly key: string;
-  /** Undefined where no client saw it. */
+  /** Undefined if the client did not learn the offset. */
   readonly offset: number | undefined;
   readonly value: string;
 }
 
-/** What an operation sent and what it polled. */
+/** The records that an operation sent and polled. */
 export interface LogAccess {
   readonly sent: readonly LogRecord[];
-  /** By key, in the order of the answer. */
+  /** For each key, the records in the order they were returned. */
   readonly polled: ReadonlyMap<string, readonly LogRecord[]>;
 }
 
 const isPair = (value: unknown): value is readonly [unknown, unknown] => Array.isArray(value) && value.length === 2;
 
-/** A record as completions have it: [offset value], or the value alone where the offset is not known. */
+/** Parses a record of a completion: `[offset value]`, or just the value if the offset is unknown. */
 const recordOf = (key: unknown, value: unknown): LogRecord => {
   const hasOffset = isPair(value) && (typeof value[0] === "number" || value[0] === null);
   const [offset, content] = hasOffset ? value : [null, value];
@@ -31,13 +31,15 @@ const recordOf = (key: unknown, value: unknown): LogRecord => {
 const partsOf = (value: unknown): readonly (readonly unknown[])[] =>
   Array.isArray(value) && value.every(Array.isArray) ? value : [];
 
-/** What an operation sent, by its answer where there is one, and what it polled. */
+/**
+ * Extracts the sent and polled records from the completion, or from the invocation if the operation did not succeed.
+ */
 export const logAccessOf = ({ outcome, argument, result }: RecordedOperation): LogAccess => {
   const isOk = outcome === "ok";
   const sent: LogRecord[] = [];
   const polled = new Map<string, LogRecord[]>();
   for (const [kind, ...rest] of partsOf(isOk ? result : argument)) {
-    // A call has the value alone, also where it is a pair.
+    // An invocation has no offset, so a pair there is the value itself.
     if (kind === "send") {
       sent.push(
         isOk
@@ -67,7 +69,7 @@ const specification: Specification<null, string, unknown> = {
   describe: (input, output) => (output === undefined || output === null ? input : `${input} → ${describe(output)}`),
 };
 
-/** Logs of records, one a key, that clients send to and poll. */
+/** Kafka-style logs, one per key. The specification only formats operations; check-log.ts does the checking. */
 export const kafkaModel: HistoryModel<null, string, unknown> = {
   name: "kafka",
   text: "logs of records, one a key: send, poll",

@@ -6,7 +6,7 @@ import { keyingOf } from "./keying.ts";
 const isPendingDrain = ({ name = "", outcome }: RecordedOperation): boolean =>
   outcome === "info" && standardName(name) === "drain";
 
-/** By how many elements an operation makes its queue longer, at most. */
+/** The most that an operation can add to the length of its queue. Negative for dequeues and drains. */
 const growthOf = ({ name = "", outcome, result }: RecordedOperation, hasPairs: boolean): number => {
   if (standardName(name) === "enqueue") return outcome === "fail" ? 0 : 1;
   const answer: unknown = hasPairs && Array.isArray(result) && result.length === 2 ? result[1] : result;
@@ -15,8 +15,8 @@ const growthOf = ({ name = "", outcome, result }: RecordedOperation, hasPairs: b
 };
 
 /**
- * A drain without an answer may remove any number of elements, at any time after its call. So the first one of each queue
- * is repeated for each element that no client received.
+ * An indeterminate drain may remove any number of elements at any time after its call. To model that, the first such
+ * drain of each queue is repeated once per element that no client received; each copy acts as one optional dequeue.
  */
 export const withPendingDrains = (history: RecordedHistory, initialLength: number): readonly RecordedOperation[] => {
   const { operations } = history;

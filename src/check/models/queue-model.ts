@@ -9,19 +9,19 @@ import { initialList } from "./register-models.ts";
 
 type Element = string | number;
 
-/** One dequeue of several that a client made in one call, until the queue was empty. */
+/** One dequeue of a drain, which is a single call that dequeues until the queue is empty. */
 interface Drained {
   readonly kind: "dequeue";
-  /** Which call. */
+  /** Identifies the drain. */
   readonly drain: number;
-  /** Which dequeue of it, from 0. */
+  /** The position of this dequeue within the drain, from 0. */
   readonly at: number;
   readonly isLast: boolean;
 }
 
 type Input = QueueInput<Element> | Drained;
 
-/** The queue, and how far each drain has come that is under way. */
+/** The queue's items, and the number of dequeues that each unfinished drain has done. */
 interface Draining {
   readonly items: readonly Element[];
   readonly done: ReadonlyMap<number, number>;
@@ -31,7 +31,7 @@ type State = readonly Element[] | Draining;
 
 const isDraining = (state: State): state is Draining => !Array.isArray(state);
 
-/** A queue in which the dequeues of one drain keep their order, while those of others come between. */
+/** A queue in which the dequeues of a drain happen in order, but may interleave with other operations. */
 const drainable = (initial: readonly Element[]): Specification<State, Input, Element | null> => {
   const plain = queue<Element>(initial);
   return {
@@ -54,7 +54,7 @@ const drainable = (initial: readonly Element[]): Specification<State, Input, Ele
 
 const drainOf = (input: Input): number | undefined => ("drain" in input ? input.drain : undefined);
 
-/** The monitor of a queue. If the order that it finds does not fit the drains, the search decides. */
+/** The queue monitor. If its order breaks the sequence of a drain, the result is left to the search. */
 const drainMonitor = (initial: readonly Element[]): Monitor<Input, Element | null> => {
   const plain = queueMonitor(initial, drainOf);
   const replay: Monitor<Input, Element | null>["replay"] = () => {
@@ -90,7 +90,6 @@ const drain = (call: RecordedCall): Translated<Input, Element | null> => {
   return { ...parts[0]!, parts };
 };
 
-/** A first-in-first-out queue. */
 export const queueModel: HistoryModel<State, Input, Element | null> = {
   name: "queue",
   text: "a first-in-first-out queue: enqueue, dequeue, drain",

@@ -3,10 +3,10 @@ import { KeyNames } from "../formats/key-names.ts";
 import type { RecordedOperation } from "../formats/recorded-history.ts";
 import type { Key } from "../specifications/key-value.ts";
 
-/** A recorded operation that does not fit: the message says what was expected. */
+/** Thrown if a recorded operation does not fit the model. The message says what was expected. */
 export class UnfitOperation {
   readonly message: string;
-  /** Whether the completion is at fault. */
+  /** Whether the problem is in the completion rather than the invocation. */
   readonly isResult: boolean;
 
   constructor(message: string, isResult: boolean) {
@@ -19,14 +19,14 @@ const acknowledgements: ReadonlySet<unknown> = new Set([undefined, null, true, "
 
 const shown = (value: unknown): string => JSON.stringify(value) ?? "nothing";
 
-/** A number, also where it is written as text. Digits that do not fit a number stay text. */
+/** Parses a numeric string, unless it exceeds the safe integer range. Other values are returned unchanged. */
 const numberIn = (value: unknown): unknown => {
   if (typeof value !== "string" || !/^-?\d+(?:\.\d+)?$/.test(value)) return value;
   const number = Number(value);
   return Math.abs(number) <= Number.MAX_SAFE_INTEGER ? number : value;
 };
 
-/** One recorded operation, looked at by a model. */
+/** Gives a model validated access to the key, argument and result of a recorded operation. */
 export class RecordedCall {
   readonly #operation: RecordedOperation;
   readonly #keyed: boolean;
@@ -35,8 +35,8 @@ export class RecordedCall {
   readonly client: string | undefined;
 
   /**
-   * @param keyed Whether a pair as value stands for a key and the value, where no key stands apart.
-   * @param names Names the keys and elements of one history.
+   * @param keyed Whether values are `[key value]` pairs if the operation has no key field.
+   * @param names Converts the history's keys and elements to scalars.
    */
   constructor(operation: RecordedOperation, keyed: boolean, names: KeyNames = new KeyNames(), client?: string) {
     this.client = client;
@@ -49,7 +49,6 @@ export class RecordedCall {
     return this.#operation.process;
   }
 
-  /** The key that it touches. */
   get key(): Key {
     const { key, argument } = this.#operation;
     const found = this.#keyed && Array.isArray(argument) ? argument[0] : key;
@@ -60,34 +59,34 @@ export class RecordedCall {
     );
   }
 
-  /** What it was called with. */
+  /** The value of the invocation, without its key. */
   get argument(): unknown {
     return this.#withoutKey(this.#operation.argument, false);
   }
 
-  /** The record itself. */
+  /** The underlying operation. */
   get operation(): RecordedOperation {
     return this.#operation;
   }
 
-  /** What it answered; undefined where no client saw it. */
+  /** The value of the completion, without its key; undefined if it was not observed. */
   get result(): unknown {
     const { outcome, result } = this.#operation;
     if (outcome === "refused") return false;
     return outcome === "ok" ? this.#withoutKey(result, true) : undefined;
   }
 
-  /** Two values, as a compare-and-set is called with. */
+  /** The argument as the `[expected, new]` pair of a compare-and-set. */
   get pair(): readonly [unknown, unknown] {
     const { argument } = this;
     if (Array.isArray(argument) && argument.length === 2) return [argument[0], argument[1]];
     throw new UnfitOperation(
-      `expected two values, what is compared with and what is set, found ${shown(argument)}`,
+      `expected two values, the old one and the new one, found ${shown(argument)}`,
       false,
     );
   }
 
-  /** The argument, which a completion may repeat but not change. */
+  /** The argument of a write. Throws unless the completion repeats it or is a plain acknowledgement. */
   get written(): unknown {
     const { argument, result } = this;
     if (!acknowledgements.has(result) && !equalContent(result, argument)) {
@@ -99,46 +98,46 @@ export class RecordedCall {
     return argument;
   }
 
-  /** A yes or no that a completion may give instead of repeating the argument. */
+  /** The boolean result, if the completion gives one instead of repeating the argument. */
   get agreed(): boolean | undefined {
     const { result, argument } = this;
     return typeof result === "boolean" && typeof argument !== "boolean" ? result : undefined;
   }
 
-  /** The argument, if it is of a type. Some recorders write numbers as text. */
+  /** The argument, checked to be of the given type. Numeric strings are accepted as numbers. */
   typed<Type extends "string" | "number">(type: Type): Type extends "string" ? string : number {
     const argument = type === "number" ? numberIn(this.argument) : this.argument;
     if (typeof argument === type) return argument as never;
     throw new UnfitOperation(`expected ${type === "string" ? "text" : "a number"}, found ${shown(argument)}`, false);
   }
 
-  /** The argument as an element: text and numbers as they are, anything else by its text. */
+  /** The argument as a scalar. Composite values are converted to strings. */
   scalar(): string | number {
     const { argument } = this;
     if (argument !== null) return this.#names.of(argument);
     throw new UnfitOperation("expected an element, found null", false);
   }
 
-  /** The answer as an element, null where there was none; undefined where no client saw it. */
+  /** The result as a scalar; null if it is empty, undefined if it was not observed. */
   element(): string | number | null | undefined {
     const { result } = this;
     return result === undefined || result === null ? result : this.#names.of(result);
   }
 
-  /** The list that it answered; undefined where no client saw it. */
+  /** The result as a list of scalars; undefined if it was not observed. */
   list(): readonly (string | number)[] | undefined {
     const { result } = this;
     if (result === undefined) return undefined;
     if (result === null) return [];
     if (Array.isArray(result)) return result.map((element) => this.#names.of(element));
-    throw new UnfitOperation(`expected a list as the answer, found ${shown(result)}`, true);
+    throw new UnfitOperation(`expected a list as the result, found ${shown(result)}`, true);
   }
 
-  /** The number that it answered; undefined where no client saw it. */
+  /** The result as a number; undefined if it was not observed. */
   number(): number | undefined {
     const result = numberIn(this.result);
     if (result === undefined || typeof result === "number") return result;
-    throw new UnfitOperation(`expected a number as the answer, found ${shown(result)}`, true);
+    throw new UnfitOperation(`expected a number as the result, found ${shown(result)}`, true);
   }
 
   #withoutKey(value: unknown, isResult: boolean): unknown {

@@ -15,7 +15,7 @@ const writeRegister: Translate<CasRegisterInput<unknown>, unknown> = (call) => (
   output: undefined,
 });
 
-/** A completion repeats what was called, says yes, or says no. */
+/** Whether an operation succeeded: any completion value but `false` means yes. Undefined if it was not observed. */
 export const agreement = (call: RecordedCall): boolean | undefined => {
   const { result } = call;
   return result === undefined ? undefined : result !== false;
@@ -37,7 +37,6 @@ const casKey: Translate<KeyValueInput<unknown>, unknown> = (call) => {
   return { input: { kind: "cas", key: call.key, expected, value }, output: agreement(call) };
 };
 
-/** A key-value store: get, put, append, cas, delete. */
 export const kvModel: HistoryModel<unknown, KeyValueInput<unknown>, unknown> = {
   name: "kv",
   text: "a key-value store: get, put, append, cas, delete",
@@ -52,7 +51,6 @@ export const kvModel: HistoryModel<unknown, KeyValueInput<unknown>, unknown> = {
     keyValue<unknown>(initial) as Specification<unknown, KeyValueInput<unknown>, unknown>,
 };
 
-/** One register with compare-and-set. */
 export const casModel: HistoryModel<unknown, CasRegisterInput<unknown>, unknown> = {
   name: "cas-register",
   text: "one register with compare-and-set",
@@ -75,7 +73,6 @@ export const casModel: HistoryModel<unknown, CasRegisterInput<unknown>, unknown>
 
 const { cas: _cas, ...readWrite } = casModel.functions;
 
-/** One register that is read and written. */
 export const registerModel: HistoryModel<unknown, RegisterInput<unknown>, unknown> = {
   name: "register",
   text: "one register that is read and written",
@@ -89,14 +86,13 @@ const readList: Translate<ListAppendInput<unknown>, readonly unknown[]> = (call)
   output: call.list(),
 });
 
-/** A list that an object begins with. */
+/** Validates an initial value that must be a list of scalars. */
 export const initialList = (model: string, initial: unknown = []): readonly (string | number)[] => {
   const isList = Array.isArray(initial) && initial.every((one) => typeof one === "string" || typeof one === "number");
   if (isList) return initial as readonly (string | number)[];
   throw new InitialValueError(model, "a list of text and numbers such as [1, 2]", initial);
 };
 
-/** Lists that only grow, one a key. */
 export const listAppendModel: HistoryModel<unknown, ListAppendInput<unknown>, readonly unknown[]> = {
   name: "list-append",
   text: "lists that only grow, one a key, alone or in transactions",

@@ -2,14 +2,14 @@ import { illegal, type Specification } from "../specifications/specification.ts"
 import type { HistoryModel, Translate } from "./history-model.ts";
 import { initialList } from "./register-models.ts";
 
-/** A request for an identifier. The one that was given is part of it: each is an object of its own. */
+/** A request for an id. The id returned is copied into the input, so that it can serve as the key. */
 interface Input {
   readonly kind: "generate";
-  /** Undefined where no answer came: then it can have been any. */
+  /** Undefined if there was no response. */
   readonly id: string | number | undefined;
 }
 
-/** The identifiers that were given out: of one key for linearizability, of all for sequential consistency. */
+/** The ids issued so far. When keys are checked separately, this holds at most one. */
 type Given = readonly (string | number)[];
 
 const specification = (taken: ReadonlySet<string | number>): Specification<Given, Input, string | number> => ({
@@ -29,7 +29,7 @@ const generate: Translate<Input, string | number> = (call) => {
   return { input: { kind: "generate", id }, output: id };
 };
 
-/** A service that gives each identifier once. */
+/** A generator that must never return the same id twice. */
 export const uniqueIdsModel: HistoryModel<Given, Input, string | number> = {
   name: "unique-ids",
   text: "a service that gives each identifier once: generate",

@@ -4,7 +4,7 @@ import { binomial, estimateUnavailability, probabilityOfDown, unavailability } f
 const p = 0.01;
 const draws = 10_000_000;
 
-/** So many significant digits, as the lecture prints them. */
+/** Rounds to `count` significant digits. */
 const digits = (value: number, count: number): string => value.toPrecision(count);
 
 describe("availability", () => {
@@ -34,7 +34,7 @@ describe("availability", () => {
     expect(compared).toBe(n === 3 ? 2 : 1);
   });
 
-  it("the probabilities of all numbers of failures add up to one", () => {
+  it("the probabilities of 0 to n failures sum to one", () => {
     for (const n of [1, 2, 3, 5, 7, 20]) {
       let sum = 0;
       for (let down = 0; down <= n; down++) sum += probabilityOfDown(down, n, 0.3);
@@ -43,7 +43,7 @@ describe("availability", () => {
     expect([0, 1, 2, 3, 4, 5].map((k) => binomial(5, k))).toEqual([1, 5, 10, 10, 5, 1]);
   });
 
-  it("a majority of an even number is gone when half of it is", () => {
+  it("an even number of nodes loses its majority when half are down", () => {
     expect(unavailability(4, p).majorityDown).toBeCloseTo(6 * p * p, 4);
     expect(unavailability(2, p).majorityDown).toBe(unavailability(2, p).anyDown);
   });

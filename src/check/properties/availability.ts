@@ -1,13 +1,13 @@
 import { assert, majorityOf } from "../../model/index.ts";
 
 /**
- * How likely it is that so many of n nodes are down at once, if each is down with probability p, independently of the
- * others: the arithmetic behind replication (Kleppmann, Distributed Systems, lecture 5).
+ * Failure probabilities of n nodes, each of which is down independently with probability p (Kleppmann, Distributed
+ * Systems, lecture 5).
  */
 export interface Unavailability {
   /** At least one node is down. */
   readonly anyDown: number;
-  /** So many are down that no majority is left. */
+  /** Fewer than a majority of the nodes are up. */
   readonly majorityDown: number;
   readonly allDown: number;
 }
@@ -19,10 +19,10 @@ const checkArguments = (n: number, p: number): void => {
   assert(p >= 0 && p <= 1, `a probability is from 0 to 1, not ${p}`);
 };
 
-/** How many ways there are to choose k of n; exact as long as the result is below 2^53. */
+/** The binomial coefficient "n choose k". Exact while the result is below 2^53. */
 export const binomial = (n: number, k: number): number => {
   let ways = 1;
-  // Each intermediate product is divisible: it counts the ways to choose `chosen` of so many.
+  // The division is exact, because every intermediate result is itself a binomial coefficient.
   for (let chosen = 1; chosen <= k; chosen++) ways = (ways * (n - k + chosen)) / chosen;
   return ways;
 };
@@ -35,29 +35,29 @@ export const probabilityOfDown = (k: number, n: number, p: number): number => {
   return probability;
 };
 
-/** The probability that at least k of n nodes are down: a sum of small terms, never one minus a number near one. */
+/** The probability that at least k of n nodes are down. Sums the tail directly to avoid cancellation in 1 - x. */
 export const probabilityOfAtLeast = (k: number, n: number, p: number): number => {
   let probability = 0;
   for (let down = n; down >= k; down--) probability += probabilityOfDown(down, n, p);
   return probability;
 };
 
-/** The number of failures that leaves no majority of n. */
+/** The smallest number of failed nodes that leaves no majority. */
 const noMajority = (n: number): number => n - majorityOf(n) + 1;
 
-/** The three figures, by the binomial distribution. */
+/** Computes the failure probabilities exactly, from the binomial distribution. */
 export const unavailability = (n: number, p: number): Unavailability => ({
   anyDown: probabilityOfAtLeast(1, n, p),
   majorityDown: probabilityOfAtLeast(noMajority(n), n, p),
   allDown: probabilityOfDown(n, n, p),
 });
 
-/** Draws that one estimate may take: some seconds. */
+/** The maximum number of samples in one estimate. That many take a few seconds. */
 export const drawsMax = 100_000_000;
 
 /**
- * The same three figures by drawing the state of all nodes again and again. Good for what is not rare: of an event of
- * 10⁻⁶ ten million draws see about ten, so that the figure is off by a third as often as not.
+ * Estimates the failure probabilities by Monte Carlo sampling. Rare events are estimated poorly: at a probability of
+ * 10⁻⁶, ten million draws yield about ten hits, so the standard error is about a third of the value.
  */
 export const estimateUnavailability = (n: number, p: number, draws: number, seed: number): Unavailability => {
   checkArguments(n, p);
@@ -71,7 +71,7 @@ export const estimateUnavailability = (n: number, p: number, draws: number, seed
   for (let draw = 0; draw < draws; draw++) {
     let down = 0;
     for (let node = 0; node < n; node++) {
-      // SplitMix with 32 bits: a counter, mixed. Integer arithmetic only, the same on every engine.
+      // 32-bit SplitMix. It uses only integer arithmetic, so every engine produces the same numbers.
       state = (state + 0x9e3779b9) | 0;
       let word = Math.imul(state ^ (state >>> 16), 0x21f0aaad);
       word = Math.imul(word ^ (word >>> 15), 0x735a2d97);

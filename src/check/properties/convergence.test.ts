@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { checkConvergence, checkEventualDelivery } from "./convergence.ts";
 
 describe("SEC1: replicas that delivered the same updates have equal states", () => {
-  it("holds for updates that commute, in any order, by content", () => {
+  it("holds for commuting updates in any order, comparing states by content", () => {
     const seen = [
       { replica: 0, delivered: ["a", "b"], state: new Set(["a", "b"]) },
       { replica: 1, delivered: ["b"], state: new Set(["b"]) },
@@ -12,7 +12,7 @@ describe("SEC1: replicas that delivered the same updates have equal states", () 
     expect(checkConvergence(seen)).toEqual({ verdict: "holds", exercised: 2 });
   });
 
-  it("1000, +100 and +1 % in two orders give 1111 and 1110", () => {
+  it("is violated if +100 and +1 % are applied in different orders", () => {
     const seen = [
       { replica: 0, delivered: ["+100", "+1 %"], state: 1111, event: 7 },
       { replica: 1, delivered: ["+1 %", "+100"], state: 1110 },
@@ -29,7 +29,7 @@ describe("SEC1: replicas that delivered the same updates have equal states", () 
     });
   });
 
-  it("a replica that changes without an update disagrees with itself", () => {
+  it("is violated if a replica changes state without an update", () => {
     const seen = [
       { replica: 0, delivered: ["a"], state: 1 },
       { replica: 0, delivered: ["a"], state: 2 },
@@ -37,7 +37,7 @@ describe("SEC1: replicas that delivered the same updates have equal states", () 
     expect(checkConvergence(seen).verdict).toBe("violated");
   });
 
-  it("is unknown when no two delivered the same, and takes another equality", () => {
+  it("is unknown without two equal update sets, and accepts a custom equality", () => {
     const seen = [
       { replica: 0, delivered: ["a"], state: 1 },
       { replica: 1, delivered: ["b"], state: 2 },
@@ -51,7 +51,7 @@ describe("SEC1: replicas that delivered the same updates have equal states", () 
 });
 
 describe("SEC2: an update delivered at one correct replica is delivered at all", () => {
-  it("holds, is violated, or is unknown", () => {
+  it("holds if all updates arrive, is violated if one is missing, and is otherwise unknown", () => {
     const all = { replica: 0, delivered: [1, 2], state: 0 };
     expect(checkEventualDelivery([all, { replica: 1, delivered: [2, 1], state: 0 }])).toEqual({
       verdict: "holds",

@@ -2,17 +2,17 @@ import { describe } from "../../model/plain/plain.ts";
 import { equalContent } from "../content-equality.ts";
 import { Interner } from "../linearizability/transitions.ts";
 
-/** What a replica was seen to hold: the updates it had delivered by then, and its state. */
+/** An observation of a replica: the updates it had delivered, and its state at that point. */
 export interface ReplicaState<State> {
   readonly replica: number;
   /** Names of the delivered updates, in the order of delivery. An update delivered twice counts once. */
   readonly delivered: readonly (string | number)[];
   readonly state: State;
-  /** The trace event after which it was seen. */
+  /** The trace event after which the replica was observed. */
   readonly event?: number;
 }
 
-/** The verdict on convergence. `exercised` counts how often the premise occurred. */
+/** The verdict on convergence. `exercised` is the number of cases checked. */
 export type ConvergenceVerdict<State> =
   | { readonly verdict: "holds"; readonly exercised: number }
   | {
@@ -36,9 +36,9 @@ const divergence = <State>(first: ReplicaState<State>, second: ReplicaState<Stat
 };
 
 /**
- * SEC1, strong eventual consistency (Shapiro et al. 2011): replicas that delivered the same updates, in whatever order,
- * have equal states. `equal` must be an equivalence; by content when absent. The premise: one set of updates was seen
- * at two replicas, or at one in two orders of delivery. Where it never occurred the verdict is unknown.
+ * SEC1, strong eventual consistency (Shapiro et al. 2011): replicas that delivered the same updates, in any order, have
+ * equal states. `equal` must be an equivalence relation and defaults to equality by content. The verdict is unknown
+ * unless some set of updates was observed at two replicas, or at one replica in two delivery orders.
  */
 export const checkConvergence = <State>(
   seen: readonly ReplicaState<State>[],
@@ -64,9 +64,9 @@ export const checkConvergence = <State>(
 };
 
 /**
- * SEC2, eventual delivery (Shapiro et al. 2011): an update delivered at one correct replica is delivered at all. Asked
- * once, at the end of a fair run, with the last state of each correct replica. The premise: an update was delivered,
- * and there is more than one replica.
+ * SEC2, eventual delivery (Shapiro et al. 2011): an update delivered at one correct replica is delivered at all of
+ * them. Call it at the end of a fair run with the final state of each correct replica. The verdict is unknown unless
+ * there are at least two replicas and one update.
  */
 export const checkEventualDelivery = <State>(last: readonly ReplicaState<State>[]): ConvergenceVerdict<State> => {
   const everything = new Map<string | number, ReplicaState<State>>();
@@ -81,5 +81,5 @@ export const checkEventualDelivery = <State>(last: readonly ReplicaState<State>[
     }
   }
   if (exercised > 0) return { verdict: "holds", exercised };
-  return { verdict: "unknown", exercised, reason: "never exercised: no update to be delivered at a second replica" };
+  return { verdict: "unknown", exercised, reason: "never exercised: there is no update or no second replica" };
 };

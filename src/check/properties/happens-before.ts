@@ -2,15 +2,15 @@ import { describe, type EventId, type NodeId } from "../../model/index.ts";
 import type { PropertyEvent } from "./property.ts";
 
 /**
- * Happens-before, by its definition: the order of events in a process, a sending before its receipt, and what follows
- * from these (Lamport 1978). It knows the whole past of each event as a set and no clock, so clocks can be held to it.
- * Plain data.
+ * The happens-before relation (Lamport 1978): the transitive closure of process order and send-before-receive. Each
+ * event stores its entire causal past as a set. No clock is involved, so the relation is a reference for checking
+ * logical clocks. Plain data.
  */
 export interface Computation<Stamp> {
   readonly events: Happening<Stamp>[];
-  /** By process, the number of its last event. */
+  /** The number of each process's latest event. */
   readonly last: Map<NodeId, number>;
-  /** Sendings by sender, receiver and content; a workload sends each message once. */
+  /** Send events, keyed by sender, receiver and message. The key is unique because workloads send each message once. */
   readonly sendings: Map<string, number>;
 }
 
@@ -21,13 +21,12 @@ export interface Happening<Stamp> {
   readonly event: EventId;
   readonly what: string;
   readonly stamp: Stamp;
-  /** The events directly before it: the last one of its process, and for a receipt the sending. */
+  /** Direct predecessors: the previous event of the process and, for a receive, the matching send. */
   readonly before: readonly number[];
-  /** All events before it. */
+  /** All events that happened before this one. */
   readonly past: ReadonlySet<number>;
 }
 
-/** A computation in which nothing has happened. */
 export const emptyComputation = <Stamp>(): Computation<Stamp> => ({
   events: [],
   last: new Map(),
@@ -53,8 +52,8 @@ const add = <Stamp>(
 };
 
 /**
- * Takes in what stamped links indicate: `local(label, stamp)`, `sent(to, message, stamp)`, `deliver(from, message,
- * stamp)`. Undefined for anything else, and for a receipt of something that no client sent.
+ * Records an indication of a timestamped link: `local(label, stamp)`, `sent(to, message, stamp)` or `deliver(from,
+ * message, stamp)`. Returns `undefined` for other events and for a delivery without a matching send.
  */
 export const happened = <Stamp>(computation: Computation<Stamp>, seen: PropertyEvent): Happening<Stamp> | undefined => {
   const { kind, name, node, args } = seen;
@@ -72,5 +71,4 @@ export const happened = <Stamp>(computation: Computation<Stamp>, seen: PropertyE
   return add(computation, seen, `receipt of ${describe(args[1])}`, args[2] as Stamp, sending);
 };
 
-/** Whether `a` happened before `b`. */
 export const happenedBefore = <Stamp>(a: Happening<Stamp>, b: Happening<Stamp>): boolean => b.past.has(a.number);

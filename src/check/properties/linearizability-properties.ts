@@ -4,13 +4,13 @@ import { checkLinearizability } from "../linearizability/linearizability.ts";
 import type { Specification } from "../specifications/specification.ts";
 import { type AnyProperty, property, type Report, TooHardError } from "./property.ts";
 
-/** How requests and indications of a port are operations of an object. */
+/** Maps the requests and indications of a port to the operations of an object. */
 export interface Operations<Input, Output> {
-  /** What a request asks of the object; undefined for a request that is none of its operations. */
+  /** The input that a request stands for, or `undefined` if the request is not an operation of the object. */
   readonly input: (name: string, args: readonly unknown[]) => Input | undefined;
   /**
-   * What an indication answers; undefined for an indication that answers no operation. An operation that failed may have
-   * been `without effect`, now and forever, or it is unknown: `maybe`.
+   * The output that an indication carries, or `undefined` if it is not a response. For a failed operation, return
+   * `without effect` if it will never take effect, and `maybe` if that is unknown.
    */
   readonly output: (
     name: string,
@@ -18,7 +18,7 @@ export interface Operations<Input, Output> {
   ) => { readonly output: Output | undefined } | "without effect" | "maybe" | undefined;
 }
 
-/** A call, an answer, or the end of a process's life, in the order in which they happen. */
+/** One recorded event of a history. */
 type Step<Input, Output> =
   | {
       readonly kind: "call";
@@ -33,12 +33,12 @@ type Step<Input, Output> =
       readonly event: EventId;
     }
   | { readonly kind: "crash"; readonly node: NodeId }
-  /** The open operation certainly had no effect. */
+  /** The pending operation definitely had no effect. */
   | { readonly kind: "discard"; readonly node: NodeId };
 
 const historyOf = <Input, Output>(steps: readonly Step<Input, Output>[]): HistoryBuilder<Input, Output> => {
   const builder = new HistoryBuilder<Input, Output>();
-  // Events order a history; no time is looked at, so that a search without time can check it too.
+  // Event ids stand in for times, because the exhaustive search has no clock.
   for (const step of steps) {
     if (step.kind === "call") builder.invoke(step.node, step.input, step.event, step.event);
     else if (step.kind === "answer") builder.complete(step.node, step.output, step.event, step.event);
@@ -49,11 +49,11 @@ const historyOf = <Input, Output>(steps: readonly Step<Input, Output>[]): Histor
 };
 
 /**
- * Calls that follow each other without an answer between them may come in any order, and so may answers without a call
- * between them: what precedes what is the same. So each run of them is put in the order of the processes.
+ * Sorts each run of consecutive calls, and each run of consecutive responses, by process. This preserves the real-time
+ * order of operations, and lets the exhaustive search merge equivalent histories.
  */
 const canonicalSteps = <Input, Output>(steps: readonly Step<Input, Output>[]): Step<Input, Output>[] => {
-  // Steps are recorded in the order of their events.
+  // Steps are recorded in event order, so these ids are ascending.
   const events = steps.filter((step) => "event" in step).map(({ event }) => event);
   const sorted: Step<Input, Output>[] = [];
   for (const step of steps) {
@@ -69,7 +69,7 @@ const canonicalSteps = <Input, Output>(steps: readonly Step<Input, Output>[]): S
   });
 };
 
-/** What a checker says about a history. `exercised` counts the cases in which its condition applied. */
+/** A checker's verdict on a history. `exercised` is the number of cases checked. */
 type Judgement =
   | { readonly verdict: "holds"; readonly exercised?: number }
   | { readonly verdict: "unknown"; readonly reason: string }
@@ -79,8 +79,8 @@ type Judgement =
     };
 
 /**
- * A safety property that a checker decides on the history of a port, at the end of a run. Each answer is a checked case,
- * unless the checker `countsCases` itself.
+ * A safety property that runs `check` on the history of a port at the end of a run. Each response counts as one checked
+ * case, unless `countsCases` says that the checker counts them itself.
  */
 export const historyProperty = <Input, Output>(
   { countsCases = false, ...about }: Pick<AnyProperty, "id" | "name" | "text"> & { readonly countsCases?: boolean },
@@ -110,7 +110,7 @@ export const historyProperty = <Input, Output>(
         if (!countsCases) report.premise();
         s.open.delete(node);
         if (answer === "without effect") s.steps.push({ kind: "discard", node });
-        // It stays open forever, as that of a process that crashed; the process goes on.
+        // Like an operation of a crashed process, it stays indeterminate forever. The process itself continues.
         else if (answer === "maybe") s.steps.push({ kind: "crash", node });
         else s.steps.push({ kind: "answer", node, output: answer.output, event });
       }
@@ -129,10 +129,10 @@ export const historyProperty = <Input, Output>(
   });
 
 /**
- * Linearizability of whatever object a port offers (Herlihy and Wing 1990): every operation seems to take effect at one
- * moment between its call and its answer. One operation at a time is open at a process; the open one of a process that
- * crashes may have taken effect, may yet, or never does. The events at fault are those of a smallest part of the history
- * that no order explains.
+ * Linearizability of the object behind a port (Herlihy and Wing 1990): every operation appears to take effect
+ * atomically between its invocation and its response. Each process has at most one pending operation. If the process
+ * crashes, that operation may take effect at any time, or never. A violation reports the events of a minimal
+ * non-linearizable part of the history.
  */
 export const linearizable = <State, Input, Output>(
   id: string,

@@ -1,23 +1,23 @@
 import type { NodeId } from "../../model/index.ts";
 
-/** Characters that no text has: between them stand the ids of processes. */
+/** Private-use characters that delimit a list of process ids in a message. */
 const [begin, end] = ["\uE000", "\uE001"];
 
 /**
- * Processes in the clause of a property, shown by their names: `${processNames(2)} waits` becomes "id3 waits". A clause with
- * such names is otherwise left as it is.
+ * A placeholder for process names in a violation message: `${processNames(2)} waits` is displayed as "id3 waits" if
+ * process 2 is named id3. The rest of such a message is left unchanged.
  */
 export const processNames = (...nodes: readonly NodeId[]): string => `${begin}${nodes.join()}${end}`;
 
 const marked = /\uE000([\d,]*)\uE001/g;
 const spoken = /\b([Pp]rocess) (\d+)\b(?!(?:,| and|, and) \d)/g;
 
-/** "process p2", but "client 2": a name of several words says what the process is. */
+/** Yields "process p2", but "client 2": a name with a space already says what kind of process it is. */
 const described = (word: string, name: string): string => (name.includes(" ") ? name : `${word} ${name}`);
 
 /**
- * A clause with the names of the diagram. Without `processNames` the words "process 2" are taken for a process of this run,
- * unless the clause also numbers one that there is not: then its numbers mean something else.
+ * Replaces process ids in a message with the names used in the diagram. If the message has no `processNames`
+ * placeholder, phrases like "process 2" are replaced instead, provided that all their numbers are ids of this run.
  */
 export const withNames = (clause: string, names: readonly string[]): string => {
   const nameOf = (id: string): string => names[Number(id)] ?? id;

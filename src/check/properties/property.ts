@@ -1,9 +1,11 @@
 import { clone, type EventId, equal, type Incarnation, type NodeId, type SystemModel } from "../../model/index.ts";
 
-/** Safety: a finite run can break it. Liveness: only a run that goes on forever, here a run past its bound, can. */
+/**
+ * A finite run can violate a safety property. Liveness is violated only by an infinite run, approximated by a timeout.
+ */
 export type PropertyKind = "safety" | "liveness";
 
-/** What a property sees: requests and indications at its port, and the life of the correct nodes. */
+/** An event that a property observes: a request or indication at its port, or a lifecycle event of a node. */
 export interface PropertyEvent {
   readonly kind: "request" | "indication" | "boot" | "crash" | "recover" | "end-of-script";
   readonly event: EventId;
@@ -14,13 +16,13 @@ export interface PropertyEvent {
   /** The node's own clocks, milliseconds. */
   readonly monotonic: number;
   readonly wall: number;
-  /** Port path; empty for the top of the stack, where requests come from and indications go to the outside. */
+  /** Port path. Empty for the top of the stack, which faces the client. */
   readonly path: string;
   readonly name: string;
   readonly args: readonly unknown[];
 }
 
-/** What is fixed before a run starts. */
+/** The configuration of a run, fixed before it starts. */
 export interface RunSite {
   /** Ids of all nodes, ascending. */
   readonly nodes: readonly NodeId[];
@@ -28,144 +30,149 @@ export interface RunSite {
   readonly parameters: Parameters;
 }
 
-/** Values of a scenario's parameters and of the dials', by name. */
+/** Values of the scenario's parameters and dials, by name. */
 export interface Parameters {
   readonly [name: string]: number | string | boolean;
 }
 
-/** The state of the world when a liveness property is asked. */
+/** The state of the run when a liveness property is evaluated. */
 export interface Prospect {
-  /** Nodes that are neither Byzantine nor down now, and (where nodes only stop) never were. */
+  /** Nodes that are up and not Byzantine. In the crash-stop model, these have never crashed. */
   readonly correct: readonly NodeId[];
   readonly at: number;
-  /** Whether faults have ended: from then on progress is required. */
+  /** Whether fault injection has ended. Progress is required from then on. */
   readonly healed: boolean;
 }
 
-/** How a property reports. */
+/** The callbacks through which a property reports its findings. */
 export interface Report {
-  /** The premise of the property occurred: without it a verdict says nothing. */
+  /** Counts one case in which the property's premise held. Without any such case, the property holds only vacuously. */
   premise(): void;
-  /** The property is broken: the clause that failed, and the events at fault. */
+  /** Reports a violation, with a description and the events that caused it. */
   violated(clause: string, ...events: readonly EventId[]): void;
-  /** Where the host draws histories: the calls in an order in which their operations can have taken effect. */
+  /** Reports a linearization order as a list of invocation events. Present if the host draws histories. */
   linearized?(calls: readonly EventId[]): void;
 }
 
-/** Thrown by a check that gives up: the property has no verdict from this run. */
+/** Thrown by a check that gives up. The run then yields no verdict for the property. */
 export class TooHardError extends Error {
   override readonly name: string = "TooHardError";
   readonly code: "TOO_HARD" = "TOO_HARD";
 }
 
-/** Looks into the nodes, for invariants over local states. */
+/** Read access to the state of the nodes, for checking invariants. */
 export interface Inspection {
   /** Volatile state of the module at a port path of a node; undefined while the node is down. */
   state(node: NodeId, path: string): unknown;
   /** A record on disk of the module at a port path, as the node sees it. */
   record(node: NodeId, path: string, name: string): unknown;
-  /** A log on disk of the module at a port path, as the node sees it; undefined where nothing was ever written to it. */
+  /** A log on disk of the module at a port path, as the node sees it; undefined if it was never written. */
   log(
     node: NodeId,
     path: string,
     name: string,
   ): { readonly first: number; readonly entries: readonly unknown[] } | undefined;
-  /** The same log as it would be after a crash now, where the host can tell. */
+  /** The same log as it would be after a crash now. Not every host provides this. */
   durableLog?(
     node: NodeId,
     path: string,
     name: string,
   ): { readonly first: number; readonly entries: readonly unknown[] } | undefined;
-  /** The node that took the last step, where one did: the others are as they were. */
+  /** The node that took the last step, if any. All other nodes are unchanged. */
   readonly node?: NodeId;
   /** The latest event. */
   readonly event: EventId;
   readonly at: number;
 }
 
-/** What a property sees of one process is another than before. */
+/** A change in a property's view of one process. */
 export interface ViewChange<V> {
   readonly node: NodeId;
-  /** Null before the process was ever up. */
+  /** Null for the first view of the process. */
   readonly before: V | null;
   readonly after: V;
   /** The latest event. */
   readonly event: EventId;
 }
 
-/** How a property looks into the processes, one at a time. */
+/** Lets a property observe the state of one process at a time. */
 export interface ProcessView<S, V = unknown> {
-  /** What it sees of one process: plain data, that depends on the state and the disk of this process alone. */
+  /** Computes the view of a process: plain data that depends only on that process's state and disk. */
   of(look: Inspection, node: NodeId): V;
-  /** A step of a process changed what is seen of it. */
+  /** Called when a step of a process changes its view. */
   changed(s: S, change: ViewChange<V>, report: Report): void;
 }
 
 /**
- * A property as a fold over what happens at one port. `S` is plain data. Events of Byzantine nodes are not seen: no
- * property speaks about them.
+ * A property, written as a fold over the events at one port. `S` is plain data. Events of Byzantine nodes are filtered
+ * out, because properties constrain only the other nodes.
  */
 export interface Property<S = unknown> {
   /** Textbook id (`PL2`), unique within a scenario. */
   readonly id: string;
-  /** What verdicts call it: `Termination`. The lab knows the names of its own ids. */
+  /** The name shown in verdicts, such as `Termination`. The lab supplies names for the built-in ids. */
   readonly name?: string;
   readonly kind: PropertyKind;
-  /** The property in words, as the book has it. */
+  /** The property's statement in words. */
   readonly text: string;
   /** The port that it watches; the top of the stack when absent. Family keys are left out: `slot[].leader`. */
   readonly port?: string;
-  /** What it knows before the first event of a run. */
+  /** The property's state before the first event of a run. */
   init(site: RunSite): S;
-  /** Takes in one event at the port. Absent where only states, or the whole history, matter. */
+  /** Handles one event at the port. */
   on?(s: S, event: PropertyEvent, report: Report): void;
   /**
-   * An equal state for an exhaustive search: of states that no event to come and no verdict can tell apart, always the
-   * same one. Without it two runs stay apart that differ only in what the property need not have remembered.
+   * Maps equivalent states to one representative, so that the exhaustive search can merge them. Two states are
+   * equivalent if they lead to the same verdict for all future events.
    */
   canonical?(s: S): S;
-  /** Called after every step: an invariant over local states. */
+  /** Called after every step, to check an invariant over the nodes' states. */
   inspect?(s: S, look: Inspection, report: Report): void;
   /**
-   * The same as `inspect`, for an exhaustive search: one process at a time, so that it is a step of that process which the
-   * search remembers. Made by `viewing`.
+   * A variant of `inspect` for the exhaustive search. It observes one process at a time, so the search can cache the
+   * result with that process's step. Created by `viewing`.
    */
   readonly view?: ProcessView<S>;
-  /** Liveness: the clause that is still pending, or null. Pending at the end of a fair run and long after it, it is broken. */
+  /**
+   * For liveness: describes the obligation that is still pending, or returns null. The property is violated if an
+   * obligation stays pending long after the end of a fair run.
+   */
   pending?(s: S, prospect: Prospect): string | null;
-  /** A liveness property of the form "from some time on": the run is not cut short when nothing is pending. */
+  /**
+   * Set for liveness properties of the form "eventually always". The run then continues even when nothing is pending.
+   */
   readonly lasting?: boolean;
-  /** At the end of every run, also an unfair one: safety properties over the whole history (linearizability). */
+  /** Called at the end of every run, fair or not, to check safety over the whole history (such as linearizability). */
   end?(s: S, prospect: Prospect, report: Report): void;
 }
 
-/** A property whose type of state is hidden. */
+/** A property with its state type erased. */
 export type AnyProperty = Property<never>;
 
-/** Lets a property watch another port than the top of the stack. */
+/** Makes a property observe the given port instead of the top of the stack. */
 export const at = <S>(port: string, property: Property<S>): Property<S> => ({ ...property, port });
 
-/** Gives a property of a scenario a longer id, where one scenario states the same property twice. */
+/** Gives a property a new id, for scenarios that use the same property twice. */
 export const named = <S>(id: string, property: Property<S>): Property<S> => ({ ...property, id });
 
-/** Properties of unlike states in one list. */
+/** Collects properties with different state types in one list. */
 export const properties = (...all: readonly Property<never>[]): readonly AnyProperty[] => all;
 
-/** What `viewing` remembers: the views as they were, where the host does not remember them itself. */
+/** The state of a `viewing` property. `views` holds the latest view of each node, for hosts that do not track views. */
 interface Viewed<S, V> {
   readonly nodes: readonly NodeId[];
   readonly views: (V | null)[];
   readonly memory: S;
 }
 
-/** A property that looks into the processes one at a time. */
+/** The argument of `viewing`. */
 export interface ViewingProperty<S, V> extends Pick<Property<S>, "id" | "text" | "init"> {
   readonly view: ProcessView<S, V>;
 }
 
 /**
- * A safety property over what is seen of single processes. Every host can check it; an exhaustive search can look for
- * symmetry and leave out steps beside it, which it cannot beside a property that looks at all processes at once.
+ * Defines a safety property over per-process views. Every host can check it. Unlike a property that inspects all
+ * processes at once, it lets the exhaustive search use symmetry and partial-order reduction.
  */
 export const viewing = <S, V>({ id, text, init, view }: ViewingProperty<S, V>): AnyProperty =>
   property<Viewed<S, V>>({
@@ -188,5 +195,5 @@ export const viewing = <S, V>({ id, text, init, view }: ViewingProperty<S, V>): 
     },
   });
 
-/** States a property with the type of its state inferred. */
+/** Defines a property, inferring the type of its state. */
 export const property = <S>(definition: Property<S>): AnyProperty => definition as unknown as AnyProperty;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { describeStrength, type Strength } from "./verdict.ts";
 
-describe("the strength of a verdict in words", () => {
+describe("describeStrength", () => {
   it.each([
     [{ by: "seeds", runs: 20 }, "20 seeds"],
     [{ by: "exhaustive", runs: 7 }, "exhaustive, 7 runs"],

@@ -1,39 +1,39 @@
 import type { PropertyKind } from "./property.ts";
 
-/** Unknown is never success and never failure. */
+/** The result of checking a property. `unknown` counts as neither success nor failure. */
 export type Outcome = "holds" | "violated" | "unknown";
 
-/** How strong a verdict is. */
+/** The evidence behind a verdict. */
 export interface Strength {
   readonly by: "seeds" | "exhaustive" | "counterexample" | "budget";
   readonly runs?: number;
   readonly states?: number;
   /** Length of the counterexample: deliveries, losses, timeouts, crashes, recoveries, partitions and client calls. */
   readonly events?: number;
-  /** Of an exhaustive search: the most faults of one run. */
+  /** For an exhaustive search: the bound on faults per run, in words. */
   readonly within?: string;
-  /** Of a counterexample: an adversary ordered its events, and the random schedules of so many `runs` show none. */
+  /** Set if an adversary scheduled the counterexample, and `runs` random schedules found none. */
   readonly schedule?: "adversary";
 }
 
 /** The verdict on one property. */
 export interface Verdict {
   readonly property: string;
-  /** The name of the property, where it has one. */
+  /** The name of the property, if it has one. */
   readonly name?: string;
   readonly kind: PropertyKind;
   readonly text: string;
   readonly verdict: Outcome;
   readonly strength: Strength;
-  /** How often the premise occurred over all runs. 0 means that the property was never put to the test. */
+  /** How often the premise held, over all runs. 0 means that the property was never tested. */
   readonly exercised: number;
-  /** On a violation: what went wrong, in one sentence. Unknown: why. */
+  /** One sentence that describes the violation, or says why the verdict is unknown. */
   readonly clause?: string;
-  /** What holds all the same, though this was not tried. */
+  /** For a verdict of `holds`: a note on what the search did not try. */
   readonly notTried?: string;
-  /** An adversary's schedule can violate this property: the id of the scenario that shows one. */
+  /** The id of a scenario in which an adversarial schedule violates this property. */
   readonly adversaryIn?: string;
-  /** On a violation: the string that shows exactly that run again. */
+  /** For a violation: the string that replays the run. */
   readonly replay?: string;
 }
 
@@ -49,7 +49,7 @@ export const describeStrength = ({ by, runs, states, events, within }: Strength)
   return runs === undefined || runs === 0 ? "budget spent before the first run" : `budget spent after ${runs} runs`;
 };
 
-/** The worst of several: violated before unknown before holds. */
+/** Combines outcomes: `violated` if any is violated, otherwise `unknown` if any is unknown, otherwise `holds`. */
 export const worst = (outcomes: readonly Outcome[]): Outcome => {
   if (outcomes.includes("violated")) return "violated";
   return outcomes.includes("unknown") ? "unknown" : "holds";

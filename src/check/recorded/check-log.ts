@@ -1,7 +1,7 @@
 import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
 import { type LogRecord, logAccessOf } from "../models/log-model.ts";
 
-/** What is wrong with a log, and the operations that show it. */
+/** A violation in a Kafka-style log, and the operations involved. */
 export interface LogFault {
   readonly sentence: string;
   readonly key: string;
@@ -21,22 +21,22 @@ const listAt = (lists: Map<string, Seen[]>, value: string): Seen[] => {
   return list;
 };
 
-/** One log: the sends of its records, and the record at each offset. */
+/** The observations of one log: the sends of each value, and the record at each offset. */
 class Log {
   readonly #key: string;
-  /** By value: the attempts to send it, in the order of their calls. */
+  /** The sends of each value, in call order. */
   readonly #sends = new Map<string, Seen[]>();
-  /** By value: how many of them did not fail. */
+  /** For each value, the number of its sends that did not fail. */
   readonly #copiesMax = new Map<string, number>();
   readonly #byOffset = new Map<number, Seen>();
-  /** By value: one sighting for each of its offsets. */
+  /** For each value, one observation per offset at which it appeared. */
   readonly #byValue = new Map<string, Seen[]>();
-  /** By client: its last acknowledged send. */
+  /** Each client's latest acknowledged send. */
   readonly #lastSends = new Map<number, Seen>();
   readonly #polled = new Set<string>();
-  /** Records that a client received one directly after the other. */
+  /** Records that a client received consecutively, although their offsets are not adjacent. */
   readonly #neighbours: (readonly [Seen, Seen])[] = [];
-  /** Pairs of offsets between which a poll without an answer may have consumed the records. */
+  /** Offset ranges whose records an indeterminate poll may have consumed. */
   readonly gaps: (readonly [number, number])[] = [];
   #highestPolled = -1;
 
@@ -58,7 +58,7 @@ class Log {
     return this.#fault(what, last.operation, operation);
   }
 
-  /** `last` is the record that the client received before, if it has to continue there. */
+  /** `last` is the record that this client received previously, if it must continue from there. */
   addPolled(seen: Seen, last: Seen | undefined): LogFault | undefined {
     const { record, operation } = seen;
     const fault = this.#origin(seen) ?? this.#place(seen);
@@ -71,7 +71,7 @@ class Log {
     return this.#fault(what, last.operation, operation);
   }
 
-  /** A record that was acknowledged and that no poll shows, though one shows what came after it. */
+  /** Finds a lost write: an acknowledged record that no poll returned, although a later offset was polled. */
   lost(): LogFault | undefined {
     const unseen = [...this.#byOffset].filter(
       ([offset, { record }]) => offset < this.#highestPolled && !this.#polled.has(record.value),
@@ -87,7 +87,7 @@ class Log {
     return undefined;
   }
 
-  /** A record that a client passed over. Offsets may have gaps, so only known records count. */
+  /** Finds a record that a client skipped. Offsets may have gaps, so only offsets known to hold a record count. */
   skipped(): LogFault | undefined {
     const offsets = [...this.#byOffset.keys()].sort((a, b) => a - b);
     const following = new Map(offsets.map((offset, at) => [offset, offsets[at + 1]!]));
@@ -100,7 +100,7 @@ class Log {
     return undefined;
   }
 
-  /** A client must have sent what a poll shows, before the poll returned. */
+  /** Checks that a polled value has a send that did not fail and was called before the poll returned. */
   #origin({ record: { value }, operation }: Seen): LogFault | undefined {
     const sends = this.#sends.get(value);
     if (sends === undefined) return this.#fault(`a poll shows ${value}, which no client sent`, operation);
@@ -112,7 +112,7 @@ class Log {
     return this.#fault(`a poll shows ${value} before it was sent`, operation, send.operation);
   }
 
-  /** An offset has one value, and a value has at most one offset for each time that it was sent. */
+  /** Checks that an offset holds one value, and that a value has no more offsets than sends. */
   #place(seen: Seen): LogFault | undefined {
     const { offset, value } = seen.record;
     if (offset === undefined) return undefined;
@@ -133,11 +133,11 @@ class Log {
   }
 }
 
-/** Whether a client's next poll may begin anywhere: it has new logs, or may have consumed records without an answer. */
+/** Whether a client's next poll may start at any offset: after a reassignment, a crash or an unsuccessful poll. */
 const losesPosition = ({ name, outcome }: RecordedOperation): boolean =>
   name === "assign" || name === "crash" || (outcome !== "ok" && name !== "send");
 
-/** Where a client is in each log, and how many of its polls had no answer by then. */
+/** A consumer's count of indeterminate polls, and per log its last offset and the count at that time. */
 interface Consumer {
   unanswered: number;
   readonly last: Map<string, { readonly offset: number; readonly unanswered: number }>;
@@ -164,8 +164,9 @@ const findGaps = (
 };
 
 /**
- * Looks for what no log may show: an offset with two values, a value at two offsets, a record that was never sent or whose
- * send failed, a client that goes back or skips a record, and an acknowledged record that no poll shows.
+ * Checks Kafka-style logs without a search, by indexing every send and poll by offset and by value. It reports an
+ * offset with two values, a duplicated value, a record that was never sent or whose send failed, a client that moves
+ * backwards or skips a record, and an acknowledged record that is lost.
  */
 export const findLogFault = ({ operations }: RecordedHistory): LogFault | undefined => {
   const logs = new Map<string, Log>();
@@ -181,7 +182,7 @@ export const findLogFault = ({ operations }: RecordedHistory): LogFault | undefi
       if (fault !== undefined) return fault;
     }
   }
-  // A client that shares logs with others may get them back at any position.
+  // With `subscribe`, a rebalance may move a client to any offset between two polls.
   const isShared = operations.some(({ name }) => name === "subscribe");
   const positions = new Map<number, Map<string, Seen>>();
   for (const { operation, polled } of accesses) {
@@ -203,6 +204,6 @@ export const findLogFault = ({ operations }: RecordedHistory): LogFault | undefi
   return undefined;
 };
 
-/** Whether a history has an answered poll that shows a record: without one, nothing can be missing. */
+/** Whether any poll returned a record. If none did, the check proves nothing. */
 export const hasPolled = ({ operations }: RecordedHistory): boolean =>
   operations.some((operation) => [...logAccessOf(operation).polled.values()].some((records) => records.length > 0));

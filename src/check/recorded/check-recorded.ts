@@ -26,7 +26,7 @@ import { nothingAnswered, withMissingCalls, withNames } from "./named-verdict.ts
 import { objectOperations, type SourcedOperation } from "./object-history.ts";
 import { type RecordedVerdict, type ToldCulprit, type ToldOperation, toldOperation } from "./recorded-verdict.ts";
 
-/** What a history of one object can be held to. */
+/** The consistency models that a non-transactional history can be checked against. */
 export type ObjectConsistency =
   | "linearizable"
   | "sequential"
@@ -40,7 +40,7 @@ export type ObjectConsistency =
   | "final-interval"
   | "log";
 
-/** Their names. */
+/** All values of `ObjectConsistency`. */
 export const objectConsistencies: readonly ObjectConsistency[] = [
   "linearizable",
   "sequential",
@@ -55,19 +55,19 @@ export const objectConsistencies: readonly ObjectConsistency[] = [
   "log",
 ];
 
-/** How to check. */
+/** Options of `checkRecorded`. */
 export interface RecordedCheck extends CheckLimits {
   readonly consistency: ObjectConsistency;
-  /** What the object holds at first; the model's own when absent. */
+  /** The initial value of the object. Defaults to that of the model. */
   readonly initial?: unknown;
 }
 
 type Operations = readonly SourcedOperation[];
 
-/** Checkers return the very operations that they were given. */
+/** The cast is safe, because checkers return the same operation objects that they were given. */
 const recordOf = (operation: Operation<unknown, unknown>): RecordedOperation => (operation as SourcedOperation).record;
 
-/** Tells operations by what was recorded of them. */
+/** Converts a checker's operations to their reported form. */
 class Teller {
   readonly #history: RecordedHistory;
   readonly #specification: Specification<unknown, unknown, unknown>;
@@ -87,7 +87,7 @@ class Teller {
     return operations.map((operation) => this.told(operation));
   }
 
-  /** An order with the state after each operation. */
+  /** Replays an order, and lists each operation's index with the state after it. */
   states(
     operations: readonly Operation<unknown, unknown>[],
     before: unknown,
@@ -110,7 +110,7 @@ type Checker = (
   history: RecordedHistory,
 ) => RecordedVerdict;
 
-/** The weaker check that decides every history of an object, as advice. */
+/** A hint for an unknown verdict, naming a weaker check that always finishes. */
 const weakerCheck = ({ name, monitor }: Specification<unknown, unknown, unknown>): string => {
   if (monitor === undefined) return "";
   if (name === "bank") return "; --model bank-total is weaker, and fast to check";
@@ -168,7 +168,6 @@ const weak =
     return { verdict: "violated", culprit: { sentence, operations: teller.all(few), minimal } };
   };
 
-/** What a read answers before any write. */
 const initialOf = ({ register, init }: Specification<unknown, unknown, unknown>): unknown =>
   register === undefined ? init() : register.initial;
 
@@ -185,7 +184,7 @@ const session =
 const isAnsweredRead = ({ input, returnedAt, output }: Operation<unknown, unknown>): boolean =>
   !isChange(input) && returnedAt !== undefined && output !== undefined;
 
-/** Whether a read is marked as final; where none is, whether it is the last of its client and follows every change. */
+/** Selects the final reads: those marked as final or, if none is, each client's last read after all updates. */
 const isFinal = (operations: Operations): ((read: Operation<unknown, unknown>) => boolean) => {
   const isMarked = (read: Operation<unknown, unknown>): boolean => recordOf(read).isFinal === true;
   if (operations.some(isMarked)) return isMarked;
@@ -193,7 +192,7 @@ const isFinal = (operations: Operations): ((read: Operation<unknown, unknown>) =
   for (const { input, invokeEvent = 0, returnEvent } of operations)
     if (isChange(input)) last = Math.max(last, returnEvent ?? invokeEvent);
   const clientOf = (read: Operation<unknown, unknown>): number => recordOf(read).thread ?? read.process;
-  // A `contains` asks for one element, so only a later one for the same element replaces it.
+  // Group by input too, because a `contains` is superseded only by a later one for the same element.
   const questionOf = (read: Operation<unknown, unknown>): string => JSON.stringify([clientOf(read), read.input]);
   const late = operations.filter((read) => isAnsweredRead(read) && (read.invokeEvent ?? 0) > last);
   const finals = new Set<Operation<unknown, unknown>>(new Map(late.map((read) => [questionOf(read), read])).values());
@@ -253,7 +252,7 @@ const checkers: { readonly [Consistency in ObjectConsistency]: Checker } = {
 
 const accesses: ReadonlySet<string> = new Set(["read", "get", "write", "put"]);
 
-/** Whether a model is a set or a counter: intervals tell what their reads must and may show. */
+/** Whether a model is a set or a counter, to which the interval checks apply. */
 export const hasIntervals = ({ functions }: HistoryModel): boolean => "add" in functions;
 
 const refuseIntervals = (history: RecordedHistory, model: HistoryModel, consistency: ObjectConsistency): void => {
@@ -264,21 +263,21 @@ const refuseIntervals = (history: RecordedHistory, model: HistoryModel, consiste
   );
 };
 
-/** The weaker models know reads and writes only. */
+/** The causal, PRAM and session checkers support only reads and writes. */
 const refuseOthers = (history: RecordedHistory, operations: Operations, consistency: ObjectConsistency): void => {
   for (const { input, record } of operations) {
     const { invokeOffset, name } = record;
     if (accesses.has((input as { readonly kind: string }).kind)) continue;
     throw history.source.error(
-      `${consistency} applies to reads and writes: expected one of these, found ${name} (--consistency linearizable or sequential knows it)`,
+      `${consistency} applies to reads and writes: expected one of these, found ${name} (--consistency linearizable or sequential supports it)`,
       invokeOffset,
     );
   }
 };
 
-/** The model of what a history names: one object, or several by key. */
+/** Lifts the model to one object per key, if the history has keys. */
 const modelFor = (history: RecordedHistory, model: HistoryModel, isLocal: boolean): HistoryModel => {
-  // A custom specification gets the key and says itself what it means.
+  // These models handle keys themselves.
   const isPlain = model.isKeyed === true || model.other !== undefined || model.usual === "log";
   return isPlain || keyingOf(history) === "none" ? model : keyedModel(model, isLocal);
 };
@@ -286,7 +285,7 @@ const modelFor = (history: RecordedHistory, model: HistoryModel, isLocal: boolea
 const isOfIntervals = (consistency: ObjectConsistency): boolean =>
   consistency === "interval" || consistency === "final-interval";
 
-/** The verdict on several objects that are looked at one by one: the worst one counts. */
+/** Checks each key separately and returns the worst verdict. */
 const checkEachKey = (history: RecordedHistory, model: HistoryModel, check: RecordedCheck): RecordedVerdict => {
   const keying = keyingOf(history);
   if (keying === "none") return checkObject(history, model, check);
@@ -300,7 +299,7 @@ const checkEachKey = (history: RecordedHistory, model: HistoryModel, check: Reco
   return unknown ?? { verdict: "holds" };
 };
 
-/** Porcupine's keys begin as the empty text. Histories of Jepsen can look the same, but read nil and never that. */
+/** In Porcupine's histories, keys start as "". A Jepsen history can look the same, but its reads return nil instead. */
 const usualInitial = ({ format, operations }: RecordedHistory): "" | undefined => {
   if (format !== "porcupine-kv") return undefined;
   const isRead = (value: unknown): boolean =>
@@ -321,13 +320,13 @@ const checkObject = (history: RecordedHistory, model: HistoryModel, check: Recor
   try {
     return checkers[consistency](operations, specification, teller, check, history);
   } catch (thrown) {
-    // Values written twice, and processes that do two things at once, hide what these models speak of.
+    // With duplicate values, or overlapping operations in one process, these checkers cannot decide the history.
     if (thrown instanceof HistoryError) return { verdict: "unknown", reason: thrown.message };
     throw thrown;
   }
 };
 
-/** Why every object of a history would hold whatever its answers are. */
+/** The model's `whyUndecided`, provided that it applies to every key of the history. */
 const whyUndecided = (history: RecordedHistory, model: HistoryModel, initial: unknown): string | undefined => {
   if (model.whyUndecided === undefined) return undefined;
   const keying = keyingOf(history);
@@ -339,8 +338,8 @@ const whyUndecided = (history: RecordedHistory, model: HistoryModel, initial: un
 };
 
 /**
- * Holds a recorded history against a consistency model. Where operations name keys, each key is an object of its own.
- * Throws `HistoryFormatError` where the history is not one of the model.
+ * Checks a recorded history against a consistency model. If operations have keys, each key is a separate object. Throws
+ * `HistoryFormatError` if an operation does not fit `model`.
  */
 export const checkRecorded = (history: RecordedHistory, model: HistoryModel, check: RecordedCheck): RecordedVerdict => {
   const { consistency } = check;
@@ -361,7 +360,7 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
   );
 };
 
-/** All operations of a recorded history as they are reported, without those that failed. */
+/** All operations of a history in their reported form, except those that failed. */
 export const tellRecorded = (history: RecordedHistory, model: HistoryModel): readonly ToldOperation[] => {
   const known = modelFor(history, model, true);
   return new Teller(history, known.specification(undefined)).all(objectOperations(history, known));

@@ -56,9 +56,9 @@ const toldSchedule = (
   told: (transaction: number) => ToldOperation,
 ): readonly ToldMoment[] => schedule.map(({ transaction, moment }) => ({ moment, operation: told(transaction) }));
 
-/** How to check recorded transactions. */
+/** Options of `checkRecordedTransactions`. */
 export interface RecordedTransactionsCheck extends Omit<TransactionOptions, "consistency">, VersionAssumptions {
-  /** What every key holds at first; nothing when absent. */
+  /** The initial value of every key. By default keys start empty. */
   readonly initial?: unknown;
 }
 
@@ -75,9 +75,9 @@ const checkDatabase = (
   if (verdict.verdict !== "unknown" || check.expired?.() === true) return verdict;
   if (workload === "list-append") {
     const last = transactions.length;
-    // What the last reads find is reported as such: no client made them.
+    // The final read is synthetic, so label it as such.
     const toldAll = (at: number): ToldOperation =>
-      at < last ? told(at) : { ...told(last - 1), text: `T${at}: the lists as they end` };
+      at < last ? told(at) : { ...told(last - 1), text: `T${at}: the final state of the lists` };
     const judge = (all: typeof transactions): RecordedVerdict => inferred(all, workload, consistency, check, toldAll);
     return tryLastAppends(transactions, check.initial, judge) ?? verdict;
   }
@@ -87,7 +87,7 @@ const checkDatabase = (
   return searched === undefined || searched.verdict === "unknown" ? verdict : searched;
 };
 
-/** The verdict by who read from whom. */
+/** Runs the dependency-graph checker and converts its verdict to the reported form. */
 const inferred = (
   transactions: ReturnType<typeof transactionHistory>,
   workload: TransactionWorkload,
@@ -109,13 +109,15 @@ const inferred = (
       anomalies,
     };
   } catch (thrown) {
-    // A process with two open transactions has no session to speak of.
+    // If two transactions of one process overlap, session order is undefined.
     if (thrown instanceof HistoryError) return { verdict: "unknown", reason: thrown.message };
     throw thrown;
   }
 };
 
-/** Whether whole transactions have a key: then each key is a database of its own, as Jepsen's `independent` has it. */
+/**
+ * If whole transactions have keys, as in Jepsen's `independent` tests, splits the history into one database per key.
+ */
 const databasesOf = (history: RecordedHistory): ReadonlyMap<unknown, RecordedHistory> => {
   const keying = keyingOf(history);
   const isOfTransactions = history.operations.every(({ name = "txn" }) => name === "txn");
@@ -125,8 +127,8 @@ const databasesOf = (history: RecordedHistory): ReadonlyMap<unknown, RecordedHis
 };
 
 /**
- * Holds a recorded history of transactions against a consistency model. Transactions are reported as T0, T1 … in the order
- * of their calls. Throws `HistoryFormatError` where an operation is not a transaction of the workload.
+ * Checks a recorded history of transactions against a consistency model. Transactions are reported as T0, T1 … in call
+ * order. Throws `HistoryFormatError` if an operation is not a transaction of the workload.
  */
 export const checkRecordedTransactions = (
   history: RecordedHistory,
@@ -146,7 +148,7 @@ export const checkRecordedTransactions = (
   return withNames(history, nothingAnswered(history) ?? worst);
 };
 
-/** All transactions of a recorded history as they are reported. */
+/** All transactions of a history in their reported form. */
 export const tellRecordedTransactions = (
   history: RecordedHistory,
   workload: TransactionWorkload,

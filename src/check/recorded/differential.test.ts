@@ -14,18 +14,18 @@ const jsonLines = (lines: readonly Line[]): string => lines.map((line) => `${JSO
 const verdictOf = (history: RecordedHistory, model: string, consistency: ObjectConsistency): string =>
   checkRecorded(history, historyModels.find(({ name }) => name === model)!, { consistency }).verdict;
 
-/** The verdict on several objects: the worst of theirs. Those without any answer say nothing. */
+/** Combines the verdicts of several objects, ignoring unknown ones unless all are unknown. */
 const worst = (verdicts: readonly string[]): string =>
   ["violated", "holds"].find((verdict) => verdicts.includes(verdict)) ?? "unknown";
 
-/** The histories of each key, without the key. */
+/** Splits a history by key, and removes the keys. */
 const splitByHand = (lines: readonly EventLine[]): readonly (readonly Line[])[] =>
   [...new Set(lines.map(({ key }) => key))].map((wanted) =>
     lines.filter(({ key }) => key === wanted).map(({ key, ...line }) => line),
   );
 
 describe("generated histories of several objects", () => {
-  it.each(simulatedObjects)("$model: keys in a field or in pairs say what the histories of each key say", (object) => {
+  it.each(simulatedObjects)("$model: a keyed history has the combined verdict of its keys", (object) => {
     const counts = { holds: 0, violated: 0 };
     for (let seed = 0; seed < seeds; seed++) {
       const lines = recordedEvents(object, seed);
@@ -42,7 +42,7 @@ describe("generated histories of several objects", () => {
     expect(Math.min(counts.holds, counts.violated)).toBeGreaterThan(0);
   });
 
-  it.each(simulatedObjects)("$model: one key and none are sequentially consistent alike", (object) => {
+  it.each(simulatedObjects)("$model: a single key does not change the sequential consistency verdict", (object) => {
     for (let seed = 0; seed < seeds; seed++) {
       const lines = recordedEvents(object, seed).filter(({ key }) => key === "a");
       const [alone] = splitByHand(lines);
@@ -52,7 +52,7 @@ describe("generated histories of several objects", () => {
     }
   });
 
-  it.each(["set", "counter"])("%s: intervals are looked at key by key", (model) => {
+  it.each(["set", "counter"])("%s: intervals are checked per key", (model) => {
     const object = simulatedObjects.find((one) => one.model === model)!;
     for (let seed = 0; seed < seeds; seed++) {
       const lines = recordedEvents(object, seed);
@@ -73,7 +73,7 @@ const edn = (value: unknown): string => {
 };
 const ednLine = ({ type, f, ...line }: EventLine): string => `{:type :${type}, :f :${f}, ${edn(line).slice(1)}`;
 
-/** One record an operation. A call without an answer has no end. */
+/** Converts events to one record per operation. Indeterminate operations have no end. */
 const operationsOf = (lines: readonly EventLine[]): readonly object[] =>
   lines.flatMap(({ process: client, type, f, key, value, time }, at) => {
     if (type !== "invoke") return [];
@@ -82,7 +82,7 @@ const operationsOf = (lines: readonly EventLine[]): readonly object[] =>
     return answer?.type === "ok" ? { ...record, output: answer.value, end: answer.time } : record;
   });
 
-/** Clients that crashed come back under new numbers, as Jepsen has it. */
+/** Gives a client a new process number after each `info`, as Jepsen does. */
 const renumbered = (lines: readonly EventLine[]): readonly EventLine[] => {
   const numbers = new Map<number, number>();
   return lines.map((line) => {
@@ -92,8 +92,8 @@ const renumbered = (lines: readonly EventLine[]): readonly EventLine[] => {
   });
 };
 
-describe("generated histories in other forms", () => {
-  it.each(simulatedObjects)("$model: each says what JSON lines with numbered clients say", (object) => {
+describe("generated histories in other formats", () => {
+  it.each(simulatedObjects)("$model: every format gives the same verdict as JSON Lines", (object) => {
     for (let seed = 0; seed < seeds; seed++) {
       const lines = recordedEvents(object, seed);
       const crashing = renumbered(lines);

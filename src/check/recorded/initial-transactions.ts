@@ -4,7 +4,7 @@ import { InitialValueError } from "../models/history-model.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import type { TransactionPart, TransactionWorkload } from "./transaction-history.ts";
 
-/** What stands for a value that cannot be there, since every key begins with another one. */
+/** Replaces a read that lacks the initial value. No transaction writes it, so the checker reports the read. */
 const impossible = "nothing, though there is an initial value";
 
 const mapParts = (
@@ -17,7 +17,7 @@ const registersFrom = (initial: unknown, part: TransactionPart): TransactionPart
   if (part.kind !== "read") {
     if (part.value !== initial) return part;
     throw new HistoryError(
-      `the initial value ${JSON.stringify(initial)} is written to key ${part.key}: who wrote it is not known`,
+      `the initial value ${JSON.stringify(initial)} is written to key ${part.key}: its writer is ambiguous`,
     );
   }
   if (part.value === undefined) return part;
@@ -32,8 +32,8 @@ const listsFrom = (initial: readonly unknown[], part: TransactionPart): Transact
 };
 
 /**
- * The transactions as if every key had begun with nothing, as their checkers have it. Throws `HistoryError` where the
- * initial value is written again.
+ * Rewrites transactions as if all keys had started empty, which the checkers assume. Throws `HistoryError` if a
+ * transaction writes the initial value.
  */
 export const fromInitial = (
   transactions: readonly Transaction<TransactionPart>[],

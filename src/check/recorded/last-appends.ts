@@ -5,17 +5,17 @@ import type { TransactionPart } from "./transaction-history.ts";
 
 type Transactions = readonly Transaction<TransactionPart>[];
 
-/** Orders times transactions that are looked at, at most. */
+/** The limit on the number of orders to try, multiplied by the number of transactions. */
 const workMax = 200_000;
 
 interface List {
-  /** The longest list that was read. */
+  /** The longest list read. */
   read: readonly unknown[];
-  /** What was appended, by transactions that committed. */
+  /** The values appended by committed transactions. */
   readonly appended: unknown[];
 }
 
-/** By key: what was read and appended; undefined where a transaction took effect in part, as far as is known. */
+/** The reads and appends of each key. Returns `undefined` if an append of an indeterminate transaction was read. */
 const listsOf = (transactions: Transactions, initial: readonly unknown[]): ReadonlyMap<Key, List> | undefined => {
   const lists = new Map<Key, List>();
   const listOf = (key: Key): List => {
@@ -34,7 +34,7 @@ const listsOf = (transactions: Transactions, initial: readonly unknown[]): Reado
   const seen = new Map([...lists].map(([key, { read }]) => [key, new Set(read)]));
   const isRead = ({ kind, key, value }: TransactionPart): boolean =>
     kind === "append" && seen.get(key)?.has(value) === true;
-  // One without an answer that was read from has committed: so have its other appends.
+  // Such a transaction has committed, but its other appends are missing from `appended`.
   return transactions.some(({ status, operations }) => status === "info" && operations.some(isRead))
     ? undefined
     : lists;
@@ -47,7 +47,7 @@ const permutations = (values: readonly unknown[]): readonly (readonly unknown[])
 
 const factorial = (count: number): number => (count < 2 ? 1 : count * factorial(count - 1));
 
-/** Every way in which the lists may have ended, as reads of them all; none where there are too many. */
+/** Every possible final state of the lists, as a set of reads. Empty if there are too many. */
 const endings = (transactions: Transactions, initial: readonly unknown[]): readonly (readonly TransactionPart[])[] => {
   const open = [...(listsOf(transactions, initial) ?? [])]
     .map(([key, { read, appended }]) => {
@@ -67,8 +67,8 @@ const endings = (transactions: Transactions, initial: readonly unknown[]): reado
 };
 
 /**
- * Decides transactions whose last appends were never read, so that their order is not known: each order is tried, as if a
- * transaction had read it at the end. Undefined where these are too many, or one of them is not decided.
+ * Decides a history whose last appends were never read, so that their order is unknown. It tries every order by adding
+ * a synthetic final read. Returns `undefined` if there are too many orders, or one of them is undecided.
  */
 export const tryLastAppends = (
   transactions: Transactions,
@@ -84,7 +84,7 @@ export const tryLastAppends = (
     const reader = { process, operations, invokedAt, returnedAt: invokedAt + 1, status: "ok" } as const;
     const verdict = judge([...transactions, reader]);
     if (verdict.verdict === "unknown") return undefined;
-    // The order that explains it has the transaction that never was.
+    // Omit the witness, because it contains the synthetic transaction.
     if (verdict.verdict === "holds") return { verdict: "holds" };
     violated ??= verdict;
   }

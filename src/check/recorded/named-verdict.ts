@@ -1,14 +1,14 @@
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 
-/** The verdict on a history in which no operation has an answer: nothing there can be wrong, or right. */
+/** Returns the verdict `unknown` if no operation completed, since such a history tests nothing. */
 export const nothingAnswered = ({ operations }: RecordedHistory): RecordedVerdict | undefined => {
   if (operations.some(({ outcome }) => outcome === "ok" || outcome === "refused")) return undefined;
-  const what = operations.length === 0 ? "no client called anything" : "no operation has an answer";
+  const what = operations.length === 0 ? "no client called anything" : "no operation has a result";
   return { verdict: "unknown", reason: `never exercised: ${what}` };
 };
 
-/** The same history as if each call without a record had been made just before its answer. */
+/** The history with each missing invocation moved to just before its completion. */
 const withInstantCalls = (history: RecordedHistory): RecordedHistory => ({
   ...history,
   callsMissing: 0,
@@ -20,8 +20,8 @@ const withInstantCalls = (history: RecordedHistory): RecordedHistory => ({
 });
 
 /**
- * The verdict on a history some of whose calls were not recorded. They may have been made at any time before: where it
- * holds for that reason only, it is unknown.
+ * Checks a history in which some invocations were not recorded. They are first assumed to be as early as possible. If
+ * the history holds then, but is violated when they are as late as possible, the verdict is unknown.
  */
 export const withMissingCalls = (
   history: RecordedHistory,
@@ -30,10 +30,10 @@ export const withMissingCalls = (
   const verdict = judge(history);
   if (verdict.verdict !== "holds" || (history.callsMissing ?? 0) === 0) return verdict;
   if (judge(withInstantCalls(history)).verdict !== "violated") return verdict;
-  return { verdict: "unknown", reason: "it depends on when the calls were made that were not recorded" };
+  return { verdict: "unknown", reason: "the verdict depends on the times of calls that were not recorded" };
 };
 
-/** A verdict whose sentences call clients by their names. */
+/** Replaces process numbers in a verdict's messages with client names. */
 export const withNames = ({ clients }: RecordedHistory, verdict: RecordedVerdict): RecordedVerdict => {
   if (clients === undefined || clients.size === 0) return verdict;
   const named = (text: string): string =>

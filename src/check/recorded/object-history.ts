@@ -6,19 +6,19 @@ import type { HistoryModel, Translate, Translated } from "../models/history-mode
 import { historyModels } from "../models/history-models.ts";
 import { RecordedCall, UnfitOperation } from "../models/recorded-call.ts";
 
-/** An operation on an object, with the record that it came from. */
+/** An operation together with the record it came from. */
 export interface SourcedOperation extends Operation<unknown, unknown> {
   readonly record: RecordedOperation;
 }
 
 const listed = (names: readonly string[]): string => names.join(", ");
 
-/** Models that know all functions of a history, as a hint. */
+/** A hint that names the models that support all functions of a history. */
 const hintFor = ({ operations }: RecordedHistory): string => {
   const names = new Set(operations.map(({ name }) => name ?? "txn"));
   const fitting = historyModels.filter(({ functions }) => [...names].every((name) => Object.hasOwn(functions, name)));
   const hints = names.has("txn") ? ["list-append", "rw-register"] : fitting.map(({ name }) => name);
-  return hints.length === 0 ? "" : `; --model ${hints.join(" or ")} has what this history calls`;
+  return hints.length === 0 ? "" : `; --model ${hints.join(" or ")} supports the functions of this history`;
 };
 
 const translationOf = (
@@ -66,8 +66,8 @@ const operationOf = (record: RecordedOperation, { input, output }: Translated<un
 };
 
 /**
- * A recorded history as one of a given object. What failed did not happen, and is left out. Throws `HistoryFormatError`
- * where an operation is none of that object's.
+ * Translates a recorded history with a model, omitting failed operations. Throws `HistoryFormatError` if an operation
+ * does not fit the model.
  */
 export const objectOperations = (history: RecordedHistory, model: HistoryModel): readonly SourcedOperation[] => {
   const operations: SourcedOperation[] = [];

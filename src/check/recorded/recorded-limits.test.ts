@@ -17,16 +17,16 @@ const verdictOf = (text: string, model: string, consistency: ObjectConsistency, 
     expired: () => isLate,
   });
 
-describe("time that is over", () => {
+describe("resource limits", () => {
   const writes = textOf(
     [0, "invoke", "write", 1],
     [0, "ok", "write", 1],
     [1, "invoke", "read", null],
     [1, "ok", "read", 1],
   );
-  it.each(["causal", "pram"] as const)("leaves a history undecided: %s", (consistency) => {
+  it.each(["causal", "pram"] as const)("%s is unknown if the time limit is exceeded", (consistency) => {
     expect(verdictOf(writes, "register", consistency).verdict).toBe("holds");
-    const reason = expect.stringContaining("the time did not suffice") as unknown;
+    const reason = expect.stringContaining("time limit exceeded") as unknown;
     expect(verdictOf(writes, "register", consistency, true)).toEqual({ verdict: "unknown", reason });
   });
 
@@ -39,19 +39,19 @@ describe("time that is over", () => {
   it.each([
     ["rw-register", transactions],
     ["list-append", transactions.replaceAll('"w"', '"append"').replaceAll('"r","x",1', '"r","x",[1]')],
-  ] as const)("leaves transactions undecided: %s", (workload, text) => {
+  ] as const)("%s is unknown if the time limit is exceeded", (workload, text) => {
     const history = readHistory(text);
     expect(checkRecordedTransactions(history, workload, "serializable").verdict).toBe("holds");
     expect(checkRecordedTransactions(history, workload, "serializable", { expired: () => true })).toMatchObject({
       verdict: "unknown",
-      reason: "the time did not suffice to decide 2 transactions",
+      reason: "time limit exceeded while checking 2 transactions",
     });
   });
 
   it.each([
     ["rw-register", "w"],
     ["list-append", "append"],
-  ] as const)("leaves transactions undecided whose graph takes too much memory: %s", (workload, kind) => {
+  ] as const)("%s is unknown if its graph exceeds the memory limit", (workload, kind) => {
     const many = Array.from({ length: 2_000 }, (_, at): readonly Event[] => [
       [at % 5, "invoke", "txn", [[kind, `${at % 3}`, at]]],
       [at % 5, "ok", "txn", [[kind, `${at % 3}`, at]]],
@@ -60,11 +60,11 @@ describe("time that is over", () => {
     expect(checkRecordedTransactions(history, workload, "strict-serializable").verdict).toBe("holds");
     expect(checkRecordedTransactions(history, workload, "strict-serializable", { bytesMax: 50_000 })).toMatchObject({
       verdict: "unknown",
-      reason: "the memory does not suffice to decide 2000 transactions",
+      reason: "memory limit exceeded while checking 2000 transactions",
     });
   });
 
-  it("is a matter of memory too: a bit for each pair of operations", () => {
+  it("causal consistency is unknown if its bit matrices exceed the memory limit", () => {
     const limits = { consistency: "causal", bytesMax: 3 } as const;
     const model = historyModels.find(({ name }) => name === "register")!;
     const write = textOf([0, "invoke", "write", 1], [0, "ok", "write", 1]);
@@ -73,7 +73,7 @@ describe("time that is over", () => {
   });
 });
 
-describe("intervals, as of replicas that converge", () => {
+describe("interval checks", () => {
   const added = (...values: readonly number[]): readonly Event[] =>
     values.flatMap((value): Event[] => [
       [0, "invoke", "add", value],
@@ -92,7 +92,7 @@ describe("intervals, as of replicas that converge", () => {
       end: "holds",
     },
     { what: "a lost element", events: [...added(1, 2), ...read([2])], at: "violated", end: "violated" },
-    { what: "an element of nobody", events: [...added(1), ...read([1, 9])], at: "violated", end: "violated" },
+    { what: "an element that was never added", events: [...added(1), ...read([1, 9])], at: "violated", end: "violated" },
     {
       what: "every element",
       events: [...added(1), ...read([1]), ...added(2), ...read([2, 1])],
@@ -105,7 +105,7 @@ describe("intervals, as of replicas that converge", () => {
     expect(verdictOf(textOf(...events), "set", "final-interval").verdict).toBe(end);
   });
 
-  it("a counter that is behind, and one that never catches up", () => {
+  it("final-interval accepts a counter that catches up, but not one that loses an addition", () => {
     const behind = textOf(...added(5), ...read(0), ...added(2), ...read(7));
     expect(verdictOf(behind, "counter", "interval").verdict).toBe("violated");
     expect(verdictOf(behind, "counter", "final-interval").verdict).toBe("holds");
@@ -113,7 +113,7 @@ describe("intervals, as of replicas that converge", () => {
     expect(lost.culprit?.sentence).toContain("not between 7 and 7");
   });
 
-  it("are told of a set or a counter", () => {
+  it("throw for a model that is neither a set nor a counter", () => {
     expect(() => verdictOf(textOf([0, "invoke", "write", 1]), "register", "interval")).toThrow(
       /--model set or counter/,
     );
@@ -121,7 +121,7 @@ describe("intervals, as of replicas that converge", () => {
 });
 
 describe("snapshot isolation", () => {
-  it("is shown by an order of snapshots and commits where no serial order is known", () => {
+  it("gives a schedule of snapshots and commits as its witness if no serial order is known", () => {
     const skew = textOf(
       [0, "invoke", "txn", [["r", "x", null], ["append", "y", 1]]], // biome-ignore format: a transaction a line
       [
@@ -178,19 +178,19 @@ describe("snapshot isolation", () => {
     expect(verdict).toBe("holds");
     const moments = schedule.map(({ moment, operation }) => `${operation.text.split(":")[0]} ${moment}`);
     expect(moments).toHaveLength(6);
-    // Both read before either wrote.
+    // Both transactions take their snapshots before either commits.
     for (const snapshot of ["T0 snapshot", "T1 snapshot"])
       for (const commit of ["T0 commit", "T1 commit"])
         expect(moments.indexOf(snapshot)).toBeLessThan(moments.indexOf(commit));
   });
 });
 
-describe("a specification of one's own that throws", () => {
+describe("a custom specification that throws", () => {
   const rules: RecordedSpecification = { name: "mine", init: () => 0, step: (state) => state };
   const fail = (): never => {
     throw new Error("boom");
   };
-  it.each(["init", "step", "keyOf", "readOnly", "describe"] as const)("is to blame, with a line: %s", (rule) => {
+  it.each(["init", "step", "keyOf", "readOnly", "describe"] as const)("in %s is reported with the line of the operation", (rule) => {
     const history = readHistory(textOf([0, "invoke", "write", 1], [0, "ok", "write", 1]));
     const check = (): unknown =>
       checkRecorded(history, ownModel(history, { ...rules, [rule]: fail }), { consistency: "linearizable" });

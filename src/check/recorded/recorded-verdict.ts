@@ -1,94 +1,94 @@
 import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
 import type { Outcome } from "../properties/verdict.ts";
 
-/** An operation as it is reported: plain data. */
+/** An operation as it appears in a report. Plain data. */
 export interface ToldOperation {
   readonly process: number;
-  /** The name of the client, where the history gives it one; `process` is then a number that stands for it. */
+  /** The client's name, if the history gives one. `process` is then an assigned number. */
   readonly client?: string;
-  /** What was called and what came back. */
+  /** The operation and its result, formatted for display. */
   readonly text: string;
   readonly key?: string | number;
-  /** In milliseconds, or positions in the history where it has no times. */
+  /** In milliseconds. If the history has no timestamps, event positions are used instead. */
   readonly invokedAt: number;
-  /** Absent where nothing came back, or where it is not known whether it took effect. */
+  /** Absent if the operation is indeterminate. */
   readonly returnedAt?: number;
-  /** Positions in the history: they order calls and returns. */
+  /** Event positions, which determine the order of calls and returns. */
   readonly invokeEvent: number;
   readonly returnEvent?: number;
-  /** Lines of the text. */
+  /** The line numbers of the invocation and the completion. */
   readonly line: number;
   readonly returnLine?: number;
-  /** The file of the call, where a history has several. */
+  /** The file of the invocation, if the history has several files. */
   readonly file?: string;
 }
 
-/** A moment of a transaction under snapshot isolation: it takes its snapshot, or its writes take effect. */
+/** One of the two events of a transaction under snapshot isolation: taking its snapshot, or committing. */
 export interface ToldMoment {
   readonly moment: "snapshot" | "commit";
   readonly operation: ToldOperation;
 }
 
-/** Why one transaction comes before another. */
+/** One edge of a reported dependency cycle. */
 export interface ToldDependency {
-  /** Places among the operations of the culprit. */
+  /** `from` and `to` are indices into the culprit's `operations`. */
   readonly from: number;
   readonly to: number;
   readonly dependency: "ww" | "wr" | "rw" | "process" | "realtime";
   readonly sentence: string;
 }
 
-/** Why a history is not what it was held to be. */
+/** The counterexample of a violated history, as it appears in a report. */
 export interface ToldCulprit {
   readonly sentence: string;
   readonly key?: string | number;
   /** In the order of invocation. */
   readonly operations: readonly ToldOperation[];
-  /** Whether none of them can be left out. */
+  /** True if no operation can be removed from the counterexample. */
   readonly minimal?: boolean;
-  /** The states that what came before can have led to. */
+  /** The possible states at the start of the counterexample. */
   readonly before?: readonly string[];
-  /** Where the answer that finds no place stands among `operations`. */
+  /** The index in `operations` of the operation that cannot be linearized. */
   readonly misfit?: number;
-  /** The order that goes furthest, as places among `operations`, and the state after each. */
+  /** The longest legal order, as indices into `operations`, with the state after each. */
   readonly best?: readonly { readonly operation: number; readonly state: string }[];
-  /** Of transactions: the name of the anomaly, and of a cycle its steps. */
+  /** For transactions: the name of the anomaly and, if it is a cycle, its edges. */
   readonly anomaly?: string;
   readonly steps?: readonly ToldDependency[];
 }
 
-/** How one process can have seen a history. */
+/** The order in which one process may have observed a history. */
 export interface ToldView {
   readonly process: number;
-  /** All writes and its own reads, in an order that explains these. */
+  /** A legal order of all writes and of the process's own reads. */
   readonly order: readonly ToldOperation[];
 }
 
 /** The verdict on a recorded history. */
 export interface RecordedVerdict {
   readonly verdict: Outcome;
-  /** Of unknown: why. */
+  /** Why the verdict is unknown. */
   readonly reason?: string;
-  /** An order in which the operations can have taken effect. */
+  /** A legal order of the operations. */
   readonly witness?: readonly ToldOperation[];
-  /** Where processes may see unlike orders: one that each of them can have seen. */
+  /** For causal and PRAM consistency: a legal order for each process. */
   readonly views?: readonly ToldView[];
-  /** Of transactions for which snapshot isolation holds, and no serial order is known: their snapshots and commits. */
+  /** An order of snapshots and commits, given if snapshot isolation holds but no serial order is known. */
   readonly schedule?: readonly ToldMoment[];
   readonly culprit?: ToldCulprit;
-  /** Of transactions: each kind of anomaly that was found, forbidden or not, in a sentence. */
+  /** For transactions: one anomaly of each kind found, whether or not the model forbids it. */
   readonly anomalies?: readonly { readonly kind: string; readonly sentence: string }[];
 }
 
-/** The client of an operation, as the history names it. */
+/** The client's name, or else its process number. */
 export const clientOf = ({ client, process }: Pick<ToldOperation, "client" | "process">): string =>
   client ?? `${process}`;
 
-/** Where the call of an operation stands: its line, and the file where there are several. */
+/** The location of an invocation: `line`, or `file:line` if there are several files. */
 export const placeOf = ({ file, line }: Pick<ToldOperation, "file" | "line">): string =>
   file === undefined ? `${line}` : `${file.replace(/^.*[\\/]/, "")}:${line}`;
 
-/** An operation by what was recorded of it. */
+/** Converts a recorded operation to its reported form. */
 export const toldOperation = (
   { source, clients }: RecordedHistory,
   record: RecordedOperation,
@@ -103,7 +103,7 @@ export const toldOperation = (
     const returnLine = source.position(returnOffset).line;
     return { process, text, key, invokedAt, returnedAt, invokeEvent, returnEvent, line, returnLine };
   }
-  // Assignments, because a witness has every operation and conditional spreads cost more than its search.
+  // Avoid conditional spreads: a witness lists every operation, and they would take longer than the search itself.
   const told: { -readonly [Field in keyof ToldOperation]?: ToldOperation[Field] } = { process };
   if (client !== undefined) told.client = client;
   told.text = text;

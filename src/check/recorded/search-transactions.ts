@@ -11,7 +11,7 @@ import { describeTransaction, type TransactionPart } from "./transaction-history
 type Parts = readonly TransactionPart[];
 type Registers = ReadonlyMap<Key, unknown>;
 
-/** Several registers, of which one operation reads and writes some. */
+/** A set of registers on which each transaction is one atomic operation. */
 const registers = (initial: unknown): Specification<Registers, Parts, Parts> => ({
   name: "registers",
   init: () => new Map(),
@@ -31,19 +31,20 @@ const registers = (initial: unknown): Specification<Registers, Parts, Parts> => 
   describe: (input, output) => describeTransaction({ operations: output ?? input }),
 });
 
-/** What a search needs to know of sessions and time to decide a model; undefined where it cannot. */
+/** The order that a serial execution must respect, for each model that the search supports. */
 const searches: { readonly [Model in ConsistencyModel]?: "real time" | "sessions" | "none" } = {
   "strict-serializable": "real time",
   "strong-session-serializable": "sessions",
   serializable: "none",
 };
 
-/** Steps of a search whose history no other checker could decide. */
+/** The default step limit of this fallback search. */
 const stepsMaxDefault = 3_000_000;
 
 /**
- * Decides by search whether transactions on registers have a serial order: for histories in which values are written twice,
- * so that nothing tells who read from whom. Undefined where the model is not one of serial orders.
+ * Searches for a serial order of register transactions. This is the fallback if the dependency graph is inconclusive,
+ * for example because values repeat. Each transaction becomes one operation for the linearizability or sequential
+ * consistency checker. Returns `undefined` for models that are not a form of serializability.
  */
 export const searchTransactions = (
   transactions: readonly Transaction<TransactionPart>[],

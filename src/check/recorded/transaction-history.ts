@@ -4,10 +4,10 @@ import type { RecordedHistory, RecordedOperation } from "../formats/recorded-his
 import type { Key } from "../specifications/key-value.ts";
 import type { Transaction, TransactionValue } from "../transactions/transaction.ts";
 
-/** What transactions are made of: appends to lists and reads of them, or writes of registers and reads of them. */
+/** The kind of data that transactions access: append-only lists, or read/write registers. */
 export type TransactionWorkload = "list-append" | "rw-register";
 
-/** One operation of a transaction, of either workload. */
+/** A micro-operation of a transaction, in either workload. */
 export interface TransactionPart {
   readonly kind: "append" | "write" | "read";
   readonly key: Key;
@@ -22,11 +22,11 @@ const kinds: { readonly [Workload in TransactionWorkload]: { readonly [name: str
 const isScalar = (value: unknown): value is TransactionValue =>
   typeof value === "string" || typeof value === "number" || typeof value === "boolean";
 
-/** Reads transactions out of recorded operations. */
+/** Converts recorded operations to transactions. */
 class TransactionReader {
   readonly #history: RecordedHistory;
   readonly #workload: TransactionWorkload;
-  /** Keys and elements may be pairs, or maps: they get a text each. */
+  /** Converts composite keys and elements to strings. */
   readonly #names = new KeyNames();
 
   constructor(history: RecordedHistory, workload: TransactionWorkload) {
@@ -41,7 +41,7 @@ class TransactionReader {
     const answered = isOk ? this.#parts(operation, operation.result, returnOffset ?? invokeOffset) : called;
     if (isOk && !isSame(called, answered)) {
       throw this.#history.source.error(
-        `a completion has other operations than its invocation: expected ${describe(operation.argument)}, with what was read`,
+        `a completion has different operations from its invocation: expected ${describe(operation.argument)}, with the values read`,
         returnOffset ?? invokeOffset,
       );
     }
@@ -54,7 +54,7 @@ class TransactionReader {
     };
   }
 
-  /** A list of operations, or the single one that was called by its own name. */
+  /** Parses a list of micro-operations. An operation such as a plain `append` counts as a transaction of one. */
   #parts(
     { name = "txn", key, argument }: RecordedOperation,
     value: unknown,
@@ -90,14 +90,14 @@ class TransactionReader {
     return { kind, key: this.#names.of(key), value: this.#named(kind, value) };
   }
 
-  /** A value whose composite parts are named, so that they can be found again. */
+  /** Converts composite values to strings, so that they can be compared by identity. */
   #named(kind: TransactionPart["kind"], value: unknown): unknown {
     if (kind !== "read" || this.#workload === "rw-register") return needsName(value) ? this.#names.of(value) : value;
     if (!Array.isArray(value) || !value.some(needsName)) return value;
     return value.map((element: unknown) => (needsName(element) ? this.#names.of(element) : element));
   }
 
-  /** A write has a scalar; a read that was answered has a list or a scalar, one that was not has none. */
+  /** Validates the value of a micro-operation. A read keeps its value only if the transaction committed. */
   #typed({ kind, key, value }: TransactionPart, isAnswered: boolean, offset: number): TransactionPart {
     if (kind !== "read") {
       if (isScalar(value)) return { kind, key, value };
@@ -108,7 +108,7 @@ class TransactionReader {
     const fits = value === null || value === undefined || (this.#workload === "list-append" ? isList : isScalar(value));
     if (fits) return { kind, key, value: value ?? null };
     const expected = this.#workload === "list-append" ? "a list" : "text, a number or nothing";
-    throw this.#history.source.error(`expected ${expected} as what was read, found ${describe(value)}`, offset);
+    throw this.#history.source.error(`expected ${expected} as the value read, found ${describe(value)}`, offset);
   }
 
   #example(): string {
@@ -116,7 +116,7 @@ class TransactionReader {
   }
 }
 
-/** Whether a value is composite, or is text that looks like one. */
+/** Whether a value is composite, or is a string that could be mistaken for one. */
 const needsName = (value: unknown): boolean =>
   typeof value === "string" ? /^[[{"]/.test(value) : typeof value === "object" && value !== null;
 
@@ -130,7 +130,7 @@ const isSame = (called: readonly TransactionPart[], answered: readonly Transacti
       kind === answered[at]!.kind && key === answered[at]!.key && (kind === "read" || value === answered[at]!.value),
   );
 
-/** A recorded history as one of transactions. Throws `HistoryFormatError` where an operation is none. */
+/** Converts a recorded history to transactions. Throws `HistoryFormatError` if an operation is not a transaction. */
 export const transactionHistory = (
   history: RecordedHistory,
   workload: TransactionWorkload,
@@ -139,7 +139,7 @@ export const transactionHistory = (
   return history.operations.map((operation) => reader.read(operation));
 };
 
-/** One transaction as a person reads it: `append(x, 1) r(y) → [2]`. */
+/** Formats a transaction: `append(x, 1) read(y) → [2]`. */
 export const describeTransaction = ({ operations }: Pick<Transaction<TransactionPart>, "operations">): string =>
   operations
     .map(({ kind, key, value }) => {

@@ -11,7 +11,7 @@ interface Options extends ReadHistoryOptions {
   readonly initial?: unknown;
 }
 
-/** What `quorate check` says of a text, with the model and the consistency that it takes by itself. */
+/** Checks a text as `quorate check` does, with the guessed model and its default consistency. */
 const judge = (text: string, { consistency, initial, ...reading }: Options = {}): RecordedVerdict => {
   const history = readHistory(text, undefined, reading);
   const name = guessModel(history);
@@ -24,7 +24,7 @@ const judge = (text: string, { consistency, initial, ...reading }: Options = {})
 
 type Call = readonly [process: unknown, f: string, value: unknown, answer?: unknown];
 
-/** Operations one after the other, as JSON lines. */
+/** Formats sequential operations as JSON Lines. */
 const lines = (...calls: readonly Call[]): string =>
   calls
     .flatMap(([process, f, value, answer = value]) => [
@@ -63,43 +63,43 @@ describe("clients", () => {
     },
     { what: "names only", text: lines(["a", "write", 1], ["b", "read", null, 1]), verdict: "holds" },
     { what: "digits as text", text: lines(["0", "write", 1], [0, "read", null, null]), verdict: "violated" },
-    { what: "a name whose call has no answer", text: `${written}\n${lines([0, "read", null, 7])}`, verdict: "holds" },
-    { what: "no answer at all", text: written, verdict: "unknown" },
+    { what: "a name and an indeterminate call", text: `${written}\n${lines([0, "read", null, 7])}`, verdict: "holds" },
+    { what: "no completed operation", text: written, verdict: "unknown" },
   ])("with $what", check);
 
-  it("are told from fault injectors, which are left out with a note", () => {
+  it("are separated from fault injectors, whose events are ignored with a note", () => {
     const faults = ["start", "stop"].map((f) => `{"process":"nemesis","type":"info","f":"${f}"}`).join("\n");
     const history = readHistory(`${faults}\n${lines(["web", "write", 1])}`);
-    expect(history.notes).toEqual(["2 events of nemesis left out: no operations of a client"]);
+    expect(history.notes).toEqual(["2 events of nemesis ignored: not client operations"]);
     expect([...history.clients!.values()]).toEqual(["web"]);
     expect(judge(faults)).toMatchObject({ verdict: "unknown", reason: "never exercised: no client called anything" });
   });
 
-  it("have their names in the sentences and operations of a culprit", () => {
+  it("appear by name in a culprit's sentence and operations", () => {
     const { culprit } = judge(lines(["api", "write", 1], ["web", "read", null, 4]));
     expect(culprit?.sentence).toContain("process web");
     expect(culprit?.operations.at(-1)).toMatchObject({ client: "web" });
   });
 });
 
-describe("values of EDN", () => {
+describe("EDN values", () => {
   it.each<Case>([
-    { what: "a keyword is not its name", text: edn(["write", ":a"], ["read", "nil", '"a"']), verdict: "violated" },
-    { what: "a float is not a whole number", text: edn(["write", "2.0"], ["read", "nil", "2"]), verdict: "violated" },
+    { what: "a keyword differs from a string", text: edn(["write", ":a"], ["read", "nil", '"a"']), verdict: "violated" },
+    { what: "a float differs from an integer", text: edn(["write", "2.0"], ["read", "nil", "2"]), verdict: "violated" },
     { what: "a set has no order", text: edn(["write", "#{1 2 3}"], ["read", "nil", "#{3 1 2}"]), verdict: "holds" },
-    { what: "characters by code", text: edn(["write", "\\u00e9"], ["read", "nil", "\\é"]), verdict: "holds" },
-    { what: "other characters", text: edn(["write", "\\u00e9"], ["read", "nil", "\\u00e8"]), verdict: "violated" },
-    { what: "ratios", text: edn(["write", "1/3"], ["read", "nil", "2/3"]), verdict: "violated" },
-    { what: "keys in maps", text: edn(["write", '{1 5 "1" 6}'], ["read", "nil", '{"1" 6 1 5}']), verdict: "holds" },
-    { what: "keys that differ", text: edn(["write", "{1 5}"], ["read", "nil", '{"1" 5}']), verdict: "violated" },
+    { what: "a character equals its escape code", text: edn(["write", "\\u00e9"], ["read", "nil", "\\é"]), verdict: "holds" },
+    { what: "different characters differ", text: edn(["write", "\\u00e9"], ["read", "nil", "\\u00e8"]), verdict: "violated" },
+    { what: "different ratios differ", text: edn(["write", "1/3"], ["read", "nil", "2/3"]), verdict: "violated" },
+    { what: "a map has no order", text: edn(["write", '{1 5 "1" 6}'], ["read", "nil", '{"1" 6 1 5}']), verdict: "holds" },
+    { what: "a numeric map key differs from a string", text: edn(["write", "{1 5}"], ["read", "nil", '{"1" 5}']), verdict: "violated" },
     {
-      what: "keys that are pairs",
+      what: "a key may be a pair",
       text: edn(["txn", "[[:append [1 2] 3]]"], ["txn", "[[:r [1 2] nil]]", "[[:r [1 2] [3]]]"]),
       verdict: "holds",
     },
   ])("$what", check);
 
-  it("reads every notation, also where nobody looks", () => {
+  it("every EDN notation parses in a field that is not checked", () => {
     const odd = [
       '#:db{:node "n1"}',
       "##Inf",
@@ -121,7 +121,7 @@ describe("values of EDN", () => {
   });
 });
 
-describe("what objects begin with", () => {
+describe("initial values", () => {
   const transfer = { from: "a", to: "b", amount: 1 };
   it.each<Case>([
     {
@@ -152,13 +152,13 @@ describe("what objects begin with", () => {
       options: { initial: 0 },
     },
     {
-      what: "registers that hold it again",
+      what: "a register that is rewritten with its initial value",
       text: lines([0, "txn", [["w", "x", 0]]], [1, "txn", [["r", "x", null]], [["r", "x", 0]]]),
       verdict: "holds",
       options: { initial: 0 },
     },
     {
-      what: "no nothing",
+      what: "a register that reads null despite an initial value",
       text: lines([
         0,
         "txn",
@@ -189,7 +189,7 @@ describe("what objects begin with", () => {
     },
   ])("$what", check);
 
-  it("is refused where the object cannot hold it", () => {
+  it("throw if they do not fit the model", () => {
     expect(() => judge(lines([0, "add", 1], [0, "read", null, 1]), { initial: "x" })).toThrow(/expected a number/);
     expect(() => judge(lines([0, "enqueue", 1]), { initial: 5 })).toThrow(/expected a list/);
     const sent = lines([0, "send", [["send", "k", 1]]]);
@@ -221,7 +221,7 @@ describe("workloads", () => {
     { what: "a queue drained out of order", text: drained(2, 1), verdict: "violated" },
     { what: "a queue drained in part", text: drained(1), verdict: "violated" },
     { what: "a queue drained by two at once", text: shared("[1,3]", "[2]"), verdict: "holds" },
-    { what: "the same out of order", text: shared("[3,1]", "[2]"), verdict: "violated" },
+    { what: "a queue drained by two at once, out of order", text: shared("[3,1]", "[2]"), verdict: "violated" },
     {
       what: "a bank that loses money",
       text: lines(
@@ -254,7 +254,7 @@ describe("workloads", () => {
       text: lines(send(0, 0, 5), send(1, 0, 6), poll([0, 6])),
       verdict: "violated",
     },
-    { what: "a log with a value of no client", text: lines(send(0, 0, 5), poll([0, 7])), verdict: "violated" },
+    { what: "a log with a value that was never sent", text: lines(send(0, 0, 5), poll([0, 7])), verdict: "violated" },
     {
       what: "a log that is read backwards",
       text: lines(send(0, 0, 5), send(0, 1, 6), poll([0, 5], [1, 6]), poll([0, 5])),
@@ -293,7 +293,7 @@ describe("workloads", () => {
     },
   ])("$what", check);
 
-  it("a convergent counter owes all additions to the reads that are marked as final", () => {
+  it("a convergent counter's final reads must include all additions", () => {
     const read = (value: number, final: boolean): string =>
       JSON.stringify({ process: 1, type: "ok", f: "read", value, final });
     const call = '{"process":1,"type":"invoke","f":"read"}';
@@ -323,12 +323,12 @@ describe("records of whole operations", () => {
       verdict: "holds",
     },
     {
-      what: "that are stale",
+      what: "with a stale read",
       text: [record(0, "write", 1, 10, 20), record(0, "write", 2, 30, 40), record(1, "read", 1, 50, 60)].join("\n"),
       verdict: "violated",
     },
     {
-      what: "at one moment",
+      what: "with tied timestamps",
       text: [record(0, "write", 1, 10, 20), record(0, "write", 2, 20, 30), record(1, "read", 1, 30, 40)].join("\n"),
       verdict: "holds",
     },
@@ -349,7 +349,7 @@ describe("records of whole operations", () => {
       verdict: "holds",
     },
     {
-      what: "of etcd that are wrong",
+      what: "of etcd with a wrong read",
       text: [
         porcupine(0, etcd("txn", { Txn: { OperationsOnSuccess: [put] } }), { Error: "" }, 0),
         porcupine(1, etcd("range", { Range: { Start: "a", End: "" } }), got("8"), 9),
@@ -359,8 +359,8 @@ describe("records of whole operations", () => {
   ])("$what", check);
 });
 
-describe("lines that leave something out", () => {
-  it("completions without calls, and events without a process", () => {
+describe("incomplete events", () => {
+  it("violations are still found without invocations or without processes", () => {
     const own = edn(["txn", "[[:append 1 1] [:append 1 2]]"], ["txn", "[[:r 1 nil]]", "[[:r 1 [2 1]]]"]);
     expect(judge(own.replaceAll(/:process \d+, /g, "")).verdict).toBe("violated");
     const answers = own.split("\n").filter((line) => line.includes(":ok"));
@@ -377,23 +377,23 @@ describe("calls that were not recorded", () => {
       )
       .join("\n");
   it.each<Case>([
-    { what: "an order that needs no overlap", text: answers(1, 2, 2), verdict: "holds" },
-    { what: "an order that needs one", text: answers(1, 2, 1), verdict: "unknown" },
-    { what: "no order", text: answers(1, 2, 3), verdict: "violated" },
-  ])("leave $what", check);
+    { what: "holds if the completion order is legal", text: answers(1, 2, 2), verdict: "holds" },
+    { what: "unknown if operations would have to overlap", text: answers(1, 2, 1), verdict: "unknown" },
+    { what: "violated if no order is legal", text: answers(1, 2, 3), verdict: "violated" },
+  ])("$what", check);
 });
 
-describe("times", () => {
+describe("timestamps", () => {
   const at = (time: unknown, process: number, type: string, f: string, value: unknown): string =>
     JSON.stringify({ process, type, f, value, time });
   const operation = (process: number, f: string, value: number, from: unknown, to: unknown): string =>
     [at(from, process, "invoke", f, f === "read" ? null : value), at(to, process, "ok", f, value)].join("\n");
 
-  it("that contradict the lines are told, and count where they are asked for", () => {
+  it("that contradict the line order produce a note, unless an order is requested", () => {
     const text = [operation(0, "write", 1, 1, 2), operation(1, "read", 1, 3, 4), operation(0, "write", 2, 2, 3)].join(
       "\n",
     );
-    expect(readHistory(text).notes).toEqual([expect.stringMatching(/^time runs back once, first in line 5/)]);
+    expect(readHistory(text).notes).toEqual([expect.stringMatching(/^time goes backwards once, first in line 5/)]);
     expect(readHistory(text, undefined, { order: "lines" }).notes).toEqual([]);
     const stale = `${text}\n${operation(2, "read", 2, 5, 6)}\n${operation(2, "read", 1, 7, 8)}`;
     expect(judge(stale).verdict).toBe("violated");
@@ -414,7 +414,7 @@ describe("times", () => {
       "2026-05-02T00:00:00Z",
       "2026-05-02T02:00:01+02:00",
     ],
-  ])("order the files of clients: %s", (_name, first, second, third, fourth) => {
+  ])("merge the files of several clients: %s", (_name, first, second, third, fourth) => {
     const files = (from: string, to: string, later: string, last: string): ReturnType<typeof readHistoryFiles> =>
       readHistoryFiles([
         { name: "b.jsonl", text: operation(0, "read", 5, later, last) },
@@ -427,12 +427,12 @@ describe("times", () => {
     expect(verdictOf(files(third, fourth, first, second))).toBe("violated");
   });
 
-  it("are needed in each of several files, and errors name the file", () => {
+  it("are required when reading several files, and errors name the file", () => {
     const files = [lines([0, "write", 1]), `${operation(1, "read", 1, 1, 2)}\n{`].map((text, file) => ({
       name: `${file}.jsonl`,
       text,
     }));
     expect(() => readHistoryFiles(files)).toThrow(/^1\.jsonl, line 3, column 2: /);
-    expect(() => readHistoryFiles([files[0]!, files[0]!])).toThrow(/^0\.jsonl, line 1, .*no time that can be read/);
+    expect(() => readHistoryFiles([files[0]!, files[0]!])).toThrow(/^0\.jsonl, line 1, .*no valid timestamp/);
   });
 });

@@ -4,10 +4,10 @@ import { describeRegister, type RegisterInput, readOrWrite } from "./register.ts
 import type { RegisterAccess } from "./register-view.ts";
 import { type Applied, type Specification, specificationOf } from "./specification.ts";
 
-/** What a client asks of a register with compare-and-set. */
+/** An operation on a compare-and-set register. */
 export type CasRegisterInput<V> = RegisterInput<V> | { readonly kind: "cas"; readonly expected: V; readonly value: V };
 
-/** A read answers the value; a compare-and-set answers whether it took effect; a write answers nothing. */
+/** A read returns the value, a compare-and-set returns whether it succeeded, and a write returns nothing. */
 export type CasRegisterOutput<V> = V | boolean;
 
 const apply = <V>(state: V, input: CasRegisterInput<V>): Applied<V, CasRegisterOutput<V>> => {
@@ -16,15 +16,15 @@ const apply = <V>(state: V, input: CasRegisterInput<V>): Applied<V, CasRegisterO
   return equalContent(state, input.expected) ? { state: input.value, output: true } : { state, output: false };
 };
 
-/** A compare-and-set as the access of a register: one without an answer took effect, if at all, as one that succeeded. */
+/** A compare-and-set without an output counts as successful: if it failed, it had no effect and can be left out. */
 export const casAccess = (
   { expected, value }: { readonly expected: unknown; readonly value: unknown },
   output: unknown,
 ): RegisterAccess => (output === false ? { kind: "differs", value: expected } : { kind: "update", expected, value });
 
 /**
- * A register with compare-and-set (Herlihy 1991: consensus number ∞, so no quorum register implements it without
- * consensus). A compare-and-set answers true exactly when the register held what was expected.
+ * A register with compare-and-set, which succeeds if and only if the register holds the expected value. Its consensus
+ * number is infinite (Herlihy 1991), so implementing it requires consensus.
  */
 export const casRegister = <V>(initial: V): Specification<V, CasRegisterInput<V>, CasRegisterOutput<V>> =>
   specificationOf<V, CasRegisterInput<V>, CasRegisterOutput<V>>({

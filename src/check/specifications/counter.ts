@@ -2,10 +2,10 @@ import { describe } from "../../model/plain/plain.ts";
 import { counterMonitor } from "../linearizability/monitors/counter-monitor.ts";
 import { type Specification, specificationOf } from "./specification.ts";
 
-/** What a client asks of a counter. */
+/** An operation on a counter. */
 export type CounterInput = { readonly kind: "read" } | { readonly kind: "add"; readonly delta: number };
 
-/** A counter. A read answers the sum; an add may answer the sum after it (fetch-and-add), or nothing. */
+/** A counter. A read returns the sum. An add returns either the new sum or nothing. */
 export const counter = (initial: number = 0): Specification<number, CounterInput, number> =>
   specificationOf<number, CounterInput, number>({
     name: "counter",

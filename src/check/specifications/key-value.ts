@@ -7,7 +7,7 @@ import { type Applied, type Specification, specificationOf } from "./specificati
 /** The name of a key. */
 export type Key = string | number;
 
-/** What a client asks of a key-value store. `cas` expecting the absent value creates the key. */
+/** An operation on a key-value store. A `cas` that expects the absent value creates the key. */
 export type KeyValueInput<V> =
   | { readonly kind: "get"; readonly key: Key }
   | { readonly kind: "put"; readonly key: Key; readonly value: V }
@@ -15,10 +15,10 @@ export type KeyValueInput<V> =
   | { readonly kind: "cas"; readonly key: Key; readonly expected: V | null; readonly value: V }
   | { readonly kind: "delete"; readonly key: Key };
 
-/** A get answers the value, `cas` whether it took effect, `delete` whether the key was there; the others nothing. */
+/** `get` returns the value, `cas` whether it succeeded, and `delete` whether the key existed. Others return nothing. */
 export type KeyValueOutput<V> = V | null | boolean;
 
-/** The keys that are there. */
+/** The existing keys and their values. */
 export type KeyValueState<V> = ReadonlyMap<Key, V>;
 
 const holding = <V>(state: KeyValueState<V>, key: Key, value: V): KeyValueState<V> => new Map(state).set(key, value);
@@ -38,7 +38,7 @@ const describeKeyValue = <V>(input: KeyValueInput<V>, output: KeyValueOutput<V> 
   return `cas(${input.key}, ${describe(input.expected)}, ${describe(input.value)})${answer}`;
 };
 
-/** A delete is none: whether it answers true depends on the value and it leaves the one that was there at first. */
+/** A delete is not a register access: its output depends on the current value, and it restores the initial value. */
 const accessOf = <V>(input: KeyValueInput<V>, output: unknown): RegisterAccess | undefined => {
   switch (input.kind) {
     case "get":
@@ -55,8 +55,8 @@ const accessOf = <V>(input: KeyValueInput<V>, output: unknown): RegisterAccess |
 };
 
 /**
- * A key-value store of independent keys. `absent` is what a get of a missing key answers and what an append starts
- * from: null by default, "" in stores that know no missing keys. Appending to what is not text replaces it.
+ * A key-value store of independent keys. `absent` is the value of a missing key, for both `get` and `append`. It
+ * defaults to null; use "" for stores that treat missing keys as empty. Appending to a non-string value replaces it.
  */
 export const keyValue = <V>(
   absent: V | null = null,

@@ -3,12 +3,12 @@ import type { Key } from "./key-value.ts";
 import type { RegisterView } from "./register-view.ts";
 import { type Applied, type Specification, specificationOf } from "./specification.ts";
 
-/** What a client asks of lists that only grow. */
+/** An operation on an append-only list. */
 export type ListAppendInput<V> =
   | { readonly kind: "append"; readonly key: Key; readonly value: V }
   | { readonly kind: "read"; readonly key: Key };
 
-/** The lists that are not empty. */
+/** The list of each key that has been appended to. */
 export type ListAppendState<V> = ReadonlyMap<Key, readonly V[]>;
 
 const apply = <V>(
@@ -31,8 +31,8 @@ const view = <V>(): RegisterView<ListAppendInput<V>, readonly V[]> => ({
 });
 
 /**
- * Lists that only grow, one a key (the workload of Kingsbury and Alvaro 2020: what a read answers tells the order of
- * all the appends before it). A read answers the whole list, an append answers nothing. Each begins as `initial`.
+ * One append-only list per key, each starting as `initial`. A read returns the whole list and thereby reveals the order
+ * of all earlier appends (Kingsbury and Alvaro 2020). An append returns nothing.
  */
 export const listAppend = <V>(
   initial: readonly V[] = [],
@@ -43,7 +43,7 @@ export const listAppend = <V>(
     apply: (state, input) => apply(state, input, initial),
     keyOf: (input) => input.key,
     readOnly: (input) => input.kind === "read",
-    // Zones begin with an empty list.
+    // The zone algorithm assumes that lists start empty.
     ...(initial.length === 0 ? { register: view<V>() } : {}),
     describe: (input, output) => {
       if (input.kind === "append") return `append(${input.key}, ${describe(input.value)})`;

@@ -1,10 +1,10 @@
 import { describe } from "../../model/plain/plain.ts";
 import { type Applied, type Specification, specificationOf } from "./specification.ts";
 
-/** Who asks for a lock: a client, or a client's session. */
+/** Identifies the client or session that uses a lock. */
 export type Owner = string | number;
 
-/** What a client asks of a lock. */
+/** An operation on a lock. */
 export type LockInput = { readonly kind: "acquire" | "release"; readonly owner: Owner };
 
 const apply = (holder: Owner | null, { kind, owner }: LockInput): Applied<Owner | null, boolean> => {
@@ -13,9 +13,9 @@ const apply = (holder: Owner | null, { kind, owner }: LockInput): Applied<Owner 
 };
 
 /**
- * A lock that is not re-entrant. An acquire answers true when the lock was free and is now the owner's, else false; a
- * release answers true when it was the owner's and is now free, else false. A client that waits for the lock sees only
- * the acquire that answered true, open from its call on. The state is the holder, or null.
+ * A non-reentrant lock. The state is the holder, or null. An acquire succeeds if the lock is free, and a release
+ * succeeds if the owner holds it; both return whether they succeeded. Model a blocking acquire as one successful
+ * operation that spans the whole wait.
  */
 export const lock = (initial: Owner | null = null): Specification<Owner | null, LockInput, boolean> =>
   specificationOf<Owner | null, LockInput, boolean>({

@@ -2,7 +2,7 @@ import { describe } from "../../model/plain/plain.ts";
 import { queueMonitor } from "../linearizability/monitors/queue-monitor.ts";
 import { type Applied, type Specification, specificationOf } from "./specification.ts";
 
-/** What a client asks of a queue. */
+/** An operation on a queue. */
 export type QueueInput<V> = { readonly kind: "enqueue"; readonly value: V } | { readonly kind: "dequeue" };
 
 const apply = <V>(state: readonly V[], input: QueueInput<V>): Applied<readonly V[], V | null> => {
@@ -12,8 +12,8 @@ const apply = <V>(state: readonly V[], input: QueueInput<V>): Applied<readonly V
 };
 
 /**
- * A first-in-first-out queue without a bound (Herlihy and Wing 1990, section 2.1). A dequeue answers the oldest value,
- * or null when the queue is empty; an enqueue answers nothing.
+ * An unbounded FIFO queue (Herlihy and Wing 1990, section 2.1). A dequeue returns the oldest value, or null if the
+ * queue is empty. An enqueue returns nothing.
  */
 export const queue = <V extends string | number | boolean>(
   initial: readonly V[] = [],

@@ -1,6 +1,6 @@
 /**
- * An operation as one on a register: what it says of the value at the moment when it takes effect, and what it leaves.
- * `differs` is a compare-and-set that failed; `nothing` says and changes nothing.
+ * An operation viewed as a register access: the value it observes and the value it writes. `update` is a successful
+ * compare-and-set and `differs` a failed one. `nothing` neither observes nor writes.
  */
 export type RegisterAccess =
   | { readonly kind: "read"; readonly value: unknown }
@@ -11,15 +11,15 @@ export type RegisterAccess =
   | { readonly kind: "nothing" };
 
 /**
- * How an object (where it has keys: what lies at one of them) is a register, a register with compare-and-set, or text
- * or a list that is appended to. Histories of such an object in which every value is written once are decided in
- * O(n log n) instead of by search (Gibbons and Korach 1997).
+ * Presents an object, or each of its keys, as a register, a compare-and-set register, or an append-only string or list.
+ * If every value is written at most once, a history can then be checked in O(n log n) without a search (Gibbons and
+ * Korach 1997).
  */
 export interface RegisterView<Input, Output> {
-  /** What a read answers before all writes. */
+  /** The value before the first write. */
   readonly initial: unknown;
-  /** Which of several registers an operation touches; only histories of one are decided. */
+  /** The register that an operation accesses. The fast check applies only to histories of a single register. */
   keyOf?(input: Input): string | number;
-  /** `undefined` for an operation that is none of a register's. Output `undefined` is one that no client saw. */
+  /** Returns `undefined` if the operation is not a register access. `output` is `undefined` if it was not observed. */
   access(input: Input, output: Output | undefined): RegisterAccess | undefined;
 }

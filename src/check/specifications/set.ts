@@ -2,12 +2,12 @@ import { describe } from "../../model/plain/plain.ts";
 import { setMonitor } from "../linearizability/monitors/set-monitor.ts";
 import { type Applied, illegal, type Specification, specificationOf } from "./specification.ts";
 
-/** What a client asks of a set. */
+/** An operation on a set. */
 export type SetInput<V> =
   | { readonly kind: "add" | "remove" | "contains"; readonly value: V }
   | { readonly kind: "read" };
 
-/** Add and remove may answer whether they changed the set; contains answers whether; read answers the members. */
+/** `add` and `remove` may return whether they changed the set. `contains` returns a boolean, `read` the members. */
 export type SetOutput<V> = boolean | readonly V[];
 
 const apply = <V>(state: ReadonlySet<V>, input: SetInput<V>): Applied<ReadonlySet<V>, SetOutput<V>> => {
@@ -21,11 +21,11 @@ const apply = <V>(state: ReadonlySet<V>, input: SetInput<V>): Applied<ReadonlySe
   return { state: changed, output: true };
 };
 
-/** Whether a read shows the members of a set, each once, in any order. */
+/** Whether `result` lists every member of the set exactly once, in any order. */
 const shows = <V>(state: ReadonlySet<V>, shown: readonly V[]): boolean =>
   shown.length === state.size && shown.every((value) => state.has(value)) && new Set(shown).size === shown.length;
 
-/** A set of scalars. The order of the members in a read's answer does not matter; a member named twice does. */
+/** A set of scalars. A read may list the members in any order, but must not repeat one. */
 export const set = <V extends string | number>(
   initial: readonly V[] = [],
 ): Specification<ReadonlySet<V>, SetInput<V>, SetOutput<V>> => {
@@ -40,7 +40,7 @@ export const set = <V extends string | number>(
       return output === undefined ? call : `${call} → ${describe(output)}`;
     },
   });
-  // Most reads are tried in many states: no state is listed for that.
+  // The search tries each read in many states, so compare directly instead of building a list per state.
   const step: typeof specification.step = (state, input, output) => {
     if (input.kind !== "read" || output === undefined) return specification.step(state, input, output);
     return typeof output === "object" && shows(state, output) ? state : illegal;

@@ -5,7 +5,7 @@ import { checkLinearizability } from "../linearizability/linearizability.ts";
 import * as specifications from "./index.ts";
 import { describeOperation, illegal, type Specification, SpecificationError } from "./specification.ts";
 
-/** Runs operations one after the other: the state they lead to, or the number of the first illegal one. */
+/** Applies operations in sequence. Returns the final state, or the index of the first illegal operation. */
 const run = <S, I, O>({ init, step }: Specification<S, I, O>, ...operations: readonly [I, O?][]): S | string => {
   let state = init();
   for (const [at, [input, output]] of operations.entries()) {
@@ -16,8 +16,8 @@ const run = <S, I, O>({ init, step }: Specification<S, I, O>, ...operations: rea
   return state;
 };
 
-describe("ready-made specifications", () => {
-  it("register, with and without compare-and-set", () => {
+describe("built-in specifications", () => {
+  it("register and compare-and-set register accept legal sequences and reject illegal ones", () => {
     const { register, casRegister } = specifications;
     expect(run(register("a"), [{ kind: "read" }, "a"], [{ kind: "write", value: "b" }], [{ kind: "read" }, "b"])).toBe(
       "b",
@@ -31,7 +31,7 @@ describe("ready-made specifications", () => {
     expect(run(cas, [{ kind: "cas", expected: null, value: 2 }], [{ kind: "read" }, 2])).toBe(2);
   });
 
-  it("key-value store", () => {
+  it("the key-value store accepts legal sequences and rejects illegal ones", () => {
     const store = specifications.keyValue<number>();
     expect(run(store, [{ kind: "get", key: "a" }, null], [{ kind: "delete", key: "a" }, false])).toEqual(new Map());
     expect(
@@ -56,7 +56,7 @@ describe("ready-made specifications", () => {
     expect(run(specifications.keyValue<string>(""), [{ kind: "get", key: "a" }, ""])).toEqual(new Map());
   });
 
-  it("counter, set, queue", () => {
+  it("counter, set and queue accept legal sequences and reject illegal ones", () => {
     const { counter, set, queue } = specifications;
     expect(run(counter(5), [{ kind: "add", delta: 2 }, 7], [{ kind: "add", delta: -1 }], [{ kind: "read" }, 6])).toBe(
       6,
@@ -77,7 +77,7 @@ describe("ready-made specifications", () => {
     expect(run(queue([1]), [{ kind: "dequeue" }, null])).toBe("illegal at 0");
   });
 
-  it("lock and lists", () => {
+  it("lock and list accept legal sequences and reject illegal ones", () => {
     const { lock, listAppend } = specifications;
     expect(
       run(
@@ -99,7 +99,7 @@ describe("ready-made specifications", () => {
     expect(run(listAppend<number>(), [one!], [{ kind: "read", key: "j" }, [1]])).toBe("illegal at 1");
   });
 
-  it("each says its operations in words", () => {
+  it("each specification formats its operations", () => {
     const { register, casRegister, keyValue, counter, set, queue, lock, listAppend } = specifications;
     const done = { returnedAt: 1 };
     expect(describeOperation(register(0), { input: { kind: "read" }, output: 3, ...done })).toBe("read → 3");
@@ -121,7 +121,7 @@ describe("ready-made specifications", () => {
     expect(describeOperation({}, { input: { a: 1 }, output: "b", ...done })).toBe('{a: 1} → "b"');
   });
 
-  it("a list that is appended to and read is linearizable, and not when a read misses an append", () => {
+  it("a list read that misses or reorders a completed append is not linearizable", () => {
     const lists = specifications.listAppend<number>();
     type Input = Parameters<typeof lists.step>[1];
     const history = (seen: readonly number[]): History<Input, readonly number[]> => [
@@ -138,8 +138,8 @@ describe("ready-made specifications", () => {
     ]);
   });
 
-  it("one that calls a write read-only is found out", () => {
-    // Without the view as a register, so that it is searched.
+  it("declaring a write read-only throws SpecificationError", () => {
+    // Remove the register view to force the general search.
     const { register: _, ...searched } = specifications.register(0);
     const wrong = { ...searched, readOnly: () => true };
     const history = [{ process: 0, input: { kind: "write", value: 1 } as const, invokedAt: 0, returnedAt: 1 }];

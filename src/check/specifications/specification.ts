@@ -3,89 +3,90 @@ import { equalContent } from "../content-equality.ts";
 import type { Monitor } from "../linearizability/monitors/monitor.ts";
 import type { RegisterView } from "./register-view.ts";
 
-/** What `step` answers when no object of this type could have given that output in that state. */
+/** Returned by `step` if the object cannot produce the given output in the given state. */
 export const illegal: unique symbol = Symbol("illegal");
 
 /**
- * A sequential specification: how the object behaves when one operation happens after the other (Herlihy and Wing
- * 1990). States, inputs and outputs are plain data and are never changed in place.
+ * A sequential specification: the behaviour of an object when operations run one at a time (Herlihy and Wing 1990).
+ * States, inputs and outputs are immutable plain data.
  *
- * Where an operation may have several outcomes, let a state be the set of the states that the object can be in.
+ * To model a nondeterministic object, use the set of its possible states as the state.
  */
 export interface Specification<State, Input, Output> {
-  /** What the object is called in a sentence: "register", "queue". */
+  /** The name of the object in messages: "register", "queue". */
   readonly name: string;
-  /** The object before its first operation. */
+  /** The initial state. */
   init(): State;
-  /** The state afterwards, or `illegal`. Output `undefined` is an output that no client saw: any output is allowed. */
+  /** The next state, or `illegal`. If `output` is `undefined`, it was not observed and any output is allowed. */
   step(state: State, input: Input, output: Output | undefined): State | typeof illegal;
-  /** The object itself: what it would answer. For reference implementations and generators of legal histories. */
+  /** Executes an operation and computes its output. Used by reference implementations and history generators. */
   apply?(state: State, input: Input): Applied<State, Output>;
   /**
-   * The part of the object that an operation touches, when each touches exactly one: such a history is linearizable if
-   * and only if it is so key by key (Herlihy and Wing 1990, locality), and keys are far quicker to check.
+   * The key that an operation accesses, for objects whose operations each access exactly one key. A history is
+   * linearizable if and only if each key's subhistory is (locality, Herlihy and Wing 1990), and checking keys
+   * separately is much faster.
    */
   keyOf?(input: Input): string | number;
   /**
-   * True when an operation with that output changes no state, whatever the state: a read, a compare-and-set that
-   * failed. The searches place such operations at once instead of trying every place; a wrong claim is found out and
-   * thrown as `SpecificationError`.
+   * Whether an operation with this output leaves every state unchanged, like a read or a failed compare-and-set. The
+   * search places such operations greedily instead of branching. If it sees one change the state, it throws
+   * `SpecificationError`.
    */
   readOnly?(input: Input, output: Output | undefined): boolean;
   /**
-   * How the object, or what lies at one key, is a register. It only makes checks quicker: histories in which every value
-   * is written once are then decided without a search.
+   * An optimization: presents the object, or each key, as a register. Histories in which every value is written at most
+   * once are then checked without a search.
    */
   readonly register?: RegisterView<Input, Output>;
-  /** Decides large histories (where there are keys: of one key) without a search. It only makes checks quicker. */
+  /** An optimization: a specialized algorithm that checks large histories, one key at a time, without a search. */
   readonly monitor?: Monitor<Input, Output>;
   /**
-   * The independent part of the object that an operation touches, `undefined` for one that touches all of them. Histories
-   * without operations of the latter sort are decided part by part.
+   * The independent element that an operation accesses, or `undefined` if it accesses all elements. If every operation
+   * of a history accesses a single element, the elements are checked separately.
    */
   elementOf?(input: Input): string | number | undefined;
-  /** One operation as a person reads it; `undefined` is an output that no client saw. */
+  /** Formats an operation for reports. `output` is `undefined` if it was not observed. */
   describe?(input: Input, output: Output | undefined): string;
 }
 
-/** What an operation does to a state, and what it answers. */
+/** The state after an operation, and its output. */
 export interface Applied<State, Output> {
   readonly state: State;
-  /** `undefined`: the operation answers nothing worth checking. */
+  /** `undefined` if the operation has no output to check. */
   readonly output: Output | undefined;
 }
 
-/** A specification that contradicts itself. */
+/** Thrown if a specification contradicts itself. */
 export class SpecificationError extends Error {
   override readonly name: string = "SpecificationError";
-  /** Tells this class from others where `instanceof` cannot, as across workers. */
+  /** Identifies the error where `instanceof` does not work, such as across workers. */
   readonly code: "SPECIFICATION" = "SPECIFICATION";
 }
 
-/** An object given by what it does. */
+/** The definition of a deterministic object; the argument of `specificationOf`. */
 export interface ObjectRules<State, Input, Output> {
   readonly name: string;
-  /** The object before its first operation. */
+  /** The initial state. */
   init(): State;
   /** Pure, and defined for every input in every state. */
   apply(state: State, input: Input): Applied<State, Output>;
-  /** Whether the answer seen counts as the answer due; equality of data when absent. */
+  /** Whether the observed output is acceptable, given the expected one. Defaults to equality by content. */
   matches?(due: Output, seen: Output): boolean;
-  /** The one part that an operation touches; see `Specification`. */
+  /** The key that an operation accesses; see `Specification`. */
   keyOf?(input: Input): string | number;
-  /** Whether an operation with that answer leaves every state as it is; see `Specification`. */
+  /** Whether an operation with this output leaves every state unchanged; see `Specification`. */
   readOnly?(input: Input, output: Output | undefined): boolean;
-  /** How the object, or what lies at one key, is a register; see `Specification`. */
+  /** Presents the object, or each key, as a register; see `Specification`. */
   readonly register?: RegisterView<Input, Output>;
-  /** Decides large histories without a search; see `Specification`. */
+  /** Checks large histories without a search; see `Specification`. */
   readonly monitor?: Monitor<Input, Output>;
-  /** The independent part that an operation touches; see `Specification`. */
+  /** The independent element that an operation accesses; see `Specification`. */
   elementOf?(input: Input): string | number | undefined;
-  /** An operation as a person reads it. */
+  /** Formats an operation for reports. */
   describe?(input: Input, output: Output | undefined): string;
 }
 
-/** The specification of a deterministic object: an output is legal when it is what the object would have answered. */
+/** Builds the specification of a deterministic object: an output is legal if it matches the result of `apply`. */
 export const specificationOf = <State, Input, Output>(
   rules: ObjectRules<State, Input, Output>,
 ): Specification<State, Input, Output> => {
@@ -102,7 +103,7 @@ export const specificationOf = <State, Input, Output>(
   );
 };
 
-/** One operation in words, by the specification or, if it has none, by its data. */
+/** Formats an operation with the specification's `describe`, or else from its input and output. */
 export const describeOperation = <Input, Output>(
   specification: Pick<Specification<unknown, Input, Output>, "describe">,
   operation: { readonly input: Input; readonly output?: Output; readonly returnedAt?: number },

@@ -1,6 +1,6 @@
 /**
- * Fails where two values are not the same. What is reported of a failure is made only then: comparisons by the ten thousand
- * would spend most of their time on words that are never read.
+ * Throws unless two values are identical. The context is built only on failure, because differential tests make tens of
+ * thousands of comparisons.
  */
 export const agree = (found: unknown, expected: unknown, told: () => string): void => {
   if (found !== expected) throw new Error(`${String(found)} instead of ${String(expected)}, ${told()}`);

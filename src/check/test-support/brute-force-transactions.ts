@@ -6,26 +6,26 @@ import type {
   TransactionValue,
 } from "../transactions/transaction.ts";
 
-/** What a key holds: a list, a value, or nothing yet. */
+/** The content of a key: a list, a value, or null if it was never written. */
 type Content = readonly TransactionValue[] | TransactionValue | null;
 type Store = ReadonlyMap<Key, Content>;
 type AnyTransaction = Transaction<ListAppendOperation | RegisterOperation>;
 
-/** Whether one transaction has to come before another. */
+/** An ordering constraint: whether `first` must precede `second`. */
 export type ComesBefore = (first: AnyTransaction, second: AnyTransaction) => boolean;
 
-/** No order but that of dependencies. */
+/** No constraint. */
 export const inAnyOrder: ComesBefore = () => false;
-/** Of one process, what was called later; after an answer only. */
+/** A committed transaction precedes the later ones of its process. */
 export const inSessionOrder: ComesBefore = (first, second) =>
   first.status === "ok" && first.process === second.process && first.invokedAt < second.invokedAt;
-/** What was called after the answer. A process ends one transaction before it begins the next, also in one moment. */
+/** A committed transaction precedes those called after it returned, and the later ones of its process. */
 export const inRealTimeOrder: ComesBefore = (first, second) =>
   inSessionOrder(first, second) || (first.status === "ok" && (first.returnedAt as number) < second.invokedAt);
 
 const isSame = (seen: Content, held: Content): boolean => JSON.stringify(seen ?? []) === JSON.stringify(held ?? []);
 
-/** The store after a transaction that ran alone on it; `undefined` when it would have read something else. */
+/** Executes a transaction in isolation. Returns the new store, or `undefined` if a recorded read does not match. */
 const ran = (store: Store, { operations, status }: AnyTransaction): Store | undefined => {
   const after = new Map(store);
   for (const { kind, key, value } of operations) {
@@ -53,7 +53,7 @@ export const hasSerialOrder = (history: readonly AnyTransaction[], before: Comes
   );
 };
 
-/** Whether transactions run one after the other in this order read what they did. */
+/** Whether a serial order respects `before` and reproduces all recorded reads. */
 export const explainsInOrder = (order: readonly AnyTransaction[], before: ComesBefore): boolean => {
   let store: Store | undefined = new Map();
   for (const [at, transaction] of order.entries()) {
@@ -73,8 +73,8 @@ const keysWrittenBy = ({ operations }: AnyTransaction): readonly Key[] =>
   operations.filter(({ kind }) => kind !== "read").map(({ key }) => key);
 
 /**
- * Tries every order of starts and commits under snapshot isolation (Berenson et al. 1995): reads are of the snapshot at
- * the start and of what the transaction itself wrote, and of two that overlap and write one key only one commits.
+ * Tries every order of starts and commits under snapshot isolation (Berenson et al. 1995). A transaction reads its
+ * start snapshot plus its own writes. If two concurrent transactions write the same key, only one may commit.
  */
 export const hasSnapshotOrder = (history: readonly AnyTransaction[]): boolean => {
   const go = (
@@ -116,7 +116,7 @@ export const hasSnapshotOrder = (history: readonly AnyTransaction[]): boolean =>
   return go(new Map(), new Map(), alive, [], 0);
 };
 
-/** Whether transactions that take their snapshots and commit in this order read what they did, under snapshot isolation. */
+/** Whether a schedule of snapshots and commits is valid under snapshot isolation and reproduces all recorded reads. */
 export const explainsSchedule = (
   history: readonly AnyTransaction[],
   schedule: readonly { readonly transaction: number; readonly moment: "snapshot" | "commit" }[],

@@ -1,10 +1,10 @@
 import type { History, Operation } from "../history.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 
-/** Whether one operation has to come before another in every order. */
+/** An ordering constraint: whether `first` must precede `second`. */
 export type Before = (first: Operation<unknown, unknown>, second: Operation<unknown, unknown>) => boolean;
 
-/** Real time, by times alone. */
+/** Real-time order, computed from timestamps only. Ties within one process follow program order. */
 export const inRealTime: Before = (first, second) => {
   if (first.returnedAt === undefined) return false;
   return first.process === second.process && first !== second && first.invokedAt < second.invokedAt
@@ -12,20 +12,20 @@ export const inRealTime: Before = (first, second) => {
     : first.returnedAt < second.invokedAt;
 };
 
-/** Program order: of one process, what was called later. What got no answer may take effect at any time after its call. */
+/** Program order. An indeterminate operation precedes nothing. */
 export const inProgramOrder: Before = (first, second) =>
   first.returnedAt !== undefined && first.process === second.process && first.invokedAt < second.invokedAt;
 
 /**
- * Tries every order of all determined and any indeterminate operations: no cache, no cuts, nothing shared with the
- * checkers but the specification.
+ * Whether a legal order exists, by trying every order of the completed operations and any indeterminate ones. It has no
+ * cache or pruning, and shares only the specification with the checkers.
  */
 export const explains = <State, Input, Output>(
   history: History<Input, Output>,
   { init, step }: Specification<State, Input, Output>,
   before: Before,
 ): boolean => {
-  // By number of an operation, as bits: those that come before it. A history of more could not be gone through anyway.
+  // The predecessors of each operation, as a bit mask.
   const waitsFor = history.map((operation) =>
     history.reduce((bits, other, at) => (other !== operation && before(other, operation) ? bits | (1 << at) : bits), 0),
   );
@@ -43,7 +43,7 @@ export const explains = <State, Input, Output>(
   return go(init(), (1 << history.length) - 1);
 };
 
-/** Whether an order is one that `before` allows and the specification explains. */
+/** Whether an order respects `before` and is legal from the state `from`. */
 export const isExplainedBy = <State, Input, Output>(
   order: readonly Operation<Input, Output>[],
   { step }: Specification<State, Input, Output>,

@@ -4,7 +4,7 @@ import type { Specification } from "../specifications/specification.ts";
 import { agree } from "./agree.ts";
 import { explains, inRealTime, isExplainedBy } from "./brute-force.ts";
 
-/** Sizes of histories for which every permutation can be tried. */
+/** History sizes small enough for brute force. */
 export const smallSizes: readonly {
   readonly operations: number;
   readonly processes: number;
@@ -16,7 +16,7 @@ export const smallSizes: readonly {
   { operations: 6, processes: 4, indeterminate: 70 },
 ];
 
-/** A verdict on linearizability that is the one of a search through all permutations, and whose witness is one of them. */
+/** Runs the checker, and asserts that brute force confirms its verdict and its witness. */
 export const verdictByPermutations = <S, I, O>(
   history: History<I, O>,
   specification: Specification<S, I, O>,

@@ -1,7 +1,7 @@
 import type { Operation } from "../history.ts";
 import type { Specification } from "../specifications/specification.ts";
 
-/** Draws below a bound, the same ones for the same seed. */
+/** A seeded random generator (xorshift). Each call returns an integer from 0 to `bound - 1`. */
 export const drawing = (seed: number): ((bound: number) => number) => {
   let state = (seed * 2654435761) | 1;
   return (bound) => {
@@ -12,14 +12,14 @@ export const drawing = (seed: number): ((bound: number) => number) => {
   };
 };
 
-/** What random histories look like. */
+/** Parameters of a random history. */
 export interface HistoryShape<Input, Output> {
   readonly operations: number;
   readonly processes: number;
-  /** Of 100 operations, how many get no answer. */
+  /** The percentage of indeterminate operations. */
   readonly indeterminate: number;
   input(draw: (bound: number) => number): Input;
-  /** An output that may or may not be right. */
+  /** A random output, which may be illegal. */
   output(draw: (bound: number) => number, input: Input): Output | undefined;
 }
 
@@ -50,8 +50,8 @@ const drafts = <Input, Output>(
 };
 
 /**
- * A random history. Half of them come from an atomic object, so that they are linearizable; of these half get one
- * answer changed. In the other half the answers are arbitrary. Times collide often.
+ * Generates a random history. Half of the histories come from an atomic object, and half have arbitrary outputs. In
+ * either kind, one output is then replaced with probability 1/2. Timestamps often tie.
  */
 export const randomHistory = <State, Input, Output>(
   seed: number,

@@ -1,14 +1,14 @@
 import type { ListAppendTransaction, RegisterTransaction, TransactionValue } from "../transactions/transaction.ts";
 
-/** A number below a bound. */
+/** Returns a random integer from 0 to `bound - 1`. */
 export type Draw = (bound: number) => number;
 
-/** What random transactions are like. */
+/** Parameters of a random transaction history. */
 export interface TransactionShape {
   readonly transactions: number;
   readonly operationsMax: number;
   readonly keys: number;
-  /** Of 100, how many are aborted, and how many indeterminate. */
+  /** The percentages of aborted and of indeterminate transactions. */
   readonly aborted: number;
   readonly indeterminate: number;
 }
@@ -41,7 +41,7 @@ const shuffled = <T>(draw: Draw, items: readonly T[]): T[] => {
   return items.map(() => left.splice(draw(left.length), 1)[0]!);
 };
 
-/** The operations in an order in which a database runs them: one transaction after the other, or mixed. */
+/** A random execution order of the operations: either serial or interleaved. */
 const schedule = (draw: Draw, all: readonly Plan[][]): Step[] => {
   const steps = all.map((plan, transaction) => plan.map((_, operation) => ({ transaction, operation })));
   if (draw(3) === 0) return shuffled(draw, steps).flat();
@@ -55,7 +55,7 @@ const schedule = (draw: Draw, all: readonly Plan[][]): Step[] => {
 
 type Isolation = "none" | "committed" | "snapshot";
 
-/** Runs the operations; what each read sees is a list of the writes to its key so far. */
+/** Executes the operations at a random isolation level. Each read records the list of writes visible to it. */
 const run = (draw: Draw, all: readonly Plan[][], order: readonly Step[], aborted: readonly boolean[]): void => {
   const isolation: Isolation = (["none", "committed", "snapshot"] as const)[draw(3)]!;
   const store = new Map<string, number[]>();
@@ -75,7 +75,7 @@ const run = (draw: Draw, all: readonly Plan[][], order: readonly Step[], aborted
   }
 };
 
-/** One read is made to see less, or more, or something else. */
+/** Sometimes corrupts one read, by truncating its list or appending a value. */
 const disturb = (draw: Draw, all: readonly Plan[][]): void => {
   const reads = all.flat().filter(({ isRead }) => isRead);
   const read = reads[draw(3 * reads.length + 1)];
@@ -93,7 +93,7 @@ interface Timed {
   readonly status: "ok" | "fail" | "info";
 }
 
-/** Times around the steps of each transaction; a process that is free takes the next one. */
+/** Assigns each transaction an interval around its steps, and a process that is idle during it. */
 const timed = (draw: Draw, order: readonly Step[], statuses: readonly Timed["status"][]): Timed[] => {
   const free: number[] = [];
   return statuses
@@ -135,7 +135,7 @@ const random = (draw: Draw, shape: TransactionShape): { readonly all: Plan[][]; 
   return { all, times: timed(draw, order, statuses) };
 };
 
-/** Random transactions on lists, as a database of some isolation runs them, and sometimes with one answer changed. */
+/** Random list-append transactions, executed at a random isolation level, sometimes with one corrupted read. */
 export const randomListTransactions = (draw: Draw, shape: TransactionShape): ListAppendTransaction[] => {
   const { all, times } = random(draw, shape);
   return times.map((time, at) => ({
@@ -146,7 +146,7 @@ export const randomListTransactions = (draw: Draw, shape: TransactionShape): Lis
   }));
 };
 
-/** The same on registers. */
+/** Like `randomListTransactions`, but on registers. */
 export const randomRegisterTransactions = (draw: Draw, shape: TransactionShape): RegisterTransaction[] => {
   const { all, times } = random(draw, shape);
   return times.map((time, at) => ({

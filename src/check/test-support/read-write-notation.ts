@@ -2,8 +2,8 @@ import type { ReadWriteInput } from "../consistency/reads-from.ts";
 import type { Operation } from "../history.ts";
 
 /**
- * Reads and writes in short, one moment after the other: `x=1` writes, `x:1` reads, by the process in front. A third
- * member gives the times of call and answer instead.
+ * Builds a history from `[process, operation]` steps, where `x=1` writes and `x:1` reads. The steps run one after
+ * another, unless a third element gives the times of call and return.
  */
 export const readsAndWrites = (
   ...steps: readonly (readonly [process: number, what: string, times?: readonly [number, number]])[]

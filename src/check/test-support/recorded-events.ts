@@ -13,21 +13,21 @@ export interface EventLine {
   readonly time: number;
 }
 
-/** An object as a client sees it, written down without the specifications that it is to test. */
+/** A reference implementation of a model, independent of the specification under test. */
 export interface SimulatedObject {
   readonly model: string;
   readonly initial: unknown;
   readonly functions: readonly string[];
   argument(draw: Draw, f: string, serial: number): unknown;
-  /** The next state, and the answer to an operation of a process. */
+  /** Executes an operation, and returns the next state and the result. */
   run(state: never, f: string, argument: never, process: number): readonly [state: unknown, answer: unknown];
-  /** A wrong answer in place of a right one, where a function has an answer. */
+  /** Corrupts a result. Returns it unchanged if the function's result is not checked. */
   wrong(answer: unknown, draw: Draw, f: string): unknown;
 }
 
 const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** Every model of one object whose answers a history can tell. */
+/** One reference implementation per single-object model. */
 export const simulatedObjects: readonly SimulatedObject[] = [
   {
     model: "register",
@@ -121,8 +121,8 @@ const processes = 3;
 const steps = 60;
 
 /**
- * What clients of several objects of one kind record, the same for the same seed: every operation takes effect between its
- * call and its answer, some answers are lost, and in half of the histories one answer is wrong.
+ * Generates the events of clients that use several objects of one kind. Every operation takes effect between its call
+ * and its return. Some operations end as `info`, and about half of the histories contain one wrong result.
  */
 export const recordedEvents = (object: SimulatedObject, seed: number): readonly EventLine[] => {
   const draw = drawing(seed + 1);
@@ -156,7 +156,7 @@ export const recordedEvents = (object: SimulatedObject, seed: number): readonly 
       calls.delete(process);
       const isLost = draw(12) === 0;
       const wrong = step < wrongAt || isLost ? answer.value : object.wrong(answer.value, draw, f);
-      // Many functions have no answer that could be wrong: then it is the next one's turn.
+      // If this result could not be corrupted, try again at the next completion.
       if (!isEqual(wrong, answer.value)) wrongAt = steps;
       line(isLost ? "info" : "ok", f, key, isLost ? null : wrong);
     }

@@ -13,30 +13,30 @@ import {
   inSessionOrder,
 } from "./brute-force-transactions.ts";
 
-/** The serializable models, each with what must come before what in its orders. */
+/** The serializable models, each with its ordering constraint. */
 export const serialModels: readonly (readonly [ConsistencyModel, ComesBefore])[] = [
   ["serializable", inAnyOrder],
   ["strong-session-serializable", inSessionOrder],
   ["strict-serializable", inRealTimeOrder],
 ];
 
-/** How random histories are made, and how they are checked. */
+/** A history generator and the checker to compare with brute force. */
 export interface TransactionComparison<T extends ListAppendTransaction | RegisterTransaction> {
   readonly histories: number;
   readonly historyOf: (seed: number) => T[];
   readonly check: (history: readonly T[], options: { readonly consistency: ConsistencyModel }) => TransactionsVerdict;
-  /** Whether nothing may be unknown. */
+  /** If true, an unknown verdict fails the test. */
   readonly decidesAll: boolean;
 }
 
-/** How often each verdict was given. */
+/** The number of histories per verdict. */
 export interface VerdictsSeen {
   holds: number;
   violated: number;
   unknown: number;
 }
 
-/** Whether an order that a verdict shows is one of its model, with all that is known to have taken effect in it. */
+/** Asserts that a witness is a legal serial order that contains every committed transaction. */
 const agreeOnOrder = <T extends ListAppendTransaction | RegisterTransaction>(
   history: readonly T[],
   { order }: { readonly order?: readonly number[] },
@@ -48,7 +48,7 @@ const agreeOnOrder = <T extends ListAppendTransaction | RegisterTransaction>(
   for (const [at, { status }] of history.entries()) if (status === "ok") agree(placed.has(at), true, told);
 };
 
-/** Holds verdicts to those of a search through all serial orders, and the orders that they show to what they claim. */
+/** Compares verdicts with a brute-force search over serial orders, and verifies each witness. */
 export const compareWithSerialOrders = <T extends ListAppendTransaction | RegisterTransaction>({
   histories,
   historyOf,
@@ -70,7 +70,7 @@ export const compareWithSerialOrders = <T extends ListAppendTransaction | Regist
   return seen;
 };
 
-/** The same for snapshot isolation; `onlySnapshots` counts histories that are shown by a schedule. */
+/** Compares snapshot-isolation verdicts with brute force. `onlySnapshots` counts witnesses that are schedules. */
 export const compareWithSnapshots = <T extends ListAppendTransaction | RegisterTransaction>({
   histories,
   historyOf,

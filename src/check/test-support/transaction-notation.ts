@@ -1,9 +1,12 @@
 import type { ListAppendTransaction, RegisterTransaction, Transaction } from "../transactions/transaction.ts";
 
 /*
- * Transactions in short: `x+1` appends 1 to x, `x=1` writes it, `x?` reads nothing there, `x?1,2` reads a list and `x?1`
- * a register, `x??` has no known answer. In front `!` is aborted and `~` indeterminate. Behind, `@3` is the process and
- * `4-6` the time of call and answer; without these each transaction has a process of its own, and all overlap.
+ * A compact notation for transactions:
+ * - `x+1` appends 1 to x, and `x=1` writes it.
+ * - `x?` reads the initial value, `x?1,2` a list and `x?1` a register. `x??` is a read with an unknown result.
+ * - A leading `!` means aborted, and a leading `~` indeterminate.
+ * - `@3` sets the process, and `4-6` the times of call and return. By default each transaction has its own process, and
+ *   all overlap.
  */
 
 const valuesOf = (text: string): number[] => text.split(",").map(Number);
@@ -28,7 +31,7 @@ const parsed = <Operation>(
   return { process, operations, invokedAt, status, ...(status === "info" ? {} : { returnedAt }) };
 };
 
-/** Transactions on lists. */
+/** Parses list-append transactions. */
 export const lists = (...texts: readonly string[]): ListAppendTransaction[] =>
   texts.map((text, at) =>
     parsed(text, at, (key, sign, values) => {
@@ -38,7 +41,7 @@ export const lists = (...texts: readonly string[]): ListAppendTransaction[] =>
     }),
   );
 
-/** Transactions on registers. */
+/** Parses register transactions. */
 export const registers = (...texts: readonly string[]): RegisterTransaction[] =>
   texts.map((text, at) =>
     parsed(text, at, (key, sign, values) => {

@@ -6,9 +6,9 @@ import type { AnomalyKind, PlainAnomalyKind } from "./consistency-models.ts";
 import type { ListAppendTransaction, RegisterTransaction } from "./transaction.ts";
 
 interface Pair {
-  /** A smallest history that has the anomaly. */
+  /** A minimal history with the anomaly. */
   readonly has: readonly string[];
-  /** One that just does not. */
+  /** A similar history without it. */
   readonly hasNot: readonly string[];
 }
 
@@ -56,7 +56,7 @@ const onLists: WithCycles = {
 const kindsOnLists = (history: readonly ListAppendTransaction[]): readonly AnomalyKind[] =>
   checkListAppend(history).anomalies.map(({ kind }) => kind);
 
-/** The history without one of its transactions, or without one of its operations, in every way. */
+/** All histories that result from removing one transaction or one operation. */
 const smaller = <T extends { readonly operations: readonly unknown[] }>(history: readonly T[]): readonly T[][] =>
   history.flatMap((transaction, at) => [
     history.filter((_, other) => other !== at),
@@ -68,36 +68,36 @@ const smaller = <T extends { readonly operations: readonly unknown[] }>(history:
     ),
   ]);
 
-describe("each anomaly on lists: a smallest history that has it, and one that just does not", () => {
+describe("each list-append anomaly is found in a minimal history and not in a similar one", () => {
   it.each(Object.entries(onLists) as [AnomalyKind, Pair][])("%s", (kind, { has, hasNot }) => {
     expect(kindsOnLists(lists(...has))).toContain(kind);
     expect(kindsOnLists(lists(...hasNot))).not.toContain(kind);
     for (const less of smaller(lists(...has))) expect(kindsOnLists(less), JSON.stringify(less)).not.toContain(kind);
   });
 
-  it("incompatible order: two reads that no order of appends gives, or one with a transaction's own turned around", () => {
+  it("incompatible-order: two reads disagree, or one transaction's appends are reversed", () => {
     expect(kindsOnLists(lists("x+1", "x+2", "x?1", "x?2"))).toContain("incompatible-order");
     expect(kindsOnLists(lists("x+1", "x+2", "x?1", "x?1,2"))).toEqual([]);
     expect(kindsOnLists(lists("x+1 x+2", "x?2,1"))).toContain("incompatible-order");
   });
 
-  it("G-nonadjacent: not where two of the missed writes follow each other anywhere on the cycle", () => {
+  it("a cycle with two adjacent rw edges is G2-item, not G-nonadjacent", () => {
     const history = lists("x?1 y?", "y+1 z?", "z+1 t+1", "t?1 u?", "u+1 x+1");
     const result = checkListAppend(history, { consistency: "snapshot-isolation" });
     expect(result.verdict).toBe("holds");
     expect(result.anomalies.map(({ kind }) => kind)).toEqual(["G2-item"]);
   });
 
-  it("G0: an append that the longest list lacks came after it", () => {
+  it("G0: an append missing from the longest read is ordered after it", () => {
     expect(kindsOnLists(lists("x+1 y+1", "x+2 y+2", "x+3 y+3", "x?1,2", "y?2"))).toContain("G0");
     expect(kindsOnLists(lists("x+1 y+1", "x+2 y+2", "x+3 y+3", "x?1,2", "y?1,2"))).toEqual([]);
   });
 
-  it("lost update: not where one transaction appends twice", () => {
+  it("two appends by one transaction are not a lost update", () => {
     expect(kindsOnLists(lists("x? x+1 x+2", "x?1,2"))).toEqual([]);
   });
 
-  it("internal: reads that are not repeated, and appends seen before they are made", () => {
+  it("internal: a read is not repeatable, or sees its transaction's later append", () => {
     for (const torn of ["x? x?1", "x?1 x?", "x+2 x?2,1"])
       expect(kindsOnLists(lists("x+1", torn))).toContain("internal");
     expect(kindsOnLists(lists("x?1 x+1"))).toContain("internal");
@@ -106,7 +106,7 @@ describe("each anomaly on lists: a smallest history that has it, and one that ju
 });
 
 describe("culprits on lists", () => {
-  it("tell every step", () => {
+  it("explain every edge of the cycle", () => {
     const result = checkListAppend(lists("x+1", "y+1", "x?1 y?", "x? y?1"), { consistency: "snapshot-isolation" });
     expect(result.verdict === "violated" && result.culprit).toMatchObject({
       kind: "G-nonadjacent",
@@ -120,7 +120,7 @@ describe("culprits on lists", () => {
     });
   });
 
-  it("tell of sessions and of time", () => {
+  it("explain session and real-time edges", () => {
     const history = lists("x+1 @4 0-1", "x+2 @5 2-3", "x? @4 2-3");
     const session = checkListAppend(history, { consistency: "strong-session-serializable" });
     expect(session.verdict === "violated" && session.culprit.sentence).toBe(
@@ -132,7 +132,7 @@ describe("culprits on lists", () => {
     );
   });
 
-  it("are short where the history is long", () => {
+  it("stay short in a long history", () => {
     const many = Array.from(
       { length: 300 },
       (_, at) => `x+${at + 1} y?${at === 0 ? "" : at} y+${at + 1} ${10 * at}-${10 * at + 5}`,
@@ -155,21 +155,21 @@ describe("culprits on lists", () => {
 });
 
 describe("indeterminate transactions", () => {
-  it("took effect as a whole when anybody saw a part", () => {
+  it("count as committed in full if one append was read", () => {
     expect(kindsOnLists(lists("~x+1 y+1", "x?1 y?"))).toContain("G-single");
     expect(kindsOnLists(lists("~x+1 y+1", "x? y?"))).toEqual([]);
   });
 
-  it("may take effect at any later time, and what they read is not known", () => {
+  it("may take effect at any later time, and their reads are ignored", () => {
     expect(checkListAppend(lists("~x+1 @0 0-1", "x? 5-6", "x?1 7-8")).verdict).toBe("holds");
     expect(checkListAppend(lists("~x+1 y?7,8", "x?1")).verdict).toBe("holds");
   });
 
-  it("but not before their call", () => {
+  it("cannot take effect before their call", () => {
     expect(checkListAppend(lists("x?1 0-1", "~x+1 2-3")).verdict).toBe("violated");
   });
 
-  it("may have been aborted under read uncommitted, although they were read", () => {
+  it("may have aborted under read uncommitted, even if they were read", () => {
     const history = lists("x+1 x?2,1", "~x+2 x+3", "x?2,1,3");
     for (const consistency of ["read-uncommitted", "strong-read-uncommitted"] as const) {
       expect(checkListAppend(history, { consistency }).verdict).toBe("holds");
@@ -185,7 +185,7 @@ describe("indeterminate transactions", () => {
     });
   });
 
-  it("do not put the writes of others in an order under read uncommitted", () => {
+  it("do not cause a G0 cycle under read uncommitted", () => {
     const options = { consistency: "read-uncommitted", linearizableKeys: true } as const;
     const reads = ["x?1 2-3", "x?2 4-5", "y?2 2-3", "y?1 4-5"];
     const verdictOf = (second: string) => checkRegisters(registers("x=1 y=1 0-9", second, ...reads), options).verdict;
@@ -194,8 +194,8 @@ describe("indeterminate transactions", () => {
   });
 });
 
-describe("what cannot be told from lists", () => {
-  it("a value that is appended twice", () => {
+describe("the verdict on lists is unknown", () => {
+  it("if a value is appended twice and no anomaly is found", () => {
     const result = checkListAppend(lists("x+1", "x+1", "x?1"));
     expect(result).toMatchObject({
       verdict: "unknown",
@@ -204,12 +204,12 @@ describe("what cannot be told from lists", () => {
     expect(checkListAppend(lists("x+1", "x+1", "!y+1", "y?1 x?1")).verdict).toBe("violated");
   });
 
-  it("snapshot isolation, where an order decides that nobody saw", () => {
+  it("under snapshot isolation, if it depends on the order of unread appends", () => {
     const skew = ["x? y+1 z+1", "y? x+1 z+2"];
     const result = checkListAppend(lists(...skew), { consistency: "snapshot-isolation" });
     expect(result).toMatchObject({
       verdict: "unknown",
-      reason: "the last appends to key z (T0, T1) were never read: their order decides, and is not known",
+      reason: "the last appends to key z (T0, T1) were never read: the verdict depends on their unknown order",
     });
     const seen = checkListAppend(lists(...skew, "z?1,2"), { consistency: "snapshot-isolation" });
     expect(seen.verdict).toBe("violated");
@@ -237,14 +237,14 @@ const onRegisters: { readonly [kind: string]: Pair } = {
 const kindsOnRegisters = (history: readonly RegisterTransaction[]): readonly AnomalyKind[] =>
   checkRegisters(history).anomalies.map(({ kind }) => kind);
 
-describe("anomalies on registers: a smallest history that has it, and one that just does not", () => {
+describe("each register anomaly is found in a minimal history and not in a similar one", () => {
   it.each(Object.entries(onRegisters) as [AnomalyKind, Pair][])("%s", (kind, { has, hasNot }) => {
     expect(kindsOnRegisters(registers(...has))).toContain(kind);
     expect(kindsOnRegisters(registers(...hasNot))).not.toContain(kind);
     for (const less of smaller(registers(...has))) expect(kindsOnRegisters(less)).not.toContain(kind);
   });
 
-  it("a culprit tells every step", () => {
+  it("the culprit explains every edge of the cycle", () => {
     const result = checkRegisters(registers("x=1 y=1", "x?1 y?"));
     expect(result.verdict === "violated" && result.culprit.sentence).toBe(
       "T1 < T0 < T1: T1 read null from key y, before T0 wrote 1; T1 read 1 from key x, which T0 wrote",
@@ -252,14 +252,14 @@ describe("anomalies on registers: a smallest history that has it, and one that j
   });
 });
 
-describe("the order of versions of a register", () => {
-  it("is known where a transaction reads one and writes the next", () => {
+describe("the version order of a register", () => {
+  it("is inferred if a transaction reads one version and writes the next", () => {
     const chain = ["x=1", "x?1 x=2 0-9", "x?2 x=3 y=1", "y?1 x?1"];
     expect(kindsOnRegisters(registers(...chain))).toContain("G-single");
     expect(kindsOnRegisters(registers(...chain.slice(0, 3), "y?1 x?3"))).toEqual([]);
   });
 
-  it("is otherwise not, and then the reason is given unless some order explains everything", () => {
+  it("is unknown for blind writes, so the verdict is unknown unless a legal order is found", () => {
     const blind = ["x=1 y=1", "x=2 y=2", "x?1 y?2"];
     expect(checkRegisters(registers(...blind), { consistency: "serializable" })).toMatchObject({
       verdict: "unknown",
@@ -271,7 +271,7 @@ describe("the order of versions of a register", () => {
     expect(checkRegisters(registers(...blind), { consistency: "snapshot-isolation" }).verdict).toBe("unknown");
   });
 
-  it("may be taken from time, or from sessions, where a key is known to keep them", () => {
+  it("follows session or real-time order if the keys are assumed to respect it", () => {
     const blind = registers("x=1 y=1 @0 0-1", "x=2 y=2 @0 2-3", "x?1 y?2");
     for (const assumption of [{ sequentialKeys: true }, { linearizableKeys: true }]) {
       const result = checkRegisters(blind, { consistency: "serializable", ...assumption });
@@ -281,13 +281,13 @@ describe("the order of versions of a register", () => {
     }
   });
 
-  it("is that of time, or of sessions, where the model forbids to miss what was written before", () => {
+  it("follows session or real-time order if the model forbids stale reads", () => {
     const stale = registers("x=1 0-1", "x=2 2-3", "x?1 4-5");
     const strict = checkRegisters(stale);
     expect(strict.verdict === "violated" && strict.culprit).toMatchObject({
       kind: "G-single-realtime",
       sentence:
-        "T2 < T1 < T2: T2 read 1 from key x, before T1 wrote 2, as real time has it; T1 had returned when T2 was called",
+        "T2 < T1 < T2: T2 read 1 from key x, before T1 wrote 2, according to real-time order; T1 had returned when T2 was called",
     });
     expect(strict.ruledOut).toEqual(["strong-snapshot-isolation", "strict-serializable"]);
     expect(checkRegisters(stale, { consistency: "strong-session-serializable" }).verdict).toBe("holds");
@@ -295,18 +295,18 @@ describe("the order of versions of a register", () => {
       consistency: "strong-session-snapshot-isolation",
     });
     expect(own.verdict === "violated" && own.culprit.kind).toBe("G-single-process");
-    // A weaker model than that may order the writes the other way round.
+    // A weaker model may order the writes the other way round.
     expect(checkRegisters(stale, { consistency: "strong-read-committed" }).verdict).toBe("holds");
   });
 
-  it("what was there before all writes is never the newer version", () => {
+  it("always starts with the initial value", () => {
     for (const assumption of [{}, { linearizableKeys: true }, { sequentialKeys: true }]) {
       const result = checkRegisters(registers("x=1 @0 0-1", "x?1 @1 2-3", "x? @1 4-5"), assumption);
       expect(result.verdict).toBe("violated");
     }
   });
 
-  it("cyclic-versions: a key that is not as it is assumed to be", () => {
+  it("is cyclic if a key violates the assumption made about it", () => {
     const writes = ["x=1", "x=2", "x?1 @5 0-1", "x?2 @5 2-3", "x?2 @6 0-1"];
     const kind: PlainAnomalyKind = "cyclic-versions";
     for (const assumption of [{ sequentialKeys: true }, { linearizableKeys: true }]) {
@@ -318,7 +318,7 @@ describe("the order of versions of a register", () => {
     expect(kindsOnRegisters(registers(...writes, "x?1 @6 4-5"))).not.toContain(kind);
   });
 
-  it("a value that is written twice", () => {
+  it("is unknown if a value is written twice", () => {
     expect(checkRegisters(registers("x=1", "x=1", "x?1"))).toMatchObject({
       verdict: "unknown",
       reason: "1 is written twice to key x, so its writer is ambiguous",

@@ -16,20 +16,20 @@ import {
   withinBounds,
 } from "./transactions-verdict.ts";
 
-/** What to check transactions for. */
+/** Options of a transaction check. */
 export interface TransactionOptions {
-  /** The model that is claimed; `strict-serializable` when absent. */
+  /** The consistency model to check. Default: `strict-serializable`. */
   readonly consistency?: ConsistencyModel;
-  /** Asked now and then: true ends the check as unknown. The host has the clock. */
+  /** Polled regularly. Return true to stop the check with the verdict `unknown`. */
   readonly expired?: () => boolean;
-  /** Memory for the graph of dependencies, bytes; 1 GiB when absent. Where it would take more the verdict is unknown. */
+  /** The memory limit for the dependency graph, in bytes. Above it the verdict is unknown. Default: 1 GiB. */
   readonly bytesMax?: number;
 }
 
-/** Memory for the graph of dependencies by default: 1 GiB, some 40 million dependencies. */
+/** The default memory limit for the dependency graph: 1 GiB, or about 40 million edges. */
 export const transactionBytesMaxDefault: number = 1 << 30;
 
-/** Two writers of one key whose order is unknown, on one cycle: either order may close a forbidden one. */
+/** Finds unordered writers of one key in the same strongly connected component. Ordering them may create an anomaly. */
 const unordered = (unobserved: readonly Unobserved[], { components }: Judgement): Unobserved | undefined =>
   unobserved.find(({ writers }) => {
     const seen = new Set<number>();
@@ -42,14 +42,16 @@ const unordered = (unobserved: readonly Unobserved[], { components }: Judgement)
   });
 
 /**
- * Whether transactions that append to lists and read them are as a consistency model claims (Adya 1999; Kingsbury and
- * Alvaro 2020). A list that was read tells the order of all appends in it; what no transaction read comes after it, in an order
- * that matters only to models between read committed and serializable. Elements are appended once to a key, or the
- * verdict is unknown.
+ * Checks list-append transactions against a consistency model, as Elle does (Adya 1999; Kingsbury and Alvaro 2020). The
+ * longest read of each key reveals its version order. That order yields the ww, wr and rw dependencies, whose graph is
+ * searched for forbidden cycles. Appends that were never read come last in an unknown order, which matters only for
+ * models between read committed and serializable. If an element is appended twice to a key, the verdict is unknown.
  *
- * An indeterminate transaction has committed if its appends were read, and then as a whole and at any later time. Under
- * read uncommitted it may have been aborted all the same. The answers to its own reads are ignored. Throws `HistoryError` where times run back, and where the
- * model asks for sessions and a process has two transactions open at once.
+ * An indeterminate transaction counts as committed if one of its appends was read, except under read uncommitted. The
+ * results of its own reads are ignored.
+ *
+ * Throws `HistoryError` if a transaction returns before its call, or if the model needs session order and two
+ * transactions of one process overlap.
  */
 export const checkListAppend = (
   transactions: readonly ListAppendTransaction[],
@@ -88,7 +90,7 @@ const judged = (
         .slice(0, 3)
         .map((writer) => `T${writer}`)
         .join(", ");
-      const reason = `the last appends to key ${index.keys[open.key]!.name} (${who}) were never read: their order decides, and is not known`;
+      const reason = `the last appends to key ${index.keys[open.key]!.name} (${who}) were never read: the verdict depends on their unknown order`;
       return { reason };
     }
     if (consistency !== "consistent-view") {

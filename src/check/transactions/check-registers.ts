@@ -19,7 +19,7 @@ import {
 } from "./transactions-verdict.ts";
 import { type VersionAssumptions, type VersionImplications, VersionOrder } from "./version-order.ts";
 
-/** What to check transactions on registers for, and what to take for granted of each register. */
+/** Options of `checkRegisters`, including assumptions about the version order of each key. */
 export interface RegisterOptions extends TransactionOptions, VersionAssumptions {}
 
 const unknownOrder = (index: RegisterIndex, [first, second]: readonly [number, number]): string => {
@@ -31,22 +31,23 @@ const unknownOrder = (index: RegisterIndex, [first, second]: readonly [number, n
 };
 
 /**
- * Who forbids a G-single in sessions, or in real time, keeps the versions of each key in that order: of two versions that
- * were found one after the other the second one is newer, or else the reader that found it has missed the first.
+ * A model that forbids G-single cycles with session or real-time edges forces each key's versions into that order. If
+ * two versions are observed one after the other, the second must be newer; otherwise its reader closes such a cycle.
  */
 const impliedBy = (consistency: ConsistencyModel): VersionImplications => {
   const variants = cyclesForbiddenBy(consistency).includes("G-single") ? variantsOf(consistency) : [];
-  // Time orders nearly everything that sessions do.
+  // Real-time order implies almost all of session order, so one of the two suffices.
   const realTime = variants.includes("-realtime");
   return { sessions: !realTime && variants.includes("-process"), realTime };
 };
 
-/** Attempts at a serial order: each is a walk through the history. */
+/** The number of attempts at a serial order. Each is one pass over the history. */
 const attempts = 30;
 
 /**
- * A serial order that keeps all dependencies. What holds in real time holds without it, and most histories are as good:
- * so where the bare dependencies leave too much open, time and the order in which each key changed serve as a guide.
+ * Looks for a serial order that respects all dependencies. If the dependencies alone give too little guidance, it also
+ * tries assuming real-time order and linearizable keys. Most histories satisfy these, and an order found under stronger
+ * constraints is valid for the weaker model too.
  */
 const orderBySearch = (
   graph: DependencyGraph,
@@ -72,15 +73,18 @@ const orderBySearch = (
 };
 
 /**
- * Whether transactions that read and write registers are as a consistency model claims (Adya 1999; Kingsbury and Alvaro
- * 2020). Values are written once to a key, or the verdict is unknown; null is what is there before all writes. The order
- * of two writes is known where one transaction reads the one and writes the other, by what is assumed of each key, and by
- * the order of calls where the model implies that of each key. What is found is certain all the same. Where not all is
- * known, a history holds if a serial order is found that explains it, and otherwise it is unknown, with two such writes.
+ * Checks transactions on read/write registers against a consistency model, as Elle does (Adya 1999; Kingsbury and
+ * Alvaro 2020). Registers start as null. If a value is written twice to a key, the verdict is unknown.
  *
- * An indeterminate transaction has committed if its writes were read, except under read uncommitted. Throws
- * `HistoryError` where times run back, and where the model asks for sessions and a process has two transactions open at
- * once.
+ * The version order is only partly known. It is inferred from transactions that read one version and write the next,
+ * from the assumptions in `options`, and from session or real-time order if the model implies it. Every reported
+ * anomaly is certain. If the order stays incomplete, the history holds if a legal serial order is found; otherwise the
+ * verdict may be unknown and names two unordered writes.
+ *
+ * An indeterminate transaction counts as committed if one of its writes was read, except under read uncommitted.
+ *
+ * Throws `HistoryError` if a transaction returns before its call, or if the model needs session order and two
+ * transactions of one process overlap.
  */
 export const checkRegisters = (
   transactions: readonly RegisterTransaction[],

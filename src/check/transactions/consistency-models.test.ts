@@ -17,7 +17,7 @@ const readsOwnFuture = ["x?1 @0 0-1", "x+1 @0 2-3"];
 const writesInPast = ["x+2 0-1", "x+1 2-3", "x?1,2"];
 const writesInOwnPast = ["x+2 @0 0-1", "x+1 @0 2-3", "x?1,2"];
 
-/** A smallest history of each model, as strange as the model allows, and one that just is not of it. */
+/** For each model, a minimal history that satisfies it and one that violates it. */
 const models: { readonly [Model in ConsistencyModel]: { readonly has: string[]; readonly hasNot: string[] } } = {
   "read-uncommitted": { has: abortedRead, hasNot: tornWrites },
   "read-committed": { has: fracturedRead, hasNot: abortedRead },
@@ -36,7 +36,7 @@ const models: { readonly [Model in ConsistencyModel]: { readonly has: string[]; 
   "strict-serializable": { has: ["x+1 0-1", "x?1 2-3"], hasNot: staleRead },
 };
 
-describe("each consistency model: a smallest history that has it, and one that just does not", () => {
+describe("each transactional model accepts one minimal history and rejects another", () => {
   it.each(Object.entries(models) as [ConsistencyModel, (typeof models)["serializable"]][])(
     "%s",
     (consistency, pair) => {
@@ -80,7 +80,7 @@ describe("the table of models", () => {
     expect([...anomaliesForbiddenBy(weaker)].filter((kind) => !forbidden.has(kind))).toEqual([]);
   });
 
-  it("strict serializable forbids everything", () => {
+  it("strict serializability forbids every anomaly that another model forbids", () => {
     for (const model of consistencyModels) {
       for (const kind of anomaliesForbiddenBy(model)) {
         expect(anomaliesForbiddenBy("strict-serializable").has(kind), kind).toBe(true);
@@ -89,16 +89,16 @@ describe("the table of models", () => {
   });
 });
 
-describe("histories that no run has", () => {
-  it("times that run back, and a process with two transactions open", () => {
+describe("edge cases", () => {
+  it("throws if a transaction returns before its call, or overlaps another of its session", () => {
     expect(() => checkListAppend(lists("x+1 5-3"))).toThrow(HistoryError);
     expect(() => checkListAppend(lists("x+1 @0 0-5", "x+2 @0 3-6"))).toThrow(
-      "process 0 has two transactions open at 3",
+      "process 0 has two overlapping transactions at 3",
     );
     expect(checkListAppend(lists("x+1 @0 0-5", "x+2 @0 3-6"), { consistency: "serializable" }).verdict).toBe("holds");
   });
 
-  it("nothing is strictly serializable", () => {
+  it("an empty history is strictly serializable", () => {
     expect(checkListAppend([])).toEqual({ verdict: "holds", anomalies: [], ruledOut: [], order: [] });
   });
 });

@@ -1,16 +1,17 @@
 /**
- * What may go wrong between transactions, and which consistency model forbids it. The cycles are those of Adya (1999,
- * chapters 3 and 4) in the graph of dependencies: ww, a write after a write; wr, a read of a write; rw, a read of what a
- * write then replaced. The other anomalies need no cycle (Kingsbury and Alvaro 2020, section 4).
+ * Transaction anomalies, and the consistency models that forbid them. Cycles are classified as in Adya (1999, chapters
+ * 3 and 4), over three kinds of dependency: ww (a write overwrites a write), wr (a read observes a write) and rw (a
+ * write overwrites the version that a read observed). The non-cycle anomalies follow Kingsbury and Alvaro (2020,
+ * section 4).
  */
 
-/** A cycle of dependencies, by how its reads that missed a write (rw) stand in it. */
+/** The class of a dependency cycle, determined by its wr edges and by the number and position of its rw edges. */
 export type CycleKind = "G0" | "G1c" | "G-single" | "G-nonadjacent" | "G2-item";
 
-/** What else a cycle needs: only dependencies, also the order of a session, or also real time. */
+/** The extra edges that a cycle needs: none, session order, or real-time order. */
 export type CycleVariant = "" | "-process" | "-realtime";
 
-/** An anomaly that one or two transactions show without a cycle. */
+/** An anomaly that is detected without a cycle search. */
 export type PlainAnomalyKind =
   | "duplicate-elements"
   | "unexpected-element"
@@ -23,10 +24,10 @@ export type PlainAnomalyKind =
   | "fractured-read"
   | "lost-update";
 
-/** Every anomaly that is looked for. */
+/** Any anomaly that the checkers detect. */
 export type AnomalyKind = PlainAnomalyKind | `${CycleKind}${CycleVariant}`;
 
-/** The models, weakest first in each family; repeatable read is serializable here, for there are no predicates. */
+/** The supported models, weakest first in each family. Without predicate reads, repeatable read equals serializable. */
 export const consistencyModels = [
   "read-uncommitted",
   "read-committed",
@@ -48,30 +49,30 @@ export const consistencyModels = [
 /** A consistency model of transactions. */
 export type ConsistencyModel = (typeof consistencyModels)[number];
 
-/** The cycles by how bad they are; a model that forbids one forbids those before it. */
+/** The cycle classes, most severe first. A model that forbids one also forbids all before it. */
 export const cycleKinds: readonly CycleKind[] = ["G0", "G1c", "G-single", "G-nonadjacent", "G2-item"];
 
-/** By the worst cycle that a level allows nothing of: what else it forbids. */
+/** An isolation level forbids the first `cycles` entries of `cycleKinds`, and the anomalies in `plain`. */
 interface Level {
   readonly cycles: number;
   readonly plain: readonly PlainAnomalyKind[];
 }
 
-// Adya's PL-1 asks for an order of the writes; a write that took effect twice, or was never made, has no place in it.
+// Adya's PL-1 requires a total order of writes, which duplicated or invented writes rule out.
 const readUncommitted: Level = {
   cycles: 1,
   plain: ["duplicate-elements", "unexpected-element", "cyclic-versions"],
 };
-// PL-2. Of two lists that no order explains, one has an element that was never there for good.
+// PL-2. If two reads have incompatible orders, one of them must have observed uncommitted state.
 const readCommitted: Level = {
   cycles: 2,
   plain: [...readUncommitted.plain, "G1a", "G1b", "dirty-update", "incompatible-order"],
 };
-// Bailis et al. 2014; and a transaction sees its own writes and repeats its reads (INT in Cerone et al. 2015).
+// Bailis et al. 2014, plus internal consistency (INT in Cerone et al. 2015).
 const readAtomic: Level = { cycles: 2, plain: [...readCommitted.plain, "internal", "fractured-read"] };
 // PL-2+.
 const consistentView: Level = { cycles: 3, plain: [...readAtomic.plain, "lost-update"] };
-// Every cycle has two rw dependencies in a row (Cerone and Gotsman 2018, theorem 9).
+// Allows only cycles with two adjacent rw edges (Cerone and Gotsman 2018, theorem 9).
 const snapshotIsolation: Level = { cycles: 4, plain: consistentView.plain };
 // PL-2.99 and PL-3.
 const serializable: Level = { cycles: 5, plain: consistentView.plain };
@@ -94,10 +95,10 @@ const levels: { readonly [Model in ConsistencyModel]: readonly [Level, readonly 
   "strict-serializable": [serializable, ["", "-process", "-realtime"]],
 };
 
-/** Of which variants a model forbids cycles. */
+/** The cycle variants that a model forbids. */
 export const variantsOf = (model: ConsistencyModel): readonly CycleVariant[] => levels[model][1];
 
-/** The cycles that a model forbids, of each variant. */
+/** The cycle classes that a model forbids in each of its variants. */
 export const cyclesForbiddenBy = (model: ConsistencyModel): readonly CycleKind[] =>
   cycleKinds.slice(0, levels[model][0].cycles);
 
@@ -108,10 +109,10 @@ export const anomaliesForbiddenBy = (model: ConsistencyModel): ReadonlySet<Anoma
   return new Set<AnomalyKind>([...plain, ...cycles]);
 };
 
-/** Whether a model forbids reads of aborted writes, so that a transaction without an answer has committed once it was read. */
+/** Whether a model forbids aborted reads (G1a). If so, an indeterminate transaction that was read has committed. */
 export const forbidsAbortedReads = (model: ConsistencyModel): boolean => levels[model][0].plain.includes("G1a");
 
-/** The models that a history with these anomalies is not of. */
+/** The models that forbid at least one of these anomalies. */
 export const modelsRuledOutBy = (anomalies: Iterable<AnomalyKind>): readonly ConsistencyModel[] => {
   const found = [...anomalies];
   return consistencyModels.filter((model) => {

@@ -6,30 +6,37 @@ import { type StrongComponents, strongComponents } from "./strong-components.ts"
 import { type Subgraph, withoutAdjacentReads } from "./subgraph.ts";
 import type { Transaction } from "./transaction.ts";
 
+/*
+ * Finds a short cycle of each Adya class. For each class, the search computes the strongly connected components over
+ * the edge types allowed in that class. It then takes each edge of the characteristic type (ww for G0, wr for G1c, rw
+ * otherwise) inside a component, and closes it with a shortest path. G-nonadjacent cycles are searched in a product
+ * graph that cannot take two rw edges in a row.
+ */
+
 const { ww, wr, rw, process, realtime, onward, wwBySession, rwBySession, wwByTime, rwByTime } = dependency;
 const byTime = realtime | wwByTime | rwByTime;
 const bySession = process | wwBySession | rwBySession;
 const inferred = wwBySession | rwBySession | wwByTime | rwByTime;
 
-/** One step of a cycle: `to` depends on `from`. */
+/** One edge of a cycle: `to` depends on `from`. */
 export interface CycleStep {
   readonly from: number;
   readonly to: number;
   /** One of the bits of `dependency`. */
   readonly label: number;
-  /** The number of the key that it is about; -1 for an order of sessions or of time. */
+  /** The index of the key that causes the dependency; -1 for session and real-time edges. */
   readonly key: number;
 }
 
 /** A cycle of transactions; each step ends where the next one begins. */
 export type Cycle = readonly CycleStep[];
 
-/** The cycles that were found: the shortest of each kind. */
+/** The shortest cycle found of each kind. */
 export interface FoundCycles {
   readonly cycles: ReadonlyMap<AnomalyKind, Cycle>;
-  /** Whether a G-single may have been missed, because looking for it took too long. */
+  /** True if the search for G-single hit its work limit without finding one. */
   readonly mayHideSingle: boolean;
-  /** Whether the time was over before all were looked for. */
+  /** True if the time limit ended the search early. */
   readonly isLate: boolean;
 }
 
@@ -41,8 +48,8 @@ const hasAdjacentReads = (cycle: Cycle): boolean =>
 const has = (cycle: Cycle, labels: number): boolean => cycle.some(({ label }) => (label & labels) !== 0);
 
 /**
- * Two versions whose order is inferred from real time, or a session, are in that order or else on a cycle of such an order
- * with one rw dependency at most: so that much is certain where a cycle rests on it, and no less.
+ * If an edge rests on a version order inferred from sessions or real time, that inference may be wrong. But then the
+ * history has a G-single cycle instead. Such a cycle therefore proves G-single at most, never G0 or G1c.
  */
 const cycleKindOf = (cycle: Cycle): CycleKind => {
   const reads = cycle.filter(isRead).length;
@@ -57,19 +64,19 @@ const variantOf = (cycle: Cycle): CycleVariant => {
   return has(cycle, bySession) ? "-process" : "";
 };
 
-/** Cuts a closed walk at a transaction that it visits twice, until none is; what is kept has no adjacent reads. */
+/** Reduces a closed walk without adjacent rw edges to a simple cycle with the same property. */
 const simple = (walk: Cycle): Cycle => {
   for (let at = 0; at < walk.length; at++) {
     const again = walk.findIndex(({ from }, other) => other > at && from === walk[at]!.from);
     if (again < 0) continue;
     const inner = walk.slice(at, again);
-    // Where one half takes two rw edges in a row at the cut, the other one takes none there.
+    // If the cut makes two rw edges adjacent in one half, the other half has no rw edge at the cut.
     return simple(hasAdjacentReads(inner) ? [...walk.slice(again), ...walk.slice(0, at)] : inner);
   }
   return walk;
 };
 
-/** By variant: the labels of writes after writes, of missed writes, and of orders that are not dependency. */
+/** The labels that a variant treats as ww edges, as rw edges, and as pure ordering edges. */
 interface VariantLabels {
   readonly writes: number;
   readonly reads: number;
@@ -85,7 +92,7 @@ const labelsOf: { readonly [Variant in CycleVariant]: VariantLabels } = {
 const weightOf = (cycle: Cycle): number =>
   cycle.length + cycle.filter(({ label }) => (label & inferred) !== 0).length / (cycle.length + 1);
 
-/** Edges looked at in the search for one kind of cycle, after which the shortest so far is good enough. */
+/** After visiting this many edges for one cycle class, the search settles for the shortest cycle so far. */
 const workMax = 4_000_000;
 
 class CycleSearch {
@@ -123,7 +130,7 @@ class CycleSearch {
     return [...this.cycles.keys()].some((kind) => kind.startsWith("G-single"));
   }
 
-  /** Cycles without two rw in a row. That there is one is known for certain before it is looked for. */
+  /** Searches for cycles without adjacent rw edges, which snapshot isolation forbids. */
   #ofSnapshots(reads: number, labels: number): void {
     this.#doubled ??= new ShortestPaths(withoutAdjacentReads(this.#part.graph));
     const { graph } = this.#doubled;
@@ -131,8 +138,9 @@ class CycleSearch {
   }
 
   /**
-   * Closes the edges with some label that lie in a component, each by a shortest path along `labels`. Whether each was
-   * tried; the first ones are, whatever it takes, until there is a cycle.
+   * For each edge with a label in `closed` that lies inside a component, finds a shortest path back along `labels`.
+   * Returns false if the work limit stopped it. If `labels` includes `closed`, a cycle must exist, so the limit applies
+   * only after the first is found.
    */
   #through(
     graph: DependencyGraph,
@@ -161,23 +169,23 @@ class CycleSearch {
     return true;
   }
 
-  /** Keeps the shortest of each kind; of equal ones the one that rests on less that is inferred. */
+  /** Keeps the shortest cycle of each kind. Ties go to the one with fewer inferred edges. */
   #keep(cycle: Cycle): void {
     const found = cycleKindOf(cycle);
-    // An indeterminate transaction is on it because it was read. If it was aborted, the read was wrong, not the writes.
+    // An indeterminate transaction on the cycle may have aborted. Only G1 is then certain, so do not report G0.
     const isObserved = found === "G0" && cycle.some(({ from }) => this.#isIndeterminate(from));
     const kind: AnomalyKind = `${isObserved ? "G1c" : found}${variantOf(cycle)}`;
     const best = this.cycles.get(kind);
     if (best === undefined || weightOf(cycle) < weightOf(best)) this.cycles.set(kind, cycle);
   }
 
-  /** A closed walk of edges as steps between transactions. */
+  /** Converts a closed walk to steps between transactions, skipping auxiliary vertices. */
   #told(graph: DependencyGraph, start: number, edges: readonly number[]): Cycle {
     const isDoubled = graph !== this.#part.graph;
     const nameOf = (vertex: number): number => this.#part.original[isDoubled ? vertex >> 1 : vertex]!;
     const steps: CycleStep[] = [];
     let from = nameOf(start);
-    // The edge that leaves a transaction says what the dependency is, and the next transaction ends the step.
+    // A step takes its label from the edge that leaves a transaction, and ends at the next transaction.
     let leaving = edges[0]!;
     for (const edge of edges) {
       if (graph.label[edge] !== onward) leaving = edge;
@@ -190,7 +198,7 @@ class CycleSearch {
   }
 }
 
-/** Finds the cycles in the part of a graph that has any, of some variants. */
+/** Finds cycles of the given variants. `part` is the subgraph of vertices that lie on some cycle. */
 export const findCycles = (
   part: Subgraph,
   transactions: readonly Transaction<unknown>[],

@@ -7,7 +7,7 @@ import { strongComponents } from "./strong-components.ts";
 
 const { ww, rw, onward } = dependency;
 
-/** By vertex: the fewest steps along the labels, by plain relaxation. */
+/** The distance from `from` to every vertex along `labels`, by Bellman-Ford. */
 const stepsFrom = ({ vertices, first, to, label }: DependencyGraph, from: number, labels: number): number[] => {
   const steps = Array.from({ length: vertices }, (_, vertex) => (vertex === from ? 0 : Number.POSITIVE_INFINITY));
   for (let round = 0; round < vertices; round++) {
@@ -22,7 +22,7 @@ const stepsFrom = ({ vertices, first, to, label }: DependencyGraph, from: number
   return steps;
 };
 
-describe("all depend on all, but nobody on himself", () => {
+describe("addAll connects every source to every other target with linearly many edges", () => {
   it.each([
     [3, 4],
     [20, 30],
@@ -31,7 +31,7 @@ describe("all depend on all, but nobody on himself", () => {
   ])("%i sources, %i targets", (sources, targets) => {
     const count = 50;
     const edges = new DependencyEdges(count);
-    // The last ten sources are targets too, where there are so many.
+    // The targets start at the last ten sources, so the two sets overlap.
     const from = Array.from({ length: sources }, (_, at) => at);
     const to = Array.from({ length: targets }, (_, at) => Math.max(0, sources - 10) + at).filter((at) => at < count);
     edges.addAll(
@@ -42,7 +42,7 @@ describe("all depend on all, but nobody on himself", () => {
     const graph = edges.graph();
     expect(graph.edges).toBeLessThan(5 * (sources + targets));
     for (const source of from) {
-      // One step only: what is reached over another transaction takes two.
+      // Only paths of length 1 count: a path through another transaction has length 2.
       const reached = [...stepsFrom(graph, source, rw | onward).entries()].filter(
         ([vertex, steps]) => vertex < count && steps === 1,
       );
@@ -63,7 +63,7 @@ describe("random graphs", () => {
     return edges.graph();
   };
 
-  it("strong components: who reaches each other is in one, and numbers descend along edges", () => {
+  it("strong components match mutual reachability and are in reverse topological order", () => {
     for (let seed = 1; seed <= 150; seed++) {
       const graph = random(seed);
       const labels = [ww, ww | rw, ww | rw | onward][seed % 3]!;
@@ -82,7 +82,7 @@ describe("random graphs", () => {
     }
   });
 
-  it("paths are shortest, and not longer than asked for", () => {
+  it("ShortestPaths finds a shortest path, unless it exceeds the limit", () => {
     for (let seed = 1; seed <= 150; seed++) {
       const graph = random(seed);
       const paths = new ShortestPaths(graph);
@@ -98,7 +98,7 @@ describe("random graphs", () => {
     }
   });
 
-  it("a path of 200,000 vertices needs no deep stack", () => {
+  it("a path of 200,000 vertices does not overflow the stack", () => {
     const edges = new DependencyEdges(200_000);
     for (let at = 0; at + 1 < 200_000; at++) edges.add(at, at + 1, ww, 0);
     expect(strongComponents(edges.graph(), ww).size).toHaveLength(200_000);
@@ -107,7 +107,7 @@ describe("random graphs", () => {
   });
 });
 
-it("gives the same graph and components wherever its arena runs out", () => {
+it("the graph and its components do not depend on the size of the arena", () => {
   const tablesIn = (arena: Arena): string => {
     const edges = new DependencyEdges(900, undefined, arena);
     for (let at = 0; at < 1_501; at++) edges.add((at * 7) % 900, (at * at) % 887, 1 << (at % 3), at);

@@ -3,8 +3,8 @@ import { Patience } from "../patience.ts";
 import { Arena } from "./arena.ts";
 
 /**
- * What an edge says, as a bit. `onward` leads from a vertex that stands for no transaction and adds no step. The last four
- * are dependencies that only hold if versions come in the order of a session, or of real time.
+ * Edge labels, as bits. `onward` edges leave auxiliary vertices and add no step to a cycle. The last four are
+ * dependencies that assume that versions follow session order or real-time order.
  */
 export const dependency = {
   ww: 1,
@@ -19,40 +19,39 @@ export const dependency = {
   rwByTime: 512,
 } as const;
 
-/** Every way in which a transaction depends on one whose write it missed. */
+/** The labels of all anti-dependencies (rw edges). */
 export const anyRead: number = dependency.rw | dependency.rwBySession | dependency.rwByTime;
 
-/** Every label. */
 export const anyLabel: number = Object.values(dependency).reduce<number>((all, bit) => all | bit, 0);
 
-/** Bytes of an edge, in the lists of edges and in the graph; and of a vertex, in the graph and in what is asked of it. */
+/** Estimated memory per edge (edge list plus graph) and per vertex (graph plus search tables). */
 const bytesAnEdge = 26;
 const bytesAVertex = 28;
 
 const edgesAtFirst = 1024;
-/** In a usual history, with sessions and real time. */
+/** Typical for a history with session and real-time edges. */
 const edgesATransaction = 12;
 const bytesATransaction = edgesATransaction * bytesAnEdge + 4 * bytesAVertex;
 
-/** Room for the edges, the graph and the components of a usual history. */
+/** An arena large enough for the edges, graph and components of a typical history. */
 export const arenaFor = (transactions: number): Arena => new Arena(transactions * bytesATransaction);
 
 /**
- * Edges as they are found. Vertices below `transactions` are transactions; further ones are joints that carry many
- * dependencies in few edges. What leads into a joint says of which kind the dependency is.
+ * Builds a dependency graph. Vertices below `transactions` are transactions. The others are auxiliary vertices, which
+ * encode many dependencies with few edges. The edge into an auxiliary vertex carries the dependency's label.
  */
 export class DependencyEdges {
   readonly transactions: number;
   readonly #patience: Patience;
   #vertices: number;
   #count = 0;
-  /** The count at which the memory limit is checked next. */
+  /** The edge count at which the memory limit is checked next. */
   #checkedAt = edgesAtFirst;
   readonly #arena: Arena;
   #from: Int32Array;
   #to: Int32Array;
   #label: Int32Array;
-  /** The number of the key that a dependency is about. */
+  /** The index of the key that causes each dependency. */
   #key: Int32Array;
 
   constructor(transactions: number, patience: Patience = new Patience(), arena: Arena = new Arena()) {
@@ -67,12 +66,12 @@ export class DependencyEdges {
     this.#key = arena.int32(room);
   }
 
-  /** A new joint. */
+  /** Adds an auxiliary vertex. */
   joint(): number {
     return this.#vertices++;
   }
 
-  /** Adds an edge. Nothing depends on itself. */
+  /** Adds an edge, unless it is a self-loop. */
   add(from: number, to: number, label: number, key: number): void {
     if (from === to) return;
     if (this.#count === this.#checkedAt) this.#checkMemory();
@@ -84,8 +83,8 @@ export class DependencyEdges {
   }
 
   /**
-   * Connects each of `sources` with each of `targets`, but none with itself: in a number of edges that grows
-   * with the number of the two, not with their product. `targets` are distinct.
+   * Connects every source to every target other than itself, using O(sources + targets) edges instead of their product.
+   * The targets must be distinct.
    */
   addAll(
     sources: readonly { readonly vertex: number; readonly label: number }[],
@@ -96,8 +95,8 @@ export class DependencyEdges {
       for (const { vertex, label } of sources) for (const target of targets) this.add(vertex, target, label, key);
       return;
     }
-    // One chain of joints leads to all targets before a place, another to all after one: a source that is a target
-    // itself enters both, to the left and to the right of its own place.
+    // Build two chains of auxiliary vertices: `before[i]` reaches targets 0 to i, and `after[i]` reaches targets from i
+    // on. A source that is itself target i links to `before[i - 1]` and `after[i + 1]`, and so skips itself.
     const places = new Map<number, number>();
     const before: number[] = [];
     for (const [place, target] of targets.entries()) {
@@ -119,7 +118,7 @@ export class DependencyEdges {
     }
   }
 
-  /** The graph so far. */
+  /** A snapshot of the edges added so far. */
   graph(): DependencyGraph {
     const count = this.#count;
     return new DependencyGraph(this.#vertices, count, this.#from, this.#to, this.#label, this.#key, this.#arena);
@@ -138,20 +137,20 @@ export class DependencyEdges {
   }
 }
 
-/** A graph whose edges stand in one array, vertex after vertex. */
+/** A graph in compressed sparse row form. */
 export class DependencyGraph {
   readonly vertices: number;
   readonly edges: number;
-  /** By vertex, and one more: where its edges begin. */
+  /** The edges of vertex v have the indices `first[v]` to `first[v + 1] - 1`. */
   readonly first: Int32Array;
-  /** By edge. */
+  /** `to`, `label` and `key` are indexed by edge. */
   readonly to: Int32Array;
   readonly label: Uint16Array;
   readonly key: Int32Array;
-  /** For tables by vertex. */
+  /** Searches allocate their per-vertex tables here. */
   readonly arena: Arena;
 
-  /** From lists of edges in any order; the first `edges` of each list count. */
+  /** Builds the graph from the first `edges` entries of unsorted parallel lists. */
   constructor(
     vertices: number,
     edges: number,

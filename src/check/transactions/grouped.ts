@@ -1,12 +1,12 @@
-/** Numbers in groups that are numbers too, in two arrays. Within a group they keep the order in which they were given. */
+/** Integers grouped by an integer key, stored in two flat arrays. Items keep their input order within a group. */
 export class Grouped {
   readonly #begin: Int32Array;
   readonly #items: Int32Array;
 
   /**
-   * @param groups How many groups there are.
-   * @param group By item: its group; items of no group have a negative one.
-   * @param item By item: the number; its place when absent.
+   * @param groups The number of groups.
+   * @param group The group of each item; negative to omit the item.
+   * @param item The value of each item. Defaults to its index.
    */
   constructor(groups: number, group: ArrayLike<number>, item?: ArrayLike<number>) {
     const begin = new Int32Array(groups + 1);
@@ -21,17 +21,15 @@ export class Grouped {
     this.#items = items;
   }
 
-  /** How many there are in a group. */
   sizeOf(group: number): number {
     return this.#begin[group + 1]! - this.#begin[group]!;
   }
 
-  /** One of a group. */
   at(group: number, place: number): number {
     return this.#items[this.#begin[group]! + place]!;
   }
 
-  /** A group as a view. */
+  /** The items of a group, without copying. */
   of(group: number): Int32Array {
     return this.#items.subarray(this.#begin[group]!, this.#begin[group + 1]!);
   }

@@ -7,7 +7,7 @@ import type { TransactionValue } from "./transaction.ts";
 
 const { ww, wr, rw } = dependency;
 
-/** Appends that took effect after all that anybody read: their writers, in no known order. */
+/** The committed writers of a key whose appends were never read. They follow all observed appends, in unknown order. */
 export interface Unobserved {
   readonly key: number;
   /** Distinct transactions. */
@@ -19,12 +19,12 @@ interface Source {
   readonly label: number;
 }
 
-/** What a transaction has done with a key so far. */
+/** The current transaction's accesses to one key so far. */
 class OwnUse {
   transaction: number = nobody;
-  /** Its last append, or `nobody`. */
+  /** Its latest append, or `none`. */
   append: number = nobody;
-  /** How much it read that is not its own; -1 before the first read. */
+  /** The length of its latest read, without its own appends; -1 before the first read. */
   external = -1;
 
   reset(transaction: number): void {
@@ -34,18 +34,18 @@ class OwnUse {
   }
 }
 
-/** Finds who depends on whom by what was appended and read, and the anomalies that a transaction shows by itself. */
+/** Derives the ww, wr and rw edges of a list-append history, and detects non-cycle anomalies. */
 export class ListAppendDependencies {
   readonly unobserved: readonly Unobserved[];
   readonly #index: ListAppendIndex;
   readonly #edges: DependencyEdges;
   readonly #anomalies: PlainAnomalies;
   readonly #uses: readonly OwnUse[];
-  /** By key and length of what was read: the next committed writer who is not the last one's. */
+  /** For each key and prefix length: the next committed writer, skipping the writer of the prefix's last element. */
   readonly #next: readonly Int32Array[];
-  /** By key and length of what was read: who read just this and then appended. */
+  /** For each key and prefix length: a transaction that read exactly that prefix and then appended. */
   readonly #updater: readonly Int32Array[];
-  /** By key: who comes before what no transaction read. */
+  /** For each key, the transactions that precede its unobserved appends. */
   readonly #last: Source[][];
 
   constructor(index: ListAppendIndex, edges: DependencyEdges, anomalies: PlainAnomalies) {
@@ -63,7 +63,7 @@ export class ListAppendDependencies {
     for (const { key, writers } of this.unobserved) edges.addAll(this.#last[key]!, writers, key);
   }
 
-  /** The order of writes, and by length of what was read the writer who comes next. */
+  /** Adds the ww edges of a key, and returns its entry of `#next`. */
   #ofWrites(key: ListKey, number: number): Int32Array {
     const { at } = key;
     const next = new Int32Array(at.length + 1).fill(nobody);
@@ -137,7 +137,7 @@ export class ListAppendDependencies {
     use.append = append;
   }
 
-  /** A transaction that reads a list and appends to it must not miss another who did the same. */
+  /** Detects a lost update: two transactions read the same list, and both append to it. */
   #updates(by: number, number: number, length: number): void {
     const updater = this.#updater[number]!;
     if (length >= updater.length) return;
@@ -171,7 +171,10 @@ export class ListAppendDependencies {
     else if (isOpen) this.#last[number]!.push({ vertex: by, label: rw });
   }
 
-  /** How much of a list is not the reader's own. Its own appends stand at the end, all of them, and the rest stays. */
+  /**
+   * The length of a read without the reader's own appends. Reports an internal anomaly unless the list ends with
+   * exactly those appends, and the rest has the same length as in the transaction's previous read.
+   */
   #external(by: number, key: ListKey, list: readonly TransactionValue[], use: OwnUse): number {
     const { writer, previousOwn } = this.#index;
     let length = list.length;
@@ -231,7 +234,7 @@ export class ListAppendDependencies {
     );
   }
 
-  /** A transaction that sees one append of a transaction sees all of them, of what it reads (Bailis et al. 2014). */
+  /** Detects a fractured read: one append of a transaction is visible, but another is not (Bailis et al. 2014). */
   findFracturedReads(isConcerned: (transaction: number) => boolean): void {
     const { transactions } = this.#index;
     for (let at = 0; at < transactions.length; at++) {
@@ -250,7 +253,7 @@ export class ListAppendDependencies {
     }
   }
 
-  /** What a transaction read: how much that is not its own, and by whom the last of it was appended. */
+  /** For each read of a transaction: its length without own appends, and the committed writer of its last element. */
   #readsOf(by: number): readonly { readonly key: number; readonly length: number; readonly writer: number }[] {
     const { transactions, keys, firstOperation, keyOfOperation, committed } = this.#index;
     return transactions[by]!.operations.flatMap((operation, place) => {
@@ -275,7 +278,7 @@ export class ListAppendDependencies {
     });
   }
 
-  /** Why a transaction depends on another, in words. */
+  /** Describes a dependency in one sentence. */
   explain({ from, to, label, key: number }: CycleStep): string {
     const key = this.#index.keys[number]!;
     if (label === wr) {
@@ -286,7 +289,7 @@ export class ListAppendDependencies {
     return `T${to} appended ${appended} to key ${key.name} after T${from} appended ${describe(this.#valueBy(from, number))}`;
   }
 
-  /** What a transaction appended to a key, the last of it. */
+  /** The last value that a transaction appended to a key. */
   #valueBy(by: number, number: number): TransactionValue | undefined {
     const { name } = this.#index.keys[number]!;
     const own = this.#index.transactions[by]!.operations.filter(({ kind, key }) => kind === "append" && key === name);

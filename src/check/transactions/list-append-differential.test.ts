@@ -13,8 +13,8 @@ const shape = { operationsMax: 3, keys: 2, aborted: 8, indeterminate: 12 };
 const historyOf = (seed: number, transactions: number): ListAppendTransaction[] =>
   randomListTransactions(drawing(seed), { ...shape, transactions, keys: 1 + (seed % 3) });
 
-describe("the verdict on lists is that of a search through all orders", () => {
-  it("serializable, in sessions, and in real time", () => {
+describe("checkListAppend agrees with brute force", () => {
+  it("for serializability, with no constraint, session order and real-time order", () => {
     const seen = compareWithSerialOrders({
       histories: 800,
       historyOf: (seed) => historyOf(seed, 2 + (seed % 4)),
@@ -25,7 +25,7 @@ describe("the verdict on lists is that of a search through all orders", () => {
     expect(seen.violated).toBeGreaterThan(500);
   });
 
-  it("snapshot isolation, unless what was never read decides", () => {
+  it("for snapshot isolation, unless the verdict is unknown", () => {
     const seen = compareWithSnapshots({
       histories: 800,
       historyOf: (seed) => historyOf(seed, 2 + (seed % 3)),
@@ -39,7 +39,7 @@ describe("the verdict on lists is that of a search through all orders", () => {
 });
 
 describe("anomalies", () => {
-  it("are cycles where they say so, and forbid what they rule out", () => {
+  it("are simple cycles if they have steps, and rule out exactly the violated models", () => {
     for (let seed = 1; seed <= 150; seed++) {
       const history = historyOf(seed, 5);
       const { anomalies, ruledOut } = checkListAppend(history);
@@ -62,7 +62,7 @@ describe("many transactions on one key", () => {
   const texts = (count: number, text: (at: number) => string): string[] =>
     Array.from({ length: count }, (_, at) => text(at));
 
-  it("readers of nothing come before all whose appends nobody read", () => {
+  it("orders reads of an empty list before all unread appends", () => {
     const history = lists(
       ...texts(40, (at) => `x+${at + 1} y?`),
       ...texts(40, () => "x?"),
@@ -75,7 +75,7 @@ describe("many transactions on one key", () => {
     expect(explainsInOrder(order, inAnyOrder)).toBe(true);
   });
 
-  it("each who reads nothing and then appends has missed all the others", () => {
+  it("reports a lost update if all read an empty list and then append", () => {
     const history = lists(...texts(30, (at) => `x? x+${at + 1}`));
     const result = checkListAppend(history, { consistency: "serializable" });
     expect(result.anomalies.map(({ kind }) => kind)).toEqual(["lost-update", "G2-item"]);

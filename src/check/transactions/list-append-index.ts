@@ -6,22 +6,22 @@ import type { ListAppendTransaction, TransactionValue } from "./transaction.ts";
 
 const empty: readonly never[] = [];
 
-/** No append: no transaction made it, or its writer is ambiguous. */
+/** No append or no transaction. Also used where the writer of a value is ambiguous. */
 export const nobody = -1;
 
-/** One key: who appended what, and the order of its elements as far as all reads agree on it. */
+/** One key's appends, and its version order as far as all reads agree on it. */
 export class ListKey {
   readonly name: Key;
-  /** By value: the number of its append, `nobody` when it was appended twice. */
+  /** The index of the append of each value; `none` if the value was appended twice. */
   readonly appendOf: Map<TransactionValue, number> = new Map();
-  /** The longest list that was read, and by whom. */
+  /** The longest list read, and the transaction that read it. */
   longest: readonly TransactionValue[] = empty;
   longestBy: number = nobody;
-  /** How many elements at the beginning all reads have in common; above that they contradict each other. */
+  /** The first position at which two reads disagree; infinity if none do. */
   agreed: number = Number.POSITIVE_INFINITY;
-  /** By place of the agreed order: the append, or `nobody`. */
+  /** The append at each position of the agreed order, or `none`. */
   at: Int32Array = new Int32Array(0);
-  /** The first place of a failed append, or infinity. */
+  /** The first position that holds an aborted append, or infinity. */
   firstAborted: number = Number.POSITIVE_INFINITY;
 
   constructor(name: Key) {
@@ -32,13 +32,12 @@ export class ListKey {
     return this.agreed !== Number.POSITIVE_INFINITY;
   }
 
-  /** The append of an element of a list that was read. */
+  /** The append that wrote the element at `place` of a list that was read. */
   appendAt(list: readonly TransactionValue[], place: number): number {
     return place < this.at.length ? this.at[place]! : (this.appendOf.get(list[place]!) ?? nobody);
   }
 }
 
-/** How many elements two lists have in common at their beginning. */
 const commonPrefix = (a: readonly TransactionValue[], b: readonly TransactionValue[]): number => {
   const length = Math.min(a.length, b.length);
   let at = 0;
@@ -46,31 +45,32 @@ const commonPrefix = (a: readonly TransactionValue[], b: readonly TransactionVal
   return at;
 };
 
-/** Everything about a history of appends to lists that can be looked up, and the anomalies that show on the way. */
+/** Lookup tables for a list-append history. Building them also detects the anomalies of the version order. */
 export class ListAppendIndex {
   readonly transactions: readonly ListAppendTransaction[];
   readonly keys: ListKey[] = [];
-  /** By operation, all of one transaction after the other: the number of its key. */
+  /** The key index of each operation. Operations are numbered consecutively across all transactions. */
   readonly keyOfOperation: Int32Array;
-  /** By transaction: the number of its first operation. */
+  /** The number of each transaction's first operation. */
   readonly firstOperation: Int32Array;
-  /** By append: who made it. */
+  /** The transaction of each append. */
   readonly writer: Int32Array;
-  /** By append: the transaction's append to the key before it, or `nobody`. */
+  /** For each append, its transaction's previous append to the same key, or `none`. */
   readonly previousOwn: Int32Array;
-  /** By append: whether the transaction appended to the key again. */
+  /** For each append, 1 if its transaction later appends to the same key again. */
   readonly isIntermediate: Uint8Array;
-  /** By append: its place in the agreed order, or -1. */
+  /** The position of each append in the agreed order, or -1. */
   readonly place: Int32Array;
-  /** By append: its key. */
   readonly keyOfAppend: Int32Array;
   appends = 0;
   readonly committed: Committed;
-  /** Why not everything can be told. */
+  /** Set if a value is appended twice: the reason why the verdict cannot be `holds`. */
   ambiguity: string | undefined;
   readonly #anomalies: PlainAnomalies;
 
-  /** @param isReadCommitted Whether an indeterminate transaction has committed if its appends were read. */
+  /**
+   * @param isReadCommitted Whether an indeterminate transaction counts as committed once one of its appends is read.
+   */
   constructor(transactions: readonly ListAppendTransaction[], anomalies: PlainAnomalies, isReadCommitted: boolean) {
     this.transactions = transactions;
     this.#anomalies = anomalies;
@@ -91,26 +91,24 @@ export class ListAppendIndex {
     if (isReadCommitted) this.#commitSeen();
   }
 
-  /** The value that an append added. */
   valueOf(append: number): TransactionValue {
     const { appendOf } = this.keys[this.keyOfAppend[append]!]!;
     for (const [value, other] of appendOf) if (other === append) return value;
     return "?";
   }
 
-  /** Whether an append is one of a transaction that certainly did not happen. */
   isAborted(append: number): boolean {
     return this.transactions[this.writer[append]!]!.status === "fail";
   }
 
-  /** By append: its writer when that took effect, or `nobody`. */
+  /** The transaction of an append if it committed, otherwise `none`. */
   committedWriter(append: number): number {
     return append >= 0 && this.committed[this.writer[append]!] === 1 ? this.writer[append]! : nobody;
   }
 
   #scan(): void {
     const numbers = new Map<Key, number>();
-    /** By key: its last append, which is the transaction's own previous one if the writer is the same. */
+    /** The latest append to each key, from any transaction. */
     const last: number[] = [];
     for (let at = 0; at < this.transactions.length; at++) {
       const { operations, status } = this.transactions[at]!;
@@ -164,14 +162,14 @@ export class ListAppendIndex {
     }
   }
 
-  /** What is in a list took effect, however it came there. */
+  /** Remembers values read outside the agreed order. They still prove that their writers committed. */
   #seen(key: ListKey, list: readonly TransactionValue[]): void {
     for (const value of list) this.#observed.push([key, value]);
   }
 
   readonly #observed: [ListKey, TransactionValue][] = [];
 
-  /** The agreed order of a key: each element with its append. */
+  /** Maps each position of a key's agreed order to its append. */
   #order(key: ListKey): void {
     const { longest, longestBy, appendOf } = key;
     const length = Math.min(longest.length, key.agreed);
@@ -213,7 +211,7 @@ export class ListAppendIndex {
     }
   }
 
-  /** Whether an indeterminate transaction took effect shows by one of its appends: then it did as a whole. */
+  /** Marks an indeterminate transaction as committed if any of its appends was read. */
   #commitSeen(): void {
     const see = (append: number): void => {
       if (append >= 0 && this.transactions[this.writer[append]!]!.status === "info")

@@ -2,12 +2,12 @@ import { HistoryError } from "../history.ts";
 import { type DependencyEdges, dependency } from "./dependency-graph.ts";
 import type { Transaction } from "./transaction.ts";
 
-/** Which transactions took effect, or may be held to have done so: by number, 1 or 0. */
+/** For each transaction, 1 if it is known or inferred to have committed. */
 export type Committed = Uint8Array;
 
 const noKey = -1;
 
-/** The transactions by the time of their call. Throws `HistoryError` for one that returns before it is called. */
+/** Transaction indices sorted by call time. Throws `HistoryError` if a transaction returns before its call. */
 export const inOrderOfCall = (transactions: readonly Transaction<unknown>[]): Int32Array => {
   const order = new Int32Array(transactions.length);
   let isSorted = true;
@@ -25,18 +25,14 @@ export const inOrderOfCall = (transactions: readonly Transaction<unknown>[]): In
   return order.sort((a, b) => transactions[a]!.invokedAt - transactions[b]!.invokedAt || a - b);
 };
 
-/**
- * Whose answer orders it before what comes later. What is indeterminate may take effect after all that its process, or
- * anybody, did next: nothing comes after it.
- */
+/** Only a completed transaction precedes later ones. An indeterminate one may take effect at any later time. */
 const isOver = ({ status, returnedAt }: Transaction<unknown>): boolean => status === "ok" && returnedAt !== undefined;
 
 /**
- * Session order: of one process, a transaction comes before those called after it. All of a session's past hangs on one
- * chain of joints, so each dependency is one step however far apart the two are. Throws `HistoryError` for a process with
- * two transactions open at once.
+ * Adds session-order edges. Each session gets a chain of auxiliary vertices, so that a transaction reaches every later
+ * one of its session in a single step. Throws `HistoryError` if two transactions of one process overlap.
  *
- * @param order The transactions in the order of their calls.
+ * @param order Transaction indices sorted by call time.
  */
 export const addSessionOrder = (
   edges: DependencyEdges,
@@ -52,7 +48,7 @@ export const addSessionOrder = (
     if (committed[at] === 0) continue;
     const { process, invokedAt } = transaction;
     if (invokedAt < (free.get(process) ?? invokedAt)) {
-      throw new HistoryError(`process ${process} has two transactions open at ${invokedAt}: it has no session order`);
+      throw new HistoryError(`process ${process} has two overlapping transactions at ${invokedAt}, so its session order is undefined`);
     }
     const before = past.get(process);
     if (before !== undefined) edges.add(before, at, onward, noKey);
@@ -66,10 +62,10 @@ export const addSessionOrder = (
 };
 
 /**
- * Real time: a transaction that returned comes before all that are called later. One chain of joints stands for time, a
- * joint wherever a call follows an answer: at most two edges a transaction, whatever the concurrency.
+ * Adds real-time edges: a transaction precedes all that are called after it returns. A chain of auxiliary vertices
+ * represents the timeline, so the number of edges is linear, whatever the concurrency.
  *
- * @param order The transactions in the order of their calls.
+ * @param order Transaction indices sorted by call time.
  */
 export const addRealTimeOrder = (
   edges: DependencyEdges,
@@ -81,7 +77,7 @@ export const addRealTimeOrder = (
   const count = order.length;
   const calls = new Float64Array(count);
   for (let place = 0; place < count; place++) calls[place] = transactions[order[place]!]!.invokedAt;
-  /** By transaction: the first place in the order of calls that is after its answer. */
+  /** For each transaction, the position in `order` of the first call after its return. */
   const next = new Int32Array(count).fill(count);
   const isNeeded = new Uint8Array(count);
   for (let at = 0; at < count; at++) {
@@ -103,7 +99,7 @@ export const addRealTimeOrder = (
   for (let at = 0; at < count; at++) if (next[at]! < count) edges.add(at, joints[next[at]!]!, realtime, noKey);
 };
 
-/** The first place whose call is later than a time. */
+/** The index of the first call later than `time`. */
 const firstAfter = (calls: Float64Array, time: number): number => {
   let [low, high] = [0, calls.length];
   while (low < high) {

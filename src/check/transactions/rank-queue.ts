@@ -1,4 +1,4 @@
-/** Numbers that wait, each with a rank: the one with the smallest rank is taken first. */
+/** A binary min-heap of indices, ordered by `rank[index]` and then by index. */
 export class RankQueue {
   readonly #rank: Float64Array;
   readonly #heap: number[] = [];

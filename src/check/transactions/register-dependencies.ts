@@ -8,13 +8,13 @@ import type { VersionOrder, VersionPair } from "./version-order.ts";
 
 const { ww, wr, rw, wwBySession, rwBySession, wwByTime, rwByTime } = dependency;
 
-/** How a dependency is notified that rests on the order of two versions. */
+/** The labels of the ww and rw edges that follow from a pair of versions. */
 const labelsOf = ({ isImplied, reason }: VersionPair): { readonly write: number; readonly read: number } => {
   if (isImplied !== true) return { write: ww, read: rw };
   return reason === "session" ? { write: wwBySession, read: rwBySession } : { write: wwByTime, read: rwByTime };
 };
 
-/** Finds who depends on whom by what was read and written, as far as the order of versions is known. */
+/** Derives the ww, wr and rw edges of a register history from the known part of the version order. */
 export class RegisterDependencies {
   readonly #index: RegisterIndex;
   readonly #order: VersionOrder;
@@ -25,12 +25,12 @@ export class RegisterDependencies {
     this.#order = order;
     this.#anomalies = anomalies;
     const readers = this.#ofReads(edges);
-    // No transaction wrote the first version of a key: where it seems to be the newer one, there is no transaction to depend on.
+    // Skip pairs whose newer version is the initial one: it has no writer to depend on.
     const written = order.pairs.filter((pair) => index.writerOf(pair.newer) !== noVersion);
     for (const pair of written) {
       const older = index.writerOf(pair.older);
-      // A transaction that read the older version before writing depends on it by that read; that the write came after it is
-      // inferred only, and so must not make a cycle of writes alone.
+      // A read-then-write pair already has a wr edge. Its write order is only inferred, so it must not yield a G0
+      // cycle.
       if (older !== noVersion && pair.reason !== "read-then-write") {
         edges.add(older, index.writerOf(pair.newer), labelsOf(pair).write, index.keyOfWrite[pair.newer]!);
       }
@@ -67,7 +67,7 @@ export class RegisterDependencies {
     return this.#index.keyOfWrite[version] ?? version - this.#index.initialOf(0);
   }
 
-  /** By version, who read it. What was read of a transaction that wrote again counts as its last version. */
+  /** Adds the wr edges and returns the readers of each version. An intermediate version counts as its writer's last. */
   #ofReads(edges: DependencyEdges): Grouped {
     const versions: number[] = [];
     const readers: number[] = [];
@@ -82,7 +82,7 @@ export class RegisterDependencies {
     return new Grouped(this.#index.versions, versions, readers);
   }
 
-  /** Of two that read one version and then write, the later one to take effect has missed the other. */
+  /** Detects a lost update: two transactions read the same version, and both overwrite it. */
   #findLostUpdates(): void {
     const updater = new Map<number, number>();
     for (const { transaction, key, readFirst, wrote } of this.#index.uses) {
@@ -99,7 +99,7 @@ export class RegisterDependencies {
     }
   }
 
-  /** A transaction that sees one write of a transaction sees all of them, of what it reads (Bailis et al. 2014). */
+  /** Detects a fractured read: one write of a transaction is visible, but another is not (Bailis et al. 2014). */
   findFracturedReads(isConcerned: (transaction: number) => boolean): void {
     const uses = this.#index.transactions.map((): RegisterUse[] => []);
     for (const use of this.#index.uses) if (isConcerned(use.transaction)) uses[use.transaction]!.push(use);
@@ -133,7 +133,7 @@ export class RegisterDependencies {
     });
   }
 
-  /** Why a transaction depends on another, in words. */
+  /** Describes a dependency in one sentence. */
   explain({ from, to, label, key }: CycleStep): string {
     const { name } = this.#index.keys[key]!;
     if (label === wr) return `T${to} read ${this.#readFrom(from, to, key)} from key ${name}, which T${from} wrote`;

@@ -10,8 +10,8 @@ const shape = { operationsMax: 3, aborted: 8, indeterminate: 12 };
 const historyOf = (seed: number, transactions: number): RegisterTransaction[] =>
   randomRegisterTransactions(drawing(seed), { ...shape, transactions, keys: 1 + (seed % 3) });
 
-describe("the verdict on registers, where there is one, is that of a search through all orders", () => {
-  it("serializable, in sessions, and in real time", () => {
+describe("checkRegisters agrees with brute force, unless its verdict is unknown", () => {
+  it("for serializability, with no constraint, session order and real-time order", () => {
     const seen = compareWithSerialOrders({
       histories: 500,
       historyOf: (seed) => historyOf(seed, 2 + (seed % 4)),
@@ -23,7 +23,7 @@ describe("the verdict on registers, where there is one, is that of a search thro
     expect(seen.unknown, JSON.stringify(seen)).toBeLessThan(80);
   });
 
-  it("snapshot isolation", () => {
+  it("for snapshot isolation", () => {
     const seen = compareWithSnapshots({
       histories: 1_000,
       historyOf: (seed) => historyOf(seed, 2 + (seed % 3)),
@@ -37,7 +37,7 @@ describe("the verdict on registers, where there is one, is that of a search thro
 });
 
 describe("long histories", () => {
-  /** Blind writes and reads that take effect one after the other, each at some time between call and answer. */
+  /** A strictly serializable history of blind writes and reads. */
   const atomicStore = (seed: number, transactions: number, clients: number): RegisterTransaction[] => {
     const draw = drawing(seed);
     const store = new Map<string, number>();
@@ -59,7 +59,7 @@ describe("long histories", () => {
     return made;
   };
 
-  it.each([3, 10, 20])("of an atomic store are found to hold, with %i clients", (clients) => {
+  it.each([3, 10, 20])("of an atomic store hold, with %i clients", (clients) => {
     for (let seed = 1; seed <= 8; seed++) {
       const history = atomicStore(seed, 250, clients);
       for (const [consistency, before] of serialModels) {
@@ -76,7 +76,7 @@ describe("long histories", () => {
     }
   });
 
-  it("are found to hold although wrong choices grow with their length", () => {
+  it("hold at 12,000 transactions, which needs many backtracking steps", () => {
     expect(checkRegisters(atomicStore(1, 12_000, 10)).verdict).toBe("holds");
   });
 });

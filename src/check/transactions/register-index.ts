@@ -4,29 +4,28 @@ import type { PlainAnomalies } from "./anomaly.ts";
 import type { Committed } from "./order-edges.ts";
 import type { RegisterTransaction, TransactionValue } from "./transaction.ts";
 
-/** No version: it is not known which, or it is none that can be in an order. */
+/** An absent or ambiguous version. Also used for "no transaction". */
 export const noVersion = -1;
 
-/** What one transaction did with one key, as others may see it. */
+/** The externally visible accesses of one transaction to one key. */
 export interface RegisterUse {
   readonly transaction: number;
   readonly key: number;
-  /** The versions of others that it read; more than one only where it did not repeat a read. */
+  /** The versions it read from other transactions. There are several only if its reads were not repeatable. */
   readonly read: readonly number[];
-  /** Those that it read before it wrote there itself. */
+  /** The versions it read before its own first write. */
   readonly readFirst: readonly number[];
-  /** The version that it left, or `noVersion`. */
+  /** The last version it wrote, or `noVersion`. */
   readonly wrote: number;
 }
 
-/** One key. */
 export interface RegisterKey {
   readonly name: Key;
-  /** By value: its write, `noVersion` when it was written twice. */
+  /** The write of each value; `noVersion` if the value was written twice. */
   readonly writeOf: Map<TransactionValue, number>;
 }
 
-/** What a transaction has done with a key so far. */
+/** The accesses of the current transaction to one key so far. */
 interface OpenUse {
   read: number[];
   readFirst: number[];
@@ -35,17 +34,17 @@ interface OpenUse {
 }
 
 /**
- * Everything about a history of reads and writes that can be looked up, and the anomalies that show on the way. Versions
- * have numbers: each write its own; the one from before all writes of a key stands above all writes, by its key.
+ * Lookup tables for a register history. Building them also detects most non-cycle anomalies. A version is identified by
+ * the index of its write. The initial versions follow after all writes, in key order.
  */
 export class RegisterIndex {
   readonly transactions: readonly RegisterTransaction[];
   readonly keys: RegisterKey[] = [];
-  /** By write. */
+  /** `writer`, `keyOfWrite` and `valueOf` are indexed by write. */
   readonly writer: number[] = [];
   readonly keyOfWrite: number[] = [];
   readonly valueOf: TransactionValue[] = [];
-  /** By write: whether the transaction wrote the key again. */
+  /** For each write, whether its transaction later overwrites it. */
   readonly isIntermediate: boolean[] = [];
   readonly uses: RegisterUse[] = [];
   readonly committed: Committed;
@@ -53,7 +52,7 @@ export class RegisterIndex {
   readonly #anomalies: PlainAnomalies;
   readonly #keyNumbers = new Map<Key, number>();
 
-  /** @param isReadCommitted Whether an indeterminate transaction has committed if its writes were read. */
+  /** @param isReadCommitted Whether an indeterminate transaction counts as committed once one of its writes is read. */
   constructor(transactions: readonly RegisterTransaction[], anomalies: PlainAnomalies, isReadCommitted: boolean) {
     this.transactions = transactions;
     this.#anomalies = anomalies;
@@ -65,23 +64,23 @@ export class RegisterIndex {
     }
   }
 
-  /** How many versions there are. */
+  /** The number of versions. */
   get versions(): number {
     return this.writer.length + this.keys.length;
   }
 
-  /** The version from before all writes of a key. */
+  /** The initial version of a key. */
   initialOf(key: number): number {
     return this.writer.length + key;
   }
 
-  /** Who made a version that took effect; `noVersion` for the first one, and for one that did not. */
+  /** The transaction that wrote a version; `noVersion` if the version is initial or uncommitted. */
   writerOf(version: number): number {
     const writer = this.writer[version];
     return version >= 0 && writer !== undefined && this.committed[writer] === 1 ? writer : noVersion;
   }
 
-  /** The writes that took effect and were not replaced by their own transaction. */
+  /** The committed writes that their own transaction did not overwrite. */
   installed(): readonly number[] {
     const installed: number[] = [];
     for (let write = 0; write < this.writer.length; write++) {

@@ -4,18 +4,26 @@ import { Grouped } from "./grouped.ts";
 import { RankQueue } from "./rank-queue.ts";
 import { noVersion, type RegisterIndex, type RegisterUse } from "./register-index.ts";
 
-/** How many vertices are looked at to find out what the readers of a version wait for. */
+/*
+ * A heuristic search for a serial order of register transactions whose version order is not fully known. It sorts the
+ * dependency graph topologically, preferring transactions that returned earlier. Values are unique, so an overwritten
+ * version never comes back. A writer therefore waits until all readers of the current version are placed. It also waits
+ * for other writers of the key that its own readers depend on. If these waits deadlock, the search picks a writer that
+ * was placed too early, learns an ordering constraint against that choice, and backtracks.
+ */
+
+/** The maximum number of vertices that `#earlierWriter` visits. */
 const lookAheadMax = 200;
 
-/** What does not change from one attempt to the next. */
+/** The data shared by all attempts. */
 interface Problem {
   readonly graph: DependencyGraph;
   readonly index: RegisterIndex;
-  /** By vertex: whom it depends on. */
+  /** The predecessors of each vertex. */
   readonly sources: Grouped;
-  /** By transaction: the numbers of its uses, if it took effect. */
+  /** For each committed transaction, its indices into `index.uses`. */
   readonly usesOf: Grouped;
-  /** By version: who reads it. */
+  /** The readers of each version. */
   readonly readersOf: Grouped;
 }
 
@@ -43,42 +51,36 @@ const problemOf = (graph: DependencyGraph, index: RegisterIndex): Problem => {
   };
 };
 
-/** A choice that was wrong: `first` comes before `second` in the next attempt. */
+/** A learned constraint: `first` must be placed before `second`. */
 interface Lesson {
   readonly first: number;
   readonly second: number;
 }
 
-/**
- * Puts transactions one after the other, by the time of their answers where that is open. Values are written once, so a
- * version that was replaced never comes back: nothing replaces one before all its readers are placed, and no version is
- * put before one that its readers wait for. Where that leads nowhere, transactions wait for each other in a circle, and
- * one who replaced a version too early is to blame.
- */
 class SerialOrder {
   readonly #problem: Problem;
-  /** By vertex: how many sources are not placed yet; -1 when it is placed itself. */
+  /** The number of unplaced predecessors of each vertex; -1 once the vertex itself is placed. */
   readonly #open: Int32Array;
-  /** By version: how many readers are not placed yet. */
+  /** The number of unplaced readers of each version. */
   readonly #readersLeft: Int32Array;
-  /** By key: the version that is there. */
+  /** The current version of each key. */
   readonly #current: Int32Array;
-  /** By key, who waits until the readers there are placed; by vertex, who waits until it is placed itself. */
+  /** `#waiting`: per key, the writers waiting for its readers. `#held`: per vertex, the transactions waiting for it. */
   readonly #waiting = new Map<number, number[]>();
   readonly #held = new Map<number, number[]>();
   readonly #queue: RankQueue;
-  /** By vertex: when it was placed, among all vertices; -1 before. */
+  /** The position of each vertex in `#sequence`; -1 while it is unplaced. */
   readonly #placedAt: Int32Array;
-  /** By place in the order, which vertex is there. */
+  /** The placed vertices, in order. */
   readonly #sequence: Int32Array;
-  /** The versions that were replaced, the last one at the end. */
+  /** A stack of overwritten versions, for backtracking. */
   readonly #replaced: number[] = [];
-  /** By vertex: who has to come before it, by choices that were wrong. */
+  /** For each vertex, the vertices that learned constraints put before it. */
   readonly #lessons = new Map<number, number[]>();
-  /** By vertex: the look ahead that came here last. */
+  /** Visited marks of `#earlierWriter`: the number of the last call that reached each vertex. */
   readonly #look: Int32Array;
   #looks = 0;
-  /** What the look ahead came by; one list for all, since there is a look for each write. */
+  /** The queue of `#earlierWriter`, reused to avoid an allocation per write. */
   readonly #path: number[] = [];
   #placed = 0;
   readonly order: number[] = [];
@@ -100,13 +102,13 @@ class SerialOrder {
     for (let vertex = 0; vertex < graph.vertices; vertex++) if (this.#open[vertex] === 0) this.#queue.push(vertex);
   }
 
-  /** Whether all could be placed. */
+  /** Places as many vertices as possible. Returns whether all committed transactions are placed. */
   run(patience: Patience): boolean {
     const { index } = this.#problem;
     while (this.#queue.size > 0) {
       patience.tick();
       const vertex = this.#queue.pop();
-      // What it depends on was taken back since it was put there.
+      // Skip stale entries: the vertex is already placed, or backtracking removed a predecessor.
       if (this.#open[vertex] !== 0) continue;
       if (vertex >= index.transactions.length) this.#place(vertex);
       else if (!this.#reads(vertex)) {
@@ -121,7 +123,7 @@ class SerialOrder {
     return this.#problem.index.uses[this.#problem.usesOf.at(transaction, place)]!;
   }
 
-  /** Whether everything that a transaction read is there. */
+  /** Whether every version that the transaction read is current. */
   #reads(transaction: number): boolean {
     for (let place = this.#problem.usesOf.sizeOf(transaction) - 1; place >= 0; place--) {
       const { key, read } = this.#use(transaction, place);
@@ -130,7 +132,7 @@ class SerialOrder {
     return true;
   }
 
-  /** Whether nothing speaks against placing a transaction now; if something does, it waits for that. */
+  /** Whether a transaction can be placed now. If not, it is registered as waiting. */
   #mayBePlaced(transaction: number): boolean {
     const earlier = this.#lessons.get(transaction)?.find((other) => this.#open[other] !== -1);
     if (earlier !== undefined) {
@@ -163,7 +165,7 @@ class SerialOrder {
     return earlier === undefined;
   }
 
-  /** Another writer of the key that some reader of a version waits for: that one has to write first. */
+  /** Finds an unplaced writer of the same key that a reader of `wrote` depends on. That writer must go first. */
   #earlierWriter(vertex: number, key: number, wrote: number): number | undefined {
     const { sources, readersOf } = this.#problem;
     const readers = readersOf.sizeOf(wrote);
@@ -228,7 +230,7 @@ class SerialOrder {
     }
   }
 
-  /** No reader is left, or only the one who waits to write itself. */
+  /** Wakes a key's writers once no reader is left. If one reader is left, wakes it in case it is itself a writer. */
   #wakeWriters(key: number): void {
     const current = this.#current[key]!;
     const waiting = this.#waiting.get(key);
@@ -250,8 +252,8 @@ class SerialOrder {
   }
 
   /**
-   * After an attempt that ended in a circle of waiting: the last one in it that replaced a version while some transaction waited
-   * to do so, which may well have to come later.
+   * Analyzes a deadlock. It follows the wait-for chain to a cycle and blames the most recently placed writer whose
+   * version blocks a member of the cycle. The constraint puts that blocked member first.
    */
   lesson(): Lesson | undefined {
     const waitsAt = new Map(
@@ -280,7 +282,7 @@ class SerialOrder {
       )
       .sort((a, b) => this.#placedAt[b.second]! - this.#placedAt[a.second]!)[0];
     if (wrong !== undefined) return wrong;
-    // One who only waits because of an earlier lesson: that one was wrong, and the opposite is right.
+    // Otherwise, if a member waits only because of an earlier constraint, reverse that constraint.
     const misled = circle.find(({ first }) => this.#isLearned(waitsFor.get(first) ?? noVersion, first));
     return misled && { first: misled.first, second: waitsFor.get(misled.first)! };
   }
@@ -289,10 +291,7 @@ class SerialOrder {
     return this.#lessons.get(second)?.includes(first) === true;
   }
 
-  /**
-   * Takes back everything since the wrong choice, and goes on from there. Returns how much that was: the choices before it
-   * are those that another attempt would make again.
-   */
+  /** Adds a constraint and backtracks to just before `second` was placed. Returns the number of vertices undone. */
   learn({ first, second }: Lesson): number {
     const lessons = this.#lessons.get(second) ?? [];
     this.#lessons.set(second, lessons);
@@ -300,7 +299,7 @@ class SerialOrder {
     const opposite = this.#lessons.get(first) ?? [];
     if (opposite.includes(second)) opposite.splice(opposite.indexOf(second), 1);
     const end = this.#placed;
-    // Where the opposite of an earlier lesson is learned, neither of the two is placed.
+    // When an earlier constraint is reversed, `second` is not placed, so there is nothing to undo.
     const start = this.#placedAt[second]! < 0 ? end : this.#placedAt[second]!;
     while (this.#placed > start) this.#takeBack();
     for (const waiting of [...this.#waiting.values(), ...this.#held.values()]) this.#wake(waiting);
@@ -330,7 +329,7 @@ class SerialOrder {
     return readers.find((reader) => reader !== vertex && this.#open[reader] !== -1);
   }
 
-  /** Of all that a vertex waits for, one that only waits for readers of a version, or because an option demands it. */
+  /** Follows unplaced predecessors to a vertex that has none, and so is blocked for another reason. */
   #blocked(vertex: number): number {
     const { sources } = this.#problem;
     let blocked = vertex;
@@ -338,7 +337,7 @@ class SerialOrder {
     return blocked;
   }
 
-  /** Whether dependencies lead from a placed vertex to one that is not. What was placed before it cannot lead there. */
+  /** Whether `vertex` transitively depends on `placed`. Vertices placed before `placed` cannot be on such a path. */
   #comesAfter(vertex: number, placed: number): boolean {
     const seen = new Set<number>([vertex]);
     const path = [vertex];
@@ -355,15 +354,12 @@ class SerialOrder {
   }
 }
 
-/** Of how many transactions one may be put in the wrong place at first, on average. */
+/** The search may learn one additional constraint per this many transactions. */
 const transactionsAChoice = 100;
-/** How many times all transactions may be placed, in all. */
+/** Backtracking may undo this many times the number of vertices, in total. */
 const walksMax = 30;
 
-/**
- * A serial order that explains every read. Wrong choices are taken back one by one, as many as there may be in so many
- * transactions. None is found where there is none, and now and then where there is one.
- */
+/** Looks for a serial order in which every read is legal. `undefined` does not prove that there is none. */
 export const serialOrder = (
   graph: DependencyGraph,
   index: RegisterIndex,

@@ -1,16 +1,15 @@
 import { type DependencyGraph, dependency } from "./dependency-graph.ts";
 
-/** Finds shortest paths in one graph, again and again, in arrays that are made once. */
+/** Shortest paths by 0-1 breadth-first search. The arrays are reused across searches. */
 export class ShortestPaths {
-  /** The graph that the paths are in. */
   readonly graph: DependencyGraph;
   readonly #distance: Int32Array;
-  /** By vertex: the search that came here last. */
+  /** The number of the last search that reached each vertex. This avoids clearing the arrays. */
   readonly #search: Int32Array;
   readonly #by: Int32Array;
   readonly #previous: Int32Array;
   #searches = 0;
-  /** Edges looked at so far. */
+  /** The number of edges examined so far. */
   work = 0;
 
   constructor(graph: DependencyGraph) {
@@ -22,8 +21,8 @@ export class ShortestPaths {
   }
 
   /**
-   * The edges of a shortest path along the labels, or nothing where there is none of at most `stepsMax` steps. What leads
-   * on from a joint counts as no step.
+   * The edges of a shortest path that uses only `labels`; `undefined` if there is none within `stepsMax` steps.
+   * `onward` edges have length 0.
    */
   find(from: number, to: number, labels: number, stepsMax: number): readonly number[] | undefined {
     this.#searches++;
@@ -32,7 +31,7 @@ export class ShortestPaths {
     for (let steps = 0; level.length > 0 && steps <= stepsMax; steps++) {
       const next: number[] = [];
       for (let vertex = level.pop(); vertex !== undefined; vertex = level.pop()) {
-        // It may have been reached in fewer steps since it was put here.
+        // Skip a stale entry: a shorter path to the vertex was found after it was queued.
         if (this.#distance[vertex] !== steps) continue;
         this.#expand(vertex, labels, level, next);
       }

@@ -2,7 +2,7 @@ import { anyRead, DependencyEdges, type DependencyGraph, dependency } from "./de
 import type { Committed } from "./order-edges.ts";
 import { type StrongComponents, strongComponents } from "./strong-components.ts";
 
-/** A moment of a transaction under snapshot isolation: it takes its snapshot, or its writes take effect. */
+/** One of the two events of a transaction under snapshot isolation: taking its snapshot, or committing. */
 export interface SnapshotMoment {
   readonly transaction: number;
   readonly moment: "snapshot" | "commit";
@@ -11,11 +11,11 @@ export interface SnapshotMoment {
 const { onward } = dependency;
 
 /**
- * An order of snapshots and commits that keeps all dependencies: who depends on a write, or comes later, takes its snapshot
- * after that commit; who missed a write took its snapshot before that commit (Adya 1999, section 4.3). There is one if no
- * cycle is without two rw dependencies in a row.
+ * Builds a witness for snapshot isolation by sorting snapshots and commits topologically (Adya 1999, section 4.3). An
+ * rw edge puts the source's snapshot before the target's commit. Every other dependency puts the source's commit before
+ * the target's snapshot. Such an order exists if every cycle has two adjacent rw edges.
  *
- * @param writers Transactions that write one key in an order that is unknown, no two of them on one cycle.
+ * @param writers For each key, writers whose order is unknown. No two of them may share a component.
  */
 export const snapshotSchedule = (
   graph: DependencyGraph,
@@ -23,7 +23,7 @@ export const snapshotSchedule = (
   committed: Committed,
   writers: readonly Int32Array[],
 ): readonly SnapshotMoment[] => {
-  // Of each vertex the snapshot is 2v and the commit 2v + 1; a joint hands on what came in, on the side it came to.
+  // Vertex v splits into its snapshot 2v and its commit 2v + 1. Auxiliary vertices forward each half separately.
   const edges = new DependencyEdges(2 * graph.vertices);
   const follows = (first: number, second: number): void => edges.add(2 * first + 1, 2 * second, onward, -1);
   for (let vertex = 0; vertex < graph.vertices; vertex++) {

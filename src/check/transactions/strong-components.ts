@@ -2,15 +2,15 @@ import type { DependencyGraph } from "./dependency-graph.ts";
 
 /** The strongly connected components of a graph. */
 export interface StrongComponents {
-  /** By vertex: the number of its component. A component's number is above those of all that it leads to. */
+  /** The component of each vertex. Components are numbered in reverse topological order. */
   readonly component: Int32Array;
-  /** By component: how many vertices it has. */
+  /** The number of vertices in each component. */
   readonly size: Int32Array;
 }
 
 /**
- * Finds them along the edges that have one of the labels (Tarjan 1972), with stacks of its own: the call stack would end
- * at some thousands of vertices.
+ * Tarjan's algorithm (1972), restricted to edges with one of `labels`. It is iterative, because recursion would
+ * overflow the call stack after a few thousand vertices.
  */
 export const strongComponents = (
   { vertices, first, to, label, arena }: DependencyGraph,

@@ -1,13 +1,13 @@
 import { anyRead, DependencyEdges, type DependencyGraph, dependency } from "./dependency-graph.ts";
 import type { StrongComponents } from "./strong-components.ts";
 
-/** A part of a graph, and what its vertices were called there. */
+/** A subgraph. `original` maps its vertices to those of the full graph. */
 export interface Subgraph {
   readonly graph: DependencyGraph;
   readonly original: Int32Array;
 }
 
-/** The vertices that are on cycles, with the edges that are. */
+/** The subgraph of all vertices and edges that lie on a cycle. */
 export const cyclicPart = (whole: DependencyGraph, { component, size }: StrongComponents): Subgraph => {
   const original: number[] = [];
   const renamed = new Int32Array(whole.vertices).fill(-1);
@@ -25,8 +25,8 @@ export const cyclicPart = (whole: DependencyGraph, { component, size }: StrongCo
 };
 
 /**
- * The graph in which no path takes two rw edges in a row: each vertex twice, 2v where an rw edge may follow and 2v + 1
- * where one was just taken. A cycle through an rw edge here is one of snapshot isolation's (Cerone and Gotsman 2018).
+ * A product graph in which no path has two adjacent rw edges. Vertex v splits into 2v, where an rw edge may follow, and
+ * 2v + 1, reached by an rw edge. Its cycles are those that snapshot isolation forbids (Cerone and Gotsman 2018).
  */
 export const withoutAdjacentReads = (graph: DependencyGraph): DependencyGraph => {
   const edges = new DependencyEdges(2 * graph.vertices);

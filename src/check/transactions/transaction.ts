@@ -1,34 +1,34 @@
 import type { Key } from "../specifications/key-value.ts";
 
-/** What a transaction can write: a scalar, so that it can be found again. Written once to a key, it tells its writer. */
+/** A scalar value. Write each value at most once per key, so that it identifies its writer. */
 export type TransactionValue = string | number | boolean;
 
-/** An append to, or a read of, a list that only grows. A read without a value is one whose answer no transaction saw. */
+/** An append to, or a read of, an append-only list. A read has no `value` if its result is unknown. */
 export type ListAppendOperation =
   | { readonly kind: "append"; readonly key: Key; readonly value: TransactionValue }
   | { readonly kind: "read"; readonly key: Key; readonly value?: readonly TransactionValue[] | null };
 
-/** A write to, or a read of, a register. Null is the value before all writes; without a value no transaction saw the answer. */
+/** A register write or read. A read's `value` is null for the initial value, and absent if the result is unknown. */
 export type RegisterOperation =
   | { readonly kind: "write"; readonly key: Key; readonly value: TransactionValue }
   | { readonly kind: "read"; readonly key: Key; readonly value?: TransactionValue | null };
 
-/** One transaction as its client saw it. Plain data. */
+/** One transaction as its client observed it. Plain data. */
 export interface Transaction<Operation = ListAppendOperation | RegisterOperation> {
-  /** The client. Its transactions, one after the other, are a session. */
+  /** The client. The sequence of a client's transactions is its session. */
   readonly process: number;
   /** In the order in which the transaction executed them. */
   readonly operations: readonly Operation[];
-  /** When it was called: a time, or a place in the order of events; the same scale for all. */
+  /** The time or event number of the call. All transactions must use the same scale. */
   readonly invokedAt: number;
-  /** When its answer came, on that scale; absent where none came. What returns at the moment of a call overlaps it. */
+  /** The time of the response, if any. A return and a call at the same time count as concurrent. */
   readonly returnedAt?: number;
-  /** It committed, it certainly did not, or it is unknown: then it may take effect at any later time, or never. */
+  /** `ok`: committed. `fail`: aborted. `info`: indeterminate; it may take effect at any later time, or never. */
   readonly status: "ok" | "fail" | "info";
 }
 
-/** Transactions on lists that only grow. */
+/** A transaction on append-only lists. */
 export type ListAppendTransaction = Transaction<ListAppendOperation>;
 
-/** Transactions on registers. */
+/** A transaction on registers. */
 export type RegisterTransaction = Transaction<RegisterOperation>;

@@ -17,11 +17,13 @@ import { type StrongComponents, strongComponents } from "./strong-components.ts"
 import { cyclicPart } from "./subgraph.ts";
 import type { Transaction } from "./transaction.ts";
 
-/** What is the same in every verdict on transactions. */
+/** The fields common to all verdicts on transactions. */
 export interface TransactionsFound {
-  /** The first, or for cycles a shortest, anomaly of each kind that was found, whether the model forbids it or not. */
+  /** One anomaly of each kind found, whether or not the model forbids it. For cycles, it is the shortest found. */
   readonly anomalies: readonly TransactionAnomaly[];
-  /** The models that these anomalies rule out. Only the cycles that the model asked for could have were looked for. */
+  /**
+   * The models that these anomalies rule out. Session and real-time cycles count only if the checked model has them.
+   */
   readonly ruledOut: readonly ConsistencyModel[];
 }
 
@@ -31,12 +33,11 @@ export type TransactionsVerdict = TransactionsFound &
     | {
         readonly verdict: "holds";
         /**
-         * Numbers of the transactions that took effect, in an order in which none depends on a later one. For the
-         * serializable models, and wherever the history is as good as that, it is a serial order that explains every
-         * read.
+         * The indices of the committed transactions, in an order in which none depends on a later one. If the history
+         * is serializable, this is a legal serial order.
          */
         readonly order?: readonly number[];
-        /** Where snapshot isolation holds and no serial order is known: an order of snapshots and commits. */
+        /** An order of snapshots and commits, given if snapshot isolation holds but no serial order is known. */
         readonly schedule?: readonly SnapshotMoment[];
       }
     | {
@@ -47,31 +48,31 @@ export type TransactionsVerdict = TransactionsFound &
     | { readonly verdict: "unknown"; readonly reason: string }
   );
 
-/** A history as far as one workload can make sense of it. */
+/** What a workload (list-append or register) derives from a history, as input for the common cycle check. */
 export interface Interpretation {
   readonly transactions: readonly Transaction<unknown>[];
   readonly committed: Committed;
   readonly edges: DependencyEdges;
   readonly anomalies: PlainAnomalies;
   readonly patience: Patience;
-  /** Looks for the anomalies without a cycle of their own that only transactions on a cycle can show. */
+  /** Looks for non-cycle anomalies that can only involve transactions on a cycle, namely fractured reads. */
   findAmong(isOnCycle: (transaction: number) => boolean): void;
   explain(step: CycleStep): string;
 }
 
-/** What remains to be judged where no forbidden anomaly was found. */
+/** The results of a cycle check that found no forbidden anomaly. */
 export interface Judgement {
   readonly graph: DependencyGraph;
-  /** Along all dependencies, and the orders that the model asks for. */
+  /** The components over all dependencies, plus the session and real-time edges that the model requires. */
   readonly components: StrongComponents;
   readonly mayHideSingle: boolean;
-  /** Whether the model forbids no cycle with an rw dependency. */
+  /** Whether the model allows every cycle that contains an rw edge. */
   readonly isWithoutReads: boolean;
   /** Whether the model forbids every cycle. */
   readonly isSerializable: boolean;
 }
 
-/** What shows that a history holds. */
+/** The evidence for a verdict of `holds`. */
 type Witness = Pick<Extract<TransactionsVerdict, { readonly verdict: "holds" }>, "order" | "schedule">;
 
 const { ww, wr, rw, process, realtime, onward, wwBySession, rwBySession, wwByTime, rwByTime } = dependency;
@@ -94,7 +95,7 @@ const sentenceOfStep = ({ transactions, explain }: Interpretation, step: CycleSt
   const base = nameOfLabel[label] === "ww" ? ww : nameOfLabel[label] === "rw" ? rw : label;
   const sentence = explain({ ...step, label: base });
   if (label === base) return sentence;
-  return `${sentence}, as ${(label & (wwByTime | rwByTime)) === 0 ? "sessions have" : "real time has"} it`;
+  return `${sentence}, according to ${(label & (wwByTime | rwByTime)) === 0 ? "session order" : "real-time order"}`;
 };
 
 const toldCycle = (meaning: Interpretation, kind: AnomalyKind, cycle: Cycle): TransactionAnomaly => {
@@ -107,7 +108,7 @@ const toldCycle = (meaning: Interpretation, kind: AnomalyKind, cycle: Cycle): Tr
   return { kind, transactions: cycle.map(({ from }) => from), steps, sentence };
 };
 
-/** The smallest anomaly that a model forbids; of equal ones a cycle, whose steps say more, and the worst. */
+/** The smallest anomaly that the model forbids. Ties go to cycles, which explain more, and then to the most severe. */
 const culpritOf = (
   anomalies: readonly TransactionAnomaly[],
   model: ConsistencyModel,
@@ -118,13 +119,13 @@ const culpritOf = (
   return anomalies.filter(({ kind }) => forbidden.includes(kind)).sort((a, b) => rank(a) - rank(b))[0];
 };
 
-/** Transactions in an order that keeps all edges between components. */
+/** The committed transactions, in topological order of their components. */
 export const orderOf = ({ component }: StrongComponents, committed: Committed): readonly number[] => {
   const order = [...committed.keys()].filter((at) => committed[at] === 1);
   return order.sort((a, b) => component[b]! - component[a]! || a - b);
 };
 
-/** Adds what the model says of sessions and of real time, and makes the graph. */
+/** Adds the session and real-time edges that the model requires, and builds the graph. */
 const graphOf = ({ transactions, committed, edges }: Interpretation, model: ConsistencyModel): DependencyGraph => {
   const variants = variantsOf(model);
   const order = inOrderOfCall(transactions);
@@ -135,7 +136,7 @@ const graphOf = ({ transactions, committed, edges }: Interpretation, model: Cons
 
 const isAcyclic = ({ size }: StrongComponents): boolean => size.every((count) => count === 1);
 
-/** Unknown where the time of a check is over before its end, or it would take more memory than it may. */
+/** Runs a check, and turns an exceeded time or memory limit into the verdict `unknown`. */
 export const withinBounds = (
   transactions: readonly Transaction<unknown>[],
   check: () => TransactionsVerdict,
@@ -151,8 +152,8 @@ export const withinBounds = (
 };
 
 /**
- * The verdict on a history for one model. `judge` says what to hold of one in which nothing forbidden was found: a
- * reason why that is not enough, or an order.
+ * Searches the dependency graph for anomalies that `model` forbids. If there are none, `conclude` decides the verdict:
+ * it returns either a witness or the reason why the verdict is unknown.
  */
 export const judgeTransactions = (
   meaning: Interpretation,
@@ -187,6 +188,6 @@ export const judgeTransactions = (
   return "reason" in judged ? { verdict: "unknown", ...found, ...judged } : { verdict: "holds", ...found, ...judged };
 };
 
-/** An order for a model that forbids no cycle with an rw dependency: without those there are no cycles. */
+/** An order for a model that allows cycles with rw edges. Without those edges, the graph is acyclic. */
 export const orderWithoutReads = (graph: DependencyGraph, committed: Committed): readonly number[] =>
   orderOf(strongComponents(graph, ww | wr | process | realtime | onward), committed);

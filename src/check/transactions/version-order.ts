@@ -6,35 +6,41 @@ import { inOrderOfCall } from "./order-edges.ts";
 import { noVersion, type RegisterIndex } from "./register-index.ts";
 import { strongComponents } from "./strong-components.ts";
 
-/** What may be taken for granted of each key by itself. */
+/** Assumptions about each key on its own. They let the checker infer more of the version order. */
 export interface VersionAssumptions {
-  /** Each key alone is sequentially consistent: what a process finds there is never older than what it found before. */
+  /** Each key is sequentially consistent: a process never observes a version older than one it observed before. */
   readonly sequentialKeys?: boolean;
-  /** Each key alone is linearizable: nor is it older than what anybody had found, or left, when the call was made. */
+  /**
+   * Each key is linearizable: a transaction never observes a version older than one read or written before its call.
+   */
   readonly linearizableKeys?: boolean;
 }
 
-/** What the model that is asked for implies of each key: who forbids to miss a write in an order keeps it by the key. */
+/** Whether the checked model implies that each key's versions follow session order, or real-time order. */
 export interface VersionImplications {
   readonly sessions: boolean;
   readonly realTime: boolean;
 }
 
-/** One version is older than another, and who says so. */
+/** An inferred order of two versions, and the rule that it was inferred by. */
 export interface VersionPair {
   readonly older: number;
   readonly newer: number;
   readonly reason: "initial" | "read-then-write" | "session" | "realtime";
-  /** Whether that only holds if the model does that is asked for. */
+  /** True if the order holds only under the assumption that the checked model holds. */
   readonly isImplied?: boolean;
 }
 
-/** In which order the versions of each key came, as far as that can be inferred. */
+/**
+ * Infers a partial order of each key's versions from four rules: the initial version comes first; a transaction's write
+ * follows the versions it read; and, where assumed or implied, successive accesses in a session or in real time never
+ * go back to an older version.
+ */
 export class VersionOrder {
   readonly pairs: readonly VersionPair[];
   /** Two versions whose order cannot be inferred, if there are any. */
   readonly unknown: readonly [number, number] | undefined;
-  /** By version: its place among those of its key, where their order is known from end to end; -1 otherwise. */
+  /** The position of each version within its key if that key's order is total, otherwise -1. */
   readonly place: Int32Array;
   readonly #index: RegisterIndex;
 
@@ -58,7 +64,7 @@ export class VersionOrder {
     this.unknown = certain.length === pairs.length ? gap : this.#rankAll(pairs);
   }
 
-  /** A version as it stands in an order: of a transaction that wrote more than once, the last one. */
+  /** Maps an intermediate version to its transaction's last write of the key, and an uncommitted one to `noVersion`. */
   standing(version: number): number {
     const { isIntermediate, keyOfWrite, writer } = this.#index;
     if (version === noVersion || writer[version] === undefined) return version;
@@ -80,7 +86,7 @@ export class VersionOrder {
     }
   }
 
-  /** By use: the version that it found at first, and the one that it left behind. */
+  /** For each use, the first version it observed and the last version it read or wrote. */
   #ends(): { readonly found: Int32Array; readonly left: Int32Array } {
     const { uses } = this.#index;
     const [found, left] = [new Int32Array(uses.length), new Int32Array(uses.length)];
@@ -97,7 +103,7 @@ export class VersionOrder {
     if (older !== noVersion && newer !== noVersion && older !== newer) pairs.push(pair);
   }
 
-  /** The uses of what took effect, by the time of the call. */
+  /** The uses of committed transactions, sorted by call time. */
   #usesByCall(): Int32Array {
     const { transactions, uses, committed } = this.#index;
     const of = new Grouped(
@@ -124,7 +130,9 @@ export class VersionOrder {
     }
   }
 
-  /** Of each key: what was left by the last ones to return before a call is older than what that call found. */
+  /**
+   * For each key, orders the versions left by the latest completed transactions before the version each call observes.
+   */
   #addRealTime(pairs: VersionPair[], isImplied: boolean): void {
     const { transactions, uses, keys } = this.#index;
     const { found, left } = this.#ends();
@@ -142,7 +150,7 @@ export class VersionOrder {
         .filter((at) => ended[at]! < Infinity)
         .sort((a, b) => ended[a]! - ended[b]!);
       let over = 0;
-      // A transaction that returned before this was called is followed by one that was called after that.
+      // Transactions that returned before `latestCall` are already ordered transitively, through a later one.
       let latestCall = -Infinity;
       for (const at of byKey.of(key)) {
         for (; over < returned.length && ended[returned[over]!]! < called[at]!; over++) {
@@ -155,7 +163,7 @@ export class VersionOrder {
     }
   }
 
-  /** What was there before all writes is older than those that nothing else is known to be older than. */
+  /** Orders the initial version before every version that has no known predecessor. */
   #addFirst(pairs: VersionPair[]): void {
     const hasOlder = new Uint8Array(this.#index.versions);
     for (const { newer, isImplied } of pairs) if (isImplied !== true) hasOlder[newer] = 1;
@@ -176,7 +184,7 @@ export class VersionOrder {
     return this.#rank(pairs, component, new Int32Array(this.#index.versions));
   }
 
-  /** Ranks the versions of each key that are in an order from end to end; tells of two that are not. */
+  /** Fills `place` for keys whose versions are totally ordered. Returns two unordered versions, if there are any. */
   #rank(
     pairs: readonly VersionPair[],
     component: Int32Array,
@@ -186,7 +194,7 @@ export class VersionOrder {
     const firstInitial = this.#index.initialOf(0);
     const ofKey = keys.map((_, key) => [this.#index.initialOf(key)]);
     for (const write of this.#index.installed()) ofKey[keyOfWrite[write]!]!.push(write);
-    /** By version: the next one of its key, and whether a pair says so. */
+    /** Each version's successor in a topological order, and whether a pair confirms that link. */
     const next = new Int32Array(versions).fill(noVersion);
     const isTold = new Uint8Array(versions);
     for (const all of ofKey) {
@@ -205,19 +213,19 @@ export class VersionOrder {
     return unknown;
   }
 
-  /** Versions that are older than themselves, if each key keeps what is assumed of it. */
+  /** Reports a cycle in the version order that the assumptions produce. */
   #findCyclic(pairs: readonly VersionPair[], component: Int32Array, size: Int32Array, anomalies: PlainAnomalies): void {
     const { writer, keyOfWrite, keys } = this.#index;
     const isCyclic = ({ older, newer }: VersionPair): boolean =>
       component[older] === component[newer] && size[component[older]!]! > 1;
-    // Reads followed by writes in a circle are a G1c by themselves.
+    // A cycle made only of read-then-write pairs is reported as G1c instead.
     const first = pairs.find((pair) => pair.reason !== "read-then-write" && isCyclic(pair));
     if (first === undefined) return;
     const versions = [...component.keys()].filter((version) => component[version] === component[first.older]);
     const { name } = keys[keyOfWrite[first.newer] ?? first.newer - this.#index.initialOf(0)]!;
     const named = versions.map((version) => describe(this.#index.valueOf[version] ?? null)).join(" and ");
     const tell = (): string =>
-      `of the values ${named} of key ${name} each is older than the other, if the key keeps what is assumed`;
+      `under the assumptions about key ${name}, its values ${named} form a cycle in the version order`;
     const writers = versions.map((version) => writer[version]).filter((one) => one !== undefined);
     anomalies.add("cyclic-versions", writers, tell);
   }

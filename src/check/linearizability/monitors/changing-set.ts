@@ -7,7 +7,7 @@ import { type Lifetime, type Look, none, SetLifetimes } from "./set-lifetimes.ts
 
 type Observed<V> = ObservedOperations<SetInput<V>, SetOutput<V>>;
 
-/** An addition or a removal, or a read with its members, that may still be under way. */
+/** An add or remove, as a node of the precedence graph. */
 interface Change<V> {
   readonly node: number;
   readonly lifetime: Lifetime<V>;
@@ -17,7 +17,7 @@ interface Read<V> {
   readonly members: ReadonlySet<V>;
 }
 
-/** Those whose time is not over, among some that were added one by one. */
+/** The operations whose interval has not ended, during a sweep over time. Ended ones are dropped lazily. */
 class UnderWay<Item extends { readonly node: number }> {
   readonly #before: readonly number[];
   #items: Item[] = [];
@@ -41,18 +41,21 @@ class UnderWay<Item extends { readonly node: number }> {
 }
 
 /**
- * Decides a set whose elements are added once and removed once, at most. Then every answer tells which additions and
- * removals came before it, and which after it. Where these and real time leave an order, it is one of the history.
+ * Checks a set in which each element is added at most once and removed at most once. Each observation of an element
+ * then orders the observer relative to that element's add and remove. A topological sort of these constraints and
+ * real-time order yields a linearization, and a cycle is a violation. An observer that misses an element may fit both
+ * before the add and after the remove. The monitor then guesses, and leaves the history undecided if a contradiction
+ * involves the guess.
  */
 export class ChangingSet<V extends string | number> {
   readonly #observed: Observed<V>;
   readonly #lifetimes: SetLifetimes<V>;
-  /** Operations that saw or changed something, by node; and between which ranks each took effect. */
+  /** For each graph node: its operation, and the ranks after and before which it takes effect. */
   readonly #operations: number[] = [];
   readonly #after: number[] = [];
   readonly #before: number[] = [];
   readonly #pairs: number[] = [];
-  /** By node: what it adds or removes, or looks at. */
+  /** The element that a node changes or observes. */
   readonly #changes = new Map<number, Lifetime<V>>();
   readonly #looks = new Map<number, Look<V>>();
   readonly #adders = new Map<V, number>();
@@ -111,7 +114,7 @@ export class ChangingSet<V extends string | number> {
     if (adder !== none) this.#pairs.push(this.#adders.get(value)!, node);
   }
 
-  /** An answer that shows an element belongs between its addition and its removal, any other before or after both. */
+  /** Orders an observer between the element's add and remove if it saw the element, and outside them if it did not. */
   #relate(node: number, lifetime: Lifetime<V>, isThere: boolean): void {
     const adder = this.#adders.get(lifetime.value);
     const remover = this.#removers.get(lifetime.value);
@@ -126,12 +129,12 @@ export class ChangingSet<V extends string | number> {
   #isBefore(node: number, lifetime: Lifetime<V>): boolean {
     if (lifetime.remover === none || this.#before[node]! < lifetime.removedAfter) return true;
     if (lifetime.addedBefore < this.#after[node]!) return false;
-    // It may have been there and gone while some client looked.
+    // The observer overlaps the element's whole lifetime, so either side is possible.
     lifetime.isGuessed = true;
     return this.#after[node]! <= lifetime.addedAfter;
   }
 
-  /** Reads tell about every element, but real time leaves open only what was added or removed meanwhile. */
+  /** Orders each full read relative to concurrent changes only; real time already orders it relative to the others. */
   #relateReads(): void {
     const changes = new UnderWay<Change<V>>(this.#before);
     const reads = new UnderWay<Read<V>>(this.#before);
@@ -155,11 +158,11 @@ export class ChangingSet<V extends string | number> {
     const lifetimes = cycle.map((node) => this.#changes.get(node)).filter((lifetime) => lifetime !== undefined);
     if (lifetimes.some(({ isGuessed }) => isGuessed)) return undecided;
     const operations = cycle.map((node) => this.#operations[node]!);
-    const sentence = `${operations.length} operations have no order: by real time and by what was seen, each has to come before another one of them`;
+    const sentence = `${operations.length} operations form a cycle: real-time order and the observed results require each to precede another`;
     return contradiction([...operations, ...lifetimes.flatMap((lifetime) => this.#evidence(lifetime))], sentence);
   }
 
-  /** Who tells of additions and removals that got no answer. */
+  /** An element's add and remove and, if they are indeterminate, the observations that prove they took effect. */
   #evidence({ adder, remover, firstSeen, missed }: Lifetime<V>): readonly number[] {
     const { returned } = this.#observed;
     const isLost = (operation: number): boolean => operation !== none && returned[operation] === never;
@@ -168,7 +171,7 @@ export class ChangingSet<V extends string | number> {
     );
   }
 
-  /** The first answer that is wrong in an order: about something that was over, or had not begun. */
+  /** Replays an order and reports the first wrong result. This covers elements not concurrent with their observer. */
   #misfit(order: readonly number[], initial: readonly V[]): MonitorVerdict | undefined {
     const members = new Set(initial);
     for (const node of order) {
@@ -187,7 +190,7 @@ export class ChangingSet<V extends string | number> {
     return undefined;
   }
 
-  /** A value that a read shows and should not, or the other way round, or shows twice. */
+  /** A value that a read wrongly includes, omits or repeats. */
   #wrongIn(read: number, members: ReadonlySet<V>): V | undefined {
     const shown = this.#observed.outputs[read] as readonly V[];
     const foreign = shown.find((value) => !members.has(value));
@@ -211,6 +214,6 @@ export class ChangingSet<V extends string | number> {
       return undecided;
     }
     const isThere = lifetime.addedBefore < invoked[operation]! && returned[operation]! < lifetime.removedAfter;
-    return isThere ? contradiction(all, `a ${what}, which was there`) : undecided;
+    return isThere ? contradiction(all, `a ${what}, which was in the set`) : undecided;
   }
 }

@@ -1,37 +1,40 @@
 /*
- * A fast path for an object whose updates commute and whose reads show their sum, such as a bank. The general search tries
- * each subset of the updates without an answer. This one goes from read to read, and looks for the fewest updates that make
- * the difference. It finds orders only. It pays for the rows "bank" of `npm run bench -- histories`.
+ * A fast path for objects whose updates commute and whose reads return their sum, such as a bank. The general search
+ * tries every subset of the indeterminate updates. This one moves from read to read, and looks for the smallest set of
+ * updates that accounts for the difference between them, using a linear hash to compare sums. It can find a
+ * linearization, but cannot prove that there is none.
+ *
+ * Benchmark: the rows "bank" of `npm run bench -- histories`.
  */
 import { never } from "../../endpoint-order.ts";
 import type { Patience } from "../../patience.ts";
 import { illegal } from "../../specifications/specification.ts";
 import type { ObservedOperations } from "./monitor.ts";
 
-/** An object with a linear hash: modulo 2^32, that of a read is the sum of those of the updates before it. */
+/** An object with a linear hash: modulo 2^32, a read hashes to `initialHash` plus the hashes of all earlier updates. */
 export interface Commuting<State, Input, Output> {
   readonly initial: State;
-  /** Undefined if the first read may show anything. */
+  /** `undefined` if the initial state is unknown. */
   readonly initialHash: number | undefined;
   isRead(input: Input): boolean;
   hashOf(input: Input, output: Output | undefined): number;
   step(state: State, input: Input, output: Output | undefined): State | typeof illegal;
 }
 
-/** The search right after a read. */
+/** The state of the search right after placing a read. */
 interface Position<State> {
   readonly state: State;
   readonly hash: number | undefined;
-  /** The operations below this number were called; `open` are those of them that are not placed. */
+  /** Operations with an index below `called` have been called. `open` lists the unplaced candidates among them. */
   readonly called: number;
   readonly open: readonly number[];
-  /** The updates since the previous read, and this read. */
+  /** The updates placed since the previous read, followed by this read. */
   readonly placed: readonly number[];
 }
 
-/** The latest updates without an answer are tried in every combination, earlier ones only singly. */
+/** This many of the latest indeterminate updates are tried in every combination; older ones only singly. */
 const pendingCombined = 3;
-/** How many reads the search can take back. */
+/** The maximum backtracking depth, in reads. */
 const readsKept = 64;
 const stepsWithoutProgressMax = 500_000;
 const stepsAnOperationMax = 1_000;
@@ -97,7 +100,7 @@ class ReadToRead<State, Input, Output> {
     return this.#object.isRead(this.#observed.inputs[at]!);
   }
 
-  /** With all that is called before the next return of a read, in the order of return. */
+  /** Adds the operations called before the next read returns, and sorts the candidates by return. */
   #widened({ state, hash, called: before, open: left }: Position<State>): Position<State> {
     const { invoked, returned } = this.#observed;
     const open = left.slice();
@@ -112,7 +115,7 @@ class ReadToRead<State, Input, Output> {
     return { state, hash, called, open: open.slice(0, answered + pendingCombined), placed: [] };
   }
 
-  /** The ways to place one more read, those with the fewest updates first. */
+  /** Yields the ways to place one more read, fewest updates first. */
   *#next(before: Position<State>): Generator<Position<State>, undefined> {
     const { invoked, returned } = this.#observed;
     const here = this.#widened(before);
@@ -135,7 +138,7 @@ class ReadToRead<State, Input, Output> {
         }
   }
 
-  /** No update, or one without an answer, with this hash; undefined if there is none. */
+  /** Closes a hash difference with at most one older indeterminate update. Returns `undefined` if none matches. */
   #makingUp({ hash, called, open }: Position<State>, lacking: number): readonly number[] | undefined {
     if (lacking === 0 || hash === undefined) return [];
     const isFree = (at: number): boolean => at < called && this.#isPlaced[at] === 0 && !open.includes(at);
@@ -159,7 +162,7 @@ class ReadToRead<State, Input, Output> {
   }
 }
 
-/** An order that explains every read, or undefined if none was found. Updates after the last read are not checked. */
+/** Finds an order in which every read is legal, or returns `undefined`. Updates after the last read are not checked. */
 export const orderOfCommuting = <State, Input, Output>(
   observed: ObservedOperations<Input, Output>,
   object: Commuting<State, Input, Output>,

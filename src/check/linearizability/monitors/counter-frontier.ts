@@ -1,12 +1,12 @@
-/** What a counter did to come to a state: the last operation, or additions without an answer, and what was before. */
+/** The steps that led to a counter state, as a linked list from the latest step backwards. */
 export interface Trail {
-  /** The operation, or `lostAddition`. */
+  /** The operation placed, or `lostAddition`. */
   readonly operation: number;
-  /** Of lost additions: how much they added in all, and the rank by which they did. */
+  /** For `lostAddition`: the total amount added, and the rank by which it took effect. */
   readonly amount: number;
   readonly rank: number;
   readonly before: Trail | undefined;
-  /** How many steps there are, with those before. */
+  /** The length of the list. */
   readonly length: number;
 }
 
@@ -18,57 +18,56 @@ const after = (before: Trail | undefined, operation: number, amount: number, ran
   length: (before?.length ?? 0) + 1,
 });
 
-/** Some additions without an answer took effect: which ones is decided at the end. */
+/** A step that stands for some indeterminate ("lost") additions. The actual operations are chosen at the end. */
 export const lostAddition = -1;
 
-/** One way in which everything that returned so far can have taken effect. */
+/** One outcome of linearizing all operations that have returned so far. */
 export interface CounterState {
-  /** The open operations that took effect, as bits. */
+  /** A bit mask of the slots whose pending operation is already placed. */
   readonly placed: number;
-  /** NaN where it is not known: then the next read tells. */
+  /** NaN if unknown; the next read then determines it. */
   readonly sum: number;
-  /** How many lost additions it needs, about. */
+  /** An estimate of the number of indeterminate additions used. */
   readonly cost: number;
   readonly trail: Trail | undefined;
 }
 
-/** An operation that is open. */
 export interface OpenOperation {
   readonly operation: number;
-  /** What is added; `undefined` for a read. */
+  /** The amount added; `undefined` for a read. */
   readonly delta: number | undefined;
-  /** What was read. */
+  /** The value read; `undefined` for an addition. */
   readonly value: number | undefined;
   readonly returned: number;
 }
 
-/** How thorough to be. */
 export interface FrontierLimits {
-  /** How many states are kept from one return to the next, and tried at one. */
+  /** The maximum number of states kept between returns, and explored at one return. */
   readonly statesMax: number;
   readonly triedMax: number;
-  /** States that need so many lost additions more than the best are given up. */
+  /** States whose cost exceeds the lowest by more than this are dropped. */
   readonly costMargin: number;
-  /** Whether nothing is ever subtracted: then a sum that is too large stays so. */
+  /** True if no delta is negative, so that a sum above a read's value can be pruned. */
   readonly isGrowing: boolean;
 }
 
-/** How many lost additions add an amount, about; `undefined` where they cannot, or where the effort is too low to tell. */
+/** Estimates how many indeterminate additions sum to `amount`; `undefined` if none are found at this effort. */
 export type CostOfAmount = (amount: number, effort: number) => number | undefined;
 
-/** Efforts to explain a sum by lost additions: by one, by two, by any number of them. */
+/** Effort levels 1, 2 and 3 account for a difference with one, two, or any number of indeterminate additions. */
 export const effortMax = 3;
 
 /**
- * All states that a counter can be in, return by return: an operation is placed no earlier than its return, or that of a
- * read, makes it necessary (Lowe 2017), and a read as soon as the counter shows its value.
+ * The set of possible states of a counter, updated at each call and return. This is just-in-time linearization (Lowe
+ * 2017): an addition is placed only when its own return or a read requires it, and a read is placed as soon as the sum
+ * equals its result.
  */
 export class CounterFrontier {
   readonly #costOf: CostOfAmount;
   readonly #limits: FrontierLimits;
   readonly open: (OpenOperation | undefined)[];
   states: readonly CounterState[];
-  /** Whether states were given up, so that a frontier without states says nothing. */
+  /** Whether states were dropped because of a limit. If so, an empty frontier does not prove a violation. */
   isCut = false;
 
   constructor(
@@ -83,13 +82,13 @@ export class CounterFrontier {
     this.#costOf = costOf;
   }
 
-  /** An operation is called, at a place that is free. */
+  /** Handles a call. The slot must be free. */
   call(place: number, operation: OpenOperation): void {
     this.open[place] = operation;
     if (operation.value !== undefined) this.states = this.states.map((state) => this.#withReads(state));
   }
 
-  /** The operation at a place returns. */
+  /** Handles the return of the operation in a slot. */
   return(place: number, effort: number): void {
     const bit = 1 << place;
     const states: CounterState[] = [];
@@ -103,7 +102,7 @@ export class CounterFrontier {
     this.states = this.#kept(states);
   }
 
-  /** Drops the states that cost most. */
+  /** Drops the most expensive states. */
   #kept(states: CounterState[]): readonly CounterState[] {
     if (states.length < 2) return states;
     states.sort((a, b) => a.cost - b.cost);
@@ -114,7 +113,7 @@ export class CounterFrontier {
     return kept;
   }
 
-  /** Places what is open in every order that makes a difference, until the operation that returns has its place. */
+  /** Breadth-first search over the pending operations, until the returning one is placed. */
   #place(place: number, effort: number, waiting: readonly CounterState[], states: CounterState[]): void {
     const bit = 1 << place;
     const sumMax = (this.#limits.isGrowing ? this.open[place]!.value : undefined) ?? Number.POSITIVE_INFINITY;
@@ -137,7 +136,7 @@ export class CounterFrontier {
   #after(state: CounterState, returning: number, effort: number): readonly CounterState[] {
     const next: CounterState[] = [];
     const rank = this.open[returning]!.returned;
-    // Without a read that waits for a sum, other additions can as well take effect later.
+    // If no read is pending, other additions can be postponed without losing a solution.
     const isAwaited = this.#isReadOpen(state.placed);
     for (let place = 0; place < this.open.length; place++) {
       const one = this.open[place];
@@ -166,7 +165,7 @@ export class CounterFrontier {
     return false;
   }
 
-  /** Of additions of one amount, the first to return goes first. */
+  /** Whether an unplaced addition of the same amount returns earlier. That one must be placed first. */
   #hasTwin(placed: number, { delta, returned }: OpenOperation): boolean {
     for (let place = 0; place < this.open.length; place++) {
       const other = this.open[place];
@@ -175,7 +174,7 @@ export class CounterFrontier {
     return false;
   }
 
-  /** Places the reads that answered what the counter shows. */
+  /** Places all pending reads whose result equals the current sum. */
   #withReads(state: CounterState): CounterState {
     let { placed, trail } = state;
     for (let place = 0; place < this.open.length; place++) {
@@ -192,6 +191,6 @@ const isPlaced = (placed: number, place: number): boolean => ((placed >>> place)
 
 const withPlaced = ({ sum, cost, trail }: CounterState, placed: number): CounterState => ({ placed, sum, cost, trail });
 
-/** Whether a state is like another one and costs no more. */
+/** Whether `state` equals `other` apart from its trail, at no higher cost. */
 const isAsGood = (state: CounterState, other: CounterState): boolean =>
   state.placed === other.placed && Object.is(state.sum, other.sum) && state.cost <= other.cost;

@@ -11,14 +11,14 @@ import {
   withFree,
 } from "./monitor.ts";
 
-/** Additions of whole numbers without an answer of their own, and reads. */
+/** Whether the monitor applies: all amounts are integers, and no addition returns a value. */
 const isPlain = ({ inputs, outputs }: ObservedCounter, initial: number): boolean =>
   Number.isSafeInteger(initial) &&
   inputs.every(
     (input, at) => input.kind === "read" || (Number.isSafeInteger(input.delta) && outputs[at] === undefined),
   );
 
-/** The operation that finds no place, and what was open with it. */
+/** Reports the operation that cannot be linearized, together with the completed operations that overlap it. */
 const misplaced = (at: number, { inputs, outputs, invoked, returned }: ObservedCounter): MonitorVerdict => {
   const open = [...inputs.keys()].filter(
     (other) => invoked[other]! < returned[at]! && returned[other]! > invoked[at]! && returned[other] !== never,
@@ -26,7 +26,7 @@ const misplaced = (at: number, { inputs, outputs, invoked, returned }: ObservedC
   const told = inputs[at]!.kind === "read" ? `read → ${outputs[at]}` : "an addition";
   return contradiction(
     [at, ...open],
-    `${told} finds no place: in no order do the additions give every sum that was read around it`,
+    `${told} cannot be linearized: no order of the additions produces all the sums read around it`,
   );
 };
 
@@ -51,7 +51,7 @@ const replay = (initial: number): SequentialObject<CounterInput, number> => {
   };
 };
 
-/** Decides counters of whole numbers whose additions answer nothing. */
+/** A monitor for integer counters whose additions return nothing. */
 export const counterMonitor = (initial: number): Monitor<CounterInput, number> => ({
   decide: (observed, patience) => decide(observed, initial, patience),
   replay: () => replay(initial),

@@ -13,26 +13,25 @@ import {
 import { LostAdditions } from "./lost-additions.ts";
 import type { ObservedOperations } from "./monitor.ts";
 
-/** Calls and answers of a counter. */
 export type ObservedCounter = ObservedOperations<CounterInput, number>;
 
-/** Open operations have a bit each. */
+/** The maximum number of concurrent operations. Each needs a bit in `CounterState.placed`. */
 const openMax = 24;
-/** Steps at the end of a trail that may still turn out to be wrong. */
+/** The last this many steps of a trail may still be revised, so their indeterminate additions are not chosen yet. */
 const settledBehind = 512;
-/** Endpoints between two states that are remembered, to begin again from the last but one. */
+/** The number of endpoints between checkpoints. */
 const stride = 128;
-/** The right state may be missing from a checkpoint too, so earlier ones are kept. They lie within `settledBehind`. */
+/** Several checkpoints are kept, because the state needed may already have been dropped at the latest one. */
 const checkpointsKept = 5;
 
 type Limits = Omit<FrontierLimits, "isGrowing">;
 const quick: Limits = { statesMax: 8, triedMax: 512, costMargin: 2 };
 const patient: Limits = { statesMax: 384, triedMax: 4_096, costMargin: 8 };
 const thorough: Limits = { statesMax: 8_192, triedMax: 8_192, costMargin: Number.POSITIVE_INFINITY };
-/** What it costs to explain an amount by more than two lost additions. */
+/** The cost of a difference that needs more than two indeterminate additions. */
 const manyLost = 6;
 
-/** An order was found, or the operation that returned finds no place, whatever came before; or neither. */
+/** `impossible` means that `operation` cannot be linearized, whatever happened before it. */
 export type Walked =
   | { readonly kind: "found"; readonly order: readonly number[] }
   | { readonly kind: "impossible"; readonly operation: number }
@@ -44,10 +43,10 @@ interface Checkpoint {
   readonly open: readonly (OpenOperation | undefined)[];
 }
 
-/** The calls and returns by rank: an operation, or, for a return, its complement. */
+/** All endpoints in rank order. A call is encoded as the operation's index, a return as its bitwise complement. */
 const endpointsOf = ({ invoked, returned }: ObservedCounter): Int32Array => {
   const ranks = new Float64Array(2 * invoked.length).fill(Number.POSITIVE_INFINITY);
-  // Rank and operation in one number sort quickly.
+  // Packing rank and index into one number allows a native typed-array sort.
   const factor = invoked.length;
   let count = 0;
   for (let at = 0; at < invoked.length; at++) {
@@ -61,14 +60,18 @@ const endpointsOf = ({ invoked, returned }: ObservedCounter): Int32Array => {
   });
 };
 
-/** Goes through a history with a frontier: quickly where that is enough, and thoroughly around the places where it is not. */
+/**
+ * A beam search over a counter history. It advances a small frontier of cheap states and takes regular checkpoints. If
+ * the frontier becomes empty, it retries from a checkpoint with a wider beam. It reports a violation only if an
+ * untruncated search fails too, starting from an unknown sum and every possible set of placed operations.
+ */
 export class CounterWalk {
   readonly #observed: ObservedCounter;
   readonly #endpoints: Int32Array;
-  /** By operation: its bit while it is open. */
+  /** The slot of each operation while it is pending, or -1. */
   readonly #placeOf: Int8Array;
   readonly #lost = new LostAdditions();
-  /** By step of a trail: the lost additions that it stands for; and up to which length of trails that is settled. */
+  /** The indeterminate additions chosen for each trail step. They are fixed up to trail length `#committedLength`. */
   readonly #used = new Map<Trail, readonly number[]>();
   #settled = 0;
   #lostUntil = 0;
@@ -112,8 +115,8 @@ export class CounterWalk {
   }
 
   /**
-   * Uses up the lost additions that a trail needs, but for its last steps: what they add is then no longer there for
-   * others. All good trails have the same beginning, nearly always; where not, the order is found to be none.
+   * Chooses the indeterminate additions for a trail, except for its last `behind` steps, and marks them as used.
+   * Surviving trails almost always share this prefix. If the final trail does not, the result is undecided.
    */
   #settle(trail: Trail | undefined, behind: number): void {
     const until = (trail?.length ?? 0) - behind;
@@ -128,7 +131,7 @@ export class CounterWalk {
     this.#settled = Math.max(this.#settled, until);
   }
 
-  /** The operations of a trail; `undefined` where some lost additions that it needs are not found. */
+  /** The order that a trail represents; `undefined` if the indeterminate additions it needs cannot be found. */
   #orderOf(trail: Trail | undefined): readonly number[] | undefined {
     this.#settle(trail, 0);
     const steps: Trail[] = [];
@@ -155,7 +158,7 @@ export class CounterWalk {
     });
   }
 
-  /** False where too many operations are open at once. */
+  /** Assigns slots. Returns false if too many operations are concurrent. */
   #givePlaces(): boolean {
     const free = Array.from({ length: openMax }, (_, place) => openMax - 1 - place);
     for (const endpoint of this.#endpoints) {
@@ -170,7 +173,7 @@ export class CounterWalk {
     return true;
   }
 
-  /** A read without an answer says nothing, and an addition without one need not have happened. */
+  /** Indeterminate additions are optional, and reads without a result constrain nothing. */
   #isTold(at: number): boolean {
     const { inputs, outputs, returned } = this.#observed;
     return returned[at] !== never && (inputs[at]!.kind === "add" || outputs[at] !== undefined);
@@ -196,7 +199,7 @@ export class CounterWalk {
     }
   }
 
-  /** Goes from a checkpoint to an endpoint once more, with a larger budget. */
+  /** Repeats the search from a checkpoint to endpoint `to`, with a wider beam and increasing effort. */
   #again({ index, states, open }: Checkpoint, to: number): CounterFrontier {
     for (let effort = 1; ; effort++) {
       const frontier = this.#frontier(states, open, patient);
@@ -205,7 +208,7 @@ export class CounterWalk {
     }
   }
 
-  /** Goes on up to and with an endpoint. */
+  /** Processes the endpoints `from` to `to`, inclusive. */
   #stepTo(frontier: CounterFrontier, from: number, to: number, effort: number): void {
     for (let index = from; index <= to && frontier.states.length > 0; index++) {
       this.#patience.look();
@@ -213,12 +216,14 @@ export class CounterWalk {
     }
   }
 
-  /** Whether a return finds no place, whatever the counter showed at a checkpoint and whatever was open had done. */
+  /**
+   * Whether the search up to `to` fails for every possible sum and every set of placed operations at the checkpoint.
+   */
   #isImpossible({ index, open }: Checkpoint, to: number, initial: number): boolean {
     const states: CounterState[] = [];
     const bits = open.reduce((all, one, place) => (one === undefined ? all : all | (1 << place)), 0);
     const sum = index === 0 ? initial : Number.NaN;
-    // Every subset of the bits, from all of them to none.
+    // Enumerate all subsets of the pending operations.
     for (let placed = bits; ; placed = (placed - 1) & bits) {
       states.push({ placed, sum, cost: 0, trail: undefined });
       if (placed === 0 || states.length > thorough.statesMax) break;

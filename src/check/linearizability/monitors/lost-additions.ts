@@ -1,18 +1,17 @@
-/** More sums than this are not listed; then any amount between the least and the greatest one counts as a sum. */
+/** Above this many subset sums, only their minimum and maximum are tracked. */
 const sumsMax = 4_096;
-/** Additions that may make up one amount, and how many ways are tried. */
+/** Limits of the subset-sum search in `use`: additions per amount, and steps. */
 const partsMax = 8;
 const triedMax = 20_000;
 
-/** Additions of a counter that got no answer: each may take effect at any time after its call, or never. */
+/** The indeterminate ("lost") additions to a counter. Each may take effect at any time after its call, or never. */
 export class LostAdditions {
-  /** By amount: the additions of it, in the order of their calls, and how many are used. */
+  /** For each delta: its additions in call order, and how many of them are used. */
   readonly #byDelta = new Map<number, { readonly operations: number[]; readonly calls: number[]; used: number }>();
   #sums: Set<number> | undefined = new Set([0]);
   #least = 0;
   #greatest = 0;
 
-  /** One more was called. */
   add(operation: number, delta: number, rank: number): void {
     const known = this.#byDelta.get(delta);
     if (known === undefined) this.#byDelta.set(delta, { operations: [operation], calls: [rank], used: 0 });
@@ -26,25 +25,25 @@ export class LostAdditions {
     if (this.#sums !== undefined && this.#sums.size > sumsMax) this.#sums = undefined;
   }
 
-  /** Whether a single one that is not used adds an amount. */
+  /** Whether one unused addition equals `amount`. */
   hasSingle(amount: number): boolean {
     const known = this.#byDelta.get(amount);
     return known !== undefined && known.used < known.calls.length;
   }
 
-  /** Whether two that are not used add an amount together. */
+  /** Whether two unused additions may sum to `amount`. */
   hasPair(amount: number): boolean {
     for (const delta of this.#byDelta.keys()) if (this.hasSingle(delta) && this.hasSingle(amount - delta)) return true;
     return false;
   }
 
-  /** Whether some can add an amount together; never false where they can. */
+  /** Whether some subset sums to `amount`. May give false positives, but no false negatives. */
   hasSum(amount: number): boolean {
     if (this.#sums !== undefined) return this.#sums.has(amount);
     return amount >= this.#least && amount <= this.#greatest;
   }
 
-  /** Uses some that were called before a rank and add an amount together; `undefined` where none are found. */
+  /** Finds unused additions called before `rank` that sum to `amount`, and marks them as used; else `undefined`. */
   use(amount: number, rank: number): readonly number[] | undefined {
     const deltas = this.#byDelta.has(amount) ? [amount] : [];
     const others = [...this.#byDelta.keys()].filter((delta) => delta !== amount).sort((a, b) => b - a);

@@ -1,64 +1,62 @@
 import { never } from "../../endpoint-order.ts";
 import type { Patience } from "../../patience.ts";
 
-/** Operations on one object, by number, in the order of invocation. */
+/** The operations on one object, as parallel arrays in invocation order. */
 export interface ObservedOperations<Input, Output> {
   readonly inputs: readonly Input[];
-  /** `undefined` for an output that no client saw. */
+  /** `undefined` for an output that was not observed. */
   readonly outputs: readonly (Output | undefined)[];
-  /** By operation: the rank of its call. */
+  /** The rank of each operation's call among all calls and returns. */
   readonly invoked: Int32Array;
-  /** By operation: the rank of its return; `never` for one that may take effect at any time after its call, or not. */
+  /** The rank of each operation's return; 2^31 - 1 if the operation is indeterminate. */
   readonly returned: Int32Array;
 }
 
-/** What a monitor says of a history. Operations are numbers. `undecided`: only a search can tell. */
+/** A monitor's result. Operations are identified by index. `undecided` leaves the history to the general search. */
 export type MonitorVerdict =
   | { readonly kind: "holds"; readonly order: readonly number[] }
   | { readonly kind: "violated"; readonly contradiction: Contradiction }
   | { readonly kind: "undecided" };
 
-/** Operations that contradict each other, whatever the others did. */
+/** Operations that contradict each other, regardless of the rest of the history. */
 export interface Contradiction {
   /** In the order of invocation. */
   readonly operations: readonly number[];
-  /** Why they do, in one sentence. */
+  /** A one-sentence explanation. */
   readonly sentence: string;
 }
 
 /**
- * Decides large histories of one kind of object without a search, by what its values tell: who added what was read, who
- * enqueued what was dequeued. The orders that it finds are checked against `replay`, so a fault in `decide` can never
- * make a history hold.
+ * A specialized linearizability checker for one data type. It avoids the general search by matching values, such as
+ * each dequeue with its enqueue. Every order that it returns is verified with `replay`, so a bug in `decide` cannot
+ * make a non-linearizable history pass.
  */
 export interface Monitor<Input, Output> {
-  /** Finds an order, or operations that contradict each other. It calls `patience` as it goes on. */
+  /** Finds a linearization or a contradiction. Long computations should call `deadline.tick()` regularly. */
   decide(operations: ObservedOperations<Input, Output>, patience: Patience): MonitorVerdict;
-  /** A fresh object, on which an order is tried. */
+  /** Creates an object in its initial state, for verifying an order. */
   replay(): SequentialObject<Input, Output>;
   /**
-   * The `step` of the specification that it speaks for. Code that builds another specification on that one, with a `step` of
-   * its own, does not take over its monitor.
+   * The `step` function that this monitor implements. If a derived specification overrides `step`, the inherited
+   * monitor is ignored.
    */
   readonly step?: unknown;
 }
 
-/** An object that changes in place. */
+/** A mutable reference implementation. */
 export interface SequentialObject<Input, Output> {
-  /** Does the next operation: whether it can have that output. */
+  /** Executes an operation and returns whether the given output is legal. */
   next(input: Input, output: Output | undefined): boolean;
 }
 
-/** Nothing can be told from the values. */
 export const undecided: MonitorVerdict = { kind: "undecided" };
 
-/** A verdict of operations that contradict each other. */
 export const contradiction = (operations: readonly number[], sentence: string): MonitorVerdict => ({
   kind: "violated",
   contradiction: { operations: [...new Set(operations)].sort((a, b) => a - b), sentence },
 });
 
-/** Whether an order keeps real time, has every operation that returned once, and is what a fresh object would do. */
+/** Whether an order respects real time, contains every completed operation exactly once, and is legal. */
 export const isLinearization = <Input, Output>(
   { inputs, outputs, invoked, returned }: ObservedOperations<Input, Output>,
   order: readonly number[],
@@ -74,7 +72,7 @@ export const isLinearization = <Input, Output>(
   return returned.every((rank, at) => rank === never || isPlaced[at] === 1);
 };
 
-/** Adds operations that fit in anywhere: each at the moment of its call. */
+/** Inserts operations that are legal in any state, each at the time of its call. `free` must be in call order. */
 export const withFree = (
   order: readonly number[],
   free: readonly number[],

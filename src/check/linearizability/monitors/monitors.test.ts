@@ -20,7 +20,7 @@ const sizes = [
   { operations: 8, processes: 5, indeterminate: 50 },
 ];
 
-/** What the monitor of a specification says of a history. */
+/** Runs a specification's monitor, and verifies the order if it returns one. */
 const monitored = <State, Input, Output>(
   history: History<Input, Output>,
   specification: Specification<State, Input, Output>,
@@ -38,7 +38,7 @@ const monitored = <State, Input, Output>(
   return verdict.kind;
 };
 
-/** Compares the monitor with all permutations, on histories whose additions answer nothing. */
+/** Compares a monitor with brute force, on histories whose adds return nothing. */
 const compare = <State, Input extends { readonly kind: string }, Output>(
   specification: Specification<State, Input, Output>,
   shapeOf: () => Pick<HistoryShape<Input, Output>, "input" | "output">,
@@ -59,8 +59,8 @@ const compare = <State, Input extends { readonly kind: string }, Output>(
   return seen;
 };
 
-describe("a monitor says what a search through all permutations says", () => {
-  it("of a queue of distinct values, with dequeues that got no answer", () => {
+describe("monitors agree with brute force", () => {
+  it("on a queue of distinct values with indeterminate dequeues", () => {
     const seen = compare<readonly number[], QueueInput<number>, number | null>(
       queue<number>(),
       () => {
@@ -76,7 +76,7 @@ describe("a monitor says what a search through all permutations says", () => {
     expect(seen.violated).toBeGreaterThan(500);
   });
 
-  it("of a queue whose dequeues are parts of drains", () => {
+  it("on a queue with drains", () => {
     const specification = queueModel.specification(undefined);
     const seen = { holds: 0, violated: 0, undecided: 0 };
     for (let seed = 1; seed <= 1_500; seed++) {
@@ -103,7 +103,7 @@ describe("a monitor says what a search through all permutations says", () => {
     expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(Math.max(50, seen.undecided));
   });
 
-  it("of a set of distinct elements that only grows", () => {
+  it("on a grow-only set of distinct elements", () => {
     const seen = compare<ReadonlySet<number>, SetInput<number>, SetOutput<number>>(
       set<number>(),
       () => {
@@ -119,7 +119,7 @@ describe("a monitor says what a search through all permutations says", () => {
     expect(seen.violated).toBeGreaterThan(500);
   });
 
-  it("of a set whose elements are removed and looked up", () => {
+  it("on a set with removes and lookups", () => {
     const seen = compare<ReadonlySet<number>, SetInput<number>, SetOutput<number>>(
       set<number>([0]),
       () => {
@@ -148,7 +148,7 @@ describe("a monitor says what a search through all permutations says", () => {
     expect(seen.undecided).toBeLessThan(50);
   });
 
-  it.each([2, 5, 50])("of a counter to which up to %d is added, or subtracted", (most) => {
+  it.each([2, 5, 50])("on a counter with deltas from -1 to %d", (most) => {
     const seen = compare<number, CounterInput, number>(
       counter(),
       () => ({
@@ -162,7 +162,7 @@ describe("a monitor says what a search through all permutations says", () => {
   });
 });
 
-/** A history of a set, a queue or a counter with a client that calls while another one's call is open. */
+/** A history of two clients in which each operation overlaps the next. */
 const overlapping = <Input, Output>(
   count: number,
   call: (at: number) => { readonly input: Input; readonly output?: Output },
@@ -174,8 +174,8 @@ const overlapping = <Input, Output>(
     returnedAt: 2 * at + 3,
   }));
 
-it("a monitor does not speak for a specification with steps of its own", () => {
-  // This queue gives the youngest value first.
+it("a monitor is ignored if a derived specification overrides step", () => {
+  // A stack: it returns the newest value first.
   const stack: Specification<readonly number[], QueueInput<number>, number | null> = {
     ...queue<number>(),
     readOnly: () => false,
@@ -198,7 +198,7 @@ it("a monitor does not speak for a specification with steps of its own", () => {
   expect(checkLinearizability(history, stack).verdict).toBe("violated");
 });
 
-it("the time of a check is asked within a turn, where states are large", () => {
+it("the time limit is checked during a turn if states are large", () => {
   const plain = set<number>();
   let steps = 0;
   const counted: typeof plain = {
@@ -213,14 +213,14 @@ it("the time of a check is asked within a turn, where states are large", () => {
   }));
   const { elementOf: _, ...whole } = counted;
   expect(checkLinearizability(history, whole, { expired: () => true }).verdict).toBe("unknown");
-  // The first turn has a thousand.
+  // The first turn would take 1,000 steps.
   expect(steps).toBeLessThan(500);
 });
 
 describe("large histories are decided in near-linear time", () => {
   const count = 20_000;
 
-  it("of a set with reads of all its elements, and a read that misses one", () => {
+  it("a set with full reads holds, and is violated if a read misses an element", () => {
     const historyWith = (isWrong: boolean): History<SetInput<number>, SetOutput<number>> =>
       overlapping<SetInput<number>, SetOutput<number>>(count, (at) => {
         if (at % 5_000 !== 4_999) return { input: { kind: "add", value: at } };
@@ -235,7 +235,7 @@ describe("large histories are decided in near-linear time", () => {
     });
   });
 
-  it("of a queue that grows long, and a value that is overtaken", () => {
+  it("a long queue holds, and is violated if a value is dequeued out of order", () => {
     const historyWith = (first: number): History<QueueInput<number>, number | null> =>
       overlapping<QueueInput<number>, number | null>(count, (at) => {
         if (at < count / 2) return { input: { kind: "enqueue", value: at } };

@@ -1,13 +1,13 @@
-/** Operations that each take effect between two ranks, and which of them have to come before others. */
+/** Ordering constraints on operations: a time interval for each, plus explicit edges. */
 export interface Precedence {
-  /** By operation: the rank after which, and the one before which, it takes effect. */
+  /** Each operation takes effect after its rank in `after` and before its rank in `before`. */
   readonly after: Float64Array;
   readonly before: Float64Array;
-  /** Pairs of operations, one after the other: the first of a pair comes before the second. */
+  /** A flat list of edges `[from, to, from, to, …]`. */
   readonly pairs: readonly number[];
 }
 
-/** An order that keeps all of it, or operations of which each has to come before the next, and the last before the first. */
+/** An order that satisfies all constraints, or a cycle in which each operation must precede the next. */
 export type Precedent =
   | { readonly kind: "order"; readonly order: readonly number[] }
   | { readonly kind: "cycle"; readonly cycle: readonly number[] };
@@ -17,7 +17,7 @@ const placed = -1;
 const sortedBy = (ranks: Float64Array): Int32Array =>
   Int32Array.from(ranks.keys()).sort((a, b) => ranks[a]! - ranks[b]! || a - b);
 
-/** By operation: where its followers begin in one list of them all. */
+/** Builds adjacency lists in compressed sparse row form. */
 const followersOf = (count: number, pairs: readonly number[]): readonly [starts: Int32Array, followers: Int32Array] => {
   const starts = new Int32Array(count + 1);
   for (let at = 0; at < pairs.length; at += 2) starts[pairs[at]! + 1]!++;
@@ -28,11 +28,14 @@ const followersOf = (count: number, pairs: readonly number[]): readonly [starts:
   return [starts, followers];
 };
 
-/** Puts operations into an order, in time n log n. */
+/**
+ * Topological sort in O(n log n). Real-time edges stay implicit: an operation becomes available once its interval
+ * starts no later than the earliest end among the unplaced operations.
+ */
 export const orderByPrecedence = ({ after, before, pairs }: Precedence): Precedent => {
   const count = after.length;
   const [starts, followers] = followersOf(count, pairs);
-  /** By operation: how many have to come first, and one more until real time allows it; or `placed`. */
+  /** For each operation: its unplaced predecessors, plus 1 until real time allows it; or `placed`. */
   const waits = new Int32Array(count).fill(1);
   for (const follower of followers) waits[follower]!++;
   const byBegin = sortedBy(after);
@@ -57,7 +60,7 @@ export const orderByPrecedence = ({ after, before, pairs }: Precedence): Precede
   return { kind: "order", order };
 };
 
-/** Every operation that is left waits for another one: following them leads back to one of them. */
+/** Every unplaced operation has an unplaced predecessor, so following predecessors must reach a cycle. */
 const cycleOf = ({ after, before, pairs }: Precedence, waits: Int32Array, first: number): readonly number[] => {
   const awaited = new Map<number, number>();
   for (let at = 0; at < pairs.length; at += 2) {

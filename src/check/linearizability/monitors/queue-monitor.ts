@@ -13,24 +13,25 @@ import { atTheEnd, none, orderOfValues, type QueueValue, sortedBy, take } from "
 
 type Observed<V> = ObservedOperations<QueueInput<V>, V | null>;
 
-/** Names the drain that a dequeue is part of: one call whose dequeues keep their order. */
+/** The id of the drain that a dequeue belongs to. A drain is one call that performs several dequeues in order. */
 type DrainOf<V> = (input: QueueInput<V>) => number | undefined;
 
 /**
- * Decides a queue into which every value is put once: whether there is an order of the values that keeps the real time of
- * their enqueues and of their dequeues (Henzinger, Sezgin and Vafeiadis 2013; Bouajjani, Emmi, Enea and Hamza 2015). A
- * dequeue that found the queue empty counts as a value that was enqueued and dequeued at one moment, at which no other
- * value is certain to be in the queue. A value that is overtaken was taken by a dequeue without an answer.
+ * Checks a queue whose values are each enqueued once. It looks for one order of the values that respects the real-time
+ * order of both their enqueues and their dequeues (Henzinger, Sezgin and Vafeiadis 2013; Bouajjani, Emmi, Enea and
+ * Hamza 2015). A dequeue that found the queue empty becomes a dummy value, enqueued and dequeued at an instant when no
+ * other value must be in the queue. If a value was never dequeued but a later one was (it was "overtaken"), an
+ * indeterminate dequeue must have taken it.
  */
 class DistinctValues<V extends string | number | boolean> {
   readonly #observed: Observed<V>;
   readonly #values: QueueValue[] = [];
   readonly #valueOf = new Map<V, QueueValue>();
-  /** Dequeues that found the queue empty, and those without an answer. */
+  /** Dequeues that found the queue empty, and indeterminate dequeues. */
   readonly #empties: number[] = [];
   readonly #lost: number[] = [];
   readonly #drainOf: DrainOf<V>;
-  /** By drain: the last value that it took, and the one whose enqueue was called last. */
+  /** For each drain: the last value it took, and the value whose enqueue was called last. */
   readonly #drains = new Map<number | undefined, { readonly last: QueueValue; readonly newest: QueueValue }>();
 
   constructor(observed: Observed<V>, initial: readonly V[], drainOf: DrainOf<V>) {
@@ -82,7 +83,7 @@ class DistinctValues<V extends string | number | boolean> {
     const told = `dequeue → ${describe(output)}`;
     if (value === undefined) return contradiction([dequeue], `${told}: no client enqueued it`);
     if (value.dequeue !== none) {
-      return contradiction(this.#operationsOf([value], dequeue), `${told} was answered twice, and enqueued once`);
+      return contradiction(this.#operationsOf([value], dequeue), `${told} was returned twice, but enqueued only once`);
     }
     if (this.#observed.returned[dequeue]! < value.enqueuedAfter) {
       return contradiction([dequeue, value.enqueue], `${told} had returned before the value was enqueued`);
@@ -103,7 +104,7 @@ class DistinctValues<V extends string | number | boolean> {
     return undefined;
   }
 
-  /** Puts a value after the one that its drain took before, if there is one. */
+  /** Orders a value after the previous value of the same drain, if any. */
   #follow(value: QueueValue): void {
     const last = this.#drains.get(this.#drainOf(this.#observed.inputs[value.dequeue]!))?.last;
     if (last === undefined) return;
@@ -116,7 +117,7 @@ class DistinctValues<V extends string | number | boolean> {
     return [...values.flatMap(({ enqueue, dequeue }) => [enqueue, dequeue]), ...others].filter((at) => at !== none);
   }
 
-  /** Gives the values that were overtaken to the dequeues without an answer, the most urgent one to the earliest call. */
+  /** Assigns overtaken values to indeterminate dequeues, earliest deadline first. */
   #overtaken(): MonitorVerdict | undefined {
     const { invoked } = this.#observed;
     const overtaken = this.#urgent();
@@ -127,14 +128,14 @@ class DistinctValues<V extends string | number | boolean> {
         continue;
       }
       const all = overtaken.slice(0, place + 1).flatMap((each) => [each.value, each.by]);
-      const calls = place === 0 ? "no dequeue without an answer" : `only ${place} dequeues without an answer`;
+      const calls = place === 0 ? "no indeterminate dequeue" : `only ${place} indeterminate dequeues`;
       const sentence = `${place + 1} enqueued values were overtaken by later ones, and ${calls} can have taken them`;
       return contradiction(this.#operationsOf(all, ...this.#lost.slice(0, place)), sentence);
     }
     return undefined;
   }
 
-  /** The values that no known dequeue took although a later one was, or the queue was empty: by when that was over. */
+  /** The overtaken values, sorted by deadline. `by` is the later value, or empty dequeue, whose return sets it. */
   #urgent(): readonly { readonly value: QueueValue; readonly by: QueueValue }[] {
     const takers = sortedBy(
       [...this.#values.filter(({ dequeue }) => dequeue !== none), ...this.#emptied()],
@@ -157,7 +158,7 @@ class DistinctValues<V extends string | number | boolean> {
     return urgent.reverse().sort((a, b) => a.by.dequeuedBefore - b.by.dequeuedBefore);
   }
 
-  /** Dequeues that found the queue empty, as values that were there for no time. */
+  /** The dummy values for dequeues that found the queue empty. */
   #emptied(): readonly QueueValue[] {
     const { invoked, returned } = this.#observed;
     return this.#empties.map((at) => ({
@@ -173,7 +174,7 @@ class DistinctValues<V extends string | number | boolean> {
 
   #ordered(): MonitorVerdict {
     const { returned } = this.#observed;
-    // An enqueue without an answer whose value never came out need not have happened.
+    // Omit indeterminate enqueues whose value was never dequeued.
     const kept = this.#values.filter(
       ({ enqueue, dequeue }) => dequeue !== none || enqueue === none || returned[enqueue] !== never,
     );
@@ -184,12 +185,12 @@ class DistinctValues<V extends string | number | boolean> {
       const moment = gaps.firstAfter(value.dequeuedAfter);
       if (moment > value.dequeuedBefore) {
         const cover = gaps.cover(value.dequeuedAfter, value.dequeuedBefore);
-        // A dequeue without an answer may have taken another value than the one it was given.
+        // The assignment of values to indeterminate dequeues was a guess, so this proves nothing.
         if (this.#lost.length > 0 && cover.some(({ dequeue }) => dequeue === none || returned[dequeue] === never))
           return undecided;
         return contradiction(
           this.#operationsOf([value, ...cover]),
-          "dequeue → empty, while some value was in the queue all the time",
+          "dequeue → empty, but the queue was never empty during that call",
         );
       }
       value.enqueuedAfter = value.enqueuedBefore = value.dequeuedAfter = value.dequeuedBefore = moment;
@@ -198,21 +199,21 @@ class DistinctValues<V extends string | number | boolean> {
     if ("first" in order) {
       const { first, second } = order;
       const isClash = first.enqueuedBefore < second.enqueuedAfter && second.dequeuedBefore < first.dequeuedAfter;
-      // With drains a cycle can be longer than two values.
+      // With drains, a cycle may involve more than two values.
       if (this.#drains.size > 0 && !isClash) return undecided;
       const sentence =
-        "of two values each has to come out before the other: one was enqueued first, and the other dequeued first";
+        "FIFO order is violated: one value was enqueued before another, but dequeued after it";
       return contradiction(this.#operationsOf([order.first, order.second]), sentence);
     }
     return { kind: "holds", order: operationsInOrder(order) };
   }
 }
 
-/** When no value is certain to be in the queue. */
+/** Finds the instants at which the queue may be empty. */
 class Gaps {
-  /** Certain to be there from `enqueuedBefore` to `dequeuedAfter`, by the former. */
+  /** Values that must be in the queue from `enqueuedBefore` to `dequeuedAfter`, sorted by `enqueuedBefore`. */
   readonly #certain: readonly QueueValue[];
-  /** By place: the one of those up to it that is there longest. */
+  /** Prefix maximum: for each index, the value up to that index that stays in the queue longest. */
   readonly #longest: QueueValue[] = [];
 
   constructor(values: readonly QueueValue[]) {
@@ -226,7 +227,7 @@ class Gaps {
     }
   }
 
-  /** The value that is there at a moment, and longest from then on. */
+  /** Among the values that must be in the queue at `moment`, the one that stays longest. */
   #at(moment: number): QueueValue | undefined {
     let [low, high] = [0, this.#certain.length];
     while (low < high) {
@@ -238,7 +239,7 @@ class Gaps {
     return longest !== undefined && longest.dequeuedAfter > moment ? longest : undefined;
   }
 
-  /** The first moment after a rank at which the queue may be empty: between two ranks. */
+  /** The first instant after `rank` at which the queue may be empty. It lies halfway between two ranks. */
   firstAfter(rank: number): number {
     let moment = rank + 0.5;
     for (let value = this.#at(moment); value !== undefined; value = this.#at(moment))
@@ -246,7 +247,7 @@ class Gaps {
     return moment;
   }
 
-  /** Values that are there one after the other from one rank to another. */
+  /** Values whose times in the queue together cover the interval. */
   cover(from: number, to: number): readonly QueueValue[] {
     const values: QueueValue[] = [];
     for (let moment = from + 0.5; moment < to; moment = values.at(-1)!.dequeuedAfter + 0.5)
@@ -255,7 +256,7 @@ class Gaps {
   }
 }
 
-/** Each value is enqueued, and later dequeued, as early as those before it allow. */
+/** Converts an order of values to a linearization, by placing each enqueue and dequeue as early as possible. */
 const operationsInOrder = (values: readonly QueueValue[]): readonly number[] => {
   const enqueued = new Float64Array(values.length);
   const dequeued = new Float64Array(values.length);
@@ -291,7 +292,7 @@ const replay = <V>(initial: readonly V[]): SequentialObject<QueueInput<V>, V | n
   };
 };
 
-/** Decides queues of values that are enqueued once. */
+/** A monitor for queues whose values are each enqueued once. */
 export const queueMonitor = <V extends string | number | boolean>(
   initial: readonly V[],
   drainOf: DrainOf<V> = () => undefined,

@@ -1,31 +1,30 @@
 import { never } from "../../endpoint-order.ts";
 import type { ObservedOperations } from "./monitor.ts";
 
-/** No operation: a value that was there from the beginning, or that no known dequeue took. */
+/** No operation: the enqueue of an initial value, or the dequeue of a value that was never dequeued. */
 export const none = -1;
 
-/** When a value was in a queue, as far as its two operations tell. Times are ranks. */
+/** Bounds on when a value was enqueued and dequeued, as ranks. */
 export interface QueueValue {
-  /** The operation that put it in, or `none`. */
   readonly enqueue: number;
-  /** The operation that took it out, or `none`. A dequeue that found the queue empty is its own enqueue. */
+  /** A dequeue that found the queue empty is stored as both `enqueue` and `dequeue` of a dummy value. */
   dequeue: number;
   enqueuedAfter: number;
   enqueuedBefore: number;
   dequeuedAfter: number;
   dequeuedBefore: number;
-  /** Of the two relations that order the values: by how many it may come next. It is 3 once it has its place. */
+  /** How many of the two orders (enqueue, dequeue) allow this value next. It is ready at 2, and `placed` at 3. */
   relations: number;
-  /** The value that the same drain took next. That one begins with -1 relations: it also waits for this one. */
+  /** The next value of the same drain. Its `satisfied` starts at -1, because it also waits for this value. */
   successor?: QueueValue;
 }
 
 const placed = 3;
 
-/** After every return, and after every operation without one. */
+/** A rank greater than all others, including `never`. */
 export const atTheEnd: number = never + 1;
 
-/** A value and the operation that took it out. It was in the queue by then, and not before it was enqueued. */
+/** Records the dequeue of a value, and narrows the bounds so that the enqueue comes first. */
 export const take = (
   value: QueueValue,
   dequeue: number,
@@ -37,22 +36,21 @@ export const take = (
   value.enqueuedBefore = Math.min(value.enqueuedBefore, value.dequeuedBefore);
 };
 
-/** The values by one of their times. */
 export const sortedBy = (
   values: readonly QueueValue[],
   time: "enqueuedAfter" | "enqueuedBefore" | "dequeuedAfter" | "dequeuedBefore",
 ): readonly QueueValue[] => values.slice().sort((a, b) => a[time] - b[time]);
 
-/** Two values, each of which has to come before the other. */
+/** Two values that must each precede the other. */
 export interface Clash {
   readonly first: QueueValue;
   readonly second: QueueValue;
 }
 
 /**
- * An order of the values in which none comes after one that was enqueued, or dequeued, later in real time; or two values
- * of which there is no order. Both relations are orders of intervals, so two values are enough for every circle: of any
- * two pairs a < b and c < d, a < d or c < b (Fishburn 1970).
+ * Sorts values so that both the real-time order of enqueues and that of dequeues are respected, or returns two values
+ * that conflict. Both are interval orders, in which a < b and c < d imply a < d or c < b (Fishburn 1970), so every
+ * cycle can be shortened to two values.
  */
 export const orderOfValues = (values: readonly QueueValue[]): readonly QueueValue[] | Clash => {
   const ready: QueueValue[] = [];
@@ -74,7 +72,7 @@ export const orderOfValues = (values: readonly QueueValue[]): readonly QueueValu
   return order;
 };
 
-/** Which values may come next by one relation: those that began before any that is left was over. */
+/** Sweeps one interval order. A value may come next if its interval starts before any unplaced interval ends. */
 class Frontier {
   readonly #begins: readonly QueueValue[];
   readonly #ends: readonly QueueValue[];
@@ -94,7 +92,7 @@ class Frontier {
     this.#end = end;
   }
 
-  /** Of the values that are left, the one that was over first. */
+  /** The unplaced value whose interval ends first. */
   earliest(): QueueValue {
     while (this.#ends[this.#over]!.relations === placed) this.#over++;
     return this.#ends[this.#over]!;

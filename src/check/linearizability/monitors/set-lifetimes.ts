@@ -2,10 +2,10 @@ import { never } from "../../endpoint-order.ts";
 import type { SetInput, SetOutput } from "../../specifications/set.ts";
 import type { ObservedOperations } from "./monitor.ts";
 
-/** No such operation: what is there from the beginning was added by none. */
+/** No operation. For example, an initial element has no adder. */
 export const none = -1;
 
-/** When an element was in a set, as far as its operations tell. Operations are numbers, times are ranks. */
+/** Bounds on when an element was added and removed. Operations are indices, and times are ranks. */
 export interface Lifetime<V> {
   readonly value: V;
   adder: number;
@@ -14,16 +14,16 @@ export interface Lifetime<V> {
   addedBefore: number;
   removedAfter: number;
   removedBefore: number;
-  /** The first and the last operation that saw it, by their calls. */
+  /** The first and last operations, in call order, that observed the element. */
   firstSeen: number;
   lastSeen: number;
-  /** The first operation that missed it after it was added. */
+  /** The first operation that found the element absent after it was added. */
   missed: number;
-  /** Whether one of the possible orders of its operations was taken for the right one. */
+  /** True if one of several possible orders was assumed. A contradiction then proves nothing. */
   isGuessed: boolean;
 }
 
-/** An operation that saw whether an element is there. */
+/** An operation that revealed whether one element is present. */
 export interface Look<V> {
   readonly operation: number;
   readonly value: V;
@@ -34,15 +34,15 @@ type Observed<V> = ObservedOperations<SetInput<V>, SetOutput<V>>;
 
 const always = Number.POSITIVE_INFINITY;
 
-/** The operations on a set whose elements are added once and removed once, at most. */
+/** Derives each element's lifetime, for a set whose elements are added at most once and removed at most once. */
 export class SetLifetimes<V extends string | number> {
   readonly #observed: Observed<V>;
   readonly #removers = new Map<V, number>();
   readonly of: Map<V, Lifetime<V>> = new Map();
-  /** Answered reads of all members, in the order of their calls. */
+  /** Full reads with a known result, in call order. */
   readonly reads: number[] = [];
   readonly looks: Look<V>[] = [];
-  /** Operations that returned, changed nothing and saw nothing. */
+  /** Completed operations that neither change nor observe the set, and so fit anywhere. */
   readonly free: number[] = [];
 
   constructor(observed: Observed<V>, initial: readonly V[]) {
@@ -50,7 +50,7 @@ export class SetLifetimes<V extends string | number> {
     for (const value of initial) this.#begin(value, none);
   }
 
-  /** False where an element is added twice, or removed twice. */
+  /** Computes the lifetimes. Returns false if an element is added twice or removed twice. */
   sort(): boolean {
     const { inputs } = this.#observed;
     for (let at = 0; at < inputs.length; at++) if (!this.#take(inputs[at]!, at)) return false;
@@ -116,7 +116,7 @@ export class SetLifetimes<V extends string | number> {
     return true;
   }
 
-  /** What was never added can be removed only by one that found nothing. */
+  /** Handles the removal of an element that was never added. If it claims success, it is a false observation. */
   #withoutAdder(value: V, remover: number): void {
     if (this.#observed.outputs[remover] === true) this.looks.push({ operation: remover, value, isThere: true });
     else this.free.push(remover);
@@ -140,7 +140,7 @@ export class SetLifetimes<V extends string | number> {
     if (adder === none || this.#isAnswered(adder)) return;
     const isRemoved = remover !== none && this.#observed.outputs[remover] === true;
     if (firstSeen === none && !isRemoved) {
-      // Nothing tells that it was ever there: then its addition need not have happened.
+      // The element was never observed, so assume that the indeterminate add did not happen.
       if (remover !== none && this.#isAnswered(remover)) this.free.push(remover);
       this.of.delete(value);
       return;
@@ -149,7 +149,7 @@ export class SetLifetimes<V extends string | number> {
     lifetime.addedBefore = this.#observed.returned[lifetime.firstSeen]!;
   }
 
-  /** By element whose removal got no answer: the first read that misses it after it was added. */
+  /** For each element with an indeterminate remove: the position of the first read that misses it after its add. */
   #missedReads(): ReadonlyMap<V, number> {
     const missed = new Map<V, number>();
     for (const { value, remover, addedBefore } of this.of.values()) {
@@ -184,7 +184,8 @@ export class SetLifetimes<V extends string | number> {
       const read = this.reads[missedRead ?? this.reads.length] ?? none;
       if (lifetime.missed === none || (read !== none && read < lifetime.missed)) lifetime.missed = read;
       if (lifetime.missed === none) {
-        // Nothing tells that its removal happened, though a read that misses it may have come after both.
+        // Assume that the remove did not happen. This is a guess: a read concurrent with the add may have followed
+        // both.
         lifetime.remover = none;
         lifetime.isGuessed = true;
         return;
@@ -196,7 +197,7 @@ export class SetLifetimes<V extends string | number> {
     lifetime.addedBefore = Math.min(lifetime.addedBefore, lifetime.removedBefore);
   }
 
-  /** The place of the first read that was called after a rank. */
+  /** The position in `reads` of the first read called after `rank`. */
   #firstReadAfter(rank: number): number {
     const { invoked } = this.#observed;
     let [low, high] = [0, this.reads.length];

@@ -14,7 +14,7 @@ import {
 
 type Observed<V> = ObservedOperations<SetInput<V>, SetOutput<V>>;
 
-/** An answer that cannot be. */
+/** Thrown to end the check at the first contradiction. */
 class Fault {
   readonly verdict: MonitorVerdict;
 
@@ -24,15 +24,14 @@ class Fault {
 }
 
 /**
- * Decides a set whose elements are added once and never removed. Then each read shows all that the smaller ones show, so
- * the reads sorted by size are in order, and each addition belongs into the one gap between the last read that misses
- * the element and the first that shows it. What is left is real time: no operation may have returned before one that
- * stands in an earlier gap was called.
+ * Checks a grow-only set whose elements are each added once. Every read must include all smaller reads, so sorting the
+ * reads by size gives their order. Each add belongs between the last read that lacks its element and the first that
+ * includes it. This yields alternating steps of adds and reads, which are then checked against real-time order.
  */
 class GrowingSet<V extends string | number> {
   readonly #observed: Observed<V>;
   readonly #initial: readonly V[];
-  /** By element: its addition; -1 where it is there from the beginning. */
+  /** The operation that added each element; -1 for initial elements. */
   readonly #adder = new Map<V, number>();
   readonly #reads: number[] = [];
   readonly #free: number[] = [];
@@ -55,7 +54,7 @@ class GrowingSet<V extends string | number> {
     }
   }
 
-  /** False where an element is added twice, or something else than additions and reads is called. */
+  /** Returns false if an element is added twice, or if there are operations other than add and read. */
   #sort(): boolean {
     const { inputs, outputs, returned } = this.#observed;
     for (let at = 0; at < inputs.length; at++) {
@@ -73,12 +72,12 @@ class GrowingSet<V extends string | number> {
     return this.#observed.outputs[read] as readonly V[];
   }
 
-  /** Additions and reads in turn: the operations of a step come after those of all earlier ones. */
+  /** Alternating groups of adds and reads. Each group must come after all earlier ones. */
   #steps(): readonly (readonly number[])[] {
     const { invoked, returned } = this.#observed;
     const bySize = this.#reads.slice().sort((a, b) => this.#membersOf(a).length - this.#membersOf(b).length || a - b);
     const steps: number[][] = [];
-    /** By element that was shown: the last read that did. */
+    /** For each element read so far, the latest read that included it. */
     const shown = new Map<V, number>(this.#initial.map((value) => [value, -1]));
     let smaller: number | undefined;
     for (const read of bySize) {
@@ -95,7 +94,7 @@ class GrowingSet<V extends string | number> {
     return steps;
   }
 
-  /** The additions of what a read shows first. */
+  /** The adds of the elements that this read is the first to include. */
   #newIn(read: number, shown: Map<V, number>): number[] {
     const added: number[] = [];
     for (const value of this.#membersOf(read)) {
@@ -111,16 +110,16 @@ class GrowingSet<V extends string | number> {
     return added;
   }
 
-  /** A read misses what was there from the beginning, or what a smaller read shows. */
+  /** Reports a read that lacks an initial element, or an element of a smaller read. */
   #missing(read: number, smaller: number | undefined): never {
     const members = new Set(this.#membersOf(read));
     const initial = this.#initial.find((value) => !members.has(value));
     if (initial !== undefined) {
-      throw new Fault([read], `${this.#told(read)} misses ${describe(initial)}, which was there from the beginning`);
+      throw new Fault([read], `${this.#told(read)} misses ${describe(initial)}, which is an initial member`);
     }
     const before = new Set(this.#membersOf(smaller!));
     const missed = [...before].find((value) => !members.has(value))!;
-    // It is not smaller than the other one and names no member twice, so it shows one more.
+    // This read is at least as large and has no duplicates, so it must have an element that the other lacks.
     const other = [...members].find((value) => !before.has(value))!;
     const adders = [missed, other].map((value) => this.#adder.get(value)!);
     throw new Fault(
@@ -129,7 +128,7 @@ class GrowingSet<V extends string | number> {
     );
   }
 
-  /** No operation returned before one of an earlier step was called. */
+  /** Checks that no operation returned before an operation of an earlier step was called. */
   #checkTime(steps: readonly (readonly number[])[]): void {
     const { invoked, returned } = this.#observed;
     let latest = -1;
@@ -143,7 +142,7 @@ class GrowingSet<V extends string | number> {
     }
   }
 
-  /** `late` has to come before `early`, as a read tells, and was called after its return. */
+  /** Reports that the reads put `late` before `early`, although `late` was called after `early` returned. */
   #late(
     steps: readonly (readonly number[])[],
     lateStep: number,
@@ -151,7 +150,7 @@ class GrowingSet<V extends string | number> {
     earlyStep: number,
     early: number,
   ): never {
-    // Every other step is one of reads: the next one after an addition shows it, and misses what comes later.
+    // Odd steps hold reads. The reads right after an add include its element and lack those of later adds.
     const reads = lateStep | 1;
     const witness = earlyStep === reads ? early : lateStep === reads ? late : steps[reads]![0]!;
     const { inputs } = this.#observed;
@@ -161,11 +160,11 @@ class GrowingSet<V extends string | number> {
     });
     throw new Fault(
       [late, early, witness, ...this.#differing(late, early)],
-      `${first} was called after ${second} had returned, and has to come before it by what was read`,
+      `${first} was called after ${second} had returned, but the reads require the opposite order`,
     );
   }
 
-  /** Of two reads, the addition that only the larger one shows. */
+  /** If both operations are reads: the add of an element that only the larger one includes. */
   #differing(late: number, early: number): readonly number[] {
     const { inputs } = this.#observed;
     if (inputs[late]!.kind !== "read" || inputs[early]!.kind !== "read") return [];
@@ -201,7 +200,7 @@ const replay = <V extends string | number>(initial: readonly V[]): SequentialObj
   };
 };
 
-/** Decides sets of elements that are added once, and removed once at most. */
+/** A monitor for sets whose elements are added at most once and removed at most once. */
 export const setMonitor = <V extends string | number>(initial: readonly V[]): Monitor<SetInput<V>, SetOutput<V>> => ({
   decide: (observed) => {
     const verdict = new GrowingSet(observed, initial).verdict();

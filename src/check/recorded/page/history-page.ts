@@ -9,9 +9,9 @@ import {
 import { intervalFigure } from "./interval-figure.ts";
 import { escaped, pageStyle } from "./markup.ts";
 
-/** What a page tells. */
+/** The content of an HTML report. */
 export interface HistoryPage {
-  /** The name of the file, or what stands for it. */
+  /** Usually the name of the history file. */
   readonly title: string;
   readonly format: string;
   readonly model: string;
@@ -19,14 +19,14 @@ export interface HistoryPage {
   /** All operations of the history, in the order of invocation. */
   readonly operations: readonly ToldOperation[];
   readonly verdict: RecordedVerdict;
-  /** How the text was understood. */
+  /** Notes on how the history was interpreted. */
   readonly notes?: readonly string[];
 }
 
-/** Operations shown before and after the misfit. */
+/** The number of operations drawn before and after the one that cannot be linearized. */
 const shownBefore = 240;
 const shownAfter = 60;
-/** Operations shown of one key, and in all, where the history holds. */
+/** Limits on the operations drawn for a history that holds: per key, and in total. */
 const shownOfKeyMax = 1_000;
 const shownMax = 6_000;
 const keysOpen = 3;
@@ -41,7 +41,7 @@ const table = ({ operations, misfit, best }: ToldCulprit): string => {
   const steps = new Map((best ?? []).map(({ operation, state }, at) => [operation, { number: at + 1, state }]));
   const rows = operations.map((operation, at) => {
     const step = steps.get(at);
-    const order = at === misfit ? "no place" : `${step?.number ?? ""}`;
+    const order = at === misfit ? "does not fit" : `${step?.number ?? ""}`;
     return row(
       [
         placeOf(operation),
@@ -60,7 +60,7 @@ const numbersOf = ({ best = [] }: ToldCulprit): ReadonlyMap<number, number> =>
   new Map(best.map(({ operation }, at) => [operation, at + 1]));
 
 const carriedIn = ({ before = [] }: ToldCulprit): string =>
-  before.length === 0 ? "" : paragraph(`State carried in: ${before.join(", or ")}.`);
+  before.length === 0 ? "" : paragraph(`State before these operations: ${before.join(", or ")}.`);
 
 const cycle = ({ steps = [], operations }: ToldCulprit): string => {
   const nameOf = (at: number): string => operations[at]!.text.split(":")[0]!;
@@ -71,7 +71,7 @@ const cycle = ({ steps = [], operations }: ToldCulprit): string => {
   return items.length === 0 ? "" : `<ol>${items.join("\n")}</ol>`;
 };
 
-/** What happened around: operations on the same key, near the misfit, with those at fault stressed. */
+/** Draws the operations on the same key around the violation, with the counterexample highlighted. */
 const surroundings = (page: HistoryPage, culprit: ToldCulprit): string => {
   const blamed = new Set(culprit.operations.map(({ invokeEvent }) => invokeEvent));
   const centre = culprit.operations[culprit.misfit ?? culprit.operations.length - 1];
@@ -97,7 +97,7 @@ const surroundings = (page: HistoryPage, culprit: ToldCulprit): string => {
     breaks,
     ...(misfit < 0 ? {} : { misfit }),
   };
-  return `<h2>What happened around it</h2>${paragraph(`${shown}${where}${isWhole ? "" : "; dashes stand where others are left out"}.`, "faint")}${misfit < 0 ? "" : '<p><a href="#misfit">Go to the one that finds no place</a></p>'}${intervalFigure(figure)}`;
+  return `<h2>What happened around it</h2>${paragraph(`${shown}${where}${isWhole ? "" : "; dashed lines mark omitted operations"}.`, "faint")}${misfit < 0 ? "" : '<p><a href="#misfit">Go to the operation that cannot be linearized</a></p>'}${intervalFigure(figure)}`;
 };
 
 const violated = (page: HistoryPage, culprit: ToldCulprit): string => {
@@ -112,7 +112,7 @@ const violated = (page: HistoryPage, culprit: ToldCulprit): string => {
   const size = culprit.minimal === true ? "None of these can be left out." : "";
   return [
     paragraph(sentence),
-    `<h2>The operations at fault</h2>`,
+    `<h2>Counterexample</h2>`,
     carriedIn(culprit),
     paragraph(size, "faint"),
     intervalFigure(figure),
@@ -122,7 +122,7 @@ const violated = (page: HistoryPage, culprit: ToldCulprit): string => {
   ].join("\n");
 };
 
-/** One key's operations, with the moments at which they take effect. */
+/** Draws one key's operations, numbered in witness order. */
 const keySection = (
   key: string,
   operations: readonly ToldOperation[],
@@ -147,7 +147,7 @@ const recorded = ({ operations }: HistoryPage): string => {
   return `<h2>What was recorded</h2>${more === "" ? "" : paragraph(more, "faint")}${intervalFigure(figure)}`;
 };
 
-/** Snapshots and commits, one after the other. */
+/** Lists a schedule of snapshots and commits. */
 const scheduled = (schedule: readonly ToldMoment[]): string => {
   const shown = schedule.slice(0, shownOfKeyMax);
   const items = shown.map(({ moment, operation }) => {
@@ -158,10 +158,10 @@ const scheduled = (schedule: readonly ToldMoment[]): string => {
   });
   const more =
     shown.length < schedule.length ? paragraph(`${schedule.length - shown.length} more follow.`, "faint") : "";
-  return `<h2>An order of snapshots and commits that explains every answer</h2>${paragraph("Each transaction reads what was committed before its snapshot, and writes what its commit shows.", "faint")}<ol>${items.join("\n")}</ol>${more}`;
+  return `<h2>An order of snapshots and commits that explains every result</h2>${paragraph("Each transaction reads what was committed before its snapshot, and its writes take effect at its commit.", "faint")}<ol>${items.join("\n")}</ol>${more}`;
 };
 
-/** What shows that a history holds; where nothing does, what was recorded. */
+/** Draws the witness or, if there is none, the recorded operations. */
 const holds = (page: HistoryPage): string => {
   const { witness, schedule } = page.verdict;
   if (schedule !== undefined) return scheduled(schedule);
@@ -183,7 +183,7 @@ const holds = (page: HistoryPage): string => {
   }
   const rest = byKey.size - sections.length;
   return [
-    `<h2>An order that explains every answer</h2>`,
+    `<h2>An order that explains every result</h2>`,
     paragraph(
       page.consistency === "linearizable"
         ? "Each dot is the moment at which an operation takes effect; the numbers are their order."
@@ -195,7 +195,7 @@ const holds = (page: HistoryPage): string => {
   ].join("\n");
 };
 
-/** A page that shows a verdict on a recorded history: one file, without scripts, fonts or references. */
+/** Renders a verdict as a self-contained HTML page, without scripts or external resources. */
 export const historyPage = (page: HistoryPage): string => {
   const { title, format, model, consistency, operations, verdict, notes = [] } = page;
   const processes = new Set(operations.map(({ process }) => process)).size;

@@ -1,18 +1,18 @@
 import { clientOf, type ToldOperation } from "../recorded-verdict.ts";
 import { cutTo, escaped } from "./markup.ts";
 
-/** What a figure shows. */
+/** The content of a timeline figure. */
 export interface IntervalFigure {
   /** In the order of invocation. */
   readonly operations: readonly ToldOperation[];
-  /** By place among `operations`: the number that it has in an order. */
+  /** The position of each operation in an order, keyed by its index in `operations`. */
   readonly numbers: ReadonlyMap<number, number>;
-  /** Whether the numbers are moments: each operation takes effect within its interval. */
+  /** Whether to draw linearization points. */
   readonly hasMoments: boolean;
-  /** Places of those that the figure is about; all when absent. */
+  /** The indices of the highlighted operations. Default: all. */
   readonly stressed?: ReadonlySet<number>;
   readonly misfit?: number;
-  /** Places before which operations are left out. */
+  /** The indices before which operations were omitted. */
   readonly breaks?: ReadonlySet<number>;
 }
 
@@ -23,11 +23,11 @@ const marginTop = 14;
 const characterWidth = 7.3;
 const columnWide = 52;
 const columnNarrow = 27;
-/** So many are made to fit the page. */
+/** Figures with at most this many operations get wider columns, as far as the page allows. */
 const wideMax = 24;
 const pageWidth = 1_120;
 
-/** Calls and returns at equal distances: their order is what counts, and a pause of an hour would be all there is to see. */
+/** Gives each call and return its own column. On a true time axis, one long pause would hide everything else. */
 const columns = (operations: readonly ToldOperation[]): ReadonlyMap<number, number> => {
   const events = new Set<number>();
   for (const { invokeEvent, returnEvent } of operations) {
@@ -37,7 +37,7 @@ const columns = (operations: readonly ToldOperation[]): ReadonlyMap<number, numb
   return new Map([...events].sort((a, b) => a - b).map((event, at) => [event, at]));
 };
 
-/** Where on the axis each numbered operation takes effect: after the latest call of those before it, in between two columns. */
+/** Places each linearization point just after the latest call among the operation and its predecessors. */
 const moments = (
   { operations, numbers }: IntervalFigure,
   columnOf: ReadonlyMap<number, number>,
@@ -102,7 +102,7 @@ class Drawing {
     return `<line class="lane" x1="${marginLeft - 8}" x2="${Math.round(this.#width)}" y1="${y}" y2="${y}"/><text class="faint" x="8" y="${y + 4}">process ${escaped(name)}</text>`;
   }
 
-  /** Marks where operations are left out. */
+  /** Draws a dashed line wherever operations were omitted. */
   #gaps(height: number): readonly string[] {
     return [...(this.#figure.breaks ?? [])].map((at) => {
       const x = this.#x((this.#columnOf.get(this.#figure.operations[at]!.invokeEvent) as number) - 0.5);
@@ -130,10 +130,10 @@ class Drawing {
     const moment = this.#moments.get(at);
     const point =
       moment === undefined ? "" : `<circle class="point" cx="${this.#x(moment)}" cy="${y + barHeight / 2}" r="4"/>`;
-    return `<g${isMisfit && stressed !== undefined ? ' id="misfit"' : ""}><title>${escaped(`${label}, line ${operation.line}${isOpen ? ", no answer" : ""}`)}</title>${shape}${point}${words}</g>`;
+    return `<g${isMisfit && stressed !== undefined ? ' id="misfit"' : ""}><title>${escaped(`${label}, line ${operation.line}${isOpen ? ", no response" : ""}`)}</title>${shape}${point}${words}</g>`;
   }
 
-  /** How many characters fit before the next operation of the process. */
+  /** The number of label characters that fit before the process's next operation. */
   #room({ process, invokeEvent }: ToldOperation, start: number): number {
     let next = this.#columnOf.size + 8;
     for (const other of this.#figure.operations) {
@@ -144,6 +144,6 @@ class Drawing {
   }
 }
 
-/** Operations as intervals, a lane for each process. */
+/** Draws operations as intervals in SVG, with one lane per process. */
 export const intervalFigure = (figure: IntervalFigure): string =>
   figure.operations.length === 0 ? "" : new Drawing(figure).svg();

@@ -1,8 +1,8 @@
-/** What no page can hold: control characters but tab and line feed, halves of a pair, two code points that are none. */
+/** Code points that are invalid in markup: controls other than tab and newline, lone surrogates, U+FFFE and U+FFFF. */
 const isUnfit = (code: number): boolean =>
   (code < 32 && code !== 9 && code !== 10) || (code >= 0xd800 && code <= 0xdfff) || code === 0xfffe || code === 0xffff;
 
-/** Text or an attribute of HTML and SVG. What neither can hold is replaced. */
+/** Escapes text for HTML or SVG content and attributes. Invalid code points become U+FFFD. */
 export const escaped = (text: string): string =>
   Array.from(text, (letter) => (isUnfit(letter.codePointAt(0) as number) ? "\ufffd" : letter))
     .join("")
@@ -11,11 +11,11 @@ export const escaped = (text: string): string =>
     .replaceAll(">", "&gt;")
     .replaceAll('"', "&quot;");
 
-/** A text cut to so many characters. */
+/** Truncates a string to `length` characters, ending with an ellipsis. */
 export const cutTo = (text: string, length: number): string =>
   text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
 
-/** The style of the page: light or dark as the reader has it. */
+/** The page's style sheet. It follows the reader's light or dark preference. */
 export const pageStyle: string = `
 :root{--paper:#fff;--ink:#1b2430;--faint:#5c6675;--line:#d5dae1;--lane:#8c95a3;--bar:#c9d7ee;--edge:#1f5fbf;
 --other:#eceff4;--bad:#c0262d;--badfill:#f9d9da;--good:#1a7f37;--unsure:#8a5a00}
