@@ -35,8 +35,8 @@ const hashObject = (value: object): number => {
     for (const item of value) hash = (hash + hashWord(9, hashContent(item))) | 0;
     return hashWord(hash, 6);
   }
-  const table = value as { readonly [key: string]: unknown };
-  for (const key of Object.keys(table)) hash = (hash + hashWord(hashText(7, key), hashContent(table[key]))) | 0;
+  const record = value as { readonly [key: string]: unknown };
+  for (const key of Object.keys(record)) hash = (hash + hashWord(hashText(7, key), hashContent(record[key]))) | 0;
   return hashWord(hash, 7);
 };
 
@@ -49,7 +49,7 @@ export const hashContent = (value: unknown): number => {
 };
 
 /** Linear search for an object with equal content. `has` cannot find it, because it compares objects by identity. */
-const holds = (items: Iterable<unknown>, item: unknown): boolean => {
+const containsEqual = (items: Iterable<unknown>, item: unknown): boolean => {
   if (typeof item !== "object" || item === null) return false;
   for (const other of items) if (equalContent(item, other)) return true;
   return false;
@@ -58,14 +58,14 @@ const holds = (items: Iterable<unknown>, item: unknown): boolean => {
 const equalMaps = (a: ReadonlyMap<unknown, unknown>, b: ReadonlyMap<unknown, unknown>): boolean => {
   if (a.size !== b.size) return false;
   for (const [key, item] of a) {
-    if (b.has(key) ? !equalContent(item, b.get(key)) : !holds(b, [key, item])) return false;
+    if (b.has(key) ? !equalContent(item, b.get(key)) : !containsEqual(b, [key, item])) return false;
   }
   return true;
 };
 
 const equalSets = (a: ReadonlySet<unknown>, b: ReadonlySet<unknown>): boolean => {
   if (a.size !== b.size) return false;
-  for (const item of a) if (!b.has(item) && !holds(b, item)) return false;
+  for (const item of a) if (!b.has(item) && !containsEqual(b, item)) return false;
   return true;
 };
 
@@ -75,11 +75,11 @@ const equalLists = (a: ArrayLike<unknown>, b: ArrayLike<unknown>): boolean => {
   return true;
 };
 
-const equalTables = (a: object, b: object): boolean => {
-  const [table, other] = [a, b] as { readonly [key: string]: unknown }[];
+const equalRecords = (a: object, b: object): boolean => {
+  const [record, other] = [a, b] as { readonly [key: string]: unknown }[];
   const keys = Object.keys(a);
   if (keys.length !== Object.keys(b).length) return false;
-  for (const key of keys) if (!Object.hasOwn(b, key) || !equalContent(table![key], other![key])) return false;
+  for (const key of keys) if (!Object.hasOwn(b, key) || !equalContent(record![key], other![key])) return false;
   return true;
 };
 
@@ -90,7 +90,7 @@ const equalObjects = (a: object, b: object): boolean => {
   }
   if (isMap(a) || isMap(b)) return isMap(a) && isMap(b) && equalMaps(a, b);
   if (isSet(a) || isSet(b)) return isSet(a) && isSet(b) && equalSets(a, b);
-  return equalTables(a, b);
+  return equalRecords(a, b);
 };
 
 /** Deep equality of plain data, ignoring the order of keys and set members. */

@@ -27,11 +27,11 @@ const checkTimes = (operation: Operation<unknown, unknown>, invoked: number, ret
   }
 };
 
-const insertedMax = 1_000;
+const insertionSortMax = 1_000;
 
 /** Operations return almost in call order, so insertion sort is fastest for short histories. */
 const sortByReturn = (operations: number[], returns: readonly number[]): void => {
-  if (operations.length > insertedMax) return void operations.sort((a, b) => returns[a]! - returns[b]! || a - b);
+  if (operations.length > insertionSortMax) return void operations.sort((a, b) => returns[a]! - returns[b]! || a - b);
   for (let next = 1; next < operations.length; next++) {
     const operation = operations[next]!;
     let at = next;
@@ -57,7 +57,7 @@ export const endpointOrder = <Input, Output>(history: History<Input, Output>): E
   const start = ({ invokedAt, invokeEvent }: Operation<Input, Output>): number =>
     byEvent ? (invokeEvent as number) : invokedAt;
   const operations = history.slice();
-  const isSorted = operations.every((one, at) => at === 0 || start(operations[at - 1]!) <= start(one));
+  const isSorted = operations.every((operation, at) => at === 0 || start(operations[at - 1]!) <= start(operation));
   if (!isSorted) operations.sort((a, b) => start(a) - start(b));
   const count = operations.length;
   const calls = operations.map(start);
@@ -89,27 +89,28 @@ const fillRanks = (
   returns: readonly number[],
 ): void => {
   let rank = 0;
-  let call = 0;
-  let back = 0;
+  let nextCall = 0;
+  let nextReturn = 0;
   const callTime = (at: number): number => (at < calls.length ? calls[at]! : Number.POSITIVE_INFINITY);
   const returnTime = (at: number): number =>
     at < byReturn.length ? returns[byReturn[at]!]! : Number.POSITIVE_INFINITY;
-  while (call < calls.length || back < byReturn.length) {
-    const now = Math.min(callTime(call), returnTime(back));
+  while (nextCall < calls.length || nextReturn < byReturn.length) {
+    const now = Math.min(callTime(nextCall), returnTime(nextReturn));
     // Ties need special handling only if a call and a return share a timestamp.
-    if (now < returnTime(back)) {
-      invoked[call++] = rank++;
+    if (now < returnTime(nextReturn)) {
+      invoked[nextCall++] = rank++;
       continue;
     }
-    if (now < callTime(call)) {
-      returned[byReturn[back++]!] = rank++;
+    if (now < callTime(nextCall)) {
+      returned[byReturn[nextReturn++]!] = rank++;
       continue;
     }
-    const begun: number[] = [];
-    const ended: number[] = [];
-    while (call < calls.length && calls[call]! <= now) begun.push(call++);
-    while (back < byReturn.length && returns[byReturn[back]!]! <= now) ended.push(byReturn[back++]!);
-    for (const { operation, isReturn } of inOrder(operations, begun, ended)) {
+    const tiedCalls: number[] = [];
+    const tiedReturns: number[] = [];
+    while (nextCall < calls.length && calls[nextCall]! <= now) tiedCalls.push(nextCall++);
+    while (nextReturn < byReturn.length && returns[byReturn[nextReturn]!]! <= now)
+      tiedReturns.push(byReturn[nextReturn++]!);
+    for (const { operation, isReturn } of breakTies(operations, tiedCalls, tiedReturns)) {
       if (isReturn) returned[operation] = rank++;
       else invoked[operation] = rank++;
     }
@@ -122,14 +123,14 @@ interface Endpoint {
 }
 
 /** Orders endpoints that share a timestamp: in program order if they belong to one process, otherwise calls first. */
-const inOrder = (
+const breakTies = (
   operations: readonly Operation<unknown, unknown>[],
-  begun: readonly number[],
-  ended: readonly number[],
+  tiedCalls: readonly number[],
+  tiedReturns: readonly number[],
 ): readonly Endpoint[] => {
   const endpoints = [
-    ...begun.map((operation) => ({ operation, isReturn: false })),
-    ...ended.map((operation) => ({ operation, isReturn: true })),
+    ...tiedCalls.map((operation) => ({ operation, isReturn: false })),
+    ...tiedReturns.map((operation) => ({ operation, isReturn: true })),
   ];
   const process = operations[endpoints[0]!.operation]!.process;
   if (endpoints.some(({ operation }) => operations[operation]!.process !== process)) return endpoints;

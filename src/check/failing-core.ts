@@ -9,13 +9,13 @@ export interface Core {
   /** The possible start states. The core fails from each of them. */
   readonly starts: readonly number[];
   /** Operations that a legal order must contain. */
-  readonly needed: readonly number[];
+  readonly required: readonly number[];
   /** Operations that may take effect at any time after their call, or never. Their outputs must still match. */
-  readonly loose: readonly number[];
+  readonly optional: readonly number[];
 }
 
 /** A legal order that covers as much of a core as possible. */
-export interface Best {
+export interface BestOrder {
   readonly start: number;
   readonly order: readonly number[];
   /** The state after the last operation of `order`. */
@@ -23,8 +23,8 @@ export interface Best {
 }
 
 /** `complete` is false if the budget ran out, so that more items may be removable. */
-interface Shed {
-  readonly shed: ReadonlySet<number>;
+interface Removal {
+  readonly removed: ReadonlySet<number>;
   readonly complete: boolean;
 }
 
@@ -33,67 +33,67 @@ interface Shed {
  * while the rest still fails. `stillFails` receives the set of removed items. If it returns `undefined` (undecided),
  * the chunk is kept. Stops early when `isExhausted` returns true.
  */
-export const shedWhileFailing = (
+export const removeWhileFailing = (
   items: readonly number[],
-  stillFails: (shed: ReadonlySet<number>) => boolean | undefined,
-  isSpent: () => boolean = () => false,
-): Shed => {
-  let shed: ReadonlySet<number> = new Set();
+  stillFails: (removed: ReadonlySet<number>) => boolean | undefined,
+  isExhausted: () => boolean = () => false,
+): Removal => {
+  let removed: ReadonlySet<number> = new Set();
   let complete = true;
   for (let size = items.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    const kept = items.filter((item) => !shed.has(item));
+    const kept = items.filter((item) => !removed.has(item));
     for (let at = 0; at < kept.length; at += size) {
       // Stop at once: even an attempt that gives up immediately has to build its set.
-      if (isSpent()) return { shed, complete: false };
-      const attempt = new Set([...shed, ...kept.slice(at, at + size)]);
+      if (isExhausted()) return { removed, complete: false };
+      const attempt = new Set([...removed, ...kept.slice(at, at + size)]);
       const fails = stillFails(attempt);
-      if (fails === true) shed = attempt;
+      if (fails === true) removed = attempt;
       else if (fails === undefined && size === 1) complete = false;
     }
   }
-  return { shed, complete };
+  return { removed, complete };
 };
 
 /** Removes operations from a core. This cannot introduce a failure, provided that they are read-only. */
-export const without = ({ starts, needed, loose }: Core, shed: ReadonlySet<number>): Core => ({
+export const without = ({ starts, required, optional }: Core, removed: ReadonlySet<number>): Core => ({
   starts,
-  needed: needed.filter((member) => !shed.has(member)),
-  loose: loose.filter((member) => !shed.has(member)),
+  required: required.filter((member) => !removed.has(member)),
+  optional: optional.filter((member) => !removed.has(member)),
 });
 
 /** Makes some operations of a core optional. This cannot introduce a failure. */
-export const loosen = ({ starts, needed, loose }: Core, some: ReadonlySet<number>): Core => ({
+export const makeOptional = ({ starts, required, optional }: Core, subset: ReadonlySet<number>): Core => ({
   starts,
-  needed: needed.filter((member) => !some.has(member)),
-  loose: [...loose, ...some],
+  required: required.filter((member) => !subset.has(member)),
+  optional: [...optional, ...subset],
 });
 
 /** If a core has more writes than this, they all stay required. */
-const loosenedMax = 256;
+const relaxedWritesMax = 256;
 
 /** Parameters of `shrinkCore`. */
-export interface Reduction {
+export interface ShrinkOptions {
   /** Operations that must stay in the core. */
   readonly kept: ReadonlySet<number>;
   isReadOnly(member: number): boolean;
   /** Whether a core fails; `undefined` if the budget does not suffice to decide. */
   fails(core: Core): boolean | undefined;
   /** Whether the shrinking budget is used up. */
-  isSpent?(): boolean;
+  isExhausted?(): boolean;
 }
 
 /** Removes reads, then makes writes optional, while the core still fails. `minimal` means that no such step is left. */
-export const smallerCore = (
+export const shrinkCore = (
   core: Core,
-  { kept, isReadOnly, fails, isSpent }: Reduction,
+  { kept, isReadOnly, fails, isExhausted }: ShrinkOptions,
 ): { readonly core: Core; readonly minimal: boolean } => {
-  const others = core.needed.filter((member) => !kept.has(member));
-  const reads = shedWhileFailing(others.filter(isReadOnly), (some) => fails(without(core, some)), isSpent);
-  const fewer = without(core, reads.shed);
+  const others = core.required.filter((member) => !kept.has(member));
+  const reads = removeWhileFailing(others.filter(isReadOnly), (subset) => fails(without(core, subset)), isExhausted);
+  const fewer = without(core, reads.removed);
   const writes = others.filter((member) => !isReadOnly(member));
-  if (writes.length > loosenedMax) return { core: fewer, minimal: false };
-  const loosened = shedWhileFailing(writes, (some) => fails(loosen(fewer, some)), isSpent);
-  return { core: loosen(fewer, loosened.shed), minimal: reads.complete && loosened.complete };
+  if (writes.length > relaxedWritesMax) return { core: fewer, minimal: false };
+  const relaxed = removeWhileFailing(writes, (subset) => fails(makeOptional(fewer, subset)), isExhausted);
+  return { core: makeOptional(fewer, relaxed.removed), minimal: reads.complete && relaxed.complete };
 };
 
 /**
@@ -101,21 +101,21 @@ export const smallerCore = (
  * with the write it read from. That restores their real-time constraints and may change the best order, so the step
  * repeats until nothing is added. Returns `undefined` if the budget runs out.
  */
-export const shownCore = (
+export const coreToReport = (
   core: Core,
-  bestOf: (core: Core) => Best | undefined,
-  keepsTime: (member: number) => boolean,
-): { readonly core: Core; readonly best: Best } | undefined => {
-  for (let shown = core; ; ) {
-    const best = bestOf(shown);
+  bestOf: (core: Core) => BestOrder | undefined,
+  canRequire: (member: number) => boolean,
+): { readonly core: Core; readonly best: BestOrder } | undefined => {
+  for (let reported = core; ; ) {
+    const best = bestOf(reported);
     if (best === undefined) return undefined;
-    const loose = new Set(shown.loose);
-    const used = new Set(best.order.filter((member) => loose.has(member) && keepsTime(member)));
-    if (used.size === 0) return { core: shown, best };
-    shown = {
-      starts: shown.starts,
-      needed: [...shown.needed, ...used],
-      loose: shown.loose.filter((member) => !used.has(member)),
+    const optional = new Set(reported.optional);
+    const used = new Set(best.order.filter((member) => optional.has(member) && canRequire(member)));
+    if (used.size === 0) return { core: reported, best };
+    reported = {
+      starts: reported.starts,
+      required: [...reported.required, ...used],
+      optional: reported.optional.filter((member) => !used.has(member)),
     };
   }
 };

@@ -44,7 +44,7 @@ export const orderedByEvents = (history: History<unknown, unknown>): boolean =>
       invokeEvent !== undefined && (returnedAt === undefined || returnEvent !== undefined),
   );
 
-interface Open<Input> {
+interface Pending<Input> {
   readonly position: number;
   readonly input: Input;
   readonly invokedAt: number;
@@ -57,7 +57,7 @@ interface Open<Input> {
  */
 export class HistoryBuilder<Input, Output> {
   readonly #operations: (Operation<Input, Output> | undefined)[] = [];
-  readonly #open = new Map<number, Open<Input>>();
+  readonly #pending = new Map<number, Pending<Input>>();
   #lastEvent = -1;
   #lastAt = Number.NEGATIVE_INFINITY;
 
@@ -66,13 +66,13 @@ export class HistoryBuilder<Input, Output> {
    * or in none. Invocations and responses of different processes in the same event are concurrent.
    */
   invoke(process: number, input: Input, at: number, event: number = this.#lastEvent + 1): void {
-    if (this.#open.has(process)) {
+    if (this.#pending.has(process)) {
       throw new HistoryError(
         `process ${process} invokes an operation while its previous one is pending: complete it, or crash the process, first`,
       );
     }
     this.#advance(at, event);
-    this.#open.set(process, { position: this.#operations.length, input, invokedAt: at, invokeEvent: event });
+    this.#pending.set(process, { position: this.#operations.length, input, invokedAt: at, invokeEvent: event });
     this.#operations.push({ process, input, invokedAt: at, invokeEvent: event });
   }
 
@@ -91,7 +91,7 @@ export class HistoryBuilder<Input, Output> {
    * then invoke again.
    */
   crash(process: number): void {
-    this.#open.delete(process);
+    this.#pending.delete(process);
   }
 
   /**
@@ -106,11 +106,11 @@ export class HistoryBuilder<Input, Output> {
     return this.#operations.filter((operation) => operation !== undefined);
   }
 
-  #close(process: number, what: string): Open<Input> {
-    const open = this.#open.get(process);
-    if (open === undefined) throw new HistoryError(`process ${process} gets ${what} but has no pending operation`);
-    this.#open.delete(process);
-    return open;
+  #close(process: number, what: string): Pending<Input> {
+    const pending = this.#pending.get(process);
+    if (pending === undefined) throw new HistoryError(`process ${process} gets ${what} but has no pending operation`);
+    this.#pending.delete(process);
+    return pending;
   }
 
   #advance(at: number, event: number): void {

@@ -3,8 +3,8 @@ import { runsOf } from "../../../test/support/scale.ts";
 import type { Operation } from "../history.ts";
 import { checkLinearizability } from "../linearizability/linearizability.ts";
 import { type KeyValueInput, keyValue } from "../specifications/key-value.ts";
-import { agree } from "../test-support/agree.ts";
-import { drawing, type HistoryShape, randomHistory } from "../test-support/random-histories.ts";
+import { assertSame } from "../test-support/assert-same.ts";
+import { type HistoryShape, randomHistory, seededRandom } from "../test-support/random-histories.ts";
 import { readsAndWrites } from "../test-support/read-write-notation.ts";
 import { checkCausalConsistency } from "./causal-consistency.ts";
 import type { ReadWriteInput } from "./reads-from.ts";
@@ -147,11 +147,11 @@ const isView = (
 ): boolean => {
   const seen = order as readonly Op[];
   const before = causesIn(all)!;
-  const due = [...before.keys()].filter((each) => !isRead(each) || each.process === process);
+  const expected = [...before.keys()].filter((each) => !isRead(each) || each.process === process);
   const state = new Map<unknown, number>();
   return (
     new Set(seen).size === seen.length &&
-    due.every((each) => seen.includes(each)) &&
+    expected.every((each) => seen.includes(each)) &&
     seen.every((each, at) => !before.get(each)?.some((cause) => seen.indexOf(cause) >= at)) &&
     seen.every(({ input, output }) => {
       if ("value" in input) state.set(input.key, input.value as number);
@@ -184,23 +184,23 @@ describe("random histories with unique values", () => {
     for (let seed = 1; seed <= runs; seed++) {
       const one = random(seed);
       const result = checkCausalConsistency(one, initial);
-      const told = (): string => `seed ${seed}`;
-      agree(result.verdict, isCausalMemory(one) ? "holds" : "violated", told);
+      const context = (): string => `seed ${seed}`;
+      assertSame(result.verdict, isCausalMemory(one) ? "holds" : "violated", context);
       seen[result.verdict]++;
       if (result.verdict === "holds") {
         const unseen = new Set(one.map(({ process }) => process));
         for (const view of result.views) {
-          agree(isView(one, view), true, told);
+          assertSame(isView(one, view), true, context);
           unseen.delete(view.process);
         }
         // A process may lack a view only if all its operations are reads.
-        agree(
+        assertSame(
           [...unseen].every((process) => one.every((op) => op.process !== process || isRead(op))),
           true,
-          told,
+          context,
         );
       }
-      if (result.verdict === "violated") agree(isCausalMemory(result.culprit.operations as Op[]), false, told);
+      if (result.verdict === "violated") assertSame(isCausalMemory(result.culprit.operations as Op[]), false, context);
     }
     expect(seen.holds).toBeGreaterThan(0.3 * runs);
     expect(seen.violated).toBeGreaterThan(0.25 * runs);
@@ -236,7 +236,7 @@ describe("random histories with unique values", () => {
     const seen = { sequential: 0, notSequential: 0, monotonicWrites: 0, writesFollowReads: 0 };
     const runs = runsOf(200, 1_000);
     for (let seed = 1; seed <= runs; seed++) {
-      const one = causalStore(drawing(seed));
+      const one = causalStore(seededRandom(seed));
       const atOwn = { initial: 0, replicaOf: ({ process }: Op) => process };
       expect(checkCausalConsistency(one, initial).verdict, `seed ${seed}`).toBe("holds");
       expect(checkReadYourWrites(one, initial).verdict, `seed ${seed}`).not.toBe("violated");

@@ -1,9 +1,9 @@
-import { shedWhileFailing } from "../failing-core.ts";
-import { isOutOfTime, Patience, timeReason } from "../patience.ts";
+import { Deadline, isOutOfTime, timeReason } from "../deadline.ts";
+import { removeWhileFailing } from "../failing-core.ts";
 import {
   type Access,
   describeAccess,
-  initially,
+  initialWrite,
   type ReadsFrom,
   type ReadWriteHistory,
   readsFrom,
@@ -68,16 +68,16 @@ class CausalMemory {
   readonly #causal: TransitiveRelation;
   readonly #writesOf: readonly (readonly number[])[];
   readonly #workMax: number;
-  readonly #patience: Patience;
+  readonly #deadline: Deadline;
   readonly #views: SerialView[] | null;
   work = 0;
 
   /** @param views If not null, collects each process's view as a witness. */
-  constructor(from: ReadsFrom, workMax: number, patience: Patience, views: SerialView[] | null) {
+  constructor(from: ReadsFrom, workMax: number, deadline: Deadline, views: SerialView[] | null) {
     this.#from = from;
     this.#views = views;
     this.#workMax = workMax;
-    this.#patience = patience;
+    this.#deadline = deadline;
     this.#causal = new TransitiveRelation(from.accesses.length);
     const writesOf: number[][] = Array.from({ length: from.keys }, () => []);
     for (const [number, { isRead, key }] of from.accesses.entries()) if (!isRead) writesOf[key]!.push(number);
@@ -85,13 +85,13 @@ class CausalMemory {
   }
 
   finding(): Finding {
-    this.#patience.look();
+    this.#deadline.check();
     const { outOfThinAir, sessions } = this.#from;
     if (outOfThinAir !== undefined)
       return contradiction(`${describeAccess(outOfThinAir)} returns a value that was never written`);
     const cycle = this.#fillCausal();
     for (const session of cycle.kind === "none" ? sessions : []) {
-      const found = this.#ofSession(session);
+      const found = this.#checkSession(session);
       if (found.kind !== "none") return found;
     }
     return cycle;
@@ -109,41 +109,41 @@ class CausalMemory {
       }
     }
     for (const [number, { isRead, source }] of accesses.entries()) {
-      if (isRead && source !== initially) pairs.push([source, number]);
+      if (isRead && source !== initialWrite) pairs.push([source, number]);
     }
     for (const [first, second] of pairs) {
-      this.#patience.look();
+      this.#deadline.check();
       this.#causal.add(first, second);
-      if (this.#causal.has(first, first)) return contradiction(`${this.#told(first)} causally precedes itself`);
-      if (this.#isSpent(this.#causal)) return { kind: "budget" };
+      if (this.#causal.has(first, first)) return contradiction(`${this.#describe(first)} causally precedes itself`);
+      if (this.#exceedsWorkLimit(this.#causal)) return { kind: "budget" };
     }
     this.work += this.#causal.work;
     return none;
   }
 
   /** Takes the causal past of a session and extends its order to a fixed point. */
-  #ofSession(session: readonly number[]): Finding {
+  #checkSession(session: readonly number[]): Finding {
     const own = new Set(session);
     const past = [...this.#from.accesses.keys()].filter((number) => {
-      this.#patience.tick();
+      this.#deadline.tick();
       return own.has(number) || session.some((later) => this.#causal.has(number, later));
     });
-    const order = this.#causal.among(new Set(past));
+    const order = this.#causal.restrictedTo(new Set(past));
     const reads = session.filter((number) => this.#access(number).isRead);
     for (let isStable = false; !isStable; ) {
       isStable = true;
       for (const read of reads) {
         const { key, source } = this.#access(read);
         for (const write of this.#writesOf[key]!) {
-          this.#patience.tick();
+          this.#deadline.tick();
           if (write === source || !order.has(write, read)) continue;
-          if (source === initially) return this.#unseen(read, write);
+          if (source === initialWrite) return this.#unseen(read, write);
           if (order.has(write, source)) continue;
           if (order.has(source, write)) return this.#reversed(read, write, source);
-          this.#patience.look();
+          this.#deadline.check();
           order.add(write, source);
           isStable = false;
-          if (this.#isSpent(order)) return { kind: "budget" };
+          if (this.#exceedsWorkLimit(order)) return { kind: "budget" };
         }
       }
     }
@@ -158,7 +158,7 @@ class CausalMemory {
    */
   #viewOf(session: readonly number[], past: readonly number[], order: TransitiveRelation): SerialView {
     const { accesses } = this.#from;
-    const ranked = this.#ranked(past, order);
+    const ranked = this.#sorted(past, order);
     const placed = new Set<number>();
     for (const own of session) {
       // An indeterminate write need not appear at its place in the session.
@@ -166,7 +166,7 @@ class CausalMemory {
       for (const before of ranked) if (order.has(before, own)) placed.add(before);
       placed.add(own);
     }
-    for (const left of this.#ranked([...accesses.keys()], this.#causal)) placed.add(left);
+    for (const left of this.#sorted([...accesses.keys()], this.#causal)) placed.add(left);
     const own = new Set(session);
     const seen = [...placed].map((number) => ({ number, ...this.#access(number) }));
     return {
@@ -176,29 +176,29 @@ class CausalMemory {
   }
 
   /** Sorts topologically, by the number of predecessors in a transitive relation. */
-  #ranked(some: readonly number[], relation: TransitiveRelation): readonly number[] {
+  #sorted(subset: readonly number[], relation: TransitiveRelation): readonly number[] {
     const ranks = new Map<number, number>();
-    for (const number of some) {
-      this.#patience.tick();
+    for (const number of subset) {
+      this.#deadline.tick();
       ranks.set(
         number,
-        some.reduce((sum, before) => sum + (relation.has(before, number) ? 1 : 0), 0),
+        subset.reduce((sum, before) => sum + (relation.has(before, number) ? 1 : 0), 0),
       );
     }
-    return [...some].sort((a, b) => ranks.get(a)! - ranks.get(b)!);
+    return [...subset].sort((a, b) => ranks.get(a)! - ranks.get(b)!);
   }
 
-  #isSpent(relation: TransitiveRelation): boolean {
+  #exceedsWorkLimit(relation: TransitiveRelation): boolean {
     return this.work + relation.work > this.#workMax;
   }
 
   #unseen(read: number, write: number): Finding {
-    return contradiction(`${this.#told(read)} causally follows ${this.#told(write)}, but does not see it`);
+    return contradiction(`${this.#describe(read)} causally follows ${this.#describe(write)}, but does not see it`);
   }
 
   #reversed(read: number, write: number, source: number): Finding {
     return contradiction(
-      `${this.#told(read)} comes after ${this.#told(write)}, which for that process comes after ${this.#told(source)}`,
+      `${this.#describe(read)} comes after ${this.#describe(write)}, which for that process comes after ${this.#describe(source)}`,
     );
   }
 
@@ -206,19 +206,19 @@ class CausalMemory {
     return this.#from.accesses[number]!;
   }
 
-  #told(number: number): string {
+  #describe(number: number): string {
     return describeAccess(this.#access(number).operation);
   }
 }
 
-const foundWithin = (
+const findContradiction = (
   from: ReadsFrom,
   workMax: number,
-  patience: Patience,
+  deadline: Deadline,
   views: SerialView[] | null = null,
 ): Finding | { readonly kind: "late" } => {
   try {
-    return new CausalMemory(from, workMax, patience, views).finding();
+    return new CausalMemory(from, workMax, deadline, views).finding();
   } catch (thrown) {
     if (isOutOfTime(thrown)) return { kind: "late" };
     throw thrown;
@@ -226,26 +226,26 @@ const foundWithin = (
 };
 
 /** Shrinks a violation by removing reads, and writes together with their reads. Neither can create a violation. */
-const smallest = (
+const shrink = (
   from: ReadsFrom,
   initial: unknown,
   workMax: number,
   expired: () => boolean,
 ): Omit<CausalCulprit, "sentence"> => {
   let work = 0;
-  const kept = (shed: ReadonlySet<number>): ReadWriteHistory =>
+  const kept = (removed: ReadonlySet<number>): ReadWriteHistory =>
     from.accesses
-      .filter(({ source }, number) => !shed.has(number) && !shed.has(source))
+      .filter(({ source }, number) => !removed.has(number) && !removed.has(source))
       .map(({ operation }) => operation);
-  const { shed, complete } = shedWhileFailing([...from.accesses.keys()], (some) => {
+  const { removed, complete } = removeWhileFailing([...from.accesses.keys()], (subset) => {
     if (work > workMax || expired()) return undefined;
-    const memory = new CausalMemory(readsFrom(kept(some), initial), workMax, new Patience(), null);
+    const memory = new CausalMemory(readsFrom(kept(subset), initial), workMax, new Deadline(), null);
     const { kind } = memory.finding();
     // Also charge for the setup, which dominates on small histories.
     work += memory.work + from.accesses.length;
     return kind === "budget" ? undefined : kind === "contradiction";
   });
-  return { operations: kept(shed), minimal: complete };
+  return { operations: kept(removed), minimal: complete };
 };
 
 /**
@@ -265,14 +265,14 @@ export const checkCausalConsistency = (
   if ((from.accesses.length * from.accesses.length) / 4 > bytesMax)
     return { verdict: "unknown", reason: `memory limit of ${bytesMax} bytes exceeded while checking ${what}` };
   const views: SerialView[] = [];
-  const found = foundWithin(from, workMax, new Patience(expired), views);
+  const found = findContradiction(from, workMax, new Deadline(expired), views);
   if (found.kind === "none") return { verdict: "holds", views };
   if (found.kind === "late") return { verdict: "unknown", reason: timeReason(what) };
   if (found.kind === "budget") {
     return { verdict: "unknown", reason: `work limit of ${workMax} exceeded while checking ${what}` };
   }
-  const { operations, minimal } = smallest(from, initial, workMax / 10, expired);
-  const smaller = foundWithin(readsFrom(operations, initial), workMax, new Patience(expired));
+  const { operations, minimal } = shrink(from, initial, workMax / 10, expired);
+  const smaller = findContradiction(readsFrom(operations, initial), workMax, new Deadline(expired));
   const sentence = smaller.kind === "contradiction" ? smaller.sentence : found.sentence;
   return { verdict: "violated", culprit: { operations, minimal, sentence } };
 };

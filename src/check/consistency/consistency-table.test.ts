@@ -37,8 +37,8 @@ const checkers = {
 };
 
 interface Pair {
-  readonly has: readonly Op[];
-  readonly hasNot: readonly Op[];
+  readonly valid: readonly Op[];
+  readonly invalid: readonly Op[];
 }
 
 const overlapping: readonly [number, number] = [0, 100];
@@ -46,47 +46,47 @@ const overlapping: readonly [number, number] = [0, 100];
 /** For each model, a minimal history that satisfies it and a similar one that violates it. */
 const table: { readonly [Model in keyof typeof checkers]: Pair } = {
   linearizable: {
-    has: readsAndWrites([1, "x=1", overlapping], [2, "x:0", [10, 20]]),
-    hasNot: readsAndWrites([1, "x=1", [0, 5]], [2, "x:0", [10, 20]]),
+    valid: readsAndWrites([1, "x=1", overlapping], [2, "x:0", [10, 20]]),
+    invalid: readsAndWrites([1, "x=1", [0, 5]], [2, "x:0", [10, 20]]),
   },
   sequential: {
-    has: readsAndWrites([1, "x=1"], [2, "x:0"], [2, "x:1"]),
-    hasNot: readsAndWrites([1, "x=1"], [1, "y:0"], [2, "y=1"], [2, "x:0"]),
+    valid: readsAndWrites([1, "x=1"], [2, "x:0"], [2, "x:1"]),
+    invalid: readsAndWrites([1, "x=1"], [1, "y:0"], [2, "y=1"], [2, "x:0"]),
   },
   causal: {
-    has: readsAndWrites([1, "x=1"], [1, "y:0"], [2, "y=1"], [2, "x:0"]),
-    hasNot: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=1"], [3, "y:1"], [3, "x:0"]),
+    valid: readsAndWrites([1, "x=1"], [1, "y:0"], [2, "y=1"], [2, "x:0"]),
+    invalid: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=1"], [3, "y:1"], [3, "x:0"]),
   },
   PRAM: {
-    has: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=1"], [3, "y:1"], [3, "x:0"]),
-    hasNot: readsAndWrites([1, "x=1"], [1, "x:0"]),
+    valid: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=1"], [3, "y:1"], [3, "x:0"]),
+    invalid: readsAndWrites([1, "x=1"], [1, "x:0"]),
   },
   "read your writes": {
-    has: readsAndWrites([1, "x=1"], [1, "x:1"]),
-    hasNot: readsAndWrites([1, "x=1"], [1, "x:0"]),
+    valid: readsAndWrites([1, "x=1"], [1, "x:1"]),
+    invalid: readsAndWrites([1, "x=1"], [1, "x:0"]),
   },
   "monotonic reads": {
-    has: readsAndWrites([1, "x=1"], [2, "x:0"], [2, "x:1"]),
-    hasNot: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "x:0"]),
+    valid: readsAndWrites([1, "x=1"], [2, "x:0"], [2, "x:1"]),
+    invalid: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "x:0"]),
   },
   "monotonic writes": {
-    has: readsAndWrites([1, "x=1"], [1, "y=1"], [9, "y:1"], [9, "x:1"]),
-    hasNot: readsAndWrites([1, "x=1"], [1, "y=1"], [9, "y:1"], [9, "x:0"]),
+    valid: readsAndWrites([1, "x=1"], [1, "y=1"], [9, "y:1"], [9, "x:1"]),
+    invalid: readsAndWrites([1, "x=1"], [1, "y=1"], [9, "y:1"], [9, "x:0"]),
   },
   "writes follow reads": {
-    has: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=1"], [9, "y:1"], [9, "x:1"]),
-    hasNot: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=1"], [9, "y:1"], [9, "x:0"]),
+    valid: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=1"], [9, "y:1"], [9, "x:1"]),
+    invalid: readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=1"], [9, "y:1"], [9, "x:0"]),
   },
 };
 
 describe("each non-transactional model accepts one minimal history and rejects another", () => {
-  it.each(Object.entries(table) as [keyof typeof checkers, Pair][])("%s", (model, { has, hasNot }) => {
+  it.each(Object.entries(table) as [keyof typeof checkers, Pair][])("%s", (model, { valid, invalid }) => {
     const check = checkers[model];
-    expect(check(has)).toBe("holds");
-    expect(check(hasNot)).toBe("violated");
+    expect(check(valid)).toBe("holds");
+    expect(check(invalid)).toBe("violated");
     // The violation is minimal: removing any operation removes it.
-    for (const left of hasNot.keys()) {
-      const less = hasNot.filter((_, at) => at !== left);
+    for (const left of invalid.keys()) {
+      const less = invalid.filter((_, at) => at !== left);
       // Remove a write's reads with it, because a read of an unwritten value is itself a violation.
       const written = new Set(less.flatMap(({ input }) => ("value" in input ? [`${input.key}${input.value}`] : [])));
       const grounded = less.filter(
@@ -98,8 +98,8 @@ describe("each non-transactional model accepts one minimal history and rejects a
 
   it("each model allows every history that a stronger one allows", () => {
     const order = ["linearizable", "sequential", "causal", "PRAM"] as const;
-    for (const { has, hasNot } of Object.values(table)) {
-      for (const history of [has, hasNot]) {
+    for (const { valid, invalid } of Object.values(table)) {
+      for (const history of [valid, invalid]) {
         const verdicts = order.map((model) => checkers[model](history));
         expect(verdicts, JSON.stringify(history)).toEqual([...verdicts].sort().reverse());
       }

@@ -1,7 +1,7 @@
 import { endpointOrder } from "../endpoint-order.ts";
 import type { History } from "../history.ts";
-import type { CounterInput } from "../specifications/counter.ts";
-import { faultless, type IntervalOptions, type IntervalVerdict } from "./interval-verdict.ts";
+import type { CounterInput } from "../specifications/collection-operations.ts";
+import { type IntervalOptions, type IntervalVerdict, noViolation } from "./interval-verdict.ts";
 
 /** Options of `checkCounterInterval`. */
 export interface CounterIntervalOptions extends IntervalOptions<CounterInput, number> {
@@ -50,7 +50,7 @@ export const checkCounterInterval = (
   const deltas = Float64Array.from(operations, ({ input }) => (input.kind === "add" ? input.delta : 0));
   const ranksMax = 2 * operations.length;
   const called = new SumsByRank(invoked, deltas, ranksMax);
-  const answered = new SumsByRank(returned, deltas, ranksMax);
+  const acknowledged = new SumsByRank(returned, deltas, ranksMax);
   let exercised = 0;
   for (const [at, operation] of operations.entries()) {
     const { input, output, process } = operation;
@@ -59,12 +59,14 @@ export const checkCounterInterval = (
     const [from, to] = [invoked[at]!, returned[at]!];
     // Acknowledged additions move both bounds. Other increments raise only the upper, and decrements lower only the
     // lower.
-    const [up, down] = isSettled(operation) ? [answered.increasesBefore(from), answered.decreasesBefore(from)] : [0, 0];
+    const [up, down] = isSettled(operation)
+      ? [acknowledged.increasesBefore(from), acknowledged.decreasesBefore(from)]
+      : [0, 0];
     const least = initial + up + called.decreasesBefore(to);
     const most = initial + down + called.increasesBefore(to);
     if (output >= least && output <= most) continue;
     const sentence = `read → ${output} of process ${process} is not between ${least} and ${most}, the bounds given by earlier and concurrent additions`;
     return { verdict: "violated", exercised, culprit: { operations: [operation], sentence } };
   }
-  return faultless(exercised);
+  return noViolation(exercised);
 };

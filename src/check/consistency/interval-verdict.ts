@@ -26,7 +26,7 @@ export interface IntervalOptions<Input, Output> {
   isSettled?(read: Operation<Input, Output>): boolean;
 }
 
-export const faultless = <Input, Output>(exercised: number): IntervalVerdict<Input, Output> =>
+export const noViolation = <Input, Output>(exercised: number): IntervalVerdict<Input, Output> =>
   exercised > 0
     ? { verdict: "holds", exercised }
     : { verdict: "unknown", exercised, reason: "never exercised: no read has a known result" };

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { Operation } from "../history.ts";
 import { checkLinearizability } from "../linearizability/linearizability.ts";
-import { type CounterInput, counter } from "../specifications/counter.ts";
-import { type SetInput, type SetOutput, set } from "../specifications/set.ts";
+import type { CounterInput, SetInput, SetOutput } from "../specifications/collection-operations.ts";
+import { counter } from "../specifications/counter.ts";
+import { set } from "../specifications/set.ts";
 import { randomHistory } from "../test-support/random-histories.ts";
 import { checkCounterInterval } from "./counter-interval.ts";
 import { checkSetInterval } from "./set-interval.ts";

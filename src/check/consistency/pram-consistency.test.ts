@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { HistoryError, type Operation } from "../history.ts";
 import { keyValue } from "../specifications/key-value.ts";
-import { explains, inProgramOrder, isExplainedBy } from "../test-support/brute-force.ts";
-import { drawing, type HistoryShape, randomHistory } from "../test-support/random-histories.ts";
+import { hasLegalOrder, inProgramOrder, isLegalOrder } from "../test-support/brute-force.ts";
+import { type HistoryShape, randomHistory, seededRandom } from "../test-support/random-histories.ts";
 import { readsAndWrites } from "../test-support/read-write-notation.ts";
 import { checkCausalConsistency } from "./causal-consistency.ts";
 import { checkPramConsistency } from "./pram-consistency.ts";
@@ -58,23 +58,23 @@ describe("random histories with unique values", () => {
       const result = checkPramConsistency(history, initial);
       const processes = new Set(history.map(({ process }) => process));
       const isPram = [...processes].every((own) =>
-        explains(
+        hasLegalOrder(
           history.filter(({ process, input }) => process === own || input.kind === "put") as Parameters<
-            typeof explains
+            typeof hasLegalOrder
           >[0],
-          store as unknown as Parameters<typeof explains>[1],
+          store as unknown as Parameters<typeof hasLegalOrder>[1],
           inProgramOrder,
         ),
       );
       expect(result.verdict, `seed ${seed}`).toBe(isPram ? "holds" : "violated");
       seen[result.verdict]++;
       for (const { process, order } of result.verdict === "holds" ? result.views : []) {
-        expect(isExplainedBy(order, store as never, store.init() as never, inProgramOrder), `seed ${seed}`).toBe(true);
-        const due = history.filter(
+        expect(isLegalOrder(order, store as never, store.init() as never, inProgramOrder), `seed ${seed}`).toBe(true);
+        const expected = history.filter(
           ({ process: by, input, returnedAt }) => returnedAt !== undefined && (by === process || input.kind === "put"),
         );
         expect(
-          due.every((each) => order.includes(each)),
+          expected.every((each) => order.includes(each)),
           `seed ${seed}`,
         ).toBe(true);
       }
@@ -86,7 +86,7 @@ describe("random histories with unique values", () => {
   it("a store with FIFO replication is always PRAM, but not always causal", () => {
     let notCausal = 0;
     for (let seed = 1; seed <= 300; seed++) {
-      const history = fifoStore(drawing(seed));
+      const history = fifoStore(seededRandom(seed));
       expect(checkPramConsistency(history, initial).verdict, `seed ${seed}`).toBe("holds");
       if (checkCausalConsistency(history, initial).verdict === "violated") notCausal++;
     }

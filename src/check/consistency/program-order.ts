@@ -17,19 +17,19 @@ export class ProgramOrder implements OrderConstraint {
   /** The renumbered process of each operation. */
   readonly #process: Int32Array;
   /** For each optional operation, the number of required operations that precede it in its process. */
-  readonly #needs: Int32Array;
+  readonly #predecessors: Int32Array;
 
   /**
    * @param operations In invocation order.
    * @param required For each operation, 1 if it must be placed.
    * @param action The action id of each operation.
    */
-  constructor(operations: History<unknown, unknown>, determined: Uint8Array, action: Int32Array) {
+  constructor(operations: History<unknown, unknown>, required: Uint8Array, action: Int32Array) {
     const dense = new Map<number, number>();
     const chains: number[][] = [];
     const last = new Map<string, number>();
     this.#process = new Int32Array(operations.length);
-    this.#needs = new Int32Array(operations.length);
+    this.#predecessors = new Int32Array(operations.length);
     this.twin = new Int32Array(operations.length).fill(-1);
     for (let at = 0; at < operations.length; at++) {
       const { process } = operations[at]!;
@@ -37,11 +37,11 @@ export class ProgramOrder implements OrderConstraint {
       const number = dense.get(process) as number;
       const chain = chains[number]!;
       this.#process[at] = number;
-      if (determined[at] === 1) {
+      if (required[at] === 1) {
         if (chain.length > 0) checkSequential(operations[chain.at(-1)!]!, operations[at]!);
         chain.push(at);
       } else {
-        this.#needs[at] = chain.length;
+        this.#predecessors[at] = chain.length;
         const same = `${number} ${action[at]}`;
         this.twin[at] = last.get(same) ?? -1;
         last.set(same, at);
@@ -73,7 +73,7 @@ export class ProgramOrder implements OrderConstraint {
   }
 
   allows(configuration: Int32Array, operation: number): boolean {
-    return configuration[constraintWords + this.#process[operation]!]! >= this.#needs[operation]!;
+    return configuration[constraintWords + this.#process[operation]!]! >= this.#predecessors[operation]!;
   }
 
   urgent(): number {

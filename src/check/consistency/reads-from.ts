@@ -12,7 +12,7 @@ export type ReadWriteInput =
 export type ReadWriteHistory = History<ReadWriteInput, unknown>;
 
 /** The `source` of a read that returned the initial value. */
-export const initially = -1;
+export const initialWrite = -1;
 
 /** A read or a write, identified by its index in invocation order. */
 export interface Access {
@@ -79,7 +79,7 @@ class Writes {
   /** The write that produced a value: its index, `initialWrite`, or `undefined` if there is none. */
   sourceOf(input: ReadWriteInput, value: unknown): number | undefined {
     const id = this.#values.idOf(value);
-    return id === 0 ? initially : this.#writers.get(`${this.keyOf(input)} ${id}`);
+    return id === 0 ? initialWrite : this.#writers.get(`${this.keyOf(input)} ${id}`);
   }
 }
 
@@ -113,7 +113,7 @@ export const readsFrom = (history: ReadWriteHistory, initial: unknown = null): R
       key: writes.keyOf(input),
       session,
       position,
-      source: source ?? initially,
+      source: source ?? initialWrite,
       isDetermined: operation.returnedAt !== undefined,
       invoked: order.invoked[at]!,
       returned: order.returned[at]!,

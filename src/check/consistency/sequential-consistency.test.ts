@@ -6,8 +6,8 @@ import { keyValue } from "../specifications/key-value.ts";
 import { queue } from "../specifications/queue.ts";
 import { type RegisterInput, register } from "../specifications/register.ts";
 import type { Specification } from "../specifications/specification.ts";
-import { agree } from "../test-support/agree.ts";
-import { explains, inProgramOrder, isExplainedBy } from "../test-support/brute-force.ts";
+import { assertSame } from "../test-support/assert-same.ts";
+import { hasLegalOrder, inProgramOrder, isLegalOrder } from "../test-support/brute-force.ts";
 import { type HistoryShape, randomHistory } from "../test-support/random-histories.ts";
 import { checkSequentialConsistency } from "./sequential-consistency.ts";
 
@@ -124,18 +124,18 @@ describe("checkSequentialConsistency agrees with brute force", () => {
     for (let seed = 1; seed <= runs; seed++) {
       const history = randomHistory(seed, store, { ...shape, ...shapes[seed % shapes.length]! });
       const result = checkSequentialConsistency(history, store);
-      const told = (): string => `seed ${seed}`;
-      agree(result.verdict, explains(history, store, inProgramOrder) ? "holds" : "violated", told);
+      const context = (): string => `seed ${seed}`;
+      assertSame(result.verdict, hasLegalOrder(history, store, inProgramOrder) ? "holds" : "violated", context);
       seen[result.verdict]++;
       if (result.verdict === "holds") {
-        agree(isExplainedBy(result.witness, store, store.init(), inProgramOrder), true, told);
+        assertSame(isLegalOrder(result.witness, store, store.init(), inProgramOrder), true, context);
         if (checkLinearizability(history, store).verdict === "violated") seen.onlySequential++;
       } else if (result.verdict === "violated") {
         // Linearizable implies sequential.
-        agree(checkLinearizability(history, store).verdict, "violated", told);
+        assertSame(checkLinearizability(history, store).verdict, "violated", context);
         const { operations, best } = result.culprit;
-        agree(explains(operations, store, inProgramOrder), false, told);
-        agree(isExplainedBy(best.order, store, store.init(), inProgramOrder), true, told);
+        assertSame(hasLegalOrder(operations, store, inProgramOrder), false, context);
+        assertSame(isLegalOrder(best.order, store, store.init(), inProgramOrder), true, context);
       }
     }
     expect(seen.holds).toBeGreaterThan(runs / 3);
@@ -159,8 +159,8 @@ describe("checkSequentialConsistency agrees with brute force", () => {
       some: Pick<HistoryShape<I, O>, "input" | "output">,
     ): void => {
       const history = randomHistory(seed, specification, { ...some, ...shapes[seed % shapes.length]! });
-      const expected = explains(history, specification, inProgramOrder) ? "holds" : "violated";
-      agree(checkSequentialConsistency(history, specification).verdict, expected, () => `seed ${seed}`);
+      const expected = hasLegalOrder(history, specification, inProgramOrder) ? "holds" : "violated";
+      assertSame(checkSequentialConsistency(history, specification).verdict, expected, () => `seed ${seed}`);
     };
     for (let seed = 1; seed <= runsOf(200, 1_000); seed++) {
       compare(seed, fifo, ofQueue);

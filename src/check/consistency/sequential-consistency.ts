@@ -1,6 +1,6 @@
 import { describe } from "../../model/plain/plain.ts";
 import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
-import { type Best, type Core, shedWhileFailing, shownCore, smallerCore, without } from "../failing-core.ts";
+import { type BestOrder, type Core, coreToReport, removeWhileFailing, shrinkCore, without } from "../failing-core.ts";
 import type { History, Operation } from "../history.ts";
 import type { CheckLimits } from "../linearizability/linearizability.ts";
 import { OrderSearch } from "../linearizability/order-search.ts";
@@ -31,11 +31,11 @@ const explainStepsMin = 200_000;
 const attemptShare = 1 / 20;
 const turnSteps = 262_144;
 
-interface Found<State, Input, Output> {
+interface PreparedSearch<State, Input, Output> {
   readonly search: OrderSearch<State, Input, Output>;
   readonly programOrder: ProgramOrder;
   /** Maps the search's operation indices to those of the history. */
-  readonly numbers: readonly number[];
+  readonly indices: readonly number[];
 }
 
 class Check<State, Input, Output> {
@@ -64,22 +64,22 @@ class Check<State, Input, Output> {
     expired = () => false,
   }: CheckLimits): SequentialVerdict<State, Input, Output> {
     const whole = this.#whole();
-    const { search, numbers } = this.#prepare(whole);
-    let isLate = false;
+    const { search, indices } = this.#prepare(whole);
+    let isTimedOut = false;
     const bytes = (): number => search.bytes + this.#transitions.bytes;
-    while (search.result === "open" && search.steps < stepsMax && bytes() <= bytesMax && !isLate) {
+    while (search.result === "open" && search.steps < stepsMax && bytes() <= bytesMax && !isTimedOut) {
       search.run(Math.min(turnSteps, stepsMax - search.steps));
-      isLate = expired();
+      isTimedOut = expired();
     }
     const { steps } = search;
     if (search.result === "open") {
       const budget = steps >= stepsMax ? `limit of ${stepsMax} steps` : `memory limit of ${bytesMax} bytes`;
-      const limit = isLate ? "time limit" : budget;
+      const limit = isTimedOut ? "time limit" : budget;
       const reason = `${limit} exceeded while checking ${this.#order.operations.length} operations`;
       return { verdict: "unknown", reason, steps };
     }
     if (search.result === "found") {
-      const witness = search.longest().order.map((at) => this.#order.operations[numbers[at]!]!);
+      const witness = search.longest().order.map((at) => this.#order.operations[indices[at]!]!);
       return { verdict: "holds", witness, steps };
     }
     this.#attemptSteps = explainStepsMax ?? Math.max(explainStepsMin, 2 * steps);
@@ -91,8 +91,8 @@ class Check<State, Input, Output> {
     const isDetermined = (member: number): boolean => this.#order.returned[member] !== never;
     return {
       starts: [this.#start],
-      needed: all.filter(isDetermined),
-      loose: all.filter((member) => !isDetermined(member)),
+      required: all.filter(isDetermined),
+      optional: all.filter((member) => !isDetermined(member)),
     };
   }
 
@@ -100,21 +100,21 @@ class Check<State, Input, Output> {
     return this.#transitions.readOnly(this.#actions[member]!);
   }
 
-  #prepare({ needed, loose }: Core): Found<State, Input, Output> {
-    const useful = loose.filter((member) => !this.#isReadOnly(member));
-    const numbers = [...needed, ...useful].sort((a, b) => a - b);
-    const must = new Set(needed);
-    const determined = Uint8Array.from(numbers, (member) => (must.has(member) ? 1 : 0));
-    const action = Int32Array.from(numbers, (member) => this.#actions[member]!);
-    const operations = numbers.map((member) => this.#order.operations[member]!);
-    const programOrder = new ProgramOrder(operations, determined, action);
-    const problem = { start: this.#start, action, determined };
-    return { search: new OrderSearch(this.#transitions, problem, programOrder), programOrder, numbers };
+  #prepare({ required, optional }: Core): PreparedSearch<State, Input, Output> {
+    const useful = optional.filter((member) => !this.#isReadOnly(member));
+    const indices = [...required, ...useful].sort((a, b) => a - b);
+    const requiredSet = new Set(required);
+    const isRequired = Uint8Array.from(indices, (member) => (requiredSet.has(member) ? 1 : 0));
+    const action = Int32Array.from(indices, (member) => this.#actions[member]!);
+    const operations = indices.map((member) => this.#order.operations[member]!);
+    const programOrder = new ProgramOrder(operations, isRequired, action);
+    const problem = { start: this.#start, action, required: isRequired };
+    return { search: new OrderSearch(this.#transitions, problem, programOrder), programOrder, indices };
   }
 
   /** Runs the search on a core. Returns `undefined` if the steps run out. */
-  #search(core: Core, steps: number): Found<State, Input, Output> | undefined {
-    this.#stepsLeft -= core.needed.length + core.loose.length;
+  #search(core: Core, steps: number): PreparedSearch<State, Input, Output> | undefined {
+    this.#stepsLeft -= core.required.length + core.optional.length;
     if (this.#stepsLeft <= 0) return undefined;
     const found = this.#prepare(core);
     found.search.run(Math.min(this.#stepsLeft, steps));
@@ -130,15 +130,15 @@ class Check<State, Input, Output> {
   #culprit(whole: Core): SequentialCulprit<State, Input, Output> {
     this.#stepsLeft = this.#attemptSteps;
     const fails = (core: Core): boolean | undefined => this.#fails(core);
-    const { core, minimal } = smallerCore(this.#fewerKeys(whole), {
+    const { core, minimal } = shrinkCore(this.#fewerKeys(whole), {
       kept: new Set(),
       isReadOnly: (member) => this.#isReadOnly(member),
       fails,
     });
     this.#stepsLeft = this.#attemptSteps;
     const isDetermined = (member: number): boolean => this.#order.returned[member] !== never;
-    const shown = shownCore(core, (some) => this.#best(some), isDetermined);
-    return this.#told(shown?.core ?? whole, shown !== undefined && minimal);
+    const shown = coreToReport(core, (subset) => this.#best(subset), isDetermined);
+    return this.#report(shown?.core ?? whole, shown !== undefined && minimal);
   }
 
   /** Removes whole keys while the core still fails. This is sound: dropping a key preserves sequential consistency. */
@@ -147,37 +147,41 @@ class Check<State, Input, Output> {
     if (keyOf === undefined) return core;
     const keys = this.#order.operations.map(({ input }) => keyOf(input));
     const distinct = [...new Set(keys)];
-    const membersOf = (some: ReadonlySet<number>): ReadonlySet<number> =>
-      new Set([...keys.keys()].filter((member) => some.has(distinct.indexOf(keys[member]!))));
-    const { shed } = shedWhileFailing([...distinct.keys()], (some) => this.#fails(without(core, membersOf(some))));
-    return without(core, membersOf(shed));
+    const membersOf = (subset: ReadonlySet<number>): ReadonlySet<number> =>
+      new Set([...keys.keys()].filter((member) => subset.has(distinct.indexOf(keys[member]!))));
+    const { removed } = removeWhileFailing([...distinct.keys()], (subset) =>
+      this.#fails(without(core, membersOf(subset))),
+    );
+    return without(core, membersOf(removed));
   }
 
-  #best(core: Core): Best | undefined {
+  #best(core: Core): BestOrder | undefined {
     const found = this.#search(core, this.#stepsLeft);
     if (found === undefined) return undefined;
     const { order, state } = found.search.longest();
-    return { start: this.#start, order: order.map((at) => found.numbers[at]!), state };
+    return { start: this.#start, order: order.map((at) => found.indices[at]!), state };
   }
 
   /** Repeats the search on a failing core, to find the operations that are blocked after the best order. */
-  #told(core: Core, minimal: boolean): SequentialCulprit<State, Input, Output> {
-    const { search, programOrder, numbers } = this.#prepare(core);
+  #report(core: Core, minimal: boolean): SequentialCulprit<State, Input, Output> {
+    const { search, programOrder, indices } = this.#prepare(core);
     while (search.result === "open") search.run(turnSteps);
     const { order, state, configuration } = search.longest();
-    const at = (operation: number): Operation<Input, Output> => this.#order.operations[numbers[operation]!]!;
-    const used = order.map((operation) => numbers[operation]!);
-    const told = {
-      operations: [...new Set([...core.needed, ...used])].sort((a, b) => a - b).map((n) => this.#order.operations[n]!),
+    const at = (operation: number): Operation<Input, Output> => this.#order.operations[indices[operation]!]!;
+    const used = order.map((operation) => indices[operation]!);
+    const culprit = {
+      operations: [...new Set([...core.required, ...used])]
+        .sort((a, b) => a - b)
+        .map((n) => this.#order.operations[n]!),
       minimal,
       best: { order: order.map(at), after: this.#transitions.state(state) },
       blocked: programOrder.next(configuration).map(at),
     };
-    return { ...told, sentence: sentenceOf(this.#specification, told) };
+    return { ...culprit, sentence: sentenceOf(this.#specification, culprit) };
   }
 }
 
-const namedMax = 6;
+const listedOperationsMax = 6;
 
 const sentenceOf = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
@@ -185,8 +189,9 @@ const sentenceOf = <State, Input, Output>(
 ): string => {
   const named = (operation: Operation<Input, Output>): string => describeOperation(specification, operation);
   const next = blocked.map((operation) => `${named(operation)} of process ${operation.process}`).join(" and ");
-  const order = best.order.slice(-namedMax).map(named).join(", then ");
-  const from = order === "" ? "initially" : `at best after ${best.order.length > namedMax ? "…, " : ""}${order}`;
+  const order = best.order.slice(-listedOperationsMax).map(named).join(", then ");
+  const from =
+    order === "" ? "initially" : `at best after ${best.order.length > listedOperationsMax ? "…, " : ""}${order}`;
   return `no legal order respects program order: ${from}, the ${specification.name} holds ${describe(best.after)}, and ${next} cannot come next`;
 };
 

@@ -2,7 +2,7 @@ import type { Operation } from "../history.ts";
 import {
   type Access,
   describeAccess,
-  initially,
+  initialWrite,
   type ReadsFrom,
   type ReadWriteHistory,
   type ReadWriteInput,
@@ -30,7 +30,7 @@ export type SessionVerdict =
   | { readonly verdict: "unknown"; readonly exercised: number; readonly reason: string };
 
 /** The state of one check: the history, the count of cases and the first violation. */
-class Walk {
+class SessionCheck {
   readonly from: ReadsFrom;
   readonly versions: VersionKnowledge;
   exercised = 0;
@@ -46,9 +46,9 @@ class Walk {
   }
 
   /** Records a violation, unless one was found already. */
-  violated(numbers: readonly number[], tell: (names: readonly string[]) => string): void {
+  violated(numbers: readonly number[], describe: (names: readonly string[]) => string): void {
     const operations = numbers.map((number) => this.access(number).operation);
-    this.culprit ??= { operations, sentence: tell(operations.map(describeAccess)) };
+    this.culprit ??= { operations, sentence: describe(operations.map(describeAccess)) };
   }
 
   verdict(premise: string): SessionVerdict {
@@ -69,23 +69,23 @@ class Walk {
  * Throws `HistoryError` if a value is written twice to a key.
  */
 export const checkReadYourWrites = (history: ReadWriteHistory, knowledge: SessionKnowledge = {}): SessionVerdict => {
-  const walk = new Walk(history, knowledge);
-  for (const session of walk.from.sessions) {
+  const check = new SessionCheck(history, knowledge);
+  for (const session of check.from.sessions) {
     const newest = new Map<number, number>();
     for (const number of session) {
-      const { isRead, isDetermined, key, source } = walk.access(number);
+      const { isRead, isDetermined, key, source } = check.access(number);
       const own = newest.get(key);
       if (!isRead) {
-        if (isDetermined && (own === undefined || !walk.versions.isOlder(number, own))) newest.set(key, number);
+        if (isDetermined && (own === undefined || !check.versions.isOlder(number, own))) newest.set(key, number);
       } else if (own !== undefined) {
-        walk.exercised++;
-        if (walk.versions.isOlder(source, own)) {
-          walk.violated([own, number], ([write, read]) => `${read} returns a version older than its own ${write}`);
+        check.exercised++;
+        if (check.versions.isOlder(source, own)) {
+          check.violated([own, number], ([write, read]) => `${read} returns a version older than its own ${write}`);
         }
       }
     }
   }
-  return walk.verdict("no session reads a key that it wrote");
+  return check.verdict("no session reads a key that it wrote");
 };
 
 /**
@@ -93,23 +93,23 @@ export const checkReadYourWrites = (history: ReadWriteHistory, knowledge: Sessio
  * before. Returning to a value after reading a different one is always a violation.
  */
 export const checkMonotonicReads = (history: ReadWriteHistory, knowledge: SessionKnowledge = {}): SessionVerdict => {
-  const walk = new Walk(history, knowledge);
-  for (const session of walk.from.sessions) {
+  const check = new SessionCheck(history, knowledge);
+  for (const session of check.from.sessions) {
     const newest = new Map<number, number>();
     const replaced = new Set<string>();
     for (const number of session) {
-      const { isRead, key, source } = walk.access(number);
+      const { isRead, key, source } = check.access(number);
       if (!isRead) continue;
       const last = newest.get(key);
       if (last === undefined) {
         newest.set(key, number);
         continue;
       }
-      walk.exercised++;
-      const lastSource = walk.access(last).source;
+      check.exercised++;
+      const lastSource = check.access(last).source;
       if (source === lastSource) continue;
-      if (walk.versions.isOlder(source, lastSource) || replaced.has(`${key} ${source}`)) {
-        walk.violated(
+      if (check.versions.isOlder(source, lastSource) || replaced.has(`${key} ${source}`)) {
+        check.violated(
           [last, number],
           ([before, after]) => `${after} comes after ${before} but returns an older version`,
         );
@@ -119,7 +119,7 @@ export const checkMonotonicReads = (history: ReadWriteHistory, knowledge: Sessio
       }
     }
   }
-  return walk.verdict("no session reads a key twice");
+  return check.verdict("no session reads a key twice");
 };
 
 /**
@@ -129,9 +129,9 @@ export const checkMonotonicReads = (history: ReadWriteHistory, knowledge: Sessio
 export const checkMonotonicWrites = (history: ReadWriteHistory, knowledge: SessionKnowledge = {}): SessionVerdict =>
   checkReplicas(history, knowledge, {
     premise: "no replica shows a write of a session that wrote before",
-    breaks: "monotonic writes",
-    isImplied: ({ isRead, isDetermined }) => !isRead && isDetermined,
-    isReplacedBy: (walk, older, newer) => walk.versions.isEarlierOfSession(older, newer),
+    name: "monotonic writes",
+    isDependency: ({ isRead, isDetermined }) => !isRead && isDetermined,
+    isReplacedBy: (check, older, newer) => check.versions.isEarlierOfSession(older, newer),
   });
 
 /**
@@ -141,23 +141,23 @@ export const checkMonotonicWrites = (history: ReadWriteHistory, knowledge: Sessi
 export const checkWritesFollowReads = (history: ReadWriteHistory, knowledge: SessionKnowledge = {}): SessionVerdict =>
   checkReplicas(history, knowledge, {
     premise: "no replica shows a write of a session that read before",
-    breaks: "writes follow reads",
-    isImplied: ({ isRead, source }) => isRead && source !== initially,
-    isReplacedBy: (walk, older, newer) => {
-      const { session, position } = walk.access(newer);
-      const before = walk.from.sessions[session]!.slice(0, position);
-      return before.some((number) => walk.access(number).isRead && walk.access(number).source === older);
+    name: "writes follow reads",
+    isDependency: ({ isRead, source }) => isRead && source !== initialWrite,
+    isReplacedBy: (check, older, newer) => {
+      const { session, position } = check.access(newer);
+      const before = check.from.sessions[session]!.slice(0, position);
+      return before.some((number) => check.access(number).isRead && check.access(number).source === older);
     },
   });
 
 /** Defines which earlier writes a write depends on. */
-interface WritePromise {
+interface WriteGuarantee {
   readonly premise: string;
-  readonly breaks: string;
+  readonly name: string;
   /** Whether a write depends on the `source` of this earlier access of its session. */
-  isImplied(earlier: Access): boolean;
+  isDependency(earlier: Access): boolean;
   /** Whether this guarantee orders `newer` after `older`. Both write the same key. */
-  isReplacedBy(walk: Walk, older: number, newer: number): boolean;
+  isReplacedBy(check: SessionCheck, older: number, newer: number): boolean;
 }
 
 /** A replica must hold `write`, because the read `shownBy` returned `implying`, which is or depends on `write`. */
@@ -169,44 +169,44 @@ interface Evidence {
 
 /** The writes that one replica is known to hold, by key. */
 class Replica {
-  readonly #walk: Walk;
-  readonly #promise: WritePromise;
+  readonly #check: SessionCheck;
+  readonly #guarantee: WriteGuarantee;
   readonly #evidence = new Map<number, Evidence[]>();
   readonly #has = new Set<number>();
   /** For each session, the number of accesses already scanned for dependencies. */
-  readonly #looked = new Map<number, number>();
+  readonly #scanned = new Map<number, number>();
 
-  constructor(walk: Walk, promise: WritePromise) {
-    this.#walk = walk;
-    this.#promise = promise;
+  constructor(check: SessionCheck, guarantee: WriteGuarantee) {
+    this.#check = check;
+    this.#guarantee = guarantee;
   }
 
   /** Records that the replica returned a write, and so holds it and its transitive dependencies. */
-  shows(write: number, shownBy: number): void {
-    const open = [write];
-    for (let next = open.pop(); next !== undefined; next = open.pop()) {
+  recordReturned(write: number, shownBy: number): void {
+    const stack = [write];
+    for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
       if (this.#has.has(next)) continue;
       this.#has.add(next);
-      const { key, session, position } = this.#walk.access(next);
+      const { key, session, position } = this.#check.access(next);
       const ofKey = this.#evidence.get(key) ?? [];
       this.#evidence.set(key, ofKey);
       ofKey.push({ write: next, implying: write, shownBy });
-      const accesses = this.#walk.from.sessions[session]!;
-      for (let at = this.#looked.get(session) ?? 0; at < position; at++) {
-        const earlier = this.#walk.access(accesses[at]!);
-        if (this.#promise.isImplied(earlier)) open.push(earlier.source);
+      const accesses = this.#check.from.sessions[session]!;
+      for (let at = this.#scanned.get(session) ?? 0; at < position; at++) {
+        const earlier = this.#check.access(accesses[at]!);
+        if (this.#guarantee.isDependency(earlier)) stack.push(earlier.source);
       }
-      this.#looked.set(session, Math.max(position, this.#looked.get(session) ?? 0));
+      this.#scanned.set(session, Math.max(position, this.#scanned.get(session) ?? 0));
     }
   }
 
   /** Checks that a read returns nothing older than the writes that the replica holds. */
-  answers(read: number): void {
-    const { key, source } = this.#walk.access(read);
+  checkRead(read: number): void {
+    const { key, source } = this.#check.access(read);
     for (const { write, implying, shownBy } of this.#evidence.get(key) ?? []) {
-      this.#walk.exercised++;
+      this.#check.exercised++;
       if (!this.#isMissing(source, write, implying)) continue;
-      this.#walk.violated([write, implying, shownBy, read], (names) => this.#sentence(names));
+      this.#check.violated([write, implying, shownBy, read], (names) => this.#sentence(names));
     }
   }
 
@@ -214,19 +214,19 @@ class Replica {
     if (source === write) return false;
     // Going back from a write that was itself returned breaks this guarantee only if that write depends on the older
     // one.
-    if (write === implying) return source !== initially && this.#promise.isReplacedBy(this.#walk, source, write);
-    return this.#walk.versions.isOlder(source, write);
+    if (write === implying) return source !== initialWrite && this.#guarantee.isReplacedBy(this.#check, source, write);
+    return this.#check.versions.isOlder(source, write);
   }
 
   #sentence([write, implying, shownBy, read]: readonly string[]): string {
     const why = write === implying ? "" : `, so it has ${write} too`;
-    return `${this.#promise.breaks}: the replica showed ${implying} in ${shownBy}${why}; yet ${read} returns an older version`;
+    return `${this.#guarantee.name}: the replica showed ${implying} in ${shownBy}${why}; yet ${read} returns an older version`;
   }
 }
 
 /** The calls and returns of the reads whose replica is known, in time order. */
-const replicaMoments = (
-  { from: { accesses } }: Walk,
+const replicaEndpoints = (
+  { from: { accesses } }: SessionCheck,
   replicaOf: NonNullable<SessionKnowledge["replicaOf"]>,
 ): readonly { readonly read: number; readonly replica: string | number; readonly isReturn: boolean }[] =>
   accesses
@@ -243,45 +243,45 @@ const replicaMoments = (
 const checkReplicas = (
   history: ReadWriteHistory,
   knowledge: SessionKnowledge,
-  promise: WritePromise,
+  guarantee: WriteGuarantee,
 ): SessionVerdict => {
-  const walk = new Walk(history, knowledge);
+  const check = new SessionCheck(history, knowledge);
   if (knowledge.replicaOf === undefined && knowledge.versionOrder === undefined) {
-    const reason = `${promise.breaks} can be checked only if the replica of each read or the version order is known`;
+    const reason = `${guarantee.name} can be checked only if the replica of each read or the version order is known`;
     return { verdict: "unknown", exercised: 0, reason };
   }
-  if (knowledge.versionOrder !== undefined) checkVersions(walk, promise);
+  if (knowledge.versionOrder !== undefined) checkVersions(check, guarantee);
   if (knowledge.replicaOf !== undefined) {
     const replicas = new Map<string | number, Replica>();
-    for (const { read, replica: name, isReturn } of replicaMoments(walk, knowledge.replicaOf)) {
-      const replica = replicas.get(name) ?? new Replica(walk, promise);
+    for (const { read, replica: name, isReturn } of replicaEndpoints(check, knowledge.replicaOf)) {
+      const replica = replicas.get(name) ?? new Replica(check, guarantee);
       replicas.set(name, replica);
-      const { source } = walk.access(read);
-      if (!isReturn) replica.answers(read);
-      else if (source !== initially) replica.shows(source, read);
+      const { source } = check.access(read);
+      if (!isReturn) replica.checkRead(read);
+      else if (source !== initialWrite) replica.recordReturned(source, read);
     }
   }
-  return walk.verdict(promise.premise);
+  return check.verdict(guarantee.premise);
 };
 
 /** Checks that the version order puts each write after its dependencies on the same key. */
-const checkVersions = (walk: Walk, promise: WritePromise): void => {
-  for (const session of walk.from.sessions) {
+const checkVersions = (check: SessionCheck, guarantee: WriteGuarantee): void => {
+  for (const session of check.from.sessions) {
     const newest = new Map<number, number>();
     for (const number of session) {
-      const access = walk.access(number);
+      const access = check.access(number);
       const before = newest.get(access.key);
       if (!access.isRead && before !== undefined && before !== number) {
-        walk.exercised++;
-        if (walk.versions.isOlder(number, before)) {
-          walk.violated(
+        check.exercised++;
+        if (check.versions.isOlder(number, before)) {
+          check.violated(
             [before, number],
-            ([first, second]) => `${promise.breaks}: ${second} is ordered before ${first}`,
+            ([first, second]) => `${guarantee.name}: ${second} is ordered before ${first}`,
           );
         }
       }
-      const isNewer = before === undefined || !walk.versions.isOlder(access.source, before);
-      if (promise.isImplied(access) && isNewer) newest.set(access.key, access.source);
+      const isNewer = before === undefined || !check.versions.isOlder(access.source, before);
+      if (guarantee.isDependency(access) && isNewer) newest.set(access.key, access.source);
     }
   }
 };

@@ -1,8 +1,8 @@
 import { describe } from "../../model/plain/plain.ts";
 import { endpointOrder } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
-import type { SetInput, SetOutput } from "../specifications/set.ts";
-import { faultless, type IntervalCulprit, type IntervalOptions, type IntervalVerdict } from "./interval-verdict.ts";
+import type { SetInput, SetOutput } from "../specifications/collection-operations.ts";
+import { type IntervalCulprit, type IntervalOptions, type IntervalVerdict, noViolation } from "./interval-verdict.ts";
 
 /** Options of `checkSetInterval`. */
 export interface SetIntervalOptions<V> extends IntervalOptions<SetInput<V>, SetOutput<V>> {
@@ -21,7 +21,7 @@ interface Change {
 /**
  * A change that a read from `from` to `to` must reflect: it returned earlier, and no opposite change can lie between.
  */
-const lastCertain = (changes: readonly Change[], from: number, to: number): Change | undefined =>
+const decisiveChange = (changes: readonly Change[], from: number, to: number): Change | undefined =>
   changes.find(
     (change) =>
       change.returned < from &&
@@ -52,29 +52,29 @@ class SetReads<V extends string | number> {
   }
 
   /** Checks one read: the elements it returns and, if it is settled, those it omits. */
-  fault(
+  check(
     read: number,
     from: number,
     to: number,
     isSettled: boolean,
   ): IntervalCulprit<SetInput<V>, SetOutput<V>> | undefined {
     const { input, output } = this.#operations[read]!;
-    if (input.kind === "contains") return this.#ofValue(read, input.value, output === true, from, to, isSettled);
+    if (input.kind === "contains") return this.#checkValue(read, input.value, output === true, from, to, isSettled);
     const members = output as readonly V[];
     const shown = new Set(members);
-    if (shown.size < members.length) return this.#told(read, undefined, "names a member twice");
+    if (shown.size < members.length) return this.#culprit(read, undefined, "names a member twice");
     for (const value of members) {
-      const fault = this.#ofValue(read, value, true, from, to, isSettled);
-      if (fault !== undefined) return fault;
+      const culprit = this.#checkValue(read, value, true, from, to, isSettled);
+      if (culprit !== undefined) return culprit;
     }
     for (const value of isSettled ? this.#changes.keys() : []) {
-      const fault = shown.has(value) ? undefined : this.#ofValue(read, value, false, from, to, isSettled);
-      if (fault !== undefined) return fault;
+      const culprit = shown.has(value) ? undefined : this.#checkValue(read, value, false, from, to, isSettled);
+      if (culprit !== undefined) return culprit;
     }
     return undefined;
   }
 
-  #ofValue(
+  #checkValue(
     read: number,
     value: V,
     isShown: boolean,
@@ -86,25 +86,25 @@ class SetReads<V extends string | number> {
     const isInitial = this.#initial.has(value);
     const named = describe(value);
     if (isShown && !isInitial && !changes.some(({ isAdd, invoked }) => isAdd && invoked < to)) {
-      return this.#told(read, undefined, `shows ${named}, which no client had tried to add`);
+      return this.#culprit(read, undefined, `shows ${named}, which no client had tried to add`);
     }
     if (!isSettled) return undefined;
-    const certain = lastCertain(changes, from, to);
-    if (certain !== undefined) {
-      if (certain.isAdd === isShown) return undefined;
-      return this.#told(
+    const decisive = decisiveChange(changes, from, to);
+    if (decisive !== undefined) {
+      if (decisive.isAdd === isShown) return undefined;
+      return this.#culprit(
         read,
-        certain,
+        decisive,
         isShown ? `shows ${named}, which was removed` : `misses ${named}, which was added`,
       );
     }
     // Without a decisive change, an initial member must be present unless a remove was called.
     const isUntouched = !changes.some(({ isAdd, invoked }) => isAdd !== isInitial && invoked < to);
     if (!isInitial || !isUntouched || isShown) return undefined;
-    return this.#told(read, undefined, `misses ${named}, which is an initial member`);
+    return this.#culprit(read, undefined, `misses ${named}, which is an initial member`);
   }
 
-  #told(read: number, change: Change | undefined, what: string): IntervalCulprit<SetInput<V>, SetOutput<V>> {
+  #culprit(read: number, change: Change | undefined, what: string): IntervalCulprit<SetInput<V>, SetOutput<V>> {
     const operation = this.#operations[read]!;
     const cause = change === undefined ? [] : [this.#operations[change.operation]!];
     const by = cause.map(({ process }) => ` by process ${process} before`).join("");
@@ -132,8 +132,8 @@ export const checkSetInterval = <V extends string | number>(
     const isRead = input.kind === "read" || input.kind === "contains";
     if (!isRead || output === undefined || returnedAt === undefined) continue;
     exercised++;
-    const culprit = reads.fault(at, invoked[at]!, returned[at]!, isSettled(operation));
+    const culprit = reads.check(at, invoked[at]!, returned[at]!, isSettled(operation));
     if (culprit !== undefined) return { verdict: "violated", exercised, culprit };
   }
-  return faultless(exercised);
+  return noViolation(exercised);
 };

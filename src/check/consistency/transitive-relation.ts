@@ -35,11 +35,11 @@ export class TransitiveRelation {
   }
 
   /** A copy restricted to a subset. */
-  among(some: ReadonlySet<number>): TransitiveRelation {
+  restrictedTo(subset: ReadonlySet<number>): TransitiveRelation {
     const relation = new TransitiveRelation(this.size);
     const mask = new Int32Array(this.#words);
-    for (const number of some) mask[number >> 5] = mask[number >> 5]! | (1 << (number & 31));
-    for (const number of some) {
+    for (const number of subset) mask[number >> 5] = mask[number >> 5]! | (1 << (number & 31));
+    for (const number of subset) {
       const row = number * this.#words;
       for (let word = 0; word < this.#words; word++) relation.#rows[row + word] = this.#rows[row + word]! & mask[word]!;
     }

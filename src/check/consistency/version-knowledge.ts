@@ -1,6 +1,6 @@
 import type { Operation } from "../history.ts";
 import { Interner } from "../linearizability/transitions.ts";
-import { type Access, initially, type ReadsFrom, type ReadWriteInput } from "./reads-from.ts";
+import { type Access, initialWrite, type ReadsFrom, type ReadWriteInput } from "./reads-from.ts";
 
 /** Additional information for checking session guarantees. */
 export interface SessionKnowledge {
@@ -29,8 +29,8 @@ export class VersionKnowledge {
 
   /** Whether `first` is known to be older than `second`. The initial value is older than every write. */
   isOlder(first: number, second: number): boolean {
-    if (first === second || second === initially) return false;
-    if (first === initially) return true;
+    if (first === second || second === initialWrite) return false;
+    if (first === initialWrite) return true;
     if (this.#versionOrder !== undefined) {
       const places = this.#placesOf(this.#accesses[second]!);
       return (places.get(first) ?? Number.NaN) < (places.get(second) ?? Number.NaN);

@@ -1,6 +1,6 @@
 import { HistoryError } from "../history.ts";
 import type { Outcome } from "../properties/verdict.ts";
-import { type GuaranteeId, guarantees, type Judge } from "./guarantees.ts";
+import { type GuaranteeId, guarantees, type RecordCase } from "./guarantees.ts";
 import { checkLeases } from "./lease-checks.ts";
 import { checkLocks } from "./lock-checks.ts";
 import { type CoordinationRecord, recordsBy } from "./records.ts";
@@ -30,11 +30,11 @@ export const checkCoordination = (records: readonly CoordinationRecord[]): reado
       throw new HistoryError(`watch ${JSON.stringify(record.watch)} needs exactly one record of the kind "watch"`);
   const counts = new Map<GuaranteeId, number>();
   const violations = new Map<GuaranteeId, string>();
-  const judge: Judge = (id, holds, why) => {
+  const recordCase: RecordCase = (id, holds, why) => {
     counts.set(id, (counts.get(id) ?? 0) + 1);
     if (!holds && !violations.has(id)) violations.set(id, why());
   };
-  for (const check of [checkWatches, checkLeases, checkLocks]) check(records, judge);
+  for (const check of [checkWatches, checkLeases, checkLocks]) check(records, recordCase);
   return (Object.keys(guarantees) as GuaranteeId[]).map((id) => {
     const verdict = { id, title: guarantees[id], checked: counts.get(id) ?? 0 };
     const why = violations.get(id);

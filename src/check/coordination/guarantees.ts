@@ -17,4 +17,4 @@ export const guarantees: Readonly<Record<GuaranteeId, string>> = {
 };
 
 /** Records one checked case of a guarantee. `why` is called only for the first violation. */
-export type Judge = (id: GuaranteeId, holds: boolean, why: () => string) => void;
+export type RecordCase = (id: GuaranteeId, holds: boolean, why: () => string) => void;

@@ -1,27 +1,31 @@
-import type { Judge } from "./guarantees.ts";
+import type { RecordCase } from "./guarantees.ts";
 import { type CoordinationRecord, recordsBy } from "./records.ts";
 
 const neighbours = <T>(items: readonly T[]): (readonly [T, T])[] =>
   items.slice(1).map((item, at) => [items[at]!, item]);
 
 /** Checks that each lock's holders do not overlap, and that fencing tokens increase over time and over revisions. */
-export const checkLocks = (records: readonly CoordinationRecord[], judge: Judge): void => {
+export const checkLocks = (records: readonly CoordinationRecord[], recordCase: RecordCase): void => {
   for (const [name, holds] of recordsBy(records, "lock held", (hold) => JSON.stringify(hold.name)))
     for (const [before, { token, startMs }] of neighbours(
       holds.sort((a, b) => a.startMs - b.startMs || a.endMs - b.endMs || a.token - b.token),
     )) {
-      judge(
+      recordCase(
         "LOCK1",
         before.endMs <= startMs,
         () =>
           `lock ${name} was held with token ${before.token} until ${before.endMs} ms, and with token ${token} from ${startMs} ms`,
       );
-      judge("LOCK2", before.token < token, () => `lock ${name} passed from token ${before.token} to token ${token}`);
+      recordCase(
+        "LOCK2",
+        before.token < token,
+        () => `lock ${name} passed from token ${before.token} to token ${token}`,
+      );
     }
   for (const [name, writes] of recordsBy(records, "fenced write", (write) => JSON.stringify(write.name)))
     for (const [before, { token, revision }] of neighbours(writes.sort((a, b) => a.revision - b.revision)))
       if (token !== before.token)
-        judge(
+        recordCase(
           "LOCK3",
           before.token < token,
           () =>

@@ -38,7 +38,7 @@ const parsed = (line: string): Fields | null => {
   }
 };
 
-const faultOf = (record: Fields | null): string | null => {
+const errorOf = (record: Fields | null): string | null => {
   if (record === null) return "this line is not valid JSON: write one record a line";
   const fields = fieldsByKind.get(record.kind);
   if (fields === undefined) return `"kind" must be one of: ${[...fieldsByKind.keys()].join(", ")}`;
@@ -58,7 +58,7 @@ export const readCoordinationRecords = (content: string, file: string): Coordina
   content.split("\n").flatMap((line, at) => {
     if (line.trim() === "") return [];
     const record = parsed(line.trim());
-    const fault = faultOf(record);
-    if (fault !== null) throw new HistoryFormatError(fault, { file, line: at + 1, column: 1 });
+    const error = errorOf(record);
+    if (error !== null) throw new HistoryFormatError(error, { file, line: at + 1, column: 1 });
     return [record as CoordinationRecord];
   });

@@ -1,4 +1,4 @@
-import type { Judge } from "./guarantees.ts";
+import type { RecordCase } from "./guarantees.ts";
 import { type CoordinationRecord, type RecordOf, recordsBy } from "./records.ts";
 
 /**
@@ -13,10 +13,10 @@ interface Known {
 const quoted = JSON.stringify;
 
 /** Collects the changes of each revision, from acknowledged writes and from the events of watches. */
-const knownRevisions = (records: readonly CoordinationRecord[], judge: Judge): Map<number, Known> => {
+const knownRevisions = (records: readonly CoordinationRecord[], recordCase: RecordCase): Map<number, Known> => {
   const known = new Map<number, Known>();
   for (const [revision, writes] of recordsBy(records, "write", (write) => write.revision)) {
-    if (writes.length > 1) judge("WATCH5", false, () => `two writes were acknowledged with revision ${revision}`);
+    if (writes.length > 1) recordCase("WATCH5", false, () => `two writes were acknowledged with revision ${revision}`);
     known.set(revision, {
       changes: new Map(writes[0]!.changes.map(({ key, value }) => [key, { value, witness: null }])),
       isWhole: true,
@@ -28,7 +28,7 @@ const knownRevisions = (records: readonly CoordinationRecord[], judge: Judge): M
       const { changes, isWhole } = known.get(revision)!;
       if (!isWhole && !changes.has(key)) changes.set(key, { value, witness: watch });
       else
-        judge(
+        recordCase(
           "WATCH5",
           changes.get(key)?.value === value,
           () =>
@@ -42,7 +42,7 @@ const knownRevisions = (records: readonly CoordinationRecord[], judge: Judge): M
 const checkBatches = (
   { watch, prefix, fromRevision }: RecordOf<"watch">,
   batches: readonly RecordOf<"events">[],
-  judge: Judge,
+  recordCase: RecordCase,
 ): Set<string> => {
   const seen = new Set<string>();
   let last = 0;
@@ -52,20 +52,20 @@ const checkBatches = (
     for (const { revision, key } of batch.events) {
       const got = (how: string) => () => `watch ${quoted(watch)} got ${quoted(key)} of revision ${revision} ${how}`;
       const isNew = !seen.has(`${revision} ${key}`);
-      judge("WATCH2", isNew, got("twice"));
+      recordCase("WATCH2", isNew, got("twice"));
       if (!isNew) continue;
       seen.add(`${revision} ${key}`);
-      judge(
+      recordCase(
         "WATCH1",
         revision === last || revision > Math.max(last, complete),
         got(`after revision ${Math.max(last, complete)}`),
       );
-      judge(
+      recordCase(
         "WATCH4",
         revision !== lastOfEarlier && revision <= batch.revision,
         got("in a batch without the whole revision"),
       );
-      if (revision < fromRevision || !key.startsWith(prefix)) judge("WATCH5", false, got("without watching it"));
+      if (revision < fromRevision || !key.startsWith(prefix)) recordCase("WATCH5", false, got("without watching it"));
       last = revision;
     }
     complete = Math.max(complete, batch.revision);
@@ -74,8 +74,8 @@ const checkBatches = (
 };
 
 /** Checks every watch against the acknowledged writes and against the other watches. */
-export const checkWatches = (records: readonly CoordinationRecord[], judge: Judge): void => {
-  const known = knownRevisions(records, judge);
+export const checkWatches = (records: readonly CoordinationRecord[], recordCase: RecordCase): void => {
+  const known = knownRevisions(records, recordCase);
   const revisions = Float64Array.from(known.keys()).sort();
   const batchesOf = recordsBy(records, "events", ({ watch }) => watch);
   let first = 0;
@@ -84,14 +84,14 @@ export const checkWatches = (records: readonly CoordinationRecord[], judge: Judg
     .sort((a, b) => a.fromRevision - b.fromRevision)) {
     const { watch, prefix, fromRevision } = start;
     const batches = batchesOf.get(watch) ?? [];
-    const seen = checkBatches(start, batches, judge);
+    const seen = checkBatches(start, batches, recordCase);
     const until = batches.reduce((most, { revision }) => Math.max(most, revision), 0);
     while (first < revisions.length && revisions[first]! < fromRevision) first++;
     for (const revision of revisions.subarray(first)) {
       if (revision > until) break;
       for (const [key, { witness }] of known.get(revision)!.changes)
         if (key.startsWith(prefix) && witness !== watch)
-          judge(
+          recordCase(
             "WATCH3",
             seen.has(`${revision} ${key}`),
             () => `watch ${quoted(watch)} reached revision ${until} without ${quoted(key)} of revision ${revision}`,

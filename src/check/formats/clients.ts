@@ -20,7 +20,7 @@ interface Candidate {
   readonly name: string;
   readonly functions: Set<string | undefined>;
   hasCalled: boolean;
-  hasAnswer: boolean;
+  hasResult: boolean;
   events: number;
 }
 
@@ -34,7 +34,7 @@ const candidateOf = (client: unknown): Candidate => ({
   name: typeof client === "string" ? client : contentText(client),
   functions: new Set(),
   hasCalled: false,
-  hasAnswer: false,
+  hasResult: false,
   events: 0,
 });
 
@@ -52,7 +52,7 @@ const candidatesOf = (events: readonly HistoryEvent[]): ReadonlyMap<unknown, Can
     candidate.events++;
     candidate.functions.add(name);
     if (type === "invoke") candidate.hasCalled = true;
-    else if (type !== "info") candidate.hasAnswer = true;
+    else if (type !== "info") candidate.hasResult = true;
   }
   return candidates;
 };
@@ -63,18 +63,18 @@ const candidatesOf = (events: readonly HistoryEvent[]): ReadonlyMap<unknown, Can
  */
 const isClient = (candidate: Candidate, all: Iterable<Candidate>): boolean => {
   if (candidate.number !== undefined && candidate.number >= 0) return true;
-  if (!candidate.hasCalled && !candidate.hasAnswer) return false;
+  if (!candidate.hasCalled && !candidate.hasResult) return false;
   if (!/^:?nemesis\b/i.test(candidate.name)) return true;
   return [...all].some(
     (other) => other.number !== undefined && [...candidate.functions].some((name) => other.functions.has(name)),
   );
 };
 
-const noteOn = (leftOut: readonly Candidate[]): readonly string[] => {
-  if (leftOut.length === 0) return [];
-  const events = leftOut.reduce((sum, { events: count }) => sum + count, 0);
-  const names = leftOut.slice(0, 3).map(({ name }) => name);
-  const more = leftOut.length > names.length ? ` and ${leftOut.length - names.length} more` : "";
+const noteOn = (ignored: readonly Candidate[]): readonly string[] => {
+  if (ignored.length === 0) return [];
+  const events = ignored.reduce((sum, { events: count }) => sum + count, 0);
+  const names = ignored.slice(0, 3).map(({ name }) => name);
+  const more = ignored.length > names.length ? ` and ${ignored.length - names.length} more` : "";
   const what = events === 1 ? "1 event" : `${events} events`;
   return [`${what} of ${names.join(", ")}${more} ignored: not client operations`];
 };
@@ -107,18 +107,18 @@ export const clientEvents = (source: SourceText, events: readonly HistoryEvent[]
   }
   const candidates = candidatesOf(events);
   const all = new Set(candidates.values());
-  const leftOut = new Set([...all].filter((candidate) => !isClient(candidate, all)));
+  const ignored = new Set([...all].filter((candidate) => !isClient(candidate, all)));
   let next = 0;
   for (const { number = -1 } of all) next = Math.max(next, number + 1);
   const numbers = new Map<Candidate, number>();
   const names = new Map<number, string>();
   for (const candidate of all) {
-    if (leftOut.has(candidate)) continue;
+    if (ignored.has(candidate)) continue;
     const number = candidate.number ?? next++;
     numbers.set(candidate, number);
     if (candidate.number === undefined) names.set(number, candidate.name);
   }
-  const kept = leftOut.size === 0 ? events : events.filter(({ client }) => numbers.has(candidates.get(client)!));
+  const kept = ignored.size === 0 ? events : events.filter(({ client }) => numbers.has(candidates.get(client)!));
   const processes = kept.map(({ client }) => numbers.get(candidates.get(client)!)!);
-  return { events: kept, processes, names, notes: noteOn([...leftOut]) };
+  return { events: kept, processes, names, notes: noteOn([...ignored]) };
 };

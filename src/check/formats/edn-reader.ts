@@ -52,10 +52,10 @@ class EdnReader extends FormScanner {
       case '"':
         return this.#named("text", this.readString());
       case "{":
-        return this.deeper(() => this.#map());
+        return this.nested(() => this.#map());
       case "[":
       case "(":
-        return this.deeper(() => this.#list(this.closings[first]!));
+        return this.nested(() => this.#list(this.closings[first]!));
       case ":":
         this.at++;
         return this.#named("keyword", this.#symbol("a keyword"));
@@ -88,14 +88,14 @@ class EdnReader extends FormScanner {
   #discard(): void {
     this.at += 2;
     this.skip();
-    this.deeper(() => this.read());
+    this.nested(() => this.read());
   }
 
   /** Skips `^metadata`, which precedes the value it annotates. */
   #discardMetadata(): void {
     this.at++;
     this.skip();
-    this.deeper(() => this.read());
+    this.nested(() => this.read());
   }
 
   #symbol(what: string): string {
@@ -144,17 +144,17 @@ class EdnReader extends FormScanner {
   #dispatched(): unknown {
     const next = this.text[this.at + 1] ?? "";
     this.at++;
-    if (next === "{") return this.deeper(() => orderedSet(this.#list("}")));
+    if (next === "{") return this.nested(() => orderedSet(this.#list("}")));
     if (next === '"') return this.#named("pattern", this.#pattern());
     if (next === "#") return this.#named("number", this.#symbol("a number such as ##Inf"));
-    if (next === ":") return this.deeper(() => this.#mapOfNamespace());
+    if (next === ":") return this.nested(() => this.#mapOfNamespace());
     if (next === "<") return this.#unreadable();
     if (next === "'") return this.#named("symbol", this.#symbol("a symbol"));
     if (!/[a-zA-Z]/.test(next)) throw this.source.expected("an EDN value", this.at - 1);
     const tag = this.#symbol("a tag");
     this.skip();
     if (this.text[this.at] === '"') return this.#named(tag, this.readString());
-    return this.deeper(() => this.read());
+    return this.nested(() => this.read());
   }
 
   /** Parses a regex literal, keeping its backslashes. */

@@ -14,7 +14,7 @@ export interface OrderedEvents {
 }
 
 /** The indices of the events whose timestamp is earlier than the previous one. */
-const contradictions = (events: readonly HistoryEvent[]): readonly number[] => {
+const backwardJumps = (events: readonly HistoryEvent[]): readonly number[] => {
   const found: number[] = [];
   let before = Number.NEGATIVE_INFINITY;
   for (const [at, { atMs }] of events.entries()) {
@@ -26,16 +26,16 @@ const contradictions = (events: readonly HistoryEvent[]): readonly number[] => {
 };
 
 /** Whether the text concatenates separate logs: no client appears on both sides of a backward jump in time. */
-const isOfSeveralLogs = (
+const isConcatenation = (
   events: readonly HistoryEvent[],
   processes: readonly number[],
-  breaks: readonly number[],
+  jumps: readonly number[],
 ): boolean => {
   if (events.some(({ atMs }) => atMs === undefined)) return false;
   const sections = new Map<number, number>();
   let section = 0;
   for (const [at, process] of processes.entries()) {
-    if (at === breaks[section]) section++;
+    if (at === jumps[section]) section++;
     const first = sections.get(process) ?? section;
     if (first !== section) return false;
     sections.set(process, first);
@@ -44,7 +44,7 @@ const isOfSeveralLogs = (
 };
 
 /** Throws if a client's timestamps decrease, because sorting by time would reorder that client's events. */
-export const refuseTimeRunningBack = (source: SourceText, events: readonly HistoryEvent[]): void => {
+export const assertMonotonicClients = (source: SourceText, events: readonly HistoryEvent[]): void => {
   const last = new Map<unknown, number>();
   for (const { client, atMs, isWhole, call, offset } of events) {
     // Records of whole operations may appear in any order.
@@ -61,10 +61,10 @@ const byTime = (
   events: readonly HistoryEvent[],
   processes: readonly number[],
 ): Omit<OrderedEvents, "notes"> => {
-  const timeless = events.find(({ atMs }) => atMs === undefined);
-  if (timeless !== undefined) {
+  const untimed = events.find(({ atMs }) => atMs === undefined);
+  if (untimed !== undefined) {
     const message = "this event has no valid timestamp: expected one, because this history is ordered by time";
-    throw source.error(message, timeless.offset);
+    throw source.error(message, untimed.offset);
   }
   const order = Int32Array.from(events.keys()).sort((a, b) => events[a]!.atMs! - events[b]!.atMs! || a - b);
   const positions = new Int32Array(events.length);
@@ -84,21 +84,21 @@ export const orderedEvents = (
   source: SourceText,
   events: readonly HistoryEvent[],
   processes: readonly number[],
-  asked: EventOrder | undefined,
+  requested: EventOrder | undefined,
 ): OrderedEvents => {
-  if (asked === "time") return { ...byTime(source, events, processes), notes: [] };
+  if (requested === "time") return { ...byTime(source, events, processes), notes: [] };
   const lines = { events, processes, positions: Int32Array.from(events.keys()) };
-  const breaks = contradictions(events);
-  const [first] = breaks;
+  const jumps = backwardJumps(events);
+  const [first] = jumps;
   if (first === undefined) return { ...lines, notes: [] };
-  if (asked === undefined && isOfSeveralLogs(events, processes, breaks)) {
-    const notes = [
-      `the logs of ${breaks.length + 1} clients follow one another: the events are ordered by their times`,
-    ];
+  if (requested === undefined && isConcatenation(events, processes, jumps)) {
+    const notes = [`the logs of ${jumps.length + 1} clients follow one another: the events are ordered by their times`];
     return { ...byTime(source, events, processes), notes };
   }
-  const times = breaks.length === 1 ? "once" : `${breaks.length} times`;
+  const times = jumps.length === 1 ? "once" : `${jumps.length} times`;
   const where = source.place(events[first]!.offset);
-  const notes = [`time goes backwards ${times}, first in ${where}: using line order (--order time uses the timestamps)`];
-  return { ...lines, notes: asked === undefined ? notes : [] };
+  const notes = [
+    `time goes backwards ${times}, first in ${where}: using line order (--order time uses the timestamps)`,
+  ];
+  return { ...lines, notes: requested === undefined ? notes : [] };
 };

@@ -1,4 +1,4 @@
-const nanosecondsAMillisecond = 1e6;
+const nanosecondsPerMs = 1e6;
 
 /** An ISO 8601 date and time. */
 const isoTime = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?\s?(?:Z|UTC|([+-])(\d\d):?(\d\d)?)?$/;
@@ -26,9 +26,9 @@ export class EventClock {
 
   /** Parses nanoseconds, given as a number or a string, or an ISO 8601 time. Returns `undefined` for anything else. */
   fromNanoseconds(value: unknown): number | undefined {
-    if (typeof value === "number") return Number.isFinite(value) ? value / nanosecondsAMillisecond : undefined;
+    if (typeof value === "number") return Number.isFinite(value) ? value / nanosecondsPerMs : undefined;
     if (typeof value !== "string") return undefined;
-    if (/^\d{1,15}(?:\.\d+)?$/.test(value)) return Number(value) / nanosecondsAMillisecond;
+    if (/^\d{1,15}(?:\.\d+)?$/.test(value)) return Number(value) / nanosecondsPerMs;
     return /^\d{16,30}$/.test(value) ? this.#since(BigInt(value)) : this.#fromIso(value);
   }
 
@@ -58,6 +58,6 @@ export class EventClock {
 
   #since(nanoseconds: bigint): number {
     this.#firstNs ??= nanoseconds;
-    return Number(nanoseconds - this.#firstNs) / nanosecondsAMillisecond;
+    return Number(nanoseconds - this.#firstNs) / nanosecondsPerMs;
   }
 }

@@ -74,7 +74,7 @@ export abstract class FormScanner {
   }
 
   /** Parses a nested value, enforcing the nesting limit. */
-  protected deeper<Value>(read: () => Value): Value {
+  protected nested<Value>(read: () => Value): Value {
     if (++this.#depth > depthMax) throw this.source.error(`nested more than ${depthMax} deep`, this.at);
     const value = read();
     this.#depth--;

@@ -17,7 +17,7 @@ const verdictOf = (
 ): RecordedVerdict =>
   checkRecorded(readHistory(text), historyModels.find(({ name }) => name === model)!, { consistency });
 
-const complaint = (text: string, model?: string, consistency?: ObjectConsistency): string => {
+const errorOf = (text: string, model?: string, consistency?: ObjectConsistency): string => {
   try {
     verdictOf(text, model, consistency);
   } catch (thrown) {
@@ -66,15 +66,15 @@ describe("Porcupine's etcd logs", () => {
   });
 
   it("errors give the position and what was expected", () => {
-    expect(complaint(`${stale}INFO something else\n`)).toMatch(
+    expect(errorOf(`${stale}INFO something else\n`)).toMatch(
       /^line 7, column 1: expected a line such as .* found "INFO/,
     );
-    expect(complaint(log("0 :invoke :read nil", "1 :invoke :swap 3"))).toMatch(
+    expect(errorOf(log("0 :invoke :read nil", "1 :invoke :swap 3"))).toMatch(
       /^line 2, column 31: unknown function "swap"/,
     );
-    expect(complaint(log("0 :invoke :cas 3"))).toMatch(/^line 1, column 36: expected two numbers such as \[3 0\]/);
-    expect(complaint(log("0 :invoke :write 3", "0 :invoke :write 4"))).toMatch(/^line 2, .*call of line 1 is pending/);
-    expect(complaint(log("0 :ok :write 3"))).toMatch(/^line 1, .*without a call/);
+    expect(errorOf(log("0 :invoke :cas 3"))).toMatch(/^line 1, column 36: expected two numbers such as \[3 0\]/);
+    expect(errorOf(log("0 :invoke :write 3", "0 :invoke :write 4"))).toMatch(/^line 2, .*call of line 1 is pending/);
+    expect(errorOf(log("0 :ok :write 3"))).toMatch(/^line 1, .*without a call/);
   });
 });
 
@@ -163,21 +163,21 @@ describe("Jepsen's and Knossos's EDN", () => {
 
   it("errors give the position and what was expected", () => {
     const open = "{:process 0, :type :invoke, :f :read, :value nil}";
-    expect(complaint(`[${open}`)).toMatch(/^line 1, column 51: expected "\]" at the end of the list, found the end/);
-    expect(complaint(`${open}\n{:process 0, :type :ok`)).toMatch(
+    expect(errorOf(`[${open}`)).toMatch(/^line 1, column 51: expected "\]" at the end of the list, found the end/);
+    expect(errorOf(`${open}\n{:process 0, :type :ok`)).toMatch(
       /^line 2, column 1: expected "}" for the "{" that opens/,
     );
-    expect(complaint(`${open}\n{:process 0, :type}`)).toMatch(/^line 2, column 19: expected a value for the last key/);
-    expect(complaint("{:process 0, :type :ok, :type :ok}")).toMatch(/^line 1, column 25: the key "type" appears twice/);
-    expect(complaint("{:process 0, :type :began}")).toMatch(
+    expect(errorOf(`${open}\n{:process 0, :type}`)).toMatch(/^line 2, column 19: expected a value for the last key/);
+    expect(errorOf("{:process 0, :type :ok, :type :ok}")).toMatch(/^line 1, column 25: the key "type" appears twice/);
+    expect(errorOf("{:process 0, :type :began}")).toMatch(
       /expected the type .* invoke, ok, fail or info, found "began"/,
     );
-    expect(complaint('{:type :invoke, :f :read, :value "a')).toMatch(/column 34: this string has no closing quote/);
-    expect(complaint(lines(open, "{:process 0, :type :ok, :f :write, :value 1}"))).toMatch(
+    expect(errorOf('{:type :invoke, :f :read, :value "a')).toMatch(/column 34: this string has no closing quote/);
+    expect(errorOf(lines(open, "{:process 0, :type :ok, :f :write, :value 1}"))).toMatch(
       /^line 2, .*called read in line 1: expected a completion of that, found one of write/,
     );
     const info = "{:process 0, :type :info, :f :read, :value nil}";
-    expect(complaint(lines(open, info, open))).toMatch(/^line 3, .*after its :info of line 2/);
+    expect(errorOf(lines(open, info, open))).toMatch(/^line 3, .*after its :info of line 2/);
   });
 });
 
@@ -243,35 +243,35 @@ describe("JSON lines", () => {
     expect(verdictOf(own, "register", "monotonic-writes").verdict).toBe("unknown");
     expect(verdictOf(lines(...stale, ...stale), "register", "causal")).toMatchObject({ verdict: "unknown" });
     const cas = lines(event(0, "invoke", "cas", [1, 2]), event(0, "ok", "cas", true));
-    expect(complaint(cas, "cas-register", "causal")).toMatch(/^line 1, .*applies to reads and writes/);
+    expect(errorOf(cas, "cas-register", "causal")).toMatch(/^line 1, .*applies to reads and writes/);
   });
 
   it("errors give the position and what was expected", () => {
     const first = event(0, "invoke", "write", 1);
-    expect(complaint(`${first}\n{"process":0,"type":"ok"`)).toMatch(
+    expect(errorOf(`${first}\n{"process":0,"type":"ok"`)).toMatch(
       /^line 2, column 25: expected "," or "}", found the end/,
     );
-    expect(complaint(`${first}\n{"process":0,type:"ok"}`)).toMatch(/^line 2, column 14: expected a key in quotes/);
-    expect(complaint(`${first}\n{"process":"0a","type":"ok"}\n[]`)).toMatch(/^line 3, column 1: expected a map/);
-    expect(complaint(`[${first},]`)).toMatch(/expected a JSON value, found "\]"/);
-    expect(complaint(`[${first}] x`)).toMatch(/expected nothing after the list, found "x"/);
-    expect(complaint(first.replace("1}", "1e}"))).toMatch(/expected "," or "}", found "e}"/);
-    expect(complaint("{}")).toMatch(/^line 1, column 1: expected a history/);
-    expect(complaint("")).toMatch(/expected a history.*found the end of the text/);
-    expect(complaint("hello")).toMatch(/^line 1, column 1: expected a history/);
-    expect(complaint(`${"[".repeat(100)}{`)).toMatch(/line 1/);
-    expect(complaint(lines(first, event(0, "ok", "write", 2)))).toMatch(/^line 2, .*called with 1, expected the same/);
-    expect(complaint(lines(event(0, "invoke", "enqueue", 1)), "register")).toMatch(
+    expect(errorOf(`${first}\n{"process":0,type:"ok"}`)).toMatch(/^line 2, column 14: expected a key in quotes/);
+    expect(errorOf(`${first}\n{"process":"0a","type":"ok"}\n[]`)).toMatch(/^line 3, column 1: expected a map/);
+    expect(errorOf(`[${first},]`)).toMatch(/expected a JSON value, found "\]"/);
+    expect(errorOf(`[${first}] x`)).toMatch(/expected nothing after the list, found "x"/);
+    expect(errorOf(first.replace("1}", "1e}"))).toMatch(/expected "," or "}", found "e}"/);
+    expect(errorOf("{}")).toMatch(/^line 1, column 1: expected a history/);
+    expect(errorOf("")).toMatch(/expected a history.*found the end of the text/);
+    expect(errorOf("hello")).toMatch(/^line 1, column 1: expected a history/);
+    expect(errorOf(`${"[".repeat(100)}{`)).toMatch(/line 1/);
+    expect(errorOf(lines(first, event(0, "ok", "write", 2)))).toMatch(/^line 2, .*called with 1, expected the same/);
+    expect(errorOf(lines(event(0, "invoke", "enqueue", 1)), "register")).toMatch(
       /^line 1, column 1: the model register has no function "enqueue": expected read, .*; --model queue supports/,
     );
-    expect(complaint(lines(event(0, "invoke", "get", null), event(0, "ok", "get", 1)), "kv")).toMatch(/expected a key/);
+    expect(errorOf(lines(event(0, "invoke", "get", null), event(0, "ok", "get", 1)), "kv")).toMatch(/expected a key/);
   });
 });
 
 describe("Elle's transactions", () => {
-  const transaction = (process: number, called: unknown, answered: unknown): readonly object[] => [
+  const transaction = (process: number, called: unknown, completed: unknown): readonly object[] => [
     { process, type: "invoke", f: "txn", value: called },
-    { process, type: "ok", f: "txn", value: answered },
+    { process, type: "ok", f: "txn", value: completed },
   ];
   const skew = [
     ...transaction(
@@ -382,7 +382,7 @@ describe("Elle's transactions", () => {
   });
 
   it("errors give the position and what was expected", () => {
-    const said = (events: readonly object[], workload: "list-append" | "rw-register"): string => {
+    const transactionErrorOf = (events: readonly object[], workload: "list-append" | "rw-register"): string => {
       try {
         checkRecordedTransactions(
           readHistory(events.map((one) => JSON.stringify(one)).join("\n")),
@@ -394,19 +394,19 @@ describe("Elle's transactions", () => {
         return (thrown as Error).message;
       }
     };
-    expect(said(skew, "rw-register")).toMatch(
+    expect(transactionErrorOf(skew, "rw-register")).toMatch(
       /^line 1, .*no operation "append": expected w, .*--model list-append has it/,
     );
-    expect(said(transaction(0, [["append", "x", 1]], [["append", "x", 2]]), "list-append")).toMatch(
+    expect(transactionErrorOf(transaction(0, [["append", "x", 1]], [["append", "x", 2]]), "list-append")).toMatch(
       /^line 2, .*different operations/,
     );
-    expect(said(transaction(0, [["r", "x", null]], [["r", "x", 1]]), "list-append")).toMatch(
+    expect(transactionErrorOf(transaction(0, [["r", "x", null]], [["r", "x", 1]]), "list-append")).toMatch(
       /^line 2, .*expected a list as the value read/,
     );
-    expect(said(transaction(0, 5, 5), "list-append")).toMatch(
+    expect(transactionErrorOf(transaction(0, 5, 5), "list-append")).toMatch(
       /^line 1, .*expected a list of operations such as \[\["append"/,
     );
-    expect(said(transaction(0, [["w", null, 1]], []), "rw-register")).toMatch(
+    expect(transactionErrorOf(transaction(0, [["w", null, 1]], []), "rw-register")).toMatch(
       /^line 1, .*expected a key of w, found null/,
     );
   });

@@ -26,8 +26,8 @@ class JsonReader extends FormScanner {
   protected override read(): unknown {
     const first = this.text[this.at];
     if (first === '"') return this.readString();
-    if (first === "{") return this.deeper(() => this.#object());
-    if (first === "[") return this.deeper(() => this.#array());
+    if (first === "{") return this.nested(() => this.#object());
+    if (first === "[") return this.nested(() => this.#array());
     number.lastIndex = this.at;
     const digits = number.exec(this.text)?.[0];
     if (digits !== undefined) {

@@ -91,7 +91,7 @@ export const operationOf = (fields: Fields): OperationFields => {
   return { ...operation, f, key: operation.key ?? key, value };
 };
 
-const answerFields: ReadonlySet<Field | undefined> = new Set(["value", "outcome", "error", "exists", "unknown"]);
+const resultFields: ReadonlySet<Field | undefined> = new Set(["value", "outcome", "error", "exists", "unknown"]);
 const updates: ReadonlySet<string> = new Set(["put", "write", "append", "delete", "add", "enqueue"]);
 const attempts: ReadonlySet<string> = new Set(["cas", "acquire", "release"]);
 
@@ -100,7 +100,7 @@ const attempts: ReadonlySet<string> = new Set(["cas", "acquire", "release"]);
  */
 export const withPlainOutput = (operation: OperationFields): OperationFields => {
   const { f, output } = operation;
-  if (!isMap(output) || !Object.keys(output).every((name) => answerFields.has(lookUp(name)?.field))) return operation;
+  if (!isMap(output) || !Object.keys(output).every((name) => resultFields.has(lookUp(name)?.field))) return operation;
   const { value, outcome, error = operation.error, exists, unknown } = renamed(output);
   if (unknown === true) return { ...operation, outcome: "unknown" };
   const name = standardName(String(f));

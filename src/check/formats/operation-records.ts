@@ -33,13 +33,13 @@ const hasNoEnd = ({ start, end = null }: OperationFields): boolean =>
 /** The outcome of an operation. An error makes it indeterminate; only an explicit failure means "no effect". */
 const typeOf = (source: SourceText, operation: OperationFields, offset: number): HistoryEvent["type"] => {
   const { error, outcome } = operation;
-  const isOpen = hasNoEnd(operation);
+  const isUnfinished = hasNoEnd(operation);
   if (outcome === undefined || outcome === null) {
     const hasError = error !== undefined && error !== null && error !== "" && error !== false;
-    return isOpen || hasError ? "info" : "ok";
+    return isUnfinished || hasError ? "info" : "ok";
   }
   const type = outcomes.get(String(outcome).toLowerCase());
-  if (type !== undefined) return isOpen && type === "ok" ? "info" : type;
+  if (type !== undefined) return isUnfinished && type === "ok" ? "info" : type;
   throw source.error(`expected the outcome to be ok, fail or info, found ${JSON.stringify(outcome)}`, offset);
 };
 

@@ -1,7 +1,7 @@
 import type { OrderedEvents } from "./event-order.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import { contentText } from "./key-names.ts";
-import type { RecordedOperation } from "./recorded-history.ts";
+import type { RecordedOperation } from "./recorded-operation.ts";
 import type { SourceText } from "./source-text.ts";
 
 type Draft = { -readonly [Field in keyof RecordedOperation]: RecordedOperation[Field] };
@@ -19,7 +19,7 @@ class Pairing {
   readonly #source: SourceText;
   readonly #rules: PairingRules;
   readonly #names: ReadonlyMap<number, string>;
-  readonly #open = new Map<number, Draft>();
+  readonly #pending = new Map<number, Draft>();
   /** Unfinished operations from whole-operation records, by invocation event. */
   readonly #whole = new Map<HistoryEvent, Draft>();
   readonly #ended = new Map<number, HistoryEvent>();
@@ -49,13 +49,13 @@ class Pairing {
   #invoke(event: HistoryEvent, process: number, position: number): void {
     this.#hasCalls = true;
     if (event.isWhole === true) {
-      this.#whole.set(event, this.#called(event, process, this.#now, position));
+      this.#whole.set(event, this.#addOperation(event, process, this.#now, position));
       return;
     }
-    const open = this.#open.get(process);
-    if (open !== undefined) {
+    const pending = this.#pending.get(process);
+    if (pending !== undefined) {
       throw this.#source.error(
-        `process ${this.#nameOf(process)} calls while its call of ${this.#source.place(open.invokeOffset)} is pending: expected a completion of that one first`,
+        `process ${this.#nameOf(process)} calls while its call of ${this.#source.place(pending.invokeOffset)} is pending: expected a completion of that one first`,
         event.offset,
       );
     }
@@ -66,10 +66,15 @@ class Pairing {
         event.offset,
       );
     }
-    this.#open.set(process, this.#called(event, process, this.#now, position));
+    this.#pending.set(process, this.#addOperation(event, process, this.#now, position));
   }
 
-  #called({ name, key, value, offset, isFinal }: HistoryEvent, process: number, at: number, position: number): Draft {
+  #addOperation(
+    { name, key, value, offset, isFinal }: HistoryEvent,
+    process: number,
+    at: number,
+    position: number,
+  ): Draft {
     const operation: Draft = {
       process,
       name,
@@ -90,7 +95,7 @@ class Pairing {
   }
 
   /** Synthesizes a missing invocation at the earliest possible position: just after the process's last completion. */
-  #missing(event: HistoryEvent, process: number): Draft {
+  #synthesizeCall(event: HistoryEvent, process: number): Draft {
     const last = this.#last.get(process);
     if (!this.#rules.mayLackCalls || (this.#hasCalls && last !== undefined)) {
       throw this.#source.error(
@@ -99,13 +104,13 @@ class Pairing {
       );
     }
     this.callsMissing++;
-    return this.#called(event, process, this.#start!, last === undefined ? -1 : last + 0.5);
+    return this.#addOperation(event, process, this.#start!, last === undefined ? -1 : last + 0.5);
   }
 
   #complete(event: HistoryEvent, process: number, position: number): void {
     const { type, name, value, offset, isFinal } = event;
-    const called = event.call === undefined ? this.#open.get(process) : this.#whole.get(event.call);
-    const operation = called ?? this.#missing(event, process);
+    const called = event.call === undefined ? this.#pending.get(process) : this.#whole.get(event.call);
+    const operation = called ?? this.#synthesizeCall(event, process);
     if (name !== undefined && operation.name !== undefined && name !== operation.name) {
       throw this.#source.error(
         `process ${this.#nameOf(process)} called ${operation.name} in ${this.#source.place(operation.invokeOffset)}: expected a completion of that, found one of ${name}`,
@@ -113,7 +118,7 @@ class Pairing {
       );
     }
     this.#takeKey(operation, event);
-    if (event.call === undefined) this.#open.delete(process);
+    if (event.call === undefined) this.#pending.delete(process);
     else this.#whole.delete(event.call);
     this.#last.set(process, position);
     operation.outcome = type as RecordedOperation["outcome"];

@@ -1,46 +1,20 @@
 import type { Key } from "../specifications/key-value.ts";
 import { clientEvents } from "./clients.ts";
 import { readEdn } from "./edn-reader.ts";
-import { type EventOrder, orderedEvents, refuseTimeRunningBack } from "./event-order.ts";
+import { assertMonotonicClients, type EventOrder, orderedEvents } from "./event-order.ts";
 import { EventClock } from "./event-time.ts";
 import { guessFormat } from "./guess-format.ts";
 import type { HistoryEvent, HistoryFormat } from "./history-event.ts";
 import { readJepsenLog } from "./jepsen-log.ts";
+import { threadsOf } from "./jepsen-threads.ts";
 import { readJson } from "./json-reader.ts";
 import { mapEvents } from "./map-events.ts";
 import { isEdnRecords, operationEvents } from "./operation-records.ts";
 import { pairedOperations } from "./pairing.ts";
 import { readPorcupineEtcd } from "./porcupine-etcd.ts";
+import type { RecordedOperation } from "./recorded-operation.ts";
 import { separateClients } from "./separate-clients.ts";
 import { type SourceFile, SourceFiles, SourceText } from "./source-text.ts";
-import { threadsOf } from "./threads.ts";
-
-/** One operation of a recorded history: an invocation and its outcome. */
-export interface RecordedOperation {
-  readonly process: number;
-  /** The function called; undefined if the history does not record it. */
-  readonly name: string | undefined;
-  readonly key: unknown;
-  /** The value of the invocation. */
-  readonly argument: unknown;
-  /** Also `info` if no completion was recorded. */
-  readonly outcome: "ok" | "fail" | "info" | "refused" | "unseen";
-  /** The value of the completion; null if there is none. */
-  readonly result: unknown;
-  /** In milliseconds. If the history has no timestamps, event positions are used instead. */
-  readonly invokedAt: number;
-  readonly returnedAt: number | undefined;
-  /** Event positions, which determine the order of calls and returns. */
-  readonly invokeEvent: number;
-  readonly returnEvent: number | undefined;
-  /** The offsets of the invocation and the completion in the text. */
-  readonly invokeOffset: number;
-  readonly returnOffset: number | undefined;
-  /** The original process number, if the client continued under a new one after a crash. */
-  readonly thread?: number;
-  /** Whether the recorder marked it as a final read, taken after the replicas converged. */
-  readonly isFinal?: boolean;
-}
 
 /** A parsed history, not yet interpreted by a model. */
 export interface RecordedHistory {
@@ -131,7 +105,7 @@ export const readHistory = (
   const known = format ?? guessFormat(source);
   const events = readers[known](source, new EventClock());
   if (events.length === 0) throw source.expected("a history with at least one event", source.text.length);
-  if (order === "time") refuseTimeRunningBack(source, events);
+  if (order === "time") assertMonotonicClients(source, events);
   return historyOf(source, known, events, order);
 };
 
@@ -151,7 +125,7 @@ export const readHistoryFiles = (
     const known = format ?? guessFormat(part.source);
     formats.add(known);
     const events = readers[known](part.source, clock);
-    if (order === "time") refuseTimeRunningBack(part.source, events);
+    if (order === "time") assertMonotonicClients(part.source, events);
     // Convert offsets within this file to offsets within the whole history.
     for (const event of events) (event as { offset: number }).offset += part.base;
     return events;

@@ -14,12 +14,12 @@ const verdictOf = (
   return checkRecorded(history, model, { consistency: "linearizable", ...check }).verdict;
 };
 
-const call = (process: unknown, f: string, value: unknown, answer = value, type = "ok"): readonly object[] => [
+const call = (process: unknown, f: string, value: unknown, result = value, type = "ok"): readonly object[] => [
   { process, type: "invoke", f, value },
-  { process, type, f, value: answer },
+  { process, type, f, value: result },
 ];
 
-const go = (Op: string, Value: unknown, Output: unknown, Call: number, Return: unknown = Call + 1): object => ({
+const goRecord = (Op: string, Value: unknown, Output: unknown, Call: number, Return: unknown = Call + 1): object => ({
   ClientId: Call,
   Input: { Op, Key: "a", Value },
   Output,
@@ -29,7 +29,7 @@ const go = (Op: string, Value: unknown, Output: unknown, Call: number, Return: u
 
 describe("a write of 1 and a read", () => {
   it.each<[string, (read: number) => readonly (object | string)[]]>([
-    ["structs as results", (Value) => [go("Put", 1, { Value: 0 }, 1), go("Get", 0, { Value }, 3)]],
+    ["structs as results", (Value) => [goRecord("Put", 1, { Value: 0 }, 1), goRecord("Get", 0, { Value }, 3)]],
     ["a read that omits its key", (read) => [...call(0, "add", [7, 1]), ...call(0, "read", [7, null], [read])]],
     [
       "unquoted words in columns",
@@ -47,8 +47,8 @@ describe("a write of 1 and a read", () => {
         `{:process 1 :f :read :value ${read} :start-time 3 :end-time 4}`,
       ],
     ],
-    ["maps as values", (value) => [go("put", { value: 1 }, null, 1), go("get", null, { value }, 3)]],
-    ["the commands of Redis", (read) => [go("SET", 1, "OK", 1), go("GET", null, read, 3)]],
+    ["maps as values", (value) => [goRecord("put", { value: 1 }, null, 1), goRecord("get", null, { value }, 3)]],
+    ["the commands of Redis", (read) => [goRecord("SET", 1, "OK", 1), goRecord("GET", null, read, 3)]],
     [
       "units in the names of times",
       (value) => [
@@ -84,7 +84,9 @@ describe("a write of 1 and a read", () => {
   });
 
   it.each([-1, 0, "9223372036854775807"])("treat an end time of %s as no response", (end) => {
-    expect(verdictOf([go("put", 1, null, 1, end), go("get", null, null, 3), go("get", null, 1, 5)])).toBe("holds");
+    expect(
+      verdictOf([goRecord("put", 1, null, 1, end), goRecord("get", null, null, 3), goRecord("get", null, 1, 5)]),
+    ).toBe("holds");
   });
 });
 
@@ -229,7 +231,7 @@ it("takes the last read of each client as final if no read is marked", () => {
 it("does not report a record as lost if an indeterminate poll may have consumed it", () => {
   const sent = [1, 2, 3].flatMap((at) => call(0, "send", [["send", 7, at]], [["send", 7, [at, at]]]));
   const poll = (at: number) => call(1, "poll", [["poll"]], [["poll", { 7: [[at, at]] }]]);
-  const unanswered = call(1, "poll", [["poll"]], null, "info");
-  expect(verdictOf([...sent, ...poll(1), ...unanswered, ...poll(3)], { consistency: "log" })).toBe("holds");
-  expect(verdictOf([...sent, ...poll(2), ...unanswered, ...poll(3)], { consistency: "log" })).toBe("violated");
+  const indeterminatePoll = call(1, "poll", [["poll"]], null, "info");
+  expect(verdictOf([...sent, ...poll(1), ...indeterminatePoll, ...poll(3)], { consistency: "log" })).toBe("holds");
+  expect(verdictOf([...sent, ...poll(2), ...indeterminatePoll, ...poll(3)], { consistency: "log" })).toBe("violated");
 });

@@ -7,8 +7,9 @@
  *
  * Benchmark: the rows "linearizability of c01 … c50" of `npm run bench -- checkers`.
  */
+
+import type { Deadline } from "../deadline.ts";
 import { type EndpointOrder, never } from "../endpoint-order.ts";
-import type { Patience } from "../patience.ts";
 import type { Specification } from "../specifications/specification.ts";
 
 interface Access {
@@ -19,7 +20,7 @@ interface Access {
   readonly text: string | null;
   readonly invoked: number;
   /** The rank by which it must take effect in the current search, or `never` if it is optional. */
-  deadline: number;
+  dueRank: number;
 }
 
 /** A value of the register, as a node in the trie of all values that were read. */
@@ -43,7 +44,7 @@ const prefixOf = (id: number, length: number, reads: readonly Access[]): Prefix 
 });
 
 /** Stands for every string that is not a prefix of any read result. The search need not distinguish them. */
-const unread: Prefix = prefixOf(0, 0, []);
+const unreadValue: Prefix = prefixOf(0, 0, []);
 
 interface Configuration {
   readonly parent: Configuration | undefined;
@@ -54,7 +55,7 @@ interface Configuration {
   readonly value: Prefix;
   /** The number of operations called so far. `pending` lists those that are not placed yet. */
   readonly called: number;
-  readonly open: readonly Access[];
+  readonly pending: readonly Access[];
   /** The pending operation that returns first; `undefined` if all required operations are placed. */
   readonly urgent: Access | undefined;
   /**
@@ -71,23 +72,25 @@ export interface AppendOrder {
   readonly misfit: number | undefined;
 }
 
-const keyOf = ({ value, open, writtenAt }: Configuration): string => {
+const keyOf = ({ value, pending, writtenAt }: Configuration): string => {
   let key = `${value.id}`;
-  for (const { member, invoked } of open) key += `${invoked < writtenAt ? "-" : "+"}${member}`;
+  for (const { member, invoked } of pending) key += `${invoked < writtenAt ? "-" : "+"}${member}`;
   return key;
 };
 
 /** Whether the result of some unplaced read starts with the prefix. */
-const isAwaited = ({ reads }: Prefix, { open, urgent }: Configuration): boolean => {
+const isReadLater = ({ reads }: Prefix, { pending, urgent }: Configuration): boolean => {
   for (let at = reads.length - 1; at >= 0; at--) {
     const read = reads[at]!;
-    if (read.deadline !== never && (read.invoked > urgent!.deadline || open.includes(read))) return true;
+    if (read.dueRank !== never && (read.invoked > urgent!.dueRank || pending.includes(read))) return true;
   }
   return false;
 };
 
-const legalRead = ({ open, value }: Configuration): Access | undefined =>
-  open.find((one) => one.kind === "read" && (one.text?.length ?? -1) === value.length && value.reads.includes(one));
+const legalRead = ({ pending, value }: Configuration): Access | undefined =>
+  pending.find(
+    (access) => access.kind === "read" && (access.text?.length ?? -1) === value.length && value.reads.includes(access),
+  );
 
 const orderOf = (last: Configuration): AppendOrder => {
   const order: number[] = [];
@@ -103,15 +106,15 @@ export class AppendSearch {
   /** The number of steps that the last `run` took. */
   steps = 0;
   readonly #accesses: readonly Access[];
-  readonly #patience: Patience;
+  readonly #deadline: Deadline;
   readonly #empty: Prefix;
   readonly #initial: Prefix;
   #prefixes = 2;
   #selected: readonly Access[] = [];
 
-  private constructor(accesses: readonly Access[], initial: "" | null, patience: Patience) {
+  private constructor(accesses: readonly Access[], initial: "" | null, deadline: Deadline) {
     this.#accesses = accesses;
-    this.#patience = patience;
+    this.#deadline = deadline;
     const reads = accesses.filter(({ kind }) => kind === "read");
     this.#empty = prefixOf(1, 0, reads);
     this.#initial = initial === "" ? this.#empty : prefixOf(2, -1, reads);
@@ -122,7 +125,7 @@ export class AppendSearch {
     { operations, invoked, returned }: EndpointOrder<Input, Output>,
     { register }: Specification<State, Input, Output>,
     members: readonly number[],
-    patience: Patience,
+    deadline: Deadline,
   ): AppendSearch | undefined {
     if (register === undefined || (register.initial !== "" && register.initial !== null)) return undefined;
     const accesses: Access[] = [];
@@ -136,19 +139,19 @@ export class AppendSearch {
       if (kind !== "read" && kind !== "write" && kind !== "append") return undefined;
       const text = kind === "append" ? access.item : access.value;
       if (typeof text !== "string" && (text !== null || kind !== "read")) return undefined;
-      accesses.push({ member, kind, text, invoked: invoked[member]!, deadline: never });
+      accesses.push({ member, kind, text, invoked: invoked[member]!, dueRank: never });
     }
     const appends = accesses.some(({ kind }) => kind === "append");
-    return appends ? new AppendSearch(accesses, register.initial, patience) : undefined;
+    return appends ? new AppendSearch(accesses, register.initial, deadline) : undefined;
   }
 
   /**
    * Searches from the initial value. Returns `undefined` if it needs more than `stepsMax` steps.
    * @param dueRankOf The rank of an operation's return, or `never` if the operation is optional.
    */
-  run(deadlineOf: (member: number) => number, stepsMax: number): AppendOrder | undefined {
-    for (const access of this.#accesses) access.deadline = deadlineOf(access.member);
-    this.#selected = this.#accesses.filter(({ kind, deadline }) => kind !== "read" || deadline !== never);
+  run(dueRankOf: (member: number) => number, stepsMax: number): AppendOrder | undefined {
+    for (const access of this.#accesses) access.dueRank = dueRankOf(access.member);
+    this.#selected = this.#accesses.filter(({ kind, dueRank }) => kind !== "read" || dueRank !== never);
     this.steps = 0;
     // Dead ends, indexed by the number of calls. The index avoids building keys until the search has failed at that
     // depth.
@@ -156,7 +159,7 @@ export class AppendSearch {
     let best = this.#after(undefined, undefined, this.#initial, false);
     for (let here: Configuration | undefined = best; here !== undefined; ) {
       if (here.urgent === undefined) return orderOf(here);
-      if (here.urgent.deadline > best.urgent!.deadline) best = here;
+      if (here.urgent.dueRank > best.urgent!.dueRank) best = here;
       if (this.steps >= stepsMax) return undefined;
       const next = this.#nextMove(here);
       if (next === undefined) {
@@ -169,45 +172,45 @@ export class AppendSearch {
 
   /** Optional operations are tried last, so that an order contains few of them. */
   #nextMove(here: Configuration): Configuration | undefined {
-    const { open, value } = here;
-    const moves = 2 * open.length + 2;
+    const { pending, value } = here;
+    const moves = 2 * pending.length + 2;
     const read = here.tried === 0 ? legalRead(here) : undefined;
     if (read !== undefined) {
       here.tried = moves;
       return this.#after(here, read, value, false);
     }
     while (here.tried < moves) {
-      const move = here.tried++ - open.length;
+      const move = here.tried++ - pending.length;
       const next =
         move < 0
-          ? this.#seen(here, open[move + open.length]!, false)
+          ? this.#placeObserved(here, pending[move + pending.length]!, false)
           : move < 2
-            ? this.#unseen(here, move === 0)
-            : this.#seen(here, open[move - 2]!, true);
+            ? this.#placeUnobserved(here, move === 0)
+            : this.#placeObserved(here, pending[move - 2]!, true);
       if (next !== undefined) return next;
     }
     return undefined;
   }
 
   /** Places a write or an append, provided that a read can observe its result. */
-  #seen(here: Configuration, access: Access, isOptional: boolean): Configuration | undefined {
-    if (access.kind === "read" || (access.deadline === never) !== isOptional) return undefined;
+  #placeObserved(here: Configuration, access: Access, isOptional: boolean): Configuration | undefined {
+    if (access.kind === "read" || (access.dueRank === never) !== isOptional) return undefined;
     const isFirst = access.kind === "write" || here.value.length < 0;
     const value = this.#extended(isFirst ? this.#empty : here.value, access.text!);
-    return isAwaited(value, here) ? this.#after(here, access, value, false) : undefined;
+    return isReadLater(value, here) ? this.#after(here, access, value, false) : undefined;
   }
 
   /** Places the urgent operation so that no read observes it: either before the last write, or now. */
-  #unseen(here: Configuration, isOverwritten: boolean): Configuration | undefined {
+  #placeUnobserved(here: Configuration, isOverwritten: boolean): Configuration | undefined {
     const urgent = here.urgent!;
     if (urgent.kind === "read") return undefined;
-    const wasOpen = urgent.invoked < here.writtenAt;
-    if (isOverwritten) return wasOpen ? this.#after(here, urgent, here.value, true) : undefined;
-    return wasOpen && urgent.kind === "append" ? undefined : this.#after(here, urgent, unread, false);
+    const wasPending = urgent.invoked < here.writtenAt;
+    if (isOverwritten) return wasPending ? this.#after(here, urgent, here.value, true) : undefined;
+    return wasPending && urgent.kind === "append" ? undefined : this.#after(here, urgent, unreadValue, false);
   }
 
   #extended(prefix: Prefix, piece: string): Prefix {
-    if (prefix === unread) return unread;
+    if (prefix === unreadValue) return unreadValue;
     const known = prefix.first?.piece === piece ? prefix.first.longer : prefix.others?.get(piece);
     if (known !== undefined) return known;
     this.#spend(prefix.reads.length >> 4);
@@ -215,7 +218,7 @@ export class AppendSearch {
     const reads = prefix.reads.filter(
       ({ text }) => text !== null && text.length >= length && text.slice(prefix.length, length) === piece,
     );
-    const longer = reads.length === 0 ? unread : prefixOf(++this.#prefixes, length, reads);
+    const longer = reads.length === 0 ? unreadValue : prefixOf(++this.#prefixes, length, reads);
     if (prefix.first === undefined) prefix.first = { piece, longer };
     else prefix.others = (prefix.others ?? new Map<string, Prefix>()).set(piece, longer);
     return longer;
@@ -228,22 +231,22 @@ export class AppendSearch {
     isOverwritten: boolean,
   ): Configuration {
     const selected = this.#selected;
-    const open = parent === undefined ? [] : parent.open.filter((access) => access !== placed);
+    const pending = parent === undefined ? [] : parent.pending.filter((access) => access !== placed);
     let called = parent?.called ?? 0;
     let urgent: Access | undefined;
-    for (const access of open) if (access.deadline < (urgent?.deadline ?? never)) urgent = access;
-    while (called < selected.length && selected[called]!.invoked < (urgent?.deadline ?? never)) {
+    for (const access of pending) if (access.dueRank < (urgent?.dueRank ?? never)) urgent = access;
+    while (called < selected.length && selected[called]!.invoked < (urgent?.dueRank ?? never)) {
       const access = selected[called++]!;
-      open.push(access);
-      if (access.deadline < (urgent?.deadline ?? never)) urgent = access;
+      pending.push(access);
+      if (access.dueRank < (urgent?.dueRank ?? never)) urgent = access;
     }
-    this.#spend(1 + (open.length >> 3));
-    const writtenAt = placed?.kind === "write" && !isOverwritten ? parent!.urgent!.deadline : (parent?.writtenAt ?? -1);
-    return { parent, placed, isOverwritten, value, called, open, urgent, writtenAt, tried: 0 };
+    this.#spend(1 + (pending.length >> 3));
+    const writtenAt = placed?.kind === "write" && !isOverwritten ? parent!.urgent!.dueRank : (parent?.writtenAt ?? -1);
+    return { parent, placed, isOverwritten, value, called, pending, urgent, writtenAt, tried: 0 };
   }
 
   #spend(steps: number): void {
     this.steps += steps;
-    this.#patience.spend(steps);
+    this.#deadline.spend(steps);
   }
 }

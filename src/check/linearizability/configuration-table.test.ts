@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { drawing } from "../test-support/random-histories.ts";
+import { seededRandom } from "../test-support/random-histories.ts";
 import { ConfigurationTable } from "./configuration-table.ts";
 
 const tuple = (...words: number[]) => Int32Array.from(words);
@@ -7,7 +7,7 @@ const tuple = (...words: number[]) => Int32Array.from(words);
 describe("ConfigurationTable", () => {
   it("recognizes exactly the tuples added before, and loads them unchanged", () => {
     const table = new ConfigurationTable(3, 0);
-    const draw = drawing(7);
+    const draw = seededRandom(7);
     const seen = new Map<string, number>();
     for (let at = 0; at < 50_000; at++) {
       const words = [draw(40), draw(40) - 20, draw(40) << 24];

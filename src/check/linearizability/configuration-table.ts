@@ -45,7 +45,7 @@ export class ConfigurationTable {
     const latest = this.#slots[slot]! - 1;
     for (let entry = latest; entry >= 0; entry = this.#siblings[entry]! - 1) {
       this.#comparisons++;
-      if (this.#isWithin(entry * this.#width, tuple)) return -1;
+      if (this.#isSubset(entry * this.#width, tuple)) return -1;
     }
     const entry = this.#size++;
     if (entry === this.#siblings.length) this.#growTuples();
@@ -66,7 +66,7 @@ export class ConfigurationTable {
   }
 
   /** Whether the bit set of the entry at `offset` is a subset of the tuple's. */
-  #isWithin(offset: number, tuple: Int32Array): boolean {
+  #isSubset(offset: number, tuple: Int32Array): boolean {
     for (let at = this.#coreWidth; at < this.#width; at++) {
       if ((this.#tuples[offset + at]! & ~tuple[at]!) !== 0) return false;
     }
@@ -77,12 +77,12 @@ export class ConfigurationTable {
   #slotOf(slots: Int32Array, tuples: Int32Array, offset: number): number {
     const mask = slots.length - 1;
     let slot = this.#hash(tuples, offset) & mask;
-    while (slots[slot] !== 0 && !this.#isCore(tuples, offset, (slots[slot]! - 1) * this.#width))
+    while (slots[slot] !== 0 && !this.#hasSameCore(tuples, offset, (slots[slot]! - 1) * this.#width))
       slot = (slot + 1) & mask;
     return slot;
   }
 
-  #isCore(tuples: Int32Array, offset: number, entryOffset: number): boolean {
+  #hasSameCore(tuples: Int32Array, offset: number, entryOffset: number): boolean {
     for (let at = 0; at < this.#coreWidth; at++) {
       if (tuples[offset + at] !== this.#tuples[entryOffset + at]) return false;
     }

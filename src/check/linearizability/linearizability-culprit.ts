@@ -1,8 +1,8 @@
 import { describe } from "../../model/plain/plain.ts";
+import { isOutOfMemory, isOutOfTime } from "../deadline.ts";
 import { type EndpointOrder, never } from "../endpoint-order.ts";
-import { type Best, type Core, shownCore, smallerCore } from "../failing-core.ts";
+import { type BestOrder, type Core, coreToReport, shrinkCore } from "../failing-core.ts";
 import type { History, Operation } from "../history.ts";
-import { isOutOfMemory, isOutOfTime } from "../patience.ts";
 import { describeOperation, illegal, type Specification, SpecificationError } from "../specifications/specification.ts";
 import type { AppendOrder, AppendSearch } from "./append-search.ts";
 import { Linearization, type LongestLinearization } from "./linearization.ts";
@@ -65,7 +65,7 @@ export interface Violation<State, Input, Output> {
 }
 
 /** Histories up to this size are not cut at the front, because they are easier to follow from the initial state. */
-const shownWholeMax = 24;
+const uncutMax = 24;
 /** The fraction of the budget that one shrinking attempt may use. */
 const attemptShare = 1 / 20;
 /** The number of starting points to try. Each is `beginningFactor` times as far before the misfit as the last. */
@@ -74,7 +74,7 @@ const beginningFactor = 8;
 /** A starting point with more possible states than this is too confusing to report. */
 const statesMax = 8;
 /** Replaces `uncutMax` if `AppendSearch` found the violation. */
-const appendsWholeMax = 256;
+const appendsUncutMax = 256;
 
 /** Replays an order that was derived from the specification's register view, and returns the final state. */
 export const stateAfter = <State, Input, Output>(
@@ -93,7 +93,7 @@ export const stateAfter = <State, Input, Output>(
   return state;
 };
 
-class Explanation<State, Input, Output> {
+class CulpritShrinker<State, Input, Output> {
   readonly #violation: Violation<State, Input, Output>;
   readonly #misfit: number;
   readonly #endRank: number;
@@ -111,72 +111,72 @@ class Explanation<State, Input, Output> {
   culprit(): Culprit<State, Input, Output> {
     const whole = this.#whole();
     try {
-      return this.#smallest(whole);
+      return this.#shrink(whole);
     } catch (thrown) {
       // If shrinking runs out of time or memory, report the unshrunk violation.
-      if (isOutOfTime(thrown) || isOutOfMemory(thrown)) return this.#toldWhole(whole);
+      if (isOutOfTime(thrown) || isOutOfMemory(thrown)) return this.#reportUnshrunk(whole);
       throw thrown;
     }
   }
 
-  #toldWhole(whole: Core): Culprit<State, Input, Output> {
+  #reportUnshrunk(whole: Core): Culprit<State, Input, Output> {
     const { order, state } = this.#violation.longest;
-    return this.#told(whole, false, { start: whole.starts[0]!, order, state }, whole);
+    return this.#report(whole, false, { start: whole.starts[0]!, order, state }, whole);
   }
 
-  #smallest(whole: Core): Culprit<State, Input, Output> {
-    const accused = this.#accused(whole);
+  #shrink(whole: Core): Culprit<State, Input, Output> {
+    const suspectsOnly = this.#suspectsOnly(whole);
     const { appends } = this.#violation;
-    const isLong = whole.needed.length > (appends === undefined ? shownWholeMax : appendsWholeMax);
-    const begun = accused === undefined && isLong ? this.#begun(whole) : whole;
-    if (begun === whole) this.#appends = appends;
-    const { core, minimal } = smallerCore(accused ?? begun, {
+    const isLong = whole.required.length > (appends === undefined ? uncutMax : appendsUncutMax);
+    const suffix = suspectsOnly === undefined && isLong ? this.#withoutPrefix(whole) : whole;
+    if (suffix === whole) this.#appends = appends;
+    const { core, minimal } = shrinkCore(suspectsOnly ?? suffix, {
       kept: new Set([this.#misfit]),
       isReadOnly: (member) => this.#isReadOnly(member),
-      fails: (some) => this.#fails(some),
-      isSpent: () => this.#stepsLeft <= 0,
+      fails: (candidate) => this.#fails(candidate),
+      isExhausted: () => this.#stepsLeft <= 0,
     });
     this.#stepsLeft = this.#violation.stepsMax;
     const { returned } = this.#violation.order;
-    const shown = shownCore(
+    const shown = coreToReport(
       core,
-      (some) => this.#best(some),
+      (candidate) => this.#best(candidate),
       (member) => returned[member]! <= this.#endRank,
     );
-    if (shown !== undefined) return this.#told(shown.core, minimal, shown.best, begun);
-    return this.#toldWhole(whole);
+    if (shown !== undefined) return this.#report(shown.core, minimal, shown.best, suffix);
+    return this.#reportUnshrunk(whole);
   }
 
   /** All operations called before the misfit's return. Those still pending at that point are optional. */
   #whole(): Core {
     const { order, members, specification, transitions } = this.#violation;
     const called = members.filter((member) => order.invoked[member]! < this.#endRank);
-    const needed = called.filter((member) => order.returned[member]! <= this.#endRank);
-    const loose = called.filter((member) => order.returned[member]! > this.#endRank);
-    return { starts: [transitions.stateOf(specification.init())], needed, loose };
+    const required = called.filter((member) => order.returned[member]! <= this.#endRank);
+    const optional = called.filter((member) => order.returned[member]! > this.#endRank);
+    return { starts: [transitions.stateOf(specification.init())], required, optional };
   }
 
   /** Restricts the core to the suspects, if they fail on their own. No other operation could resolve their conflict. */
-  #accused({ starts, needed, loose }: Core): Core | undefined {
+  #suspectsOnly({ starts, required, optional }: Core): Core | undefined {
     if (this.#violation.suspects === undefined) return undefined;
     const suspects = new Set(this.#violation.suspects);
     const isSuspect = (member: number): boolean => suspects.has(member);
-    const core = { starts, needed: needed.filter(isSuspect), loose: loose.filter(isSuspect) };
+    const core = { starts, required: required.filter(isSuspect), optional: optional.filter(isSuspect) };
     return this.#fails(core) === true ? core : undefined;
   }
 
   /** Runs the general search on a core from one start state. Returns `undefined` if the steps run out. */
   #search(
-    { needed, loose }: Core,
+    { required, optional }: Core,
     start: number,
     steps: number,
     finalStates?: Set<number>,
   ): Linearization<State, Input, Output> | undefined {
-    const members = [...needed, ...loose].sort((a, b) => a - b);
+    const members = [...required, ...optional].sort((a, b) => a - b);
     // Charge one step per operation for setting up the search.
     this.#stepsLeft -= members.length;
     if (this.#stepsLeft <= 0) return undefined;
-    const selection = { start, members, loose: new Set(loose), endRank: this.#endRank };
+    const selection = { start, members, optional: new Set(optional), endRank: this.#endRank };
     const { order, transitions } = this.#violation;
     const search = new Linearization(order, transitions, selection, finalStates);
     search.run(Math.min(this.#stepsLeft, steps));
@@ -188,9 +188,9 @@ class Explanation<State, Input, Output> {
   #searchAppends(core: Core): AppendOrder | undefined {
     if (this.#appends === undefined || this.#stepsLeft <= 0) return undefined;
     const { order, members, stepsMax } = this.#violation;
-    const needed = new Set(core.needed);
-    const deadlineOf = (member: number): number => (needed.has(member) ? order.returned[member]! : never);
-    const found = this.#appends.run(deadlineOf, Math.min(this.#stepsLeft, stepsMax * attemptShare));
+    const required = new Set(core.required);
+    const dueRankOf = (member: number): number => (required.has(member) ? order.returned[member]! : never);
+    const found = this.#appends.run(dueRankOf, Math.min(this.#stepsLeft, stepsMax * attemptShare));
     this.#stepsLeft -= members.length + this.#appends.steps;
     return found;
   }
@@ -198,8 +198,8 @@ class Explanation<State, Input, Output> {
   #fails(core: Core): boolean | undefined {
     const found = this.#searchAppends(core);
     if (found !== undefined) return found.misfit !== undefined;
-    const told = this.#failsByValues(core);
-    if (told !== undefined) return told;
+    const byZones = this.#failsByZones(core);
+    if (byZones !== undefined) return byZones;
     for (const start of core.starts) {
       const search = this.#search(core, start, Math.ceil(this.#violation.stepsMax * attemptShare));
       if (search === undefined || search.result === "found") return search === undefined ? undefined : false;
@@ -208,25 +208,25 @@ class Explanation<State, Input, Output> {
   }
 
   /** Whether a core fails according to the zone algorithm; `undefined` if that algorithm does not apply. */
-  #failsByValues(core: Core): boolean | undefined {
-    const decided = this.#decideByValues(core, this.#endRank);
+  #failsByZones(core: Core): boolean | undefined {
+    const decided = this.#decideByZones(core, this.#endRank);
     return decided === undefined || decided.kind === "undecided" ? undefined : decided.kind === "violated";
   }
 
-  #decideByValues({ starts, needed, loose }: Core, endRank: number): ZoneVerdict | undefined {
+  #decideByZones({ starts, required, optional }: Core, endRank: number): ZoneVerdict | undefined {
     const { order, specification, transitions } = this.#violation;
     if (this.#violation.suspects === undefined || starts.length !== 1) return undefined;
     if (starts[0] !== transitions.stateOf(specification.init())) return undefined;
-    const members = [...needed, ...loose].sort((a, b) => a - b);
+    const members = [...required, ...optional].sort((a, b) => a - b);
     this.#stepsLeft -= members.length;
     if (this.#stepsLeft <= 0) return undefined;
-    return RegisterPart.of(order, specification, members)?.decide(endRank, { loose: new Set(loose) });
+    return RegisterPart.of(order, specification, members)?.decide(endRank, { optional: new Set(optional) });
   }
 
   /** Uses the zone algorithm to order a core up to, but excluding, the misfit's return. */
-  #bestByValues(core: Core): Best | undefined {
-    if (this.#failsByValues(core) !== true) return undefined;
-    const decided = this.#decideByValues(core, this.#endRank - 1);
+  #bestByZones(core: Core): BestOrder | undefined {
+    if (this.#failsByZones(core) !== true) return undefined;
+    const decided = this.#decideByZones(core, this.#endRank - 1);
     if (decided?.kind !== "holds" || decided.order.includes(this.#misfit)) return undefined;
     const { order, transitions } = this.#violation;
     let state = core.starts[0]!;
@@ -239,10 +239,10 @@ class Explanation<State, Input, Output> {
   }
 
   /** Cuts off a prefix of the core, at a call where few states are possible and the rest fails from each of them. */
-  #begun(core: Core): Core {
-    const last = core.needed.indexOf(this.#misfit);
+  #withoutPrefix(core: Core): Core {
+    const last = core.required.indexOf(this.#misfit);
     for (let back = 0, tried = 0; back <= last && tried < beginningsMax; tried++) {
-      const rest = this.#restFrom(core, core.needed[last - back]!);
+      const rest = this.#suffixFrom(core, core.required[last - back]!);
       if (rest !== undefined && this.#fails(rest) === true) return rest;
       back = Math.max(1, back * beginningFactor);
     }
@@ -250,22 +250,22 @@ class Explanation<State, Input, Output> {
   }
 
   /** The suffix of a core from the call of `first` on. Operations pending at that call become optional. */
-  #restFrom({ starts, needed, loose }: Core, first: number): Core | undefined {
+  #suffixFrom({ starts, required, optional }: Core, first: number): Core | undefined {
     const { invoked, returned } = this.#violation.order;
     const rank = invoked[first]!;
-    const open = needed.filter((member) => invoked[member]! < rank && returned[member]! > rank);
+    const pending = required.filter((member) => invoked[member]! < rank && returned[member]! > rank);
     const before = {
       starts,
-      needed: needed.filter((member) => returned[member]! < rank),
-      loose: [...open, ...loose.filter((member) => invoked[member]! < rank)],
+      required: required.filter((member) => returned[member]! < rank),
+      optional: [...pending, ...optional.filter((member) => invoked[member]! < rank)],
     };
     const states = new Set<number>();
     if (this.#search(before, starts[0]!, Math.ceil(this.#stepsLeft / 2), states) === undefined) return undefined;
     if (states.size > statesMax) return undefined;
     return {
       starts: [...states],
-      needed: needed.filter((member) => invoked[member]! >= rank),
-      loose: [...open, ...loose],
+      required: required.filter((member) => invoked[member]! >= rank),
+      optional: [...pending, ...optional],
     };
   }
 
@@ -275,16 +275,16 @@ class Explanation<State, Input, Output> {
   }
 
   /** The longest legal order of a core, over all its start states. */
-  #best(core: Core): Best | undefined {
+  #best(core: Core): BestOrder | undefined {
     const found = this.#searchAppends(core);
     if (found !== undefined) {
       const { specification, order, transitions } = this.#violation;
       const state = transitions.stateOf(stateAfter(specification, order, found.order));
       return { start: core.starts[0]!, order: found.order, state };
     }
-    const told = this.#bestByValues(core);
-    if (told !== undefined) return told;
-    let best: Best | undefined;
+    const byZones = this.#bestByZones(core);
+    if (byZones !== undefined) return byZones;
+    let best: BestOrder | undefined;
     for (const start of core.starts) {
       const longest = this.#search(core, start, this.#stepsLeft)?.longest();
       if (longest === undefined) return undefined;
@@ -295,23 +295,23 @@ class Explanation<State, Input, Output> {
     return best;
   }
 
-  #told({ starts, needed }: Core, minimal: boolean, best: Best, begun: Core): Culprit<State, Input, Output> {
+  #report({ starts, required }: Core, minimal: boolean, best: BestOrder, suffix: Core): Culprit<State, Input, Output> {
     const { order, transitions, specification, key } = this.#violation;
     const at = (member: number): Operation<Input, Output> => order.operations[member]!;
-    const told = {
-      operations: [...new Set([...needed, ...best.order])].sort((a, b) => a - b).map(at),
+    const culprit = {
+      operations: [...new Set([...required, ...best.order])].sort((a, b) => a - b).map(at),
       minimal,
       before: starts.map((id) => transitions.state(id)),
-      beginsAt: at(Math.min(...begun.needed)).invokedAt,
+      beginsAt: at(Math.min(...suffix.required)).invokedAt,
       misfit: at(this.#misfit),
       best: { before: transitions.state(best.start), order: best.order.map(at), after: transitions.state(best.state) },
       longestPrefix: this.#violation.longest.order.map(at),
     };
-    return Object.assign(key === undefined ? {} : { key }, told, { sentence: sentenceOf(specification, told) });
+    return Object.assign(key === undefined ? {} : { key }, culprit, { sentence: sentenceOf(specification, culprit) });
   }
 }
 
-const namedMax = 6;
+const listedOperationsMax = 6;
 
 const sentenceOf = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
@@ -323,8 +323,8 @@ const sentenceOf = <State, Input, Output>(
     const states = before.map((state) => describe(state)).join(" or ");
     return `${subject} is impossible: the ${specification.name} holds ${states}, and no operation that was called before it returned explains it`;
   }
-  const last = best.order.slice(-namedMax).map(named).join(", then ");
-  const order = best.order.length > namedMax ? `…, ${last}` : last;
+  const last = best.order.slice(-listedOperationsMax).map(named).join(", then ");
+  const order = best.order.length > listedOperationsMax ? `…, ${last}` : last;
   return (
     `${subject} fits into no order of these ${operations.length} operations: ` +
     `at best, after ${order}, the ${specification.name} holds ${describe(best.after)}`
@@ -334,7 +334,7 @@ const sentenceOf = <State, Input, Output>(
 /** Shrinks a violation and describes it. */
 export const explainViolation = <State, Input, Output>(
   violation: Violation<State, Input, Output>,
-): Culprit<State, Input, Output> => new Explanation(violation).culprit();
+): Culprit<State, Input, Output> => new CulpritShrinker(violation).culprit();
 
 /** Converts a contradiction found by a monitor to a culprit. */
 export const contradictionCulprit = <State, Input, Output>(
@@ -347,8 +347,8 @@ export const contradictionCulprit = <State, Input, Output>(
   },
 ): Culprit<State, Input, Output> => {
   const state = specification.init();
-  const over = found.operations.filter((at) => returned[at] !== never);
-  const last = over.reduce((latest, at) => (returned[at]! > returned[latest]! ? at : latest));
+  const completed = found.operations.filter((at) => returned[at] !== never);
+  const last = completed.reduce((latest, at) => (returned[at]! > returned[latest]! ? at : latest));
   return {
     ...(found.key === undefined ? {} : { key: found.key }),
     operations: found.operations.map((at) => operations[at]!),

@@ -1,18 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { runsOf } from "../../../test/support/scale.ts";
+import { Deadline } from "../deadline.ts";
 import { endpointOrder } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
-import { Patience } from "../patience.ts";
 import { casRegister } from "../specifications/cas-register.ts";
-import { type CounterInput, counter } from "../specifications/counter.ts";
+import type { CounterInput } from "../specifications/collection-operations.ts";
+import { counter } from "../specifications/counter.ts";
 import { type KeyValueInput, keyValue } from "../specifications/key-value.ts";
 import { lock } from "../specifications/lock.ts";
 import { queue } from "../specifications/queue.ts";
 import { type RegisterInput, register } from "../specifications/register.ts";
 import { set } from "../specifications/set.ts";
 import type { Specification } from "../specifications/specification.ts";
-import { agree } from "../test-support/agree.ts";
-import { explains, inRealTime, isExplainedBy } from "../test-support/brute-force.ts";
+import { assertSame } from "../test-support/assert-same.ts";
+import { hasLegalOrder, inRealTime, isLegalOrder } from "../test-support/brute-force.ts";
 import { smallSizes, verdictByPermutations } from "../test-support/permutation-comparison.ts";
 import { type HistoryShape, randomHistory } from "../test-support/random-histories.ts";
 import { AppendSearch } from "./append-search.ts";
@@ -28,34 +29,34 @@ const isCulprit = <S, I, O>(
   { init, step }: Specification<S, I, O>,
 ): boolean => {
   // Move the output into the input, so that it is still checked for an optional operation.
-  type Told = { readonly input: I; readonly output: O | undefined };
-  const told: Specification<S, Told, O> = {
+  type Wrapped = { readonly input: I; readonly output: O | undefined };
+  const wrapped: Specification<S, Wrapped, O> = {
     name: "wrapped",
     init,
     step: (s, { input, output }) => step(s, input, output),
   };
   const isEarly = ({ returnedAt }: Operation<I, O>) => returnedAt !== undefined && returnedAt <= misfit.returnedAt!;
-  const tell = (operation: Operation<I, O>, isLoose: boolean): Operation<Told, O> => ({
+  const wrap = (operation: Operation<I, O>, isOptional: boolean): Operation<Wrapped, O> => ({
     process: operation.process,
     input: { input: operation.input, output: operation.returnedAt === undefined ? undefined : operation.output },
     invokedAt: operation.invokedAt,
-    ...(isLoose || operation.returnedAt === undefined ? {} : { returnedAt: operation.returnedAt }),
+    ...(isOptional || operation.returnedAt === undefined ? {} : { returnedAt: operation.returnedAt }),
   });
   // The history must still fail if operations outside the culprit, or returning after the misfit, are optional.
-  const all = history.map((operation) => tell(operation, !operations.includes(operation) || !isEarly(operation)));
+  const all = history.map((operation) => wrap(operation, !operations.includes(operation) || !isEarly(operation)));
   return (
-    before.every((state) => !explains(all, { ...told, init: () => state }, inRealTime)) &&
+    before.every((state) => !hasLegalOrder(all, { ...wrapped, init: () => state }, inRealTime)) &&
     operations.includes(misfit) &&
     best.order.every((operation) => operations.includes(operation) && operation !== misfit) &&
-    isExplainedBy(
-      best.order.map((o) => tell(o, !isEarly(o))),
-      told,
+    isLegalOrder(
+      best.order.map((o) => wrap(o, !isEarly(o))),
+      wrapped,
       best.before,
       inRealTime,
     ) &&
-    isExplainedBy(
-      longestPrefix.map((o) => tell(o, !isEarly(o))),
-      told,
+    isLegalOrder(
+      longestPrefix.map((o) => wrap(o, !isEarly(o))),
+      wrapped,
       init(),
       inRealTime,
     ) &&
@@ -68,11 +69,11 @@ const compare = <S, I, O>(specification: Specification<S, I, O>, shape: Shape<I,
   const seen = { holds: 0, violated: 0, unknown: 0, shrunk: 0 };
   for (let seed = 1; seed <= histories; seed++) {
     const history = randomHistory(seed, specification, { ...shape, ...smallSizes[seed % smallSizes.length]! });
-    const told = (): string => `seed ${seed}: ${JSON.stringify(history)}`;
-    const result = verdictByPermutations(history, specification, told);
+    const context = (): string => `seed ${seed}: ${JSON.stringify(history)}`;
+    const result = verdictByPermutations(history, specification, context);
     seen[result.verdict]++;
     if (result.verdict !== "violated") continue;
-    agree(isCulprit(result.culprit, history, specification), true, told);
+    assertSame(isCulprit(result.culprit, history, specification), true, context);
     if (result.culprit.operations.length < history.length) seen.shrunk++;
   }
   return seen;
@@ -160,7 +161,7 @@ describe("checkLinearizability agrees with brute force", () => {
           : { process, input, invokedAt, returnedAt, ...(output === undefined ? {} : { output }) },
       );
       const result = checkLinearizability(history, counter());
-      expect(result.verdict, `seed ${seed}`).toBe(explains(history, counter(), inRealTime) ? "holds" : "violated");
+      expect(result.verdict, `seed ${seed}`).toBe(hasLegalOrder(history, counter(), inRealTime) ? "holds" : "violated");
       seen[result.verdict]++;
     }
     expect(seen.holds).toBeGreaterThan(runs / 4);
@@ -247,7 +248,7 @@ describe("checkLinearizability agrees with brute force", () => {
       const split = checkLinearizability(history, whole);
       expect(split.verdict, `seed ${seed}`).toBe(checkLinearizability(history, unsplit).verdict);
       if (split.verdict === "holds") {
-        expect(isExplainedBy(split.witness, whole, whole.init(), inRealTime), `seed ${seed}`).toBe(true);
+        expect(isLegalOrder(split.witness, whole, whole.init(), inRealTime), `seed ${seed}`).toBe(true);
       }
       seen[split.verdict]++;
     }
@@ -288,7 +289,7 @@ describe.each(["", null])("AppendSearch with the initial value %j", (initial) =>
         indeterminate: 5,
       });
       const order = endpointOrder(history);
-      const search = AppendSearch.of(order, store, [...history.keys()], new Patience());
+      const search = AppendSearch.of(order, store, [...history.keys()], new Deadline());
       if (search === undefined) continue;
       const found = search.run((member) => order.returned[member]!, 1e6)!;
       const plain = checkLinearizability(history, general, { explainStepsMax: 0 });
@@ -298,7 +299,7 @@ describe.each(["", null])("AppendSearch with the initial value %j", (initial) =>
       );
       if (found.misfit !== undefined) continue;
       const witness = found.order.map((member) => order.operations[member]!);
-      expect(isExplainedBy(witness, store, store.init(), inRealTime), `seed ${seed}`).toBe(true);
+      expect(isLegalOrder(witness, store, store.init(), inRealTime), `seed ${seed}`).toBe(true);
       expect(order.byReturn.every((member) => found.order.includes(member))).toBe(true);
     }
     expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(runs / 10);

@@ -1,6 +1,6 @@
+import { Deadline, isOutOfMemory, isOutOfTime } from "../deadline.ts";
 import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
-import { isOutOfMemory, isOutOfTime, Patience } from "../patience.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import { AppendSearch } from "./append-search.ts";
 import {
@@ -64,7 +64,7 @@ interface Part<State, Input, Output> {
 }
 
 /** For parts up to this size, invocation order is tried first. */
-const smallPart = 8;
+const smallPartMax = 8;
 /** Parts of at least this size go to the monitor at once; smaller ones only after `monitoredAfterSteps` steps. */
 const monitoredMin = 500;
 const monitoredAfterSteps = 50_000;
@@ -75,7 +75,7 @@ const windowedMin = 10_000;
 const brieflySearchedMax = 256;
 /** The step budget per operation of an append search. */
 const appendSteps = { brief: 16, thorough: 256 };
-const bytesAnAppendStep = 512;
+const bytesPerAppendStep = 512;
 
 const firstTurnSteps = 1_000;
 const turnGrowth = 4;
@@ -105,12 +105,12 @@ const partsOf = <State, Input, Output>(
   for (let at = 0; at < operations.length; at++) {
     const { input } = operations[at]!;
     const key = keyOf?.(input);
-    const among = isSplit ? elementsOf(key) : byKey;
+    const group = isSplit ? elementsOf(key) : byKey;
     const name = isSplit ? elementOf(input) : key;
-    let part = among.get(name);
+    let part = group.get(name);
     if (part === undefined) {
       part = { key, members: [], search: undefined, done: false, violation: undefined, isMonitored: false };
-      among.set(name, part);
+      group.set(name, part);
       parts.push(part);
     }
     part.members.push(at);
@@ -129,20 +129,20 @@ const mergedWitness = <Input, Output>(
 ): readonly Operation<Input, Output>[] => {
   // Counting sort. Indices follow call order, so the largest index so far identifies the linearization point.
   const places: number[] = new Array(order.operations.length + 1).fill(0);
-  const forEach = (visit: (moment: number, operation: number) => void): void => {
+  const forEach = (visit: (point: number, operation: number) => void): void => {
     for (const witness of witnesses) {
-      let moment = 0;
+      let point = 0;
       for (const operation of witness) {
-        moment = Math.max(moment, operation);
-        visit(moment, operation);
+        point = Math.max(point, operation);
+        visit(point, operation);
       }
     }
   };
-  forEach((moment) => places[moment + 1]!++);
+  forEach((point) => places[point + 1]!++);
   for (let at = 1; at < places.length; at++) places[at]! += places[at - 1]!;
   const merged = order.operations.slice(0, places.at(-1));
-  forEach((moment, operation) => {
-    merged[places[moment]!++] = order.operations[operation]!;
+  forEach((point, operation) => {
+    merged[places[point]!++] = order.operations[operation]!;
   });
   return merged;
 };
@@ -160,7 +160,7 @@ class Check<State, Input, Output> {
   readonly #limits: Limits;
   readonly #transitions: Transitions<State, Input, Output>;
   readonly #parts: readonly Part<State, Input, Output>[];
-  readonly #patience: Patience;
+  readonly #deadline: Deadline;
   readonly #witnesses: (readonly number[])[] = [];
   #steps = 0;
 
@@ -168,35 +168,36 @@ class Check<State, Input, Output> {
     this.#order = endpointOrder(history);
     this.#specification = specification;
     this.#limits = limits;
-    this.#patience = new Patience(limits.expired, limits.bytesMax);
-    this.#transitions = new Transitions(specification, this.#patience);
+    this.#deadline = new Deadline(limits.expired, limits.bytesMax);
+    this.#transitions = new Transitions(specification, this.#deadline);
     this.#parts = partsOf(this.#order, specification);
   }
 
   verdict(): LinearizabilityVerdict<State, Input, Output> {
     try {
-      return this.#searched();
+      return this.#search();
     } catch (thrown) {
-      const open = this.#parts.filter(({ done }) => !done);
-      if (isOutOfTime(thrown)) return this.#unknown("time limit exceeded", open);
-      if (isOutOfMemory(thrown)) return this.#unknown(`memory limit of ${this.#limits.bytesMax} bytes exceeded`, open);
+      const undecided = this.#parts.filter(({ done }) => !done);
+      if (isOutOfTime(thrown)) return this.#unknown("time limit exceeded", undecided);
+      if (isOutOfMemory(thrown))
+        return this.#unknown(`memory limit of ${this.#limits.bytesMax} bytes exceeded`, undecided);
       throw thrown;
     }
   }
 
-  #searched(): LinearizabilityVerdict<State, Input, Output> {
-    let open = this.#parts;
-    for (let turn = firstTurnSteps; open.length > 0; turn = Math.min(turn * turnGrowth, turnStepsMax)) {
-      for (const part of open) {
-        const outcome = this.#take(part, turn);
+  #search(): LinearizabilityVerdict<State, Input, Output> {
+    let undecided = this.#parts;
+    for (let turn = firstTurnSteps; undecided.length > 0; turn = Math.min(turn * turnGrowth, turnStepsMax)) {
+      for (const part of undecided) {
+        const outcome = this.#takeTurn(part, turn);
         if (outcome !== undefined) return outcome;
-        this.#patience.look();
+        this.#deadline.check();
       }
-      open = open.filter(({ done }) => !done);
-      if (open.length > 0 && this.#steps >= this.#limits.stepsMax) {
-        return this.#unknown(`limit of ${this.#limits.stepsMax} steps exceeded`, open);
+      undecided = undecided.filter(({ done }) => !done);
+      if (undecided.length > 0 && this.#steps >= this.#limits.stepsMax) {
+        return this.#unknown(`limit of ${this.#limits.stepsMax} steps exceeded`, undecided);
       }
-      this.#patience.needs(bytesOf(open) + this.#transitions.bytes);
+      this.#deadline.needs(bytesOf(undecided) + this.#transitions.bytes);
     }
     return { verdict: "holds", witness: mergedWitness(this.#order, this.#witnesses), steps: this.#steps };
   }
@@ -205,8 +206,8 @@ class Check<State, Input, Output> {
    * The completed operations of a small part in invocation order, if that order is legal. A history may have a million
    * small parts, and a search for each would take far more memory than the history itself.
    */
-  #inOrderOfCalls({ members }: Part<State, Input, Output>): readonly number[] | undefined {
-    if (members.length > smallPart) return undefined;
+  #invocationOrder({ members }: Part<State, Input, Output>): readonly number[] | undefined {
+    if (members.length > smallPartMax) return undefined;
     const { operations, returned } = this.#order;
     const { readOnly } = this.#specification;
     const order = members.filter((member) => returned[member] !== never);
@@ -223,9 +224,9 @@ class Check<State, Input, Output> {
   }
 
   /** Gives one part a turn. Returns a verdict only if the part is violated. */
-  #take(part: Part<State, Input, Output>, turn: number): LinearizabilityVerdict<State, Input, Output> | undefined {
+  #takeTurn(part: Part<State, Input, Output>, turn: number): LinearizabilityVerdict<State, Input, Output> | undefined {
     if (part.search === undefined) {
-      const order = this.#inOrderOfCalls(part);
+      const order = this.#invocationOrder(part);
       if (order !== undefined) {
         this.#steps += part.members.length;
         this.#found(part, order);
@@ -233,7 +234,7 @@ class Check<State, Input, Output> {
       }
       const decided =
         (part.members.length <= brieflySearchedMax ? this.#searchAppends(part, appendSteps.brief) : undefined) ??
-        this.#decide(part) ??
+        this.#decideByZones(part) ??
         this.#searchAppends(part, appendSteps.thorough);
       if (decided !== undefined) return decided === "holds" ? undefined : decided;
     }
@@ -242,7 +243,7 @@ class Check<State, Input, Output> {
       if (monitored !== undefined) return monitored === "holds" ? undefined : monitored;
     }
     if (part.search === undefined && part.members.length >= windowedMin && part.violation === undefined) {
-      const { order, steps } = linearizeByWindows(this.#order, this.#specification, part.members, this.#patience);
+      const { order, steps } = linearizeByWindows(this.#order, this.#specification, part.members, this.#deadline);
       this.#steps += steps;
       if (order !== undefined) {
         this.#found(part, order);
@@ -256,7 +257,8 @@ class Check<State, Input, Output> {
     if (search.result === "exhausted") return this.#violated(part, search.longest());
     if (search.result === "found") this.#found(part, search.longest().order);
     // A violation is already known, so limit the effort spent on finding an earlier one.
-    if (part.violation !== undefined && search.steps > earlierStepsMax) return this.#violatedAs(part, part.violation);
+    if (part.violation !== undefined && search.steps > earlierStepsMax)
+      return this.#violatedByZones(part, part.violation);
     return undefined;
   }
 
@@ -267,7 +269,7 @@ class Check<State, Input, Output> {
   }
 
   /** Tries the zone algorithm, which is charged one step per operation. */
-  #decide(part: Part<State, Input, Output>): LinearizabilityVerdict<State, Input, Output> | "holds" | undefined {
+  #decideByZones(part: Part<State, Input, Output>): LinearizabilityVerdict<State, Input, Output> | "holds" | undefined {
     const register = RegisterPart.of(this.#order, this.#specification, part.members);
     const decided = register?.decide();
     if (register === undefined || decided === undefined || decided.kind === "undecided") return undefined;
@@ -277,7 +279,7 @@ class Check<State, Input, Output> {
       return "holds";
     }
     part.violation = register.violation();
-    return part.violation.isFirst ? this.#violatedAs(part, part.violation) : undefined;
+    return part.violation.isFirst ? this.#violatedByZones(part, part.violation) : undefined;
   }
 
   /** Tries the append search, with a budget that leaves most steps to other parts and to the general search. */
@@ -285,14 +287,14 @@ class Check<State, Input, Output> {
     part: Part<State, Input, Output>,
     stepsEach: number,
   ): LinearizabilityVerdict<State, Input, Output> | "holds" | undefined {
-    const appends = AppendSearch.of(this.#order, this.#specification, part.members, this.#patience);
+    const appends = AppendSearch.of(this.#order, this.#specification, part.members, this.#deadline);
     if (appends === undefined) return undefined;
     const { stepsMax, bytesMax } = this.#limits;
     const { returned } = this.#order;
     const steps = Math.min(
       stepsEach * part.members.length,
       (stepsMax / 2 - this.#steps) / 2,
-      bytesMax / bytesAnAppendStep,
+      bytesMax / bytesPerAppendStep,
     );
     const found = appends.run((member) => returned[member]!, steps);
     this.#steps += appends.steps;
@@ -311,7 +313,7 @@ class Check<State, Input, Output> {
     part.isMonitored = true;
     if (monitor.step !== undefined && monitor.step !== step) return undefined;
     const observed = this.#observed(part.members);
-    const decided: MonitorVerdict = monitor.decide(observed, this.#patience);
+    const decided: MonitorVerdict = monitor.decide(observed, this.#deadline);
     this.#steps += part.members.length;
     if (decided.kind === "holds" && isLinearization(observed, decided.order, monitor.replay())) {
       this.#found(
@@ -340,7 +342,7 @@ class Check<State, Input, Output> {
     };
   }
 
-  #violatedAs(
+  #violatedByZones(
     part: Part<State, Input, Output>,
     { misfit, order, suspects }: RegisterViolation,
   ): LinearizabilityVerdict<State, Input, Output> {
@@ -377,11 +379,14 @@ class Check<State, Input, Output> {
     return { verdict: "violated", culprit, steps: this.#steps };
   }
 
-  #unknown(why: string, open: readonly Part<State, Input, Output>[]): LinearizabilityVerdict<State, Input, Output> {
-    const violated = open.find(({ violation }) => violation !== undefined);
-    if (violated?.violation !== undefined) return this.#violatedAs(violated, violated.violation);
-    const named = open.slice(0, 5).map(({ key }) => (key === undefined ? "the whole history" : `key ${key}`));
-    const more = open.length > named.length ? ` and ${open.length - named.length} more` : "";
+  #unknown(
+    why: string,
+    undecided: readonly Part<State, Input, Output>[],
+  ): LinearizabilityVerdict<State, Input, Output> {
+    const violated = undecided.find(({ violation }) => violation !== undefined);
+    if (violated?.violation !== undefined) return this.#violatedByZones(violated, violated.violation);
+    const named = undecided.slice(0, 5).map(({ key }) => (key === undefined ? "the whole history" : `key ${key}`));
+    const more = undecided.length > named.length ? ` and ${undecided.length - named.length} more` : "";
     const reason = `${why} while checking ${named.join(", ")}${more} (${this.#order.operations.length} operations)`;
     return { verdict: "unknown", reason, steps: this.#steps };
   }

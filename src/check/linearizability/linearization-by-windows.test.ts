@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { Deadline } from "../deadline.ts";
 import { endpointOrder } from "../endpoint-order.ts";
 import type { Operation } from "../history.ts";
-import { Patience } from "../patience.ts";
-import { type SetInput, type SetOutput, set } from "../specifications/set.ts";
-import { drawing } from "../test-support/random-histories.ts";
+import type { SetInput, SetOutput } from "../specifications/collection-operations.ts";
+import { set } from "../specifications/set.ts";
+import { seededRandom } from "../test-support/random-histories.ts";
 import { linearizeByWindows } from "./linearization-by-windows.ts";
 import { isLinearization } from "./monitors/monitor.ts";
 
@@ -11,7 +12,7 @@ type SetOperation = Operation<SetInput<number>, SetOutput<number>>;
 
 /** A linearizable history of a set with five clients. About 1% of its operations are indeterminate. */
 const atomicSet = (seed: number, count: number): SetOperation[] => {
-  const draw = drawing(seed);
+  const draw = seededRandom(seed);
   const members = new Set<number>();
   const free = [0, 0, 0, 0, 0];
   const made: SetOperation[] = [];
@@ -36,7 +37,7 @@ const atomicSet = (seed: number, count: number): SetOperation[] => {
 const windowed = (history: readonly SetOperation[]): boolean => {
   const order = endpointOrder(history);
   const { operations, invoked, returned } = order;
-  const found = linearizeByWindows(order, set<number>(), [...operations.keys()], new Patience()).order;
+  const found = linearizeByWindows(order, set<number>(), [...operations.keys()], new Deadline()).order;
   if (found === undefined) return false;
   const observed = {
     inputs: operations.map(({ input }) => input),

@@ -1,5 +1,5 @@
+import type { Deadline } from "../deadline.ts";
 import { type EndpointOrder, never } from "../endpoint-order.ts";
-import type { Patience } from "../patience.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import { Linearization } from "./linearization.ts";
 import { Transitions } from "./transitions.ts";
@@ -8,9 +8,9 @@ import { Transitions } from "./transitions.ts";
 const windowReturns = 2_000;
 const lookAhead = 200;
 /** Only the latest indeterminate operations carry over to the next window: most take effect soon or never. */
-const unansweredTried = 64;
+const indeterminateCarriedMax = 64;
 /** The step budget per operation. If a window exceeds it, the general search takes over. */
-const stepsAnOperation = 200;
+const stepsPerOperation = 200;
 
 export interface WindowedOrder {
   /** Operation indices; `undefined` if some window had no linearization or exceeded its budget. */
@@ -30,7 +30,7 @@ export const linearizeByWindows = <State, Input, Output>(
   history: EndpointOrder<Input, Output>,
   specification: Specification<State, Input, Output>,
   members: readonly number[],
-  patience: Patience,
+  deadline: Deadline,
 ): WindowedOrder => {
   const { invoked, returned, operations } = history;
   const returns = Float64Array.from(members, (member) => returned[member]!)
@@ -40,26 +40,26 @@ export const linearizeByWindows = <State, Input, Output>(
   let state = specification.init();
   let steps = 0;
   let next = 0;
-  let open: readonly number[] = [];
-  for (let settled = 0; settled < returns.length; settled += windowReturns) {
-    patience.look();
-    const settledRank = returns[Math.min(settled + windowReturns, returns.length) - 1]!;
-    const endRank = returns[Math.min(settled + windowReturns + lookAhead, returns.length) - 1]!;
+  let carried: readonly number[] = [];
+  for (let committed = 0; committed < returns.length; committed += windowReturns) {
+    deadline.check();
+    const committedRank = returns[Math.min(committed + windowReturns, returns.length) - 1]!;
+    const endRank = returns[Math.min(committed + windowReturns + lookAhead, returns.length) - 1]!;
     const called: number[] = [];
     for (; next < members.length && invoked[members[next]!]! < endRank; next++) called.push(members[next]!);
-    const window = [...open, ...called];
-    const transitions = new Transitions(specification, patience);
+    const window = [...carried, ...called];
+    const transitions = new Transitions(specification, deadline);
     const search = new Linearization(history, transitions, {
       start: transitions.stateOf(state),
       members: window,
       endRank,
     });
-    search.run(stepsAnOperation * window.length);
+    search.run(stepsPerOperation * window.length);
     steps += search.steps;
     if (search.result !== "found") return { order: undefined, steps };
     const found = search.longest().order;
-    const isOver = (member: number): boolean => returned[member]! <= settledRank;
-    const placed = found.slice(0, found.findLastIndex(isOver) + 1);
+    const isCommitted = (member: number): boolean => returned[member]! <= committedRank;
+    const placed = found.slice(0, found.findLastIndex(isCommitted) + 1);
     for (const member of placed) {
       const { input, output } = operations[member]!;
       const after = specification.step(state, input, returned[member] === never ? undefined : output);
@@ -67,14 +67,18 @@ export const linearizeByWindows = <State, Input, Output>(
       state = after;
       order.push(member);
     }
-    open = stillOpen(window, new Set(placed), returned);
+    carried = carriedOver(window, new Set(placed), returned);
   }
   return { order, steps };
 };
 
 /** The unplaced operations of a window, without all but the latest indeterminate ones. */
-const stillOpen = (window: readonly number[], placed: ReadonlySet<number>, returned: Int32Array): readonly number[] => {
+const carriedOver = (
+  window: readonly number[],
+  placed: ReadonlySet<number>,
+  returned: Int32Array,
+): readonly number[] => {
   const left = window.filter((member) => !placed.has(member));
-  let unanswered = left.filter((member) => returned[member] === never).length;
-  return left.filter((member) => returned[member] !== never || unanswered-- <= unansweredTried);
+  let indeterminate = left.filter((member) => returned[member] === never).length;
+  return left.filter((member) => returned[member] !== never || indeterminate-- <= indeterminateCarriedMax);
 };

@@ -10,7 +10,7 @@ export interface Selection {
   /** Operation indices, in invocation order. */
   readonly members: readonly number[];
   /** Operations that may take effect at any time after their call, or never. Their outputs must still match. */
-  readonly loose?: ReadonlySet<number>;
+  readonly optional?: ReadonlySet<number>;
   /** Operations that return after this rank are optional too. */
   readonly endRank?: number;
 }
@@ -28,7 +28,7 @@ export interface LongestLinearization {
 export class Linearization<State, Input, Output> {
   readonly #search: OrderSearch<State, Input, Output>;
   readonly #realTime: RealTimeOrder;
-  readonly #numbers: Int32Array;
+  readonly #indices: Int32Array;
 
   /** @param finalStates If given, collects all states in which the selection can end; see `OrderSearch`. */
   constructor(
@@ -37,11 +37,11 @@ export class Linearization<State, Input, Output> {
     selection: Selection,
     finalStates?: Set<number>,
   ) {
-    const { action, invoked, returned, numbers } = selected(order, transitions, selection);
-    this.#numbers = numbers;
+    const { action, invoked, returned, indices } = selected(order, transitions, selection);
+    this.#indices = indices;
     this.#realTime = new RealTimeOrder(action, invoked, returned);
-    const determined = Uint8Array.from(returned, (rank) => (rank === never ? 0 : 1));
-    const problem = { start: selection.start, action, determined };
+    const required = Uint8Array.from(returned, (rank) => (rank === never ? 0 : 1));
+    const problem = { start: selection.start, action, required };
     this.#search = new OrderSearch(transitions, problem, this.#realTime, finalStates);
   }
 
@@ -64,12 +64,12 @@ export class Linearization<State, Input, Output> {
 
   /** A linearization if one was found, otherwise the longest legal order so far. */
   longest(): LongestLinearization {
-    const { order, state, explained } = this.#search.longest();
+    const { order, state, progress: explained } = this.#search.longest();
     const next = this.#realTime.returning(explained);
     return {
-      order: order.map((operation) => this.#numbers[operation]!),
+      order: order.map((operation) => this.#indices[operation]!),
       state,
-      misfit: next === undefined ? undefined : this.#numbers[next],
+      misfit: next === undefined ? undefined : this.#indices[next],
     };
   }
 }
@@ -78,33 +78,33 @@ export class Linearization<State, Input, Output> {
 const selected = <State, Input, Output>(
   order: EndpointOrder<Input, Output>,
   transitions: Transitions<State, Input, Output>,
-  { members, loose, endRank = never }: Selection,
+  { members, optional, endRank = never }: Selection,
 ): {
   readonly action: Int32Array;
   readonly invoked: Int32Array;
   readonly returned: Int32Array;
-  readonly numbers: Int32Array;
+  readonly indices: Int32Array;
 } => {
   const action = new Int32Array(members.length);
   const invoked = new Int32Array(members.length);
   const returned = new Int32Array(members.length);
-  const numbers = new Int32Array(members.length);
+  const indices = new Int32Array(members.length);
   let count = 0;
   for (const member of members) {
     const operation = order.operations[member]!;
     const end = order.returned[member]!;
-    const isDetermined = end !== never && end <= endRank && loose?.has(member) !== true;
+    const isDetermined = end !== never && end <= endRank && optional?.has(member) !== true;
     const id = transitions.actionOf(operation.input, end === never ? undefined : operation.output);
     if (!isDetermined && transitions.readOnly(id)) continue;
     action[count] = id;
     invoked[count] = order.invoked[member]!;
     returned[count] = isDetermined ? end : never;
-    numbers[count++] = member;
+    indices[count++] = member;
   }
   return {
     action: action.subarray(0, count),
     invoked: invoked.subarray(0, count),
     returned: returned.subarray(0, count),
-    numbers: numbers.subarray(0, count),
+    indices: indices.subarray(0, count),
   };
 };

@@ -8,7 +8,7 @@ export interface SearchProblem {
   /** The action id of each operation; see `Transitions`. */
   readonly action: Int32Array;
   /** For each operation, 1 if it must be placed and 0 if it is optional (indeterminate). */
-  readonly determined: Uint8Array;
+  readonly required: Uint8Array;
 }
 
 /**
@@ -40,16 +40,16 @@ export interface OrderConstraint {
 export const constraintWords = 2;
 
 /** Candidates are tried in three passes; see `#belongsToPass`. A cursor is `pass * passStride + position`. */
-const lastRank = 2;
-const rankStride = 0x2000_0000;
+const lastPass = 2;
+const passStride = 0x2000_0000;
 
 /** Steps without progress before a branch is suspended. It is low so that small histories exercise suspension too. */
-const patienceMin = 8;
+const stallStepsMin = 8;
 /** After a suspension, the limit is at least this and grows slowly, by 1/64 each time. */
-const patienceLater = 64;
-const patienceGrowthShift = 6;
+const stallStepsAfterSuspension = 64;
+const stallGrowthShift = 6;
 /** The unit of a backjump, in placements: about the number of concurrent operations in a busy history. */
-const backStride = 32;
+const backjumpUnit = 32;
 
 /** The legal order that made the most progress. */
 export interface LongestOrder {
@@ -57,7 +57,7 @@ export interface LongestOrder {
   /** The state after `order`. */
   readonly state: number;
   /** The progress counter after `order`. */
-  readonly explained: number;
+  readonly progress: number;
   readonly configuration: Int32Array;
 }
 
@@ -80,7 +80,7 @@ export class OrderSearch<State, Input, Output> {
   readonly #transitions: Transitions<State, Input, Output>;
   readonly #constraint: OrderConstraint;
   readonly #action: Int32Array;
-  readonly #determined: Uint8Array;
+  readonly #required: Uint8Array;
   readonly #readOnly: Uint8Array;
   /** The optional operations. An operation's position here is its bit in a configuration. */
   readonly #optional: readonly number[];
@@ -101,11 +101,11 @@ export class OrderSearch<State, Input, Output> {
   /** The entry that the depth-first search is extending, or -1. */
   #node = -1;
   /** A legal read-only operation, which is placed without branching; or -1. */
-  #only = -1;
+  #forced = -1;
   readonly #waiting: WaitingEntries;
   /** The steps allowed without progress, and the step count at which the current branch is suspended. */
-  #patience = patienceMin;
-  #patientUntil = patienceMin;
+  #stallSteps = stallStepsMin;
+  #suspendAt = stallStepsMin;
   #goesBack = false;
   #suspensions = 0;
   #longest = 0;
@@ -119,17 +119,17 @@ export class OrderSearch<State, Input, Output> {
    */
   constructor(
     transitions: Transitions<State, Input, Output>,
-    { start, action, determined }: SearchProblem,
+    { start, action, required }: SearchProblem,
     constraint: OrderConstraint,
     finalStates?: Set<number>,
   ) {
     this.#transitions = transitions;
     this.#constraint = constraint;
     this.#action = action;
-    this.#determined = determined;
+    this.#required = required;
     this.#finalStates = finalStates;
     this.#readOnly = Uint8Array.from(action, (id) => (transitions.readOnly(id) ? 1 : 0));
-    this.#optional = Array.from(action.keys()).filter((operation) => determined[operation] === 0);
+    this.#optional = Array.from(action.keys()).filter((operation) => required[operation] === 0);
     this.#optionalBit = new Int32Array(action.length);
     for (let at = 0; at < this.#optional.length; at++) this.#optionalBit[this.#optional[at]!] = at;
     this.#optionalWords = constraintWords + constraint.width;
@@ -139,7 +139,7 @@ export class OrderSearch<State, Input, Output> {
     this.#table = new ConfigurationTable(this.#optionalWords, setWidth);
     this.#waiting = new WaitingEntries(constraint.goal);
     this.#there[1] = start;
-    this.#arrive(-1, -1);
+    this.#visit(-1, -1);
   }
 
   /** `found`: a legal order exists. `exhausted`: none exists. `open`: not decided yet. */
@@ -165,7 +165,7 @@ export class OrderSearch<State, Input, Output> {
     }
     const configuration = new Int32Array(this.#here.length);
     this.#table.load(this.#longest, configuration);
-    return { order: order.reverse(), state: configuration[1]!, explained: configuration[0]!, configuration };
+    return { order: order.reverse(), state: configuration[1]!, progress: configuration[0]!, configuration };
   }
 
   /** Continues the search for about `stepsMax` steps. */
@@ -173,34 +173,34 @@ export class OrderSearch<State, Input, Output> {
     const end = this.steps + stepsMax;
     while (this.#result === "open" && this.steps < end) {
       if (this.#node < 0) this.#resume();
-      else if (this.#only < 0 && this.steps > this.#patientUntil) this.#suspend();
+      else if (this.#forced < 0 && this.steps > this.#suspendAt) this.#suspend();
       else this.#extend();
     }
   }
 
   /** Tries the next required operation at the current node, or backtracks. */
   #extend(): void {
-    if (this.#only >= 0) {
-      const only = this.#only;
-      this.#only = -1;
-      this.#place(this.#node, only);
+    if (this.#forced >= 0) {
+      const forced = this.#forced;
+      this.#forced = -1;
+      this.#place(this.#node, forced);
       return;
     }
     const cursor = this.#cursors[this.#node]!;
-    const rank = cursor < 0 ? 0 : Math.floor(cursor / rankStride);
-    const position = cursor < 0 ? -1 : this.#constraint.seek(this.#here, cursor - rank * rankStride);
+    const pass = cursor < 0 ? 0 : Math.floor(cursor / passStride);
+    const position = cursor < 0 ? -1 : this.#constraint.seek(this.#here, cursor - pass * passStride);
     if (position < 0) {
-      if (cursor >= 0 && rank < lastRank) {
-        this.#cursors[this.#node] = (rank + 1) * rankStride;
+      if (cursor >= 0 && pass < lastPass) {
+        this.#cursors[this.#node] = (pass + 1) * passStride;
         return;
       }
-      if (cursor >= 0 && this.#optional.length > 0) this.#wait(this.#node, -2);
-      this.#retreat();
+      if (cursor >= 0 && this.#optional.length > 0) this.#enqueue(this.#node, -2);
+      this.#backtrack();
       return;
     }
-    this.#cursors[this.#node] = position + 1 + rank * rankStride;
+    this.#cursors[this.#node] = position + 1 + pass * passStride;
     const operation = this.#constraint.operationAt(this.#here, position);
-    if (!this.#isOfRank(operation, rank) || this.#constraint.isRedundant(this.#here, operation)) return;
+    if (!this.#belongsToPass(operation, pass) || this.#constraint.isRedundant(this.#here, operation)) return;
     this.#place(this.#node, operation);
   }
 
@@ -209,12 +209,12 @@ export class OrderSearch<State, Input, Output> {
    * Pass 1 tries the urgent operation and those that make it legal. Pass 2 tries the rest. Selectivity is learned
    * during the search, so passes 1 and 2 include selective operations again; otherwise one could be missed.
    */
-  #isOfRank(operation: number, rank: number): boolean {
+  #belongsToPass(operation: number, pass: number): boolean {
     const action = this.#action[operation]!;
-    if (rank === 0 && !this.#transitions.isSelective(action)) return false;
+    if (pass === 0 && !this.#transitions.isSelective(action)) return false;
     const after = this.#transitions.next(this.#here[1]!, action);
-    if (after === noState || rank === 0) return after !== noState;
-    return this.#helpsUrgent(operation, after) === (rank === 1);
+    if (after === noState || pass === 0) return after !== noState;
+    return this.#helpsUrgent(operation, after) === (pass === 1);
   }
 
   /** Whether the urgent operation is legal after `operation`. Assumed true if it has never been illegal. */
@@ -226,13 +226,13 @@ export class OrderSearch<State, Input, Output> {
   }
 
   /** Backtracks to the parent. Stops at an optional operation, because `#resume` has already queued its parent. */
-  #retreat(): void {
+  #backtrack(): void {
     const operation = this.#placed[this.#node]!;
-    this.#node = operation < 0 || this.#determined[operation] === 0 ? -1 : this.#parents[this.#node]!;
+    this.#node = operation < 0 || this.#required[operation] === 0 ? -1 : this.#parents[this.#node]!;
     if (this.#node >= 0) this.#table.load(this.#node, this.#here);
   }
 
-  #wait(entry: number, cursor: number): void {
+  #enqueue(entry: number, cursor: number): void {
     this.#cursors[entry] = cursor;
     this.#waiting.push(entry, this.#table.word(entry, 0));
   }
@@ -244,22 +244,22 @@ export class OrderSearch<State, Input, Output> {
    */
   #suspend(): void {
     this.#suspensions++;
-    this.#patience = Math.max(patienceLater, this.#patience + (this.#patience >> patienceGrowthShift));
-    this.#patientUntil = this.steps + this.#patience;
+    this.#stallSteps = Math.max(stallStepsAfterSuspension, this.#stallSteps + (this.#stallSteps >> stallGrowthShift));
+    this.#suspendAt = this.steps + this.#stallSteps;
     this.#goesBack = !this.#goesBack || this.#waiting.isEmpty;
     if (this.#goesBack) {
-      this.#goBack(backStride * (this.#suspensions & -this.#suspensions));
+      this.#backjump(backjumpUnit * (this.#suspensions & -this.#suspensions));
       return;
     }
-    this.#wait(this.#node, this.#cursors[this.#node]!);
+    this.#enqueue(this.#node, this.#cursors[this.#node]!);
     this.#node = -1;
   }
 
   /** Backtracks by `count` nodes and queues those that have untried candidates. */
-  #goBack(count: number): void {
+  #backjump(count: number): void {
     for (let left = count; left > 0 && this.#node >= 0; left--) {
-      if (this.#cursors[this.#node]! >= 0) this.#wait(this.#node, this.#cursors[this.#node]!);
-      this.#retreat();
+      if (this.#cursors[this.#node]! >= 0) this.#enqueue(this.#node, this.#cursors[this.#node]!);
+      this.#backtrack();
     }
   }
 
@@ -278,21 +278,21 @@ export class OrderSearch<State, Input, Output> {
       return;
     }
     for (let next = -2 - this.#cursors[entry]!; next < this.#optional.length; next++) {
-      if (this.#isGivable(this.#optional[next]!)) {
-        this.#wait(entry, -3 - next);
+      if (this.#canPlaceOptional(this.#optional[next]!)) {
+        this.#enqueue(entry, -3 - next);
         this.#place(entry, this.#optional[next]!);
         return;
       }
     }
   }
 
-  #isGivable(operation: number): boolean {
-    if (this.#isGiven(operation) || !this.#constraint.allows(this.#here, operation)) return false;
+  #canPlaceOptional(operation: number): boolean {
+    if (this.#isOptionalPlaced(operation) || !this.#constraint.allows(this.#here, operation)) return false;
     const twin = this.#constraint.twin[operation]!;
-    return twin < 0 || this.#isGiven(twin);
+    return twin < 0 || this.#isOptionalPlaced(twin);
   }
 
-  #isGiven(operation: number): boolean {
+  #isOptionalPlaced(operation: number): boolean {
     const bit = this.#optionalBit[operation]!;
     return ((this.#here[this.#optionalWords + (bit >> 5)]! >>> (bit & 31)) & 1) === 1;
   }
@@ -302,7 +302,7 @@ export class OrderSearch<State, Input, Output> {
     this.#placements++;
     const state = this.#here[1]!;
     const after = this.#transitions.next(state, this.#action[operation]!);
-    const isOptional = this.#determined[operation] === 0;
+    const isOptional = this.#required[operation] === 0;
     if (after === noState || (isOptional && after === state)) return;
     this.#there.set(this.#here);
     this.#there[1] = after;
@@ -313,11 +313,11 @@ export class OrderSearch<State, Input, Output> {
     } else {
       this.#constraint.place(this.#there, operation);
     }
-    this.#arrive(from, operation);
+    this.#visit(from, operation);
   }
 
   /** Moves to the configuration `#there` unless it was already visited. */
-  #arrive(from: number, operation: number): void {
+  #visit(from: number, operation: number): void {
     const entry = this.#table.add(this.#there);
     if (entry < 0) return;
     [this.#here, this.#there] = [this.#there, this.#here];
@@ -327,8 +327,8 @@ export class OrderSearch<State, Input, Output> {
     this.#noteLongest(entry);
     this.#node = entry;
     if (this.#here[0]! < this.#constraint.goal) {
-      this.#only = this.#onlyChoice();
-      this.#cursors[entry] = this.#only < 0 ? 0 : -1;
+      this.#forced = this.#forcedMove();
+      this.#cursors[entry] = this.#forced < 0 ? 0 : -1;
     } else if (this.#finalStates === undefined) {
       this.#result = "found";
     } else {
@@ -338,7 +338,7 @@ export class OrderSearch<State, Input, Output> {
   }
 
   /** A read-only operation that is legal now, or -1. */
-  #onlyChoice(): number {
+  #forcedMove(): number {
     const state = this.#here[1]!;
     let position = this.#constraint.seek(this.#here, 0);
     while (position >= 0) {
@@ -358,8 +358,8 @@ export class OrderSearch<State, Input, Output> {
     if (more === 0 && optional >= this.#longestOptional) return;
     this.#longest = entry;
     this.#longestOptional = optional;
-    this.#patience = patienceMin;
-    this.#patientUntil = this.steps + patienceMin;
+    this.#stallSteps = stallStepsMin;
+    this.#suspendAt = this.steps + stallStepsMin;
   }
 
   #countOptional(): number {

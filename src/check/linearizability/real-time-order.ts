@@ -16,8 +16,8 @@ export class RealTimeOrder implements OrderConstraint {
   readonly #byReturn: Int32Array;
   readonly #bit: Int32Array;
   /** The operations pending at the nth return are `#pending[#pendingFrom[n] … #pendingFrom[n + 1] - 1]`. */
-  readonly #open: Int32Array;
-  readonly #openFrom: Int32Array;
+  readonly #pending: Int32Array;
+  readonly #pendingFrom: Int32Array;
 
   /**
    * @param action The action id of each operation, in invocation order.
@@ -30,25 +30,25 @@ export class RealTimeOrder implements OrderConstraint {
     this.#byReturn = byReturn(returned);
     this.goal = this.#byReturn.length;
     this.twin = twins(action, returned, this.#byReturn);
-    const { bit, width } = bits(invoked, returned, this.#byReturn);
+    const { bit, width } = assignBits(invoked, returned, this.#byReturn);
     this.#bit = bit;
     this.width = (width + 31) >> 5;
-    const { open, from } = openAtReturns(invoked, returned, this.#byReturn);
-    this.#open = open;
-    this.#openFrom = from;
+    const { pending, from } = pendingAtReturns(invoked, returned, this.#byReturn);
+    this.#pending = pending;
+    this.#pendingFrom = from;
   }
 
   seek(configuration: Int32Array, from: number): number {
-    const start = this.#openFrom[configuration[0]!]!;
-    const count = this.#openFrom[configuration[0]! + 1]! - start;
+    const start = this.#pendingFrom[configuration[0]!]!;
+    const count = this.#pendingFrom[configuration[0]! + 1]! - start;
     for (let position = from; position < count; position++) {
-      if (!this.#isPlaced(configuration, this.#open[start + position]!)) return position;
+      if (!this.#isPlaced(configuration, this.#pending[start + position]!)) return position;
     }
     return -1;
   }
 
   operationAt(configuration: Int32Array, position: number): number {
-    return this.#open[this.#openFrom[configuration[0]!]! + position]!;
+    return this.#pending[this.#pendingFrom[configuration[0]!]! + position]!;
   }
 
   place(configuration: Int32Array, operation: number): void {
@@ -96,15 +96,15 @@ export class RealTimeOrder implements OrderConstraint {
 }
 
 const byReturn = (returned: Int32Array): Int32Array => {
-  const determined: number[] = [];
+  const required: number[] = [];
   for (let operation = 0; operation < returned.length; operation++) {
-    if (returned[operation] !== never) determined.push(operation);
+    if (returned[operation] !== never) required.push(operation);
   }
-  return Int32Array.from(determined).sort((a, b) => returned[a]! - returned[b]!);
+  return Int32Array.from(required).sort((a, b) => returned[a]! - returned[b]!);
 };
 
 /** Assigns each required operation a bit. Operations that do not overlap in time can share one. */
-const bits = (
+const assignBits = (
   invoked: Int32Array,
   returned: Int32Array,
   inReturnOrder: Int32Array,
@@ -122,11 +122,11 @@ const bits = (
 };
 
 /** Lists the operations pending at each return: the returning one first, then the others in call order. */
-const openAtReturns = (
+const pendingAtReturns = (
   invoked: Int32Array,
   returned: Int32Array,
   inReturnOrder: Int32Array,
-): { readonly open: Int32Array; readonly from: Int32Array } => {
+): { readonly pending: Int32Array; readonly from: Int32Array } => {
   const lists: number[] = [];
   const from = new Int32Array(inReturnOrder.length + 1);
   const active = new Set<number>();
@@ -141,7 +141,7 @@ const openAtReturns = (
     lists.push(returning, ...active);
   }
   from[inReturnOrder.length] = lists.length;
-  return { open: Int32Array.from(lists), from };
+  return { pending: Int32Array.from(lists), from };
 };
 
 /**

@@ -4,7 +4,7 @@ import type { Specification } from "../specifications/specification.ts";
 import { decideByZones, type ZoneVerdict } from "./zones.ts";
 
 /** `violation` first probes just before the latest known violation, this many times. Then it bisects. */
-const leapsMax = 4;
+const probesMax = 4;
 
 const readOnlyKinds: ReadonlySet<string> = new Set(["read", "differs", "nothing"]);
 
@@ -22,7 +22,7 @@ export interface RegisterViolation {
 
 interface DecisionOptions {
   /** Operations that may take effect at any time after their call, or never. */
-  readonly loose?: ReadonlySet<number>;
+  readonly optional?: ReadonlySet<number>;
   /** Ignores failed compare-and-sets. */
   readonly ignoresFailed?: boolean;
 }
@@ -68,31 +68,31 @@ export class RegisterPart<Input, Output> {
   }
 
   /** Checks the history up to `endRank`. Operations that return later are optional. */
-  decide(endRank: number = never, { loose, ignoresFailed = false }: DecisionOptions = {}): ZoneVerdict {
+  decide(endRank: number = never, { optional, ignoresFailed = false }: DecisionOptions = {}): ZoneVerdict {
     const { invoked, returned } = this.#order;
-    const numbers: number[] = [];
+    const indices: number[] = [];
     const accesses: RegisterAccess[] = [];
     const mustReturn = (member: number): boolean =>
-      returned[member]! !== never && returned[member]! <= endRank && loose?.has(member) !== true;
+      returned[member]! !== never && returned[member]! <= endRank && optional?.has(member) !== true;
     for (const [at, member] of this.#members.entries()) {
       const access = this.#accesses[at]!;
-      const isNeeded = mustReturn(member);
+      const isRequired = mustReturn(member);
       const isLeftOut = ignoresFailed ? access.kind === "differs" : false;
-      if (invoked[member]! > endRank || isLeftOut || (!isNeeded && readOnlyKinds.has(access.kind))) continue;
-      numbers.push(member);
+      if (invoked[member]! > endRank || isLeftOut || (!isRequired && readOnlyKinds.has(access.kind))) continue;
+      indices.push(member);
       accesses.push(access);
     }
     const verdict = decideByZones(
       {
         accesses,
-        invoked: Int32Array.from(numbers, (member) => invoked[member]!),
-        returned: Int32Array.from(numbers, (member) => (mustReturn(member) ? returned[member]! : never)),
+        invoked: Int32Array.from(indices, (member) => invoked[member]!),
+        returned: Int32Array.from(indices, (member) => (mustReturn(member) ? returned[member]! : never)),
       },
       this.#initial,
     );
-    const told = (few: readonly number[]): readonly number[] => few.map((at) => numbers[at]!);
-    if (verdict.kind === "holds") return { kind: "holds", order: told(verdict.order) };
-    return verdict.kind === "violated" ? { kind: "violated", suspects: told(verdict.suspects) } : verdict;
+    const toHistoryIndices = (local: readonly number[]): readonly number[] => local.map((at) => indices[at]!);
+    if (verdict.kind === "holds") return { kind: "holds", order: toHistoryIndices(verdict.order) };
+    return verdict.kind === "violated" ? { kind: "violated", suspects: toHistoryIndices(verdict.suspects) } : verdict;
   }
 
   /** Finds the earliest return at which the history is violated. Call it only if `decide` reported a violation. */
@@ -102,8 +102,8 @@ export class RegisterPart<Input, Output> {
     // A contradiction exists once its last operation has returned. Usually there is no earlier one.
     let low = 0;
     let high = returned[this.#lastOf(found)]!;
-    for (let leaps = leapsMax; low < high; leaps--) {
-      const middle = leaps > 0 ? high - 1 : (low + high) >> 1;
+    for (let probes = probesMax; low < high; probes--) {
+      const middle = probes > 0 ? high - 1 : (low + high) >> 1;
       const suspects = this.decide(middle);
       if (suspects.kind === "violated") {
         found = suspects.suspects;

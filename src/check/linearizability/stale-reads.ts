@@ -1,6 +1,6 @@
 import { never } from "../endpoint-order.ts";
-import { Interner } from "./transitions.ts";
 import type { RegisterOperations } from "./register-operations.ts";
+import { Interner } from "./transitions.ts";
 
 /** The writes of one value. */
 interface Writes {
@@ -61,26 +61,26 @@ export const staleRead = (operations: RegisterOperations, initial: unknown): rea
     const access = accesses[at]!;
     if (access.kind !== "write" && access.kind !== "update") continue;
     all.push(at);
-    const those = writesOf(access.value);
-    those.operations.push(at);
-    those.firstCall = Math.min(those.firstCall, invoked[at]!);
-    those.lastReturn = Math.max(those.lastReturn, returned[at]!);
+    const sameValue = writesOf(access.value);
+    sameValue.operations.push(at);
+    sameValue.firstCall = Math.min(sameValue.firstCall, invoked[at]!);
+    sameValue.lastReturn = Math.max(sameValue.lastReturn, returned[at]!);
   }
   const others = new ReturnsAfter(operations, all);
   for (let at = 0; at < accesses.length; at++) {
     const access = accesses[at]!;
     if (returned[at] === never || (access.kind !== "read" && access.kind !== "update")) continue;
-    const those = writesOf(access.kind === "read" ? access.value : access.expected);
-    if (those.firstCall > returned[at]!) return [at];
+    const sameValue = writesOf(access.kind === "read" ? access.value : access.expected);
+    if (sameValue.firstCall > returned[at]!) return [at];
     // Ignore writes called after the read returned, because it cannot have observed them.
-    const other = others.between(lastReturnBefore(those, operations, returned[at]!), invoked[at]!);
-    if (other >= 0) return [at, other, ...those.operations.filter((write) => invoked[write]! < returned[at]!)];
+    const other = others.between(lastReturnBefore(sameValue, operations, returned[at]!), invoked[at]!);
+    if (other >= 0) return [at, other, ...sameValue.operations.filter((write) => invoked[write]! < returned[at]!)];
   }
   return undefined;
 };
 
 /** For a value with more writes than this, use their overall last return instead of scanning them for each read. */
-const lookedAtMax = 16;
+const scannedWritesMax = 16;
 
 /** The latest return among the writes of a value that were called before `rank`. */
 const lastReturnBefore = (
@@ -88,7 +88,7 @@ const lastReturnBefore = (
   { invoked, returned }: RegisterOperations,
   rank: number,
 ): number => {
-  if (operations.length > lookedAtMax) return lastReturn;
+  if (operations.length > scannedWritesMax) return lastReturn;
   let last = -1;
   for (const write of operations) if (invoked[write]! < rank) last = Math.max(last, returned[write]!);
   return last;

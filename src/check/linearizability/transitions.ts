@@ -1,34 +1,34 @@
 import { isMap, isSet } from "../../model/plain/realm.ts";
 import { equalContent, hashContent } from "../content-equality.ts";
-import { Patience } from "../patience.ts";
+import { Deadline } from "../deadline.ts";
 import { illegal, type Specification, SpecificationError } from "../specifications/specification.ts";
 
 /** The base cost of one call of `step`, in deadline ticks. The size of the state is added to it. */
-const ticksAStep = 16;
+const ticksPerStep = 16;
 
 /** Estimated memory per interned value, including its entries in the two arrays. */
-const bytesAValue = 100;
+const bytesPerValue = 100;
 
 /** Estimated memory per item of a list, set or map. */
-const bytesAnItem = 32;
+const bytesPerItem = 32;
 /** The size of a collection is extrapolated from this many of its items. */
-const itemsLookedAt = 8;
+const sampleSize = 8;
 
 /** Estimates the number of items in a value, as a measure of the cost of copying or comparing it. */
-const extentOf = (value: unknown, depth = 3): number => {
+const estimateSize = (value: unknown, depth = 3): number => {
   if (typeof value === "string") return value.length >> 4;
   if (typeof value !== "object" || value === null || depth === 0) return 0;
   const isCounted = isMap(value) || isSet(value);
   const items = isCounted ? value : Array.isArray(value) ? value : Object.values(value);
   const size = isCounted ? value.size : (items as readonly unknown[]).length;
-  let looked = 0;
-  let within = 0;
+  let sampled = 0;
+  let nestedSize = 0;
   for (const item of items) {
-    if (looked === itemsLookedAt) break;
-    looked++;
-    within += extentOf(item, depth - 1);
+    if (sampled === sampleSize) break;
+    sampled++;
+    nestedSize += estimateSize(item, depth - 1);
   }
-  return size + (looked === 0 ? 0 : Math.round((within / looked) * size));
+  return size + (sampled === 0 ? 0 : Math.round((nestedSize / sampled) * size));
 };
 
 /** Assigns consecutive integer ids to values. Values with equal content get the same id. */
@@ -51,7 +51,7 @@ export class Interner<Value> {
     this.#slots[slot] = fresh + 1;
     this.#values.push(value);
     this.#hashes.push(hash);
-    this.#items += extentOf(value);
+    this.#items += estimateSize(value);
     if (this.#values.length * 2 > mask) this.#grow();
     return fresh;
   }
@@ -66,7 +66,7 @@ export class Interner<Value> {
 
   /** Estimated memory use. Data shared between values is counted repeatedly. */
   get bytes(): number {
-    return this.#slots.byteLength + this.#values.length * bytesAValue + this.#items * bytesAnItem;
+    return this.#slots.byteLength + this.#values.length * bytesPerValue + this.#items * bytesPerItem;
   }
 
   #grow(): void {
@@ -150,12 +150,12 @@ export class Transitions<State, Input, Output> {
   readonly #readOnly: boolean[] = [];
   readonly #selective: boolean[] = [];
   readonly #next = new PairTable();
-  readonly #patience: Patience;
+  readonly #deadline: Deadline;
 
   /** @param deadline Charged for each call of `step`: with large states, one turn of a search can take minutes. */
-  constructor(specification: Specification<State, Input, Output>, patience: Patience = new Patience()) {
+  constructor(specification: Specification<State, Input, Output>, deadline: Deadline = new Deadline()) {
     this.#specification = specification;
-    this.#patience = patience;
+    this.#deadline = deadline;
   }
 
   /** Estimated memory use. */
@@ -189,14 +189,14 @@ export class Transitions<State, Input, Output> {
 
   /** The state after an action, or `noState`. Throws `SpecificationError` when a read-only action changes a state. */
   next(state: number, action: number): number {
-    return this.#next.get(state, action) ?? this.#ask(state, action);
+    return this.#next.get(state, action) ?? this.#compute(state, action);
   }
 
-  #ask(state: number, action: number): number {
+  #compute(state: number, action: number): number {
     const { input, output } = this.#actions.valueOf(action);
     const before = this.#states.valueOf(state);
-    this.#patience.spend(ticksAStep + extentOf(before));
-    this.#patience.needs(this.bytes);
+    this.#deadline.spend(ticksPerStep + estimateSize(before));
+    this.#deadline.needs(this.bytes);
     const after = this.#specification.step(before, input, output);
     const next = after === illegal ? noState : this.#states.idOf(after);
     if (next !== noState && next !== state && this.#readOnly[action]) {

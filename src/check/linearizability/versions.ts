@@ -18,7 +18,7 @@ export interface Versions {
   /** For each version, the operation that wrote it; -1 for the initial version. */
   readonly writers: Int32Array;
   /** For each version, its immediate predecessor if that is known, otherwise -1. */
-  readonly basis: Int32Array;
+  readonly predecessor: Int32Array;
   /** For each failed compare-and-set, the version it expected; -1 if that value was never written. */
   readonly differsFrom: ReadonlyMap<number, number>;
   /** For each operation with an impossible result, the conflicting operations, including itself. */
@@ -30,34 +30,34 @@ export interface Versions {
  * equals the initial value, or a string that was read can be split into appends in two ways.
  */
 export const versionsOf = (accesses: readonly RegisterAccess[], initial: unknown): Versions | undefined => {
-  const resolution = new Resolution(accesses, initial);
-  return resolution.isTold ? resolution.versions() : undefined;
+  const resolver = new VersionResolver(accesses, initial);
+  return resolver.isUnambiguous ? resolver.versions() : undefined;
 };
 
 /** Splits a value that was read into the appends that built it. */
-interface Pieces {
+interface AppendParser {
   /** The version of a value: `noVersion` if no operations can have produced it, `undefined` if it is ambiguous. */
   versionOf(value: unknown): number | undefined;
 }
 
-class Resolution {
+class VersionResolver {
   readonly #accesses: readonly RegisterAccess[];
   readonly #values = new Interner<unknown>();
   /** The version of each interned value. */
   readonly #versions: number[] = [];
   readonly #versionOf: Int32Array;
   readonly #writers: number[] = [-1];
-  readonly #bases = new Bases();
-  readonly #pieces: Pieces | undefined;
-  isTold = true;
+  readonly #predecessors = new Predecessors();
+  readonly #parser: AppendParser | undefined;
+  isUnambiguous = true;
 
   constructor(accesses: readonly RegisterAccess[], initial: unknown) {
     this.#accesses = accesses;
     this.#versionOf = new Int32Array(accesses.length).fill(noVersion);
-    this.#note(initial, initialVersion);
+    this.#register(initial, initialVersion);
     const items = new Map<unknown, number>();
-    for (let at = 0; at < accesses.length && this.isTold; at++) this.#addWriter(at, items);
-    if (items.size > 0 && this.isTold) this.#pieces = this.#piecesOf(items, initial);
+    for (let at = 0; at < accesses.length && this.isUnambiguous; at++) this.#addWriter(at, items);
+    if (items.size > 0 && this.isUnambiguous) this.#parser = this.#parserFor(items, initial);
   }
 
   versions(): Versions | undefined {
@@ -70,18 +70,18 @@ class Resolution {
         if (version === undefined) return undefined;
         differsFrom.set(at, version);
       } else if (access.kind === "read" || access.kind === "update") {
-        this.#bases.from(at);
+        this.#predecessors.setReader(at);
         const found = this.#resolve(access.kind === "read" ? access.value : access.expected);
         if (found === undefined) return undefined;
-        if (found === noVersion) impossible.set(at, [at, ...this.#bases.contradicting(this.#writers)]);
+        if (found === noVersion) impossible.set(at, [at, ...this.#predecessors.contradicting(this.#writers)]);
         else if (access.kind === "read") this.#versionOf[at] = found;
-        else this.#bases.basis[this.#versionOf[at]!] = found;
+        else this.#predecessors.predecessor[this.#versionOf[at]!] = found;
       }
     }
     return {
       versionOf: this.#versionOf,
       writers: Int32Array.from(this.#writers),
-      basis: Int32Array.from(this.#bases.basis),
+      predecessor: Int32Array.from(this.#predecessors.predecessor),
       differsFrom,
       impossible,
     };
@@ -90,25 +90,25 @@ class Resolution {
   #addWriter(at: number, items: Map<unknown, number>): void {
     const access = this.#accesses[at]!;
     if (access.kind === "write" || access.kind === "update") {
-      const version = this.#fresh(at);
-      if (!this.#note(access.value, version)) this.isTold = false;
+      const version = this.#newVersion(at);
+      if (!this.#register(access.value, version)) this.isUnambiguous = false;
     } else if (access.kind === "append") {
       const { item } = access;
       const isScalar = typeof item === "string" || typeof item === "number" || typeof item === "boolean";
-      if (!isScalar || item === "" || items.has(item)) this.isTold = false;
-      else items.set(item, this.#fresh(at));
+      if (!isScalar || item === "" || items.has(item)) this.isUnambiguous = false;
+      else items.set(item, this.#newVersion(at));
     }
   }
 
-  #fresh(writer: number): number {
+  #newVersion(writer: number): number {
     const version = this.#writers.push(writer) - 1;
-    this.#bases.basis.push(-1);
+    this.#predecessors.predecessor.push(-1);
     this.#versionOf[writer] = version;
     return version;
   }
 
   /** Registers the version of a value. Returns false if the value already has one. */
-  #note(value: unknown, version: number): boolean {
+  #register(value: unknown, version: number): boolean {
     const id = this.#values.idOf(value);
     if (this.#versions[id] !== undefined) return false;
     this.#versions[id] = version;
@@ -116,7 +116,7 @@ class Resolution {
   }
 
   #resolve(value: unknown): number | undefined {
-    return this.#pieces === undefined ? this.#known(value) : this.#pieces.versionOf(value);
+    return this.#parser === undefined ? this.#known(value) : this.#parser.versionOf(value);
   }
 
   #known(value: unknown): number {
@@ -124,52 +124,52 @@ class Resolution {
   }
 
   /** Chooses the parser for lists or for strings. Any other mix of values counts as ambiguous. */
-  #piecesOf(items: ReadonlyMap<unknown, number>, initial: unknown): Pieces | undefined {
+  #parserFor(items: ReadonlyMap<unknown, number>, initial: unknown): AppendParser | undefined {
     const written = this.#accesses.flatMap((access) => (access.kind === "write" ? [access.value] : []));
-    const builder = { items, bases: this.#bases, known: (value: unknown) => this.#known(value) };
+    const context = { items, predecessors: this.#predecessors, known: (value: unknown) => this.#known(value) };
     // The expected string of a compare-and-set may never have existed, so it is no evidence of append order.
-    if (this.#accesses.some(({ kind }) => kind === "update" || kind === "differs")) this.isTold = false;
-    if (Array.isArray(initial) && initial.length === 0 && written.length === 0) return new ListPieces(builder);
+    if (this.#accesses.some(({ kind }) => kind === "update" || kind === "differs")) this.isUnambiguous = false;
+    if (Array.isArray(initial) && initial.length === 0 && written.length === 0) return new ListParser(context);
     const isText = (value: unknown): value is string => typeof value === "string" && value !== "";
     if ((initial === "" || initial === null) && written.every(isText) && [...items.keys()].every(isText)) {
-      return new TextPieces(builder, initial, written as readonly string[]);
+      return new StringParser(context, initial, written as readonly string[]);
     }
-    this.isTold = false;
+    this.isUnambiguous = false;
     return undefined;
   }
 }
 
 /** Records the predecessor of each version, and the read that revealed it. */
-class Bases {
+class Predecessors {
   /** For each version, its predecessor; -1 while unknown. */
-  readonly basis: number[] = [-1];
+  readonly predecessor: number[] = [-1];
   /**
    * `#readerOf` maps a version to the read that revealed its predecessor; `#sequences` maps that read to all it saw.
    */
-  readonly #tellers: number[] = [];
-  readonly #told = new Map<number, readonly number[]>();
-  #teller = -1;
+  readonly #readerOf: number[] = [];
+  readonly #sequences = new Map<number, readonly number[]>();
+  #reader = -1;
   #contradicted: readonly [version: number, versions: readonly number[]] | undefined;
 
   /** Attributes the following calls of `record` to this operation. */
-  from(teller: number): void {
-    this.#teller = teller;
+  setReader(reader: number): void {
+    this.#reader = reader;
     this.#contradicted = undefined;
   }
 
   /** Records that `versions` followed `start` in this order. Returns false if an earlier read contradicts that. */
-  tell(versions: readonly number[], start: number): boolean {
+  record(versions: readonly number[], start: number): boolean {
     let before = start;
     for (const version of versions) {
-      const told = this.basis[version]!;
-      if (told >= 0 && told !== before) {
+      const known = this.predecessor[version]!;
+      if (known >= 0 && known !== before) {
         this.#contradicted = [version, versions];
         return false;
       }
-      if (told < 0) {
-        this.basis[version] = before;
-        this.#tellers[version] = this.#teller;
-        this.#told.set(this.#teller, versions);
+      if (known < 0) {
+        this.predecessor[version] = before;
+        this.#readerOf[version] = this.#reader;
+        this.#sequences.set(this.#reader, versions);
       }
       before = version;
     }
@@ -180,95 +180,95 @@ class Bases {
   contradicting(writers: readonly number[]): readonly number[] {
     if (this.#contradicted === undefined) return [];
     const [version, versions] = this.#contradicted;
-    const other = this.#tellers[version]!;
-    const writes = [...versions, ...(this.#told.get(other) ?? [])].map((write) => writers[write]!);
-    const start = this.basis[(this.#told.get(other) ?? versions)[0]!]!;
+    const other = this.#readerOf[version]!;
+    const writes = [...versions, ...(this.#sequences.get(other) ?? [])].map((write) => writers[write]!);
+    const start = this.predecessor[(this.#sequences.get(other) ?? versions)[0]!]!;
     return [other, ...writes, ...(start > 0 ? [writers[start]!] : [])];
   }
 }
 
-interface PieceBuilder {
+interface ParserContext {
   /** For each appended item, the version that its append created. */
   readonly items: ReadonlyMap<unknown, number>;
   /** Updated as values are parsed. */
-  readonly bases: Bases;
+  readonly predecessors: Predecessors;
   known(value: unknown): number;
 }
 
 /** Parses lists. The last item identifies the version, and each item's predecessor is the item before it. */
-class ListPieces implements Pieces {
-  readonly #builder: PieceBuilder;
+class ListParser implements AppendParser {
+  readonly #context: ParserContext;
 
-  constructor(builder: PieceBuilder) {
-    this.#builder = builder;
+  constructor(context: ParserContext) {
+    this.#context = context;
   }
 
   versionOf(value: unknown): number | undefined {
     if (!Array.isArray(value)) return noVersion;
-    const { items, bases } = this.#builder;
+    const { items, predecessors } = this.#context;
     const versions: number[] = [];
     for (const item of value as readonly unknown[]) {
       const version = items.get(item);
       if (version === undefined) return noVersion;
       versions.push(version);
     }
-    return bases.tell(versions, initialVersion) ? (versions.at(-1) ?? initialVersion) : noVersion;
+    return predecessors.record(versions, initialVersion) ? (versions.at(-1) ?? initialVersion) : noVersion;
   }
 }
 
 /** The number of recently parsed strings that are tried as a prefix of the next one. */
-const toldMax = 4;
+const recentMax = 4;
 
 /**
  * Parses strings into a written or empty prefix followed by appended pieces. Dynamic programming over prefix lengths
  * counts the possible parses; a string with more than one is ambiguous.
  */
-class TextPieces implements Pieces {
-  readonly #builder: PieceBuilder;
+class StringParser implements AppendParser {
+  readonly #context: ParserContext;
   readonly #lengths: readonly number[];
   readonly #writtenLengths: ReadonlySet<number>;
   /** The version of the empty string. */
   readonly #empty: number;
   /** Recently parsed strings. Each has exactly one parse, so parsing can stop at such a prefix. */
-  readonly #told: { readonly text: string; readonly version: number }[] = [];
+  readonly #recent: { readonly text: string; readonly version: number }[] = [];
 
-  constructor(builder: PieceBuilder, initial: string | null, written: readonly string[]) {
-    this.#builder = builder;
-    this.#lengths = [...new Set([...builder.items.keys()].map((item) => (item as string).length))];
+  constructor(context: ParserContext, initial: string | null, written: readonly string[]) {
+    this.#context = context;
+    this.#lengths = [...new Set([...context.items.keys()].map((item) => (item as string).length))];
     this.#writtenLengths = new Set(written.map((text) => text.length));
     this.#empty = initial === "" ? initialVersion : noVersion;
   }
 
   versionOf(value: unknown): number | undefined {
-    if (typeof value !== "string") return this.#builder.known(value);
+    if (typeof value !== "string") return this.#context.known(value);
     if (value === "") return this.#empty;
-    const way = this.#wayTo(value);
-    if (way === undefined || way === noVersion) return way;
-    if (!this.#builder.bases.tell(way.versions, way.start)) return noVersion;
-    const version = way.versions.at(-1) ?? way.start;
-    this.#told.unshift({ text: value, version });
-    this.#told.length = Math.min(this.#told.length, toldMax);
+    const parse = this.#parse(value);
+    if (parse === undefined || parse === noVersion) return parse;
+    if (!this.#context.predecessors.record(parse.versions, parse.start)) return noVersion;
+    const version = parse.versions.at(-1) ?? parse.start;
+    this.#recent.unshift({ text: value, version });
+    this.#recent.length = Math.min(this.#recent.length, recentMax);
     return version;
   }
 
   /** The only parse of a string; `noVersion` if there is none, `undefined` if there are several. */
-  #wayTo(text: string): { readonly start: number; readonly versions: readonly number[] } | -1 | undefined {
+  #parse(text: string): { readonly start: number; readonly versions: readonly number[] } | -1 | undefined {
     const starts = new Map<number, number>();
     const pieces = new Map<number, readonly number[]>();
     this.#explore(text, starts, pieces);
     // The number of parses of each prefix, capped at 2.
-    const ways = new Map<number, number>();
+    const parseCounts = new Map<number, number>();
     for (const length of [...pieces.keys()].sort((a, b) => a - b)) {
       let count = starts.has(length) ? 1 : 0;
-      for (const piece of pieces.get(length)!) count += ways.get(length - piece)!;
-      ways.set(length, Math.min(2, count));
+      for (const piece of pieces.get(length)!) count += parseCounts.get(length - piece)!;
+      parseCounts.set(length, Math.min(2, count));
     }
-    if (ways.get(text.length) !== 1) return ways.get(text.length) === 0 ? noVersion : undefined;
+    if (parseCounts.get(text.length) !== 1) return parseCounts.get(text.length) === 0 ? noVersion : undefined;
     const versions: number[] = [];
     let length = text.length;
     while (!starts.has(length)) {
-      const piece = pieces.get(length)!.find((some) => ways.get(length - some) === 1)!;
-      versions.push(this.#builder.items.get(text.slice(length - piece, length)) as number);
+      const piece = pieces.get(length)!.find((some) => parseCounts.get(length - some) === 1)!;
+      versions.push(this.#context.items.get(text.slice(length - piece, length)) as number);
       length -= piece;
     }
     return { start: starts.get(length) as number, versions: versions.reverse() };
@@ -282,12 +282,12 @@ class TextPieces implements Pieces {
     const waiting = [text.length];
     const seen = new Set(waiting);
     for (let length = waiting.pop(); length !== undefined; length = waiting.pop()) {
-      const { version, isTold } = this.#startOf(text, length);
+      const { version, isFinal } = this.#startOf(text, length);
       if (version !== noVersion) starts.set(length, version);
       const found: number[] = [];
       pieces.set(length, found);
-      for (const piece of isTold ? [] : this.#lengths) {
-        if (piece > length || !this.#builder.items.has(text.slice(length - piece, length))) continue;
+      for (const piece of isFinal ? [] : this.#lengths) {
+        if (piece > length || !this.#context.items.has(text.slice(length - piece, length))) continue;
         found.push(piece);
         if (seen.has(length - piece)) continue;
         seen.add(length - piece);
@@ -297,11 +297,11 @@ class TextPieces implements Pieces {
   }
 
   /** The version of a prefix taken as a whole. `isFinal` means that the prefix need not be split further. */
-  #startOf(text: string, length: number): { readonly version: number; readonly isTold: boolean } {
-    if (length === 0) return { version: initialVersion, isTold: true };
-    const told = this.#told.find((one) => one.text.length === length && text.startsWith(one.text));
-    if (told !== undefined) return { version: told.version, isTold: true };
-    const version = this.#writtenLengths.has(length) ? this.#builder.known(text.slice(0, length)) : noVersion;
-    return { version, isTold: false };
+  #startOf(text: string, length: number): { readonly version: number; readonly isFinal: boolean } {
+    if (length === 0) return { version: initialVersion, isFinal: true };
+    const recent = this.#recent.find((one) => one.text.length === length && text.startsWith(one.text));
+    if (recent !== undefined) return { version: recent.version, isFinal: true };
+    const version = this.#writtenLengths.has(length) ? this.#context.known(text.slice(0, length)) : noVersion;
+    return { version, isFinal: false };
   }
 }

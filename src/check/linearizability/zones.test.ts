@@ -5,8 +5,8 @@ import { type KeyValueInput, keyValue } from "../specifications/key-value.ts";
 import { type ListAppendInput, listAppend } from "../specifications/list-append.ts";
 import { type RegisterInput, register } from "../specifications/register.ts";
 import type { Specification } from "../specifications/specification.ts";
-import { agree } from "../test-support/agree.ts";
-import { explains, inRealTime, isExplainedBy } from "../test-support/brute-force.ts";
+import { assertSame } from "../test-support/assert-same.ts";
+import { hasLegalOrder, inRealTime, isLegalOrder } from "../test-support/brute-force.ts";
 import { smallSizes, verdictByPermutations } from "../test-support/permutation-comparison.ts";
 import { type HistoryShape, randomHistory } from "../test-support/random-histories.ts";
 import { checkLinearizability } from "./linearizability.ts";
@@ -28,34 +28,34 @@ const compare = <S, I, O>(
       ...shape(() => ++numbers),
       ...smallSizes[seed % smallSizes.length]!,
     });
-    const told = (): string => `seed ${seed}: ${JSON.stringify(history)}`;
-    const result = verdictByPermutations(history, specification, told);
-    agree(checkLinearizability(history, searched as Specification<S, I, O>).verdict, result.verdict, told);
+    const context = (): string => `seed ${seed}: ${JSON.stringify(history)}`;
+    const result = verdictByPermutations(history, specification, context);
+    assertSame(checkLinearizability(history, searched as Specification<S, I, O>).verdict, result.verdict, context);
     seen[result.verdict]++;
     // A limit of one step disables the append search, which would otherwise run before the zone algorithm.
-    const byValues = checkLinearizability(history, specification, { stepsMax: 1 });
-    if (byValues.verdict !== "unknown") {
+    const byZones = checkLinearizability(history, specification, { stepsMax: 1 });
+    if (byZones.verdict !== "unknown") {
       seen.withoutSearch++;
-      agree(byValues.verdict, result.verdict, told);
+      assertSame(byZones.verdict, result.verdict, context);
     }
-    if (byValues.verdict === "holds")
-      agree(isExplainedBy(byValues.witness, specification, specification.init(), inRealTime), true, told);
-    if (byValues.verdict === "violated")
-      agree(breaks(byValues.culprit.operations, byValues.culprit.misfit.returnedAt!, specification), true, told);
+    if (byZones.verdict === "holds")
+      assertSame(isLegalOrder(byZones.witness, specification, specification.init(), inRealTime), true, context);
+    if (byZones.verdict === "violated")
+      assertSame(fails(byZones.culprit.operations, byZones.culprit.misfit.returnedAt!, specification), true, context);
     if (result.verdict !== "violated") continue;
     const { operations, misfit, longestPrefix } = result.culprit;
-    agree(operations.includes(misfit), true, told);
-    agree(breaks(operations, misfit.returnedAt!, specification), true, told);
+    assertSame(operations.includes(misfit), true, context);
+    assertSame(fails(operations, misfit.returnedAt!, specification), true, context);
     for (const operation of history)
       if (operation.returnedAt !== undefined && operation.returnedAt < misfit.returnedAt!)
-        agree(longestPrefix.includes(operation), true, told);
+        assertSame(longestPrefix.includes(operation), true, context);
   }
   return seen;
 };
 
 /** Whether the operations have no legal order if those that return after `end` are indeterminate. */
-const breaks = <S, I, O>(operations: History<I, O>, end: number, specification: Specification<S, I, O>): boolean =>
-  !explains(
+const fails = <S, I, O>(operations: History<I, O>, end: number, specification: Specification<S, I, O>): boolean =>
+  !hasLegalOrder(
     operations.map((operation) => {
       const { process, input, invokedAt, returnedAt } = operation;
       return returnedAt !== undefined && returnedAt <= end ? operation : { process, input, invokedAt };
@@ -185,7 +185,7 @@ describe("the checker falls back to a search", () => {
 
 describe("with repeated values and many concurrent clients", () => {
   // Each round has 40 concurrent writes of three values, which is too many for the general search.
-  const crowd = (rounds: number) =>
+  const concurrentWrites = (rounds: number) =>
     Array.from({ length: rounds * 40 }, (_, at) => ({
       process: at % 40,
       input: { kind: "write" as const, value: at % 3 },
@@ -202,7 +202,9 @@ describe("with repeated values and many concurrent clients", () => {
 
   it("finds a read of a value that was not yet written", () => {
     const late = { process: 98, input: { kind: "write" as const, value: 7 }, invokedAt: 5_000, returnedAt: 5_001 };
-    const result = checkLinearizability([...crowd(12), read(7, 1_095), late], register(0), { stepsMax: 1_000_000 });
+    const result = checkLinearizability([...concurrentWrites(12), read(7, 1_095), late], register(0), {
+      stepsMax: 1_000_000,
+    });
     expect(result).toMatchObject({ verdict: "violated", culprit: { operations: [{ output: 7 }], minimal: true } });
   });
 
@@ -213,13 +215,13 @@ describe("with repeated values and many concurrent clients", () => {
       invokedAt: at * 100 + 20,
       returnedAt: at * 100 + 30,
     }));
-    const history = [...crowd(12), ...twice];
+    const history = [...concurrentWrites(12), ...twice];
     const result = checkLinearizability([...history, read(7, 1_095)], register(0), { stepsMax: 1_000_000 });
     expect(result.verdict).toBe("violated");
     if (result.verdict !== "violated") return;
     const { operations, misfit } = result.culprit;
     expect(misfit.output).toBe(7);
-    expect(breaks(operations.slice(-7), misfit.returnedAt!, register(0))).toBe(true);
+    expect(fails(operations.slice(-7), misfit.returnedAt!, register(0))).toBe(true);
     expect(checkLinearizability([...history, read(7, 525)], register(0)).verdict).toBe("holds");
   });
 });

@@ -1,8 +1,7 @@
 import { never } from "../endpoint-order.ts";
-import { staleRead } from "./stale-reads.ts";
 import type { RegisterOperations } from "./register-operations.ts";
+import { staleRead } from "./stale-reads.ts";
 import { initialVersion, noVersion, type Versions, versionsOf } from "./versions.ts";
-
 
 /*
  * The zone algorithm for registers with unique values (Gibbons and Korach 1997, section 3). In any linearization, a
@@ -25,7 +24,7 @@ export type ZoneVerdict =
   | { readonly kind: "undecided" };
 
 /** Marks an indeterminate operation that nothing depends on. It is left out of the order. */
-const unkept = -1;
+const notNeeded = -1;
 const undecided: ZoneVerdict = { kind: "undecided" };
 
 /** Thrown to end the check at the first contradiction. */
@@ -55,7 +54,7 @@ class Zones {
   readonly #operations: RegisterOperations;
   readonly #versions: Versions;
   /** For each operation: itself if it is required, else an operation that depends on it, else `notNeeded`. */
-  readonly #keeper: Int32Array;
+  readonly #neededBy: Int32Array;
   /** The reads of each version. */
   readonly #readers: number[][];
   /** The immediate successor of each version, or -1. */
@@ -64,8 +63,8 @@ class Zones {
   constructor(operations: RegisterOperations, versions: Versions) {
     this.#operations = operations;
     this.#versions = versions;
-    this.#keeper = new Int32Array(operations.accesses.length).fill(unkept);
-    this.#keepNeeded();
+    this.#neededBy = new Int32Array(operations.accesses.length).fill(notNeeded);
+    this.#markNeeded();
     this.#readers = Array.from(versions.writers, () => []);
     this.#next = new Int32Array(versions.writers.length).fill(-1);
   }
@@ -75,42 +74,42 @@ class Zones {
       this.#link();
       const chains = this.#chains();
       const placed = this.#placed(chains);
-      const order = this.#withFailed(placed);
+      const order = this.#insertFailed(placed);
       return order === undefined ? undecided : { kind: "holds", order };
     } catch (thrown) {
-      if (thrown instanceof Contradiction) return { kind: "violated", suspects: this.#withKeepers(thrown.suspects) };
+      if (thrown instanceof Contradiction) return { kind: "violated", suspects: this.#withDependents(thrown.suspects) };
       throw thrown;
     }
   }
 
   /** Marks the required operations and, transitively, the writes they depend on. */
-  #keepNeeded(): void {
+  #markNeeded(): void {
     const { returned } = this.#operations;
-    const { versionOf, writers, basis } = this.#versions;
+    const { versionOf, writers, predecessor } = this.#versions;
     const waiting: number[] = [];
-    const keep = (operation: number, keeper: number): void => {
-      if (operation < 0 || this.#keeper[operation] !== unkept) return;
-      this.#keeper[operation] = keeper;
+    const markNeeded = (operation: number, neededBy: number): void => {
+      if (operation < 0 || this.#neededBy[operation] !== notNeeded) return;
+      this.#neededBy[operation] = neededBy;
       waiting.push(operation);
     };
-    for (let at = 0; at < returned.length; at++) if (returned[at] !== never) keep(at, at);
+    for (let at = 0; at < returned.length; at++) if (returned[at] !== never) markNeeded(at, at);
     for (let at = waiting.pop(); at !== undefined; at = waiting.pop()) {
       const version = versionOf[at]!;
       if (version === noVersion) continue;
-      keep(writers[version]!, at);
-      if (basis[version]! >= 0) keep(writers[basis[version]!]!, at);
+      markNeeded(writers[version]!, at);
+      if (predecessor[version]! >= 0) markNeeded(writers[predecessor[version]!]!, at);
     }
   }
 
-  #isKept(operation: number): boolean {
-    return this.#keeper[operation] !== unkept;
+  #isNeeded(operation: number): boolean {
+    return this.#neededBy[operation] !== notNeeded;
   }
 
   /** Adds, for each indeterminate suspect, the operations that prove that it took effect. */
-  #withKeepers(suspects: readonly number[]): readonly number[] {
+  #withDependents(suspects: readonly number[]): readonly number[] {
     const all = new Set<number>();
     for (const suspect of suspects) {
-      for (let at = suspect; !all.has(at); at = this.#keeper[at]!) all.add(at);
+      for (let at = suspect; !all.has(at); at = this.#neededBy[at]!) all.add(at);
     }
     return [...all];
   }
@@ -122,34 +121,40 @@ class Zones {
 
   /** Fills `#readers` and `#next`. Two versions with the same predecessor are a contradiction. */
   #link(): void {
-    const { versionOf, writers, basis, impossible } = this.#versions;
-    for (const [at, suspects] of impossible) if (this.#isKept(at)) throw new Contradiction(suspects);
-    let twice: readonly number[] = [];
+    const { versionOf, writers, predecessor, impossible } = this.#versions;
+    for (const [at, suspects] of impossible) if (this.#isNeeded(at)) throw new Contradiction(suspects);
+    let forked: readonly number[] = [];
     for (let at = 0; at < versionOf.length; at++) {
       const version = versionOf[at]!;
-      if (!this.#isKept(at) || version === noVersion) continue;
-      const before = basis[version]!;
+      if (!this.#isNeeded(at) || version === noVersion) continue;
+      const before = predecessor[version]!;
       if (!this.#isWriter(at)) this.#readers[version]!.push(at);
       else if (before >= 0) {
-        if (this.#next[before]! >= 0) twice = [this.#next[before]!, version];
+        if (this.#next[before]! >= 0) forked = [this.#next[before]!, version];
         else this.#next[before] = version;
       }
     }
-    if (twice.length === 0) return;
-    const told = twice.flatMap((version) => [...this.#spanOf(this.#grounded([version])), ...this.#tie(version)]);
-    throw new Contradiction([...told, ...(basis[twice[0]!]! > 0 ? [writers[basis[twice[0]!]!]!] : [])]);
+    if (forked.length === 0) return;
+    const evidence = forked.flatMap((version) => [
+      ...this.#evidenceFor(this.#withAppendBases([version])),
+      ...this.#revealingRead(version),
+    ]);
+    throw new Contradiction([
+      ...evidence,
+      ...(predecessor[forked[0]!]! > 0 ? [writers[predecessor[forked[0]!]!]!] : []),
+    ]);
   }
 
   #chains(): readonly Chain[] {
-    const { writers, basis } = this.#versions;
+    const { writers, predecessor } = this.#versions;
     const chains: Chain[] = [];
     let chained = 0;
     let versions = 0;
     for (let version = 0; version < writers.length; version++) {
-      const isThere = version === initialVersion || this.#isKept(writers[version]!);
-      if (!isThere) continue;
+      const exists = version === initialVersion || this.#isNeeded(writers[version]!);
+      if (!exists) continue;
       versions++;
-      if (basis[version]! >= 0) continue;
+      if (predecessor[version]! >= 0) continue;
       const chain = this.#chainFrom(version);
       chained += chain.versions.length;
       chains.push(chain);
@@ -162,7 +167,7 @@ class Zones {
   #cycle(chains: readonly Chain[]): readonly number[] {
     const { writers } = this.#versions;
     const chained = new Set(chains.flatMap((chain) => chain.versions));
-    return [...writers].filter((writer, version) => writer >= 0 && this.#isKept(writer) && !chained.has(version));
+    return [...writers].filter((writer, version) => writer >= 0 && this.#isNeeded(writer) && !chained.has(version));
   }
 
   #chainFrom(start: number): Chain {
@@ -191,39 +196,39 @@ class Zones {
 
   /** Throws a contradiction between `operations`, adding the writes that link them within their chains. */
   #contradict(operations: readonly number[], ...chains: readonly (readonly number[])[]): never {
-    const told = new Set(operations.filter((at) => at >= 0));
+    const evidence = new Set(operations.filter((at) => at >= 0));
     for (const versions of chains) {
       const touched = operations.map((at) =>
         at < 0 ? versions.indexOf(initialVersion) : versions.indexOf(this.#versions.versionOf[at]!),
       );
       const within = touched.filter((at) => at >= 0);
       const span = versions.slice(Math.min(...within), Math.max(...within) + 1);
-      for (const at of this.#spanOf(this.#grounded(span))) told.add(at);
+      for (const at of this.#evidenceFor(this.#withAppendBases(span))) evidence.add(at);
     }
-    throw new Contradiction([...told]);
+    throw new Contradiction([...evidence]);
   }
 
   /** Prepends the versions that the first one was appended to, since its value includes theirs. */
-  #grounded(versions: readonly number[]): readonly number[] {
-    const { writers, basis } = this.#versions;
+  #withAppendBases(versions: readonly number[]): readonly number[] {
+    const { writers, predecessor } = this.#versions;
     const before: number[] = [];
-    for (let version = versions[0]!; version > 0; version = basis[version]!) {
+    for (let version = versions[0]!; version > 0; version = predecessor[version]!) {
       const isAppend = this.#operations.accesses[writers[version]!]!.kind === "append";
-      if (!isAppend || basis[version]! < 0) break;
-      before.unshift(basis[version]!);
+      if (!isAppend || predecessor[version]! < 0) break;
+      before.unshift(predecessor[version]!);
     }
     return [...before, ...versions];
   }
 
   /** The operations that prove that these versions are consecutive. */
-  #spanOf(versions: readonly number[]): readonly number[] {
+  #evidenceFor(versions: readonly number[]): readonly number[] {
     const { writers } = this.#versions;
-    const told = versions.flatMap((version) => (writers[version]! >= 0 ? [writers[version]!] : []));
-    return versions.length > 1 ? [...told, ...this.#tie(versions.at(-1)!)] : told;
+    const evidence = versions.flatMap((version) => (writers[version]! >= 0 ? [writers[version]!] : []));
+    return versions.length > 1 ? [...evidence, ...this.#revealingRead(versions.at(-1)!)] : evidence;
   }
 
   /** A read that reveals an append's predecessor: any read of that version or of a later one in its chain. */
-  #tie(version: number): readonly number[] {
+  #revealingRead(version: number): readonly number[] {
     const writer = this.#versions.writers[version]!;
     if (writer >= 0 && this.#operations.accesses[writer]!.kind !== "append") return [];
     for (let at = version; at >= 0; at = this.#next[at]!) {
@@ -256,12 +261,12 @@ class Zones {
   }
 
   /** Inserts failed compare-and-sets and operations without effect. Returns `undefined` if one does not fit. */
-  #withFailed(placement: Placement): readonly number[] | undefined {
+  #insertFailed(placement: Placement): readonly number[] | undefined {
     const { accesses } = this.#operations;
     const { versionOf, differsFrom } = this.#versions;
     const failed: number[] = [];
     for (let at = 0; at < accesses.length; at++) {
-      if (!this.#isKept(at) || versionOf[at] !== noVersion) continue;
+      if (!this.#isNeeded(at) || versionOf[at] !== noVersion) continue;
       if (accesses[at]!.kind === "differs" && differsFrom.get(at) !== noVersion) failed.push(at);
       else placement.addAnywhere(at);
     }
@@ -284,7 +289,7 @@ const lastBefore = (forward: readonly Chain[], rank: number): Chain | undefined 
 /** Linearization points. They are ranks scaled by 4, which leaves room between adjacent endpoints. */
 class Placement {
   readonly #operations: RegisterOperations;
-  readonly #moments: number[] = [];
+  readonly #points: number[] = [];
   /** Breaks ties between equal points, so that each chain stays contiguous. */
   readonly #groups: number[] = [];
   readonly #placed: number[] = [];
@@ -295,11 +300,11 @@ class Placement {
   }
 
   addForward({ operations, firstReturn }: Chain): void {
-    let moment = 4 * firstReturn - 1;
+    let point = 4 * firstReturn - 1;
     this.#group++;
     for (const at of operations) {
-      moment = Math.max(moment, 4 * this.#operations.invoked[at]! + 1);
-      this.#add(at, moment);
+      point = Math.max(point, 4 * this.#operations.invoked[at]! + 1);
+      this.#add(at, point);
     }
   }
 
@@ -335,8 +340,8 @@ class Placement {
     const order: number[] = [];
     let next = 0;
     let held = initialVersion;
-    const callUpTo = (moment: number): void => {
-      while (next < waiting.length && 4 * invoked[waiting[next]!]! + 1 <= moment) {
+    const callUpTo = (point: number): void => {
+      while (next < waiting.length && 4 * invoked[waiting[next]!]! + 1 <= point) {
         const at = waiting[next++]!;
         if (differsFrom.get(at) === held) late.push(at);
         else order.push(at);
@@ -344,29 +349,27 @@ class Placement {
     };
     for (const index of sorted) {
       const at = this.#placed[index]!;
-      const moment = this.#moments[index]!;
-      callUpTo(moment);
+      const point = this.#points[index]!;
+      callUpTo(point);
       order.push(at);
       if (!isWriter(at)) continue;
       held = versionOf[at]!;
-      for (const other of late) if (4 * returned[other]! < moment) return undefined;
+      for (const other of late) if (4 * returned[other]! < point) return undefined;
       order.push(...late.splice(0));
     }
     callUpTo(Number.POSITIVE_INFINITY);
     return late.length > 0 ? undefined : order;
   }
 
-  #add(at: number, moment: number): void {
+  #add(at: number, point: number): void {
     this.#placed.push(at);
-    this.#moments.push(moment);
+    this.#points.push(point);
     this.#groups.push(this.#group);
   }
 
   #sorted(): readonly number[] {
     const indices = Array.from(this.#placed.keys());
-    return indices.sort(
-      (a, b) => this.#moments[a]! - this.#moments[b]! || this.#groups[a]! - this.#groups[b]! || a - b,
-    );
+    return indices.sort((a, b) => this.#points[a]! - this.#points[b]! || this.#groups[a]! - this.#groups[b]! || a - b);
   }
 }
 

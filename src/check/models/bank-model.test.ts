@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { drawing } from "../../../test/support/drawing.ts";
 import { runsOf } from "../../../test/support/scale.ts";
+import { Deadline } from "../deadline.ts";
 import { endpointOrder } from "../endpoint-order.ts";
 import type { History } from "../history.ts";
 import { checkLinearizability } from "../linearizability/linearizability.ts";
 import { isLinearization } from "../linearizability/monitors/monitor.ts";
-import { Patience } from "../patience.ts";
 import { bankModel, bankTotalModel } from "./bank-model.ts";
 
 /**
@@ -47,7 +47,7 @@ it.each([[undefined], [[0, 0, 0]]])(
         invoked,
         returned,
       };
-      const found = monitor!.decide(observed, new Patience());
+      const found = monitor!.decide(observed, new Deadline());
       const { verdict } = checkLinearizability(history, plain);
       expect(found.kind, `seed ${seed}`).toBe(verdict === "holds" ? "holds" : "undecided");
       if (found.kind === "holds") expect(isLinearization(observed, found.order, monitor!.replay())).toBe(true);

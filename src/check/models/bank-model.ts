@@ -3,7 +3,7 @@ import { type Commuting, orderOfCommuting } from "../linearizability/monitors/co
 import { contradiction, type Monitor, type MonitorVerdict, undecided } from "../linearizability/monitors/monitor.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import { type HistoryModel, InitialValueError, type Translate } from "./history-model.ts";
-import { UnfitOperation } from "./recorded-call.ts";
+import { ModelMismatch } from "./recorded-call.ts";
 
 /** Balances by account. If a history records an array, its indices are the accounts. */
 interface Accounts {
@@ -11,7 +11,7 @@ interface Accounts {
 }
 
 /** The result of a read. A null balance means that the database has lost the account. */
-interface Seen {
+interface ReadResult {
   readonly [account: string]: number | null;
 }
 
@@ -41,48 +41,54 @@ const agrees = (accounts: Accounts, others: Accounts): boolean => {
   return true;
 };
 
-const isSame = (accounts: Accounts, seen: Accounts): boolean => agrees(accounts, seen) && agrees(seen, accounts);
+const isSame = (accounts: Accounts, result: Accounts): boolean => agrees(accounts, result) && agrees(result, accounts);
 
-const isSeen = (value: unknown): value is Seen =>
+const isReadResult = (value: unknown): value is ReadResult =>
   typeof value === "object" &&
   value !== null &&
   Object.values(value).every((balance) => balance === null || typeof balance === "number");
 
-const isValid = (seen: Seen, balanceMin: number): seen is Accounts =>
-  Object.values(seen).every((balance) => balance !== null && balance >= balanceMin);
+const isValid = (result: ReadResult, balanceMin: number): result is Accounts =>
+  Object.values(result).every((balance) => balance !== null && balance >= balanceMin);
 
-const step = (state: State, input: Input, seen: Seen | undefined, balanceMin: number): State | typeof illegal => {
+const step = (
+  state: State,
+  input: Input,
+  result: ReadResult | undefined,
+  balanceMin: number,
+): State | typeof illegal => {
   const { accounts, isKnown } = state;
   if (input.kind === "transfer") {
     const after = transferred(accounts, input.from, input.to, input.amount);
     return isKnown && after[input.from]! < balanceMin ? illegal : { isKnown, accounts: after };
   }
-  if (seen === undefined) return state;
-  if (!isValid(seen, balanceMin)) return illegal;
-  if (!isKnown) return { isKnown: true, accounts: seen };
-  return isSame(accounts, seen) ? state : illegal;
+  if (result === undefined) return state;
+  if (!isValid(result, balanceMin)) return illegal;
+  if (!isKnown) return { isKnown: true, accounts: result };
+  return isSame(accounts, result) ? state : illegal;
 };
 
 /** The tolerance for totals, because sums of fractional balances have rounding errors. */
 const roundingMax = 0.5;
 
-const totalOf = (seen: Seen): number => Object.values(seen).reduce((sum: number, balance) => sum + (balance ?? 0), 0);
+const totalOf = (result: ReadResult): number =>
+  Object.values(result).reduce((sum: number, balance) => sum + (balance ?? 0), 0);
 
 /** Transfers preserve the total in any order, so a wrong total is a violation that needs no search. */
 const checkTotals = (
-  outputs: readonly (Seen | undefined)[],
+  outputs: readonly (ReadResult | undefined)[],
   initial: Accounts | undefined,
   balanceMin: number,
 ): MonitorVerdict => {
-  const invalid = outputs.findIndex((seen) => seen !== undefined && !isValid(seen, balanceMin));
+  const invalid = outputs.findIndex((result) => result !== undefined && !isValid(result, balanceMin));
   if (invalid >= 0)
     return contradiction(
       [invalid],
       `a read shows ${isAccounts(outputs[invalid]) ? "a negative balance" : "an account without a balance"}`,
     );
-  const first = outputs.findIndex((seen) => seen !== undefined);
+  const first = outputs.findIndex((result) => result !== undefined);
   const total = totalOf(initial ?? outputs[first] ?? {});
-  const wrong = outputs.findIndex((seen) => seen !== undefined && Math.abs(totalOf(seen) - total) > roundingMax);
+  const wrong = outputs.findIndex((result) => result !== undefined && Math.abs(totalOf(result) - total) > roundingMax);
   if (wrong < 0) return undecided;
   const sentence = `a read shows a total of ${totalOf(outputs[wrong]!)} instead of ${total}`;
   return contradiction(initial === undefined ? [first, wrong] : [wrong], sentence);
@@ -90,31 +96,31 @@ const checkTotals = (
 
 const weighted = (account: string, amount: number): number => Math.imul(hashText(0, account) | 1, amount);
 
-const hashOfBalances = (seen: Seen): number =>
-  Object.entries(seen).reduce((sum, [account, balance]) => sum + weighted(account, balance ?? 0), 0);
+const hashOfBalances = (result: ReadResult): number =>
+  Object.entries(result).reduce((sum, [account, balance]) => sum + weighted(account, balance ?? 0), 0);
 
-const bankMonitor = (initial: Accounts | undefined, balanceMin: number): Monitor<Input, Seen> => {
-  const bank: Commuting<State, Input, Seen> = {
+const bankMonitor = (initial: Accounts | undefined, balanceMin: number): Monitor<Input, ReadResult> => {
+  const bank: Commuting<State, Input, ReadResult> = {
     initial: { isKnown: initial !== undefined, accounts: initial ?? {} },
     initialHash: initial && hashOfBalances(initial),
     isRead: ({ kind }) => kind === "read",
-    hashOf: (input, seen = {}) =>
+    hashOf: (input, result = {}) =>
       input.kind === "read"
-        ? hashOfBalances(seen)
+        ? hashOfBalances(result)
         : weighted(input.to, input.amount) - weighted(input.from, input.amount),
-    step: (state, input, seen) => step(state, input, seen, balanceMin),
+    step: (state, input, result) => step(state, input, result, balanceMin),
   };
   return {
-    decide: (observed, patience) => {
+    decide: (observed, deadline) => {
       const totals = checkTotals(observed.outputs, initial, balanceMin);
-      const order = totals === undecided ? orderOfCommuting(observed, bank, patience) : undefined;
+      const order = totals === undecided ? orderOfCommuting(observed, bank, deadline) : undefined;
       return order === undefined ? totals : { kind: "holds", order };
     },
     replay: () => {
       let state: State | typeof illegal = bank.initial;
       return {
-        next: (input, seen) => {
-          if (state !== illegal) state = bank.step(state, input, seen);
+        next: (input, result) => {
+          if (state !== illegal) state = bank.step(state, input, result);
           return state !== illegal;
         },
       };
@@ -122,33 +128,33 @@ const bankMonitor = (initial: Accounts | undefined, balanceMin: number): Monitor
   };
 };
 
-const describeCall = (input: Input, output: Seen | undefined): string => {
+const describeCall = (input: Input, output: ReadResult | undefined): string => {
   if (input.kind === "transfer") return `transfer(${input.from}, ${input.to}, ${input.amount})`;
   return output === undefined ? "read" : `read → ${describe(output)}`;
 };
 
-const specification = (initial: Accounts | undefined, balanceMin: number): Specification<State, Input, Seen> => ({
+const specification = (initial: Accounts | undefined, balanceMin: number): Specification<State, Input, ReadResult> => ({
   name: "bank",
   init: () => ({ isKnown: initial !== undefined, accounts: initial ?? {} }),
-  step: (state, input, seen) => step(state, input, seen, balanceMin),
+  step: (state, input, result) => step(state, input, result, balanceMin),
   monitor: bankMonitor(initial, balanceMin),
   readOnly: (input) => input.kind === "read" && initial !== undefined,
   describe: describeCall,
 });
 
-const read: Translate<Input, Seen> = (call) => {
+const read: Translate<Input, ReadResult> = (call) => {
   const { result } = call;
-  if (result === undefined || isSeen(result)) return { input: { kind: "read" }, output: result };
-  throw new UnfitOperation(`expected the balance of each account, found ${JSON.stringify(result)}`, true);
+  if (result === undefined || isReadResult(result)) return { input: { kind: "read" }, output: result };
+  throw new ModelMismatch(`expected the balance of each account, found ${JSON.stringify(result)}`, true);
 };
 
-const transfer: Translate<Input, Seen> = (call) => {
+const transfer: Translate<Input, ReadResult> = (call) => {
   const { from, to, amount } = (call.argument ?? {}) as { readonly [name: string]: unknown };
   const isNamed = [from, to].every((account) => typeof account === "string" || typeof account === "number");
   if (isNamed && typeof amount === "number") {
     return { input: { kind: "transfer", from: `${from}`, to: `${to}`, amount }, output: undefined };
   }
-  throw new UnfitOperation(`expected from, to and amount, found ${JSON.stringify(call.argument)}`, false);
+  throw new ModelMismatch(`expected from, to and amount, found ${JSON.stringify(call.argument)}`, false);
 };
 
 const initialAccounts = (initial: unknown): Accounts | undefined => {
@@ -157,7 +163,7 @@ const initialAccounts = (initial: unknown): Accounts | undefined => {
 };
 
 /** A bank: transfers between accounts, and reads of all balances. */
-export const bankModel: HistoryModel<State, Input, Seen> = {
+export const bankModel: HistoryModel<State, Input, ReadResult> = {
   name: "bank",
   text: "accounts between which money is moved: transfer, read",
   functions: { transfer, read },
@@ -170,7 +176,7 @@ export const bankModel: HistoryModel<State, Input, Seen> = {
 };
 
 /** A bank that rejects overdrafts, like Jepsen's default bank test. */
-export const noOverdraftModel: HistoryModel<State, Input, Seen> = {
+export const noOverdraftModel: HistoryModel<State, Input, ReadResult> = {
   ...bankModel,
   name: "bank-no-overdraft",
   text: "a bank whose balances are never negative: transfer, read",
@@ -178,7 +184,7 @@ export const noOverdraftModel: HistoryModel<State, Input, Seen> = {
 };
 
 /** Checks only the total balance, as Jepsen does. The state is that total, or null until the first read. */
-export const bankTotalModel: HistoryModel<number | null, Input, Seen> = {
+export const bankTotalModel: HistoryModel<number | null, Input, ReadResult> = {
   ...bankModel,
   name: "bank-total",
   text: "a bank of which only the total is checked: transfer, read",
@@ -187,10 +193,10 @@ export const bankTotalModel: HistoryModel<number | null, Input, Seen> = {
     return {
       name: "total of the bank",
       init: () => (initial === undefined ? null : totalOf(initial)),
-      step: (total, _input, seen) => {
-        if (seen === undefined) return total;
-        const expected = total ?? totalOf(seen);
-        return isAccounts(seen) && Math.abs(totalOf(seen) - expected) <= roundingMax ? expected : illegal;
+      step: (total, _input, result) => {
+        if (result === undefined) return total;
+        const expected = total ?? totalOf(result);
+        return isAccounts(result) && Math.abs(totalOf(result) - expected) <= roundingMax ? expected : illegal;
       },
       monitor: {
         decide: ({ outputs }) => checkTotals(outputs, initial, Number.NEGATIVE_INFINITY),

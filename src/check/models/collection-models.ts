@@ -1,17 +1,18 @@
-import { type CounterInput, counter } from "../specifications/counter.ts";
+import type { CounterInput, SetInput } from "../specifications/collection-operations.ts";
+import { counter } from "../specifications/counter.ts";
 import { type LockInput, lock } from "../specifications/lock.ts";
-import { type SetInput, set } from "../specifications/set.ts";
+import { set } from "../specifications/set.ts";
 import { type HistoryModel, InitialValueError, type Translate } from "./history-model.ts";
 import type { RecordedCall } from "./recorded-call.ts";
-import { agreement, initialList } from "./register-models.ts";
+import { initialList, succeeded } from "./register-models.ts";
 
-type SetAnswer = boolean | readonly (string | number)[];
+type SetResult = boolean | readonly (string | number)[];
 
 const changeSet =
-  (kind: "add" | "remove" | "contains"): Translate<SetInput<string | number>, SetAnswer> =>
+  (kind: "add" | "remove" | "contains"): Translate<SetInput<string | number>, SetResult> =>
   (call) => ({ input: { kind, value: call.scalar() }, output: call.agreed });
 
-export const setModel: HistoryModel<unknown, SetInput<string | number>, SetAnswer> = {
+export const setModel: HistoryModel<unknown, SetInput<string | number>, SetResult> = {
   name: "set",
   text: "a set: add, remove, contains, read",
   functions: {
@@ -24,7 +25,7 @@ export const setModel: HistoryModel<unknown, SetInput<string | number>, SetAnswe
 };
 
 /** An eventually consistent grow-only set. */
-export const gSetModel: HistoryModel<unknown, SetInput<string | number>, SetAnswer> = {
+export const gSetModel: HistoryModel<unknown, SetInput<string | number>, SetResult> = {
   ...setModel,
   name: "g-set",
   text: "a set of replicas that converge: add, read",
@@ -32,7 +33,7 @@ export const gSetModel: HistoryModel<unknown, SetInput<string | number>, SetAnsw
 };
 
 /** Broadcast, checked as an eventually consistent set of messages. */
-export const broadcastModel: HistoryModel<unknown, SetInput<string | number>, SetAnswer> = {
+export const broadcastModel: HistoryModel<unknown, SetInput<string | number>, SetResult> = {
   ...gSetModel,
   name: "broadcast",
   text: "messages that reach every replica: broadcast, read",
@@ -47,8 +48,8 @@ export const lockModel: HistoryModel<unknown, LockInput, boolean> = {
   name: "lock",
   text: "a lock that is not re-entrant: acquire, release",
   functions: {
-    acquire: (call) => ({ input: { kind: "acquire", owner: ownerOf(call) }, output: agreement(call) }),
-    release: (call) => ({ input: { kind: "release", owner: ownerOf(call) }, output: agreement(call) }),
+    acquire: (call) => ({ input: { kind: "acquire", owner: ownerOf(call) }, output: succeeded(call) }),
+    release: (call) => ({ input: { kind: "release", owner: ownerOf(call) }, output: succeeded(call) }),
   },
   specification: (initial = null) => {
     if (initial === null || typeof initial === "string" || typeof initial === "number") return lock(initial) as never;

@@ -1,6 +1,7 @@
 import { describe } from "../../model/plain/plain.ts";
 import { isError } from "../../model/plain/realm.ts";
-import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import type { HistoryModel } from "./history-model.ts";
 
@@ -21,7 +22,7 @@ export interface RecordedSpecification extends Specification<unknown, RecordedIn
 }
 
 /** Wraps a user's specification, so that an exception is reported at the line of the operation that caused it. */
-class Guard {
+class SpecificationGuard {
   readonly #history: RecordedHistory;
   readonly #specification: RecordedSpecification;
   /** The recorded operation behind each input. */
@@ -40,11 +41,11 @@ class Guard {
   }
 
   guarded(initial: unknown): RecordedSpecification {
-    const { init, step, keyOf, readOnly, describe: tell } = this.#specification;
+    const { init, step, keyOf, readOnly, describe: describeCustom } = this.#specification;
     const specification = this.#specification;
     return {
       name: specification.name ?? "object",
-      init: () => this.#begun(() => init.call(specification, initial)),
+      init: () => this.#runInit(() => init.call(specification, initial)),
       step: (state, input, output) => {
         const after = this.#run("step", input, () => step.call(specification, state, input, output));
         if (after !== undefined || after === illegal) return after;
@@ -60,46 +61,50 @@ class Guard {
               this.#run("readOnly", input, () => readOnly.call(specification, input, output)),
           }),
       describe: (input, output) =>
-        this.#run("describe", input, () => tell?.call(specification, input, output)) ?? told(input, output),
+        this.#run("describe", input, () => describeCustom?.call(specification, input, output)) ??
+        describeDefault(input, output),
     };
   }
 
-  #begun<Value>(ask: () => Value): Value {
+  #runInit<Value>(call: () => Value): Value {
     try {
-      return ask();
+      return call();
     } catch (thrown) {
       throw this.#history.source.error(
-        `the specification of the ${this.#specification.name ?? "object"}: init threw (${wordsOf(thrown)}): expected the state before all operations`,
+        `the specification of the ${this.#specification.name ?? "object"}: init threw (${messageOf(thrown)}): expected the state before all operations`,
         this.#history.operations[0]?.invokeOffset ?? 0,
       );
     }
   }
 
-  #run<Value>(rule: string, input: RecordedInput, ask: () => Value): Value {
+  #run<Value>(method: string, input: RecordedInput, call: () => Value): Value {
     try {
-      return ask();
+      return call();
     } catch (thrown) {
-      throw this.#error(input, `${rule} threw (${wordsOf(thrown)}): expected it to be defined for every operation`);
+      throw this.#error(input, `${method} threw (${messageOf(thrown)}): expected it to be defined for every operation`);
     }
   }
 
   #error(input: RecordedInput, message: string): Error {
     const record = this.#records.get(input);
     const name = `the specification of the ${this.#specification.name ?? "object"}`;
-    return this.#history.source.error(`${name}: ${message}, at ${told(input, undefined)}`, record?.invokeOffset ?? 0);
+    return this.#history.source.error(
+      `${name}: ${message}, at ${describeDefault(input, undefined)}`,
+      record?.invokeOffset ?? 0,
+    );
   }
 }
 
-const wordsOf = (thrown: unknown): string => (isError(thrown) ? thrown.message : String(thrown));
+const messageOf = (thrown: unknown): string => (isError(thrown) ? thrown.message : String(thrown));
 
-const told = ({ f, key, value }: RecordedInput, output: unknown): string => {
+const describeDefault = ({ f, key, value }: RecordedInput, output: unknown): string => {
   const words = [key, value].filter((part) => part !== null).map((part) => describe(part));
   return `${f}(${words.join(", ")})${output === undefined ? "" : ` → ${describe(output)}`}`;
 };
 
 /** Builds a model from a custom specification. If it throws, the check fails with the line of the operation. */
 export const ownModel = (history: RecordedHistory, specification: RecordedSpecification): HistoryModel => {
-  const guard = new Guard(history, specification);
+  const guard = new SpecificationGuard(history, specification);
   return {
     name: specification.name ?? "object",
     text: "a custom specification",

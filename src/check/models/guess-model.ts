@@ -22,10 +22,10 @@ const models: { readonly [name: string]: string } = {
 /** Whether some transactional read returns a scalar, which rules out list-append. */
 const readsScalars = ({ operations }: RecordedHistory, keying: ReturnType<typeof keyingOf>): boolean =>
   operations.some(({ result }) => {
-    const answers = keying === "pairs" && Array.isArray(result) ? (result[1] as unknown) : result;
+    const results = keying === "pairs" && Array.isArray(result) ? (result[1] as unknown) : result;
     return (
-      isTransaction(answers) &&
-      (answers as unknown[][]).some(([, , value = null]) => value !== null && !Array.isArray(value))
+      isTransaction(results) &&
+      (results as unknown[][]).some(([, , value = null]) => value !== null && !Array.isArray(value))
     );
   });
 

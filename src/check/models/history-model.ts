@@ -1,4 +1,5 @@
-import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { Specification } from "../specifications/specification.ts";
 import type { RecordedCall } from "./recorded-call.ts";
 

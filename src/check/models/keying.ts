@@ -1,5 +1,6 @@
 import { contentText } from "../formats/key-names.ts";
-import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { Monitor } from "../linearizability/monitors/monitor.ts";
 import type { Key } from "../specifications/key-value.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
@@ -45,7 +46,7 @@ const partKeyOf = (specification: AnySpecification, { key, input }: KeyedInput):
 
 /** Adapts a single-object monitor to keyed inputs. */
 const keyedMonitor = ({ decide, replay }: Monitor<unknown, unknown>): Monitor<KeyedInput, unknown> => ({
-  decide: (observed, patience) => decide({ ...observed, inputs: observed.inputs.map(({ input }) => input) }, patience),
+  decide: (observed, deadline) => decide({ ...observed, inputs: observed.inputs.map(({ input }) => input) }, deadline),
   replay: () => {
     const object = replay();
     return { next: ({ input }, output) => object.next(input, output) };
@@ -56,37 +57,37 @@ const keyedMonitor = ({ decide, replay }: Monitor<unknown, unknown>): Monitor<Ke
  * Lifts a specification to one object per key. If keys are checked separately (`isLocal`), the state is that of a
  * single object; otherwise it is a map of all of them.
  */
-export const keyedSpecification = (one: AnySpecification, isLocal: boolean): AnySpecification => {
-  const { register, readOnly, describe, monitor, elementOf } = one;
+export const keyedSpecification = (single: AnySpecification, isLocal: boolean): AnySpecification => {
+  const { register, readOnly, describe, monitor, elementOf } = single;
   const stepOfAll = (state: Objects, { key, input }: KeyedInput, output: unknown): Objects | typeof illegal => {
-    const before = state.has(key) ? state.get(key) : one.init();
-    const after = one.step(before, input, output);
+    const before = state.has(key) ? state.get(key) : single.init();
+    const after = single.step(before, input, output);
     if (after === illegal) return illegal;
     return after === before ? state : new Map(state).set(key, after);
   };
   const keyed: Specification<unknown, KeyedInput, unknown> = {
-    name: one.name,
-    init: () => (isLocal ? one.init() : new Map()),
+    name: single.name,
+    init: () => (isLocal ? single.init() : new Map()),
     step: (state, input, output) =>
-      isLocal ? one.step(state, input.input, output) : stepOfAll(state as Objects, input, output),
-    keyOf: (input) => partKeyOf(one, input),
-    ...(readOnly === undefined ? {} : { readOnly: ({ input }, output) => readOnly.call(one, input, output) }),
+      isLocal ? single.step(state, input.input, output) : stepOfAll(state as Objects, input, output),
+    keyOf: (input) => partKeyOf(single, input),
+    ...(readOnly === undefined ? {} : { readOnly: ({ input }, output) => readOnly.call(single, input, output) }),
     ...(register === undefined
       ? {}
       : {
           register: {
             initial: register.initial,
-            keyOf: (input: KeyedInput) => partKeyOf(one, input),
+            keyOf: (input: KeyedInput) => partKeyOf(single, input),
             access: ({ input }: KeyedInput, output: unknown) => register.access(input, output),
           },
         }),
-    ...(monitor === undefined || (monitor.step ?? one.step) !== one.step || !isLocal
+    ...(monitor === undefined || (monitor.step ?? single.step) !== single.step || !isLocal
       ? {}
       : { monitor: keyedMonitor(monitor) }),
-    ...(elementOf === undefined ? {} : { elementOf: ({ input }: KeyedInput) => elementOf.call(one, input) }),
+    ...(elementOf === undefined ? {} : { elementOf: ({ input }: KeyedInput) => elementOf.call(single, input) }),
     ...(describe === undefined
       ? {}
-      : { describe: ({ key, input }, output) => `[${key}] ${describe.call(one, input, output)}` }),
+      : { describe: ({ key, input }, output) => `[${key}] ${describe.call(single, input, output)}` }),
   };
   return keyed as AnySpecification;
 };

@@ -1,6 +1,6 @@
 import { describe } from "../../model/plain/plain.ts";
 import { contentText } from "../formats/key-names.ts";
-import type { RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { Specification } from "../specifications/specification.ts";
 import { type HistoryModel, InitialValueError, type Translate } from "./history-model.ts";
 

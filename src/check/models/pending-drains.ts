@@ -1,6 +1,7 @@
 import { standardName } from "../formats/function-names.ts";
 import { contentText } from "../formats/key-names.ts";
-import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { keyingOf } from "./keying.ts";
 
 const isPendingDrain = ({ name = "", outcome }: RecordedOperation): boolean =>
@@ -9,9 +10,9 @@ const isPendingDrain = ({ name = "", outcome }: RecordedOperation): boolean =>
 /** The most that an operation can add to the length of its queue. Negative for dequeues and drains. */
 const growthOf = ({ name = "", outcome, result }: RecordedOperation, hasPairs: boolean): number => {
   if (standardName(name) === "enqueue") return outcome === "fail" ? 0 : 1;
-  const answer: unknown = hasPairs && Array.isArray(result) && result.length === 2 ? result[1] : result;
-  if (outcome !== "ok" || answer === null) return 0;
-  return standardName(name) === "drain" && Array.isArray(answer) ? -answer.length : -1;
+  const value: unknown = hasPairs && Array.isArray(result) && result.length === 2 ? result[1] : result;
+  if (outcome !== "ok" || value === null) return 0;
+  return standardName(name) === "drain" && Array.isArray(value) ? -value.length : -1;
 };
 
 /**

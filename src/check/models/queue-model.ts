@@ -1,6 +1,7 @@
 import { isLinearization, type Monitor, undecided } from "../linearizability/monitors/monitor.ts";
 import { queueMonitor } from "../linearizability/monitors/queue-monitor.ts";
-import { type QueueInput, queue } from "../specifications/queue.ts";
+import type { QueueInput } from "../specifications/collection-operations.ts";
+import { queue } from "../specifications/queue.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import type { HistoryModel, Translated } from "./history-model.ts";
 import { withPendingDrains } from "./pending-drains.ts";
@@ -71,8 +72,8 @@ const drainMonitor = (initial: readonly Element[]): Monitor<Input, Element | nul
     };
   };
   return {
-    decide: (observed, patience) => {
-      const verdict = plain.decide(observed, patience);
+    decide: (observed, deadline) => {
+      const verdict = plain.decide(observed, deadline);
       return verdict.kind !== "holds" || isLinearization(observed, verdict.order, replay()) ? verdict : undecided;
     },
     replay,
@@ -82,8 +83,8 @@ const drainMonitor = (initial: readonly Element[]): Monitor<Input, Element | nul
 const drain = (call: RecordedCall): Translated<Input, Element | null> => {
   const elements = call.operation.outcome === "fail" ? [] : call.list();
   if (elements === undefined) return { input: { kind: "dequeue" }, output: undefined };
-  const answers = [...elements, null];
-  const parts = answers.map((output, at) => ({
+  const outputs = [...elements, null];
+  const parts = outputs.map((output, at) => ({
     input: { kind: "dequeue", drain: call.operation.invokeOffset, at, isLast: at === elements.length } as const,
     output,
   }));

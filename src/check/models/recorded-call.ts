@@ -1,10 +1,10 @@
 import { equalContent } from "../content-equality.ts";
 import { KeyNames } from "../formats/key-names.ts";
-import type { RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { Key } from "../specifications/key-value.ts";
 
 /** Thrown if a recorded operation does not fit the model. The message says what was expected. */
-export class UnfitOperation {
+export class ModelMismatch {
   readonly message: string;
   /** Whether the problem is in the completion rather than the invocation. */
   readonly isResult: boolean;
@@ -17,7 +17,7 @@ export class UnfitOperation {
 
 const acknowledgements: ReadonlySet<unknown> = new Set([undefined, null, true, "ok", "Ok", "OK"]);
 
-const shown = (value: unknown): string => JSON.stringify(value) ?? "nothing";
+const formatValue = (value: unknown): string => JSON.stringify(value) ?? "nothing";
 
 /** Parses a numeric string, unless it exceeds the safe integer range. Other values are returned unchanged. */
 const numberIn = (value: unknown): unknown => {
@@ -53,8 +53,8 @@ export class RecordedCall {
     const { key, argument } = this.#operation;
     const found = this.#keyed && Array.isArray(argument) ? argument[0] : key;
     if (found !== undefined && found !== null) return this.#names.of(found);
-    throw new UnfitOperation(
-      `expected a key: a field "key", or a pair [key value], found ${shown(found ?? argument)}`,
+    throw new ModelMismatch(
+      `expected a key: a field "key", or a pair [key value], found ${formatValue(found ?? argument)}`,
       false,
     );
   }
@@ -80,18 +80,15 @@ export class RecordedCall {
   get pair(): readonly [unknown, unknown] {
     const { argument } = this;
     if (Array.isArray(argument) && argument.length === 2) return [argument[0], argument[1]];
-    throw new UnfitOperation(
-      `expected two values, the old one and the new one, found ${shown(argument)}`,
-      false,
-    );
+    throw new ModelMismatch(`expected two values, the old one and the new one, found ${formatValue(argument)}`, false);
   }
 
   /** The argument of a write. Throws unless the completion repeats it or is a plain acknowledgement. */
   get written(): unknown {
     const { argument, result } = this;
     if (!acknowledgements.has(result) && !equalContent(result, argument)) {
-      throw new UnfitOperation(
-        `called with ${shown(argument)}, expected the same of its completion, found ${shown(result)}`,
+      throw new ModelMismatch(
+        `called with ${formatValue(argument)}, expected the same of its completion, found ${formatValue(result)}`,
         true,
       );
     }
@@ -108,14 +105,17 @@ export class RecordedCall {
   typed<Type extends "string" | "number">(type: Type): Type extends "string" ? string : number {
     const argument = type === "number" ? numberIn(this.argument) : this.argument;
     if (typeof argument === type) return argument as never;
-    throw new UnfitOperation(`expected ${type === "string" ? "text" : "a number"}, found ${shown(argument)}`, false);
+    throw new ModelMismatch(
+      `expected ${type === "string" ? "text" : "a number"}, found ${formatValue(argument)}`,
+      false,
+    );
   }
 
   /** The argument as a scalar. Composite values are converted to strings. */
   scalar(): string | number {
     const { argument } = this;
     if (argument !== null) return this.#names.of(argument);
-    throw new UnfitOperation("expected an element, found null", false);
+    throw new ModelMismatch("expected an element, found null", false);
   }
 
   /** The result as a scalar; null if it is empty, undefined if it was not observed. */
@@ -130,24 +130,24 @@ export class RecordedCall {
     if (result === undefined) return undefined;
     if (result === null) return [];
     if (Array.isArray(result)) return result.map((element) => this.#names.of(element));
-    throw new UnfitOperation(`expected a list as the result, found ${shown(result)}`, true);
+    throw new ModelMismatch(`expected a list as the result, found ${formatValue(result)}`, true);
   }
 
   /** The result as a number; undefined if it was not observed. */
   number(): number | undefined {
     const result = numberIn(this.result);
     if (result === undefined || typeof result === "number") return result;
-    throw new UnfitOperation(`expected a number as the result, found ${shown(result)}`, true);
+    throw new ModelMismatch(`expected a number as the result, found ${formatValue(result)}`, true);
   }
 
   #withoutKey(value: unknown, isResult: boolean): unknown {
     if (!this.#keyed || (isResult && (value === null || typeof value === "boolean"))) return value;
     if (Array.isArray(value) && value.length === 2) {
       if (!isResult || this.#names.of(value[0]) === this.key) return value[1];
-      throw new UnfitOperation(`expected the key ${this.key} of the call, found ${shown(value[0])}`, true);
+      throw new ModelMismatch(`expected the key ${this.key} of the call, found ${formatValue(value[0])}`, true);
     }
     // Some recorders leave the key out of the list that a read returns.
     if (isResult && Array.isArray(value)) return value;
-    throw new UnfitOperation(`expected a pair [key value], or a field "key", found ${shown(value)}`, isResult);
+    throw new ModelMismatch(`expected a pair [key value], or a field "key", found ${formatValue(value)}`, isResult);
   }
 }

@@ -16,7 +16,7 @@ const writeRegister: Translate<CasRegisterInput<unknown>, unknown> = (call) => (
 });
 
 /** Whether an operation succeeded: any completion value but `false` means yes. Undefined if it was not observed. */
-export const agreement = (call: RecordedCall): boolean | undefined => {
+export const succeeded = (call: RecordedCall): boolean | undefined => {
   const { result } = call;
   return result === undefined ? undefined : result !== false;
 };
@@ -34,7 +34,7 @@ const readsAndWrites = { get: getKey, read: getKey, r: getKey, put: putKey, writ
 
 const casKey: Translate<KeyValueInput<unknown>, unknown> = (call) => {
   const [expected, value] = call.pair;
-  return { input: { kind: "cas", key: call.key, expected, value }, output: agreement(call) };
+  return { input: { kind: "cas", key: call.key, expected, value }, output: succeeded(call) };
 };
 
 export const kvModel: HistoryModel<unknown, KeyValueInput<unknown>, unknown> = {
@@ -64,7 +64,7 @@ export const casModel: HistoryModel<unknown, CasRegisterInput<unknown>, unknown>
     cas: (call) => {
       const [expected, value] = call.pair;
       if (call.result !== false) call.written;
-      return { input: { kind: "cas", expected, value }, output: agreement(call) };
+      return { input: { kind: "cas", expected, value }, output: succeeded(call) };
     },
   },
   keyed: { ...kvModel, name: "cas-register", functions: { ...readsAndWrites, cas: casKey } } as HistoryModel,

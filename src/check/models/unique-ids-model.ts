@@ -10,14 +10,14 @@ interface Input {
 }
 
 /** The ids issued so far. When keys are checked separately, this holds at most one. */
-type Given = readonly (string | number)[];
+type IssuedIds = readonly (string | number)[];
 
-const specification = (taken: ReadonlySet<string | number>): Specification<Given, Input, string | number> => ({
+const specification = (taken: ReadonlySet<string | number>): Specification<IssuedIds, Input, string | number> => ({
   name: "generator of unique identifiers",
   init: () => [],
-  step: (given, { id }) => {
-    if (id === undefined) return given;
-    return given.includes(id) || taken.has(id) ? illegal : [...given, id];
+  step: (issued, { id }) => {
+    if (id === undefined) return issued;
+    return issued.includes(id) || taken.has(id) ? illegal : [...issued, id];
   },
   keyOf: ({ id }) => id ?? "no answer",
   readOnly: ({ id }) => id === undefined,
@@ -30,7 +30,7 @@ const generate: Translate<Input, string | number> = (call) => {
 };
 
 /** A generator that must never return the same id twice. */
-export const uniqueIdsModel: HistoryModel<Given, Input, string | number> = {
+export const uniqueIdsModel: HistoryModel<IssuedIds, Input, string | number> = {
   name: "unique-ids",
   text: "a service that gives each identifier once: generate",
   functions: { generate },

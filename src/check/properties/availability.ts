@@ -43,12 +43,12 @@ export const probabilityOfAtLeast = (k: number, n: number, p: number): number =>
 };
 
 /** The smallest number of failed nodes that leaves no majority. */
-const noMajority = (n: number): number => n - majorityOf(n) + 1;
+const failuresToLoseMajority = (n: number): number => n - majorityOf(n) + 1;
 
 /** Computes the failure probabilities exactly, from the binomial distribution. */
 export const unavailability = (n: number, p: number): Unavailability => ({
   anyDown: probabilityOfAtLeast(1, n, p),
-  majorityDown: probabilityOfAtLeast(noMajority(n), n, p),
+  majorityDown: probabilityOfAtLeast(failuresToLoseMajority(n), n, p),
   allDown: probabilityOfDown(n, n, p),
 });
 
@@ -63,7 +63,7 @@ export const estimateUnavailability = (n: number, p: number, draws: number, seed
   checkArguments(n, p);
   assert(draws >= 1 && draws <= drawsMax, `between 1 and ${drawsMax} draws, not ${draws}`);
   const threshold = p * 4_294_967_296;
-  const none = noMajority(n);
+  const majorityLostAt = failuresToLoseMajority(n);
   let any = 0;
   let majority = 0;
   let all = 0;
@@ -78,7 +78,7 @@ export const estimateUnavailability = (n: number, p: number, draws: number, seed
       if ((word ^ (word >>> 15)) >>> 0 < threshold) down++;
     }
     if (down > 0) any++;
-    if (down >= none) majority++;
+    if (down >= majorityLostAt) majority++;
     if (down === n) all++;
   }
   return { anyDown: any / draws, majorityDown: majority / draws, allDown: all / draws };

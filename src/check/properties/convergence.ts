@@ -22,7 +22,7 @@ export type ConvergenceVerdict<State> =
     }
   | { readonly verdict: "unknown"; readonly exercised: number; readonly reason: string };
 
-const named = ({ replica, event }: ReplicaState<unknown>): string =>
+const describeReplica = ({ replica, event }: ReplicaState<unknown>): string =>
   event === undefined ? `replica ${replica}` : `replica ${replica} at event ${event}`;
 
 const divergence = <State>(first: ReplicaState<State>, second: ReplicaState<State>): string => {
@@ -30,7 +30,7 @@ const divergence = <State>(first: ReplicaState<State>, second: ReplicaState<Stat
   const same = equalContent(first.delivered, second.delivered);
   const updates = same ? `both delivered ${order(first)}` : `one delivered ${order(first)}, one ${order(second)}`;
   return (
-    `${named(first)} holds ${describe(first.state)} and ${named(second)} holds ${describe(second.state)}, ` +
+    `${describeReplica(first)} holds ${describe(first.state)} and ${describeReplica(second)} holds ${describe(second.state)}, ` +
     `though they delivered the same updates: ${updates}`
   );
 };
@@ -47,16 +47,20 @@ export const checkConvergence = <State>(
   const sets = new Interner<ReadonlySet<string | number>>();
   const firsts: ReplicaState<State>[] = [];
   let exercised = 0;
-  for (const one of seen) {
-    const id = sets.idOf(new Set(one.delivered));
+  for (const observed of seen) {
+    const id = sets.idOf(new Set(observed.delivered));
     const first = firsts[id];
     if (first === undefined) {
-      firsts.push(one);
+      firsts.push(observed);
       continue;
     }
-    if (first.replica !== one.replica || !equalContent(first.delivered, one.delivered)) exercised++;
-    if (!equal(first.state, one.state)) {
-      return { verdict: "violated", exercised, culprit: { replicas: [first, one], sentence: divergence(first, one) } };
+    if (first.replica !== observed.replica || !equalContent(first.delivered, observed.delivered)) exercised++;
+    if (!equal(first.state, observed.state)) {
+      return {
+        verdict: "violated",
+        exercised,
+        culprit: { replicas: [first, observed], sentence: divergence(first, observed) },
+      };
     }
   }
   if (exercised > 0) return { verdict: "holds", exercised };
@@ -69,15 +73,16 @@ export const checkConvergence = <State>(
  * there are at least two replicas and one update.
  */
 export const checkEventualDelivery = <State>(last: readonly ReplicaState<State>[]): ConvergenceVerdict<State> => {
-  const everything = new Map<string | number, ReplicaState<State>>();
-  for (const one of last) for (const update of one.delivered) if (!everything.has(update)) everything.set(update, one);
-  const exercised = last.length > 1 ? everything.size : 0;
-  for (const one of last) {
-    const delivered = new Set(one.delivered);
-    for (const [update, other] of everything) {
+  const firstDeliveredAt = new Map<string | number, ReplicaState<State>>();
+  for (const observed of last)
+    for (const update of observed.delivered) if (!firstDeliveredAt.has(update)) firstDeliveredAt.set(update, observed);
+  const exercised = last.length > 1 ? firstDeliveredAt.size : 0;
+  for (const observed of last) {
+    const delivered = new Set(observed.delivered);
+    for (const [update, other] of firstDeliveredAt) {
       if (delivered.has(update)) continue;
-      const sentence = `${named(other)} delivered ${update} and ${named(one)} never did`;
-      return { verdict: "violated", exercised, culprit: { replicas: [other, one], sentence } };
+      const sentence = `${describeReplica(other)} delivered ${update} and ${describeReplica(observed)} never did`;
+      return { verdict: "violated", exercised, culprit: { replicas: [other, observed], sentence } };
     }
   }
   if (exercised > 0) return { verdict: "holds", exercised };

@@ -7,7 +7,7 @@ import type { PropertyEvent } from "./property.ts";
  * logical clocks. Plain data.
  */
 export interface Computation<Stamp> {
-  readonly events: Happening<Stamp>[];
+  readonly events: StampedEvent<Stamp>[];
   /** The number of each process's latest event. */
   readonly last: Map<NodeId, number>;
   /** Send events, keyed by sender, receiver and message. The key is unique because workloads send each message once. */
@@ -15,7 +15,7 @@ export interface Computation<Stamp> {
 }
 
 /** One event of a process. */
-export interface Happening<Stamp> {
+export interface StampedEvent<Stamp> {
   readonly number: number;
   readonly node: NodeId;
   readonly event: EventId;
@@ -33,7 +33,7 @@ export const emptyComputation = <Stamp>(): Computation<Stamp> => ({
   sendings: new Map(),
 });
 
-const wayOf = (from: NodeId, to: NodeId, message: unknown): string => `${from}>${to} ${describe(message, 10_000)}`;
+const messageKey = (from: NodeId, to: NodeId, message: unknown): string => `${from}>${to} ${describe(message, 10_000)}`;
 
 const add = <Stamp>(
   { events, last }: Computation<Stamp>,
@@ -41,34 +41,37 @@ const add = <Stamp>(
   what: string,
   stamp: Stamp,
   sending?: number,
-): Happening<Stamp> => {
+): StampedEvent<Stamp> => {
   const before = [last.get(node), sending].filter((number) => number !== undefined);
   const past = new Set(before);
   for (const number of before) for (const earlier of events[number]!.past) past.add(earlier);
-  const happening = { number: events.length, node, event, what, stamp, before, past };
-  events.push(happening);
-  last.set(node, happening.number);
-  return happening;
+  const stamped = { number: events.length, node, event, what, stamp, before, past };
+  events.push(stamped);
+  last.set(node, stamped.number);
+  return stamped;
 };
 
 /**
  * Records an indication of a timestamped link: `local(label, stamp)`, `sent(to, message, stamp)` or `deliver(from,
  * message, stamp)`. Returns `undefined` for other events and for a delivery without a matching send.
  */
-export const happened = <Stamp>(computation: Computation<Stamp>, seen: PropertyEvent): Happening<Stamp> | undefined => {
+export const happened = <Stamp>(
+  computation: Computation<Stamp>,
+  seen: PropertyEvent,
+): StampedEvent<Stamp> | undefined => {
   const { kind, name, node, args } = seen;
   if (kind !== "indication") return undefined;
   if (name === "local") return add(computation, seen, String(args[0]), args[1] as Stamp);
   const peer = args[0] as NodeId;
   if (name === "sent") {
     const sending = add(computation, seen, `sending of ${describe(args[1])}`, args[2] as Stamp);
-    computation.sendings.set(wayOf(node, peer, args[1]), sending.number);
+    computation.sendings.set(messageKey(node, peer, args[1]), sending.number);
     return sending;
   }
   if (name !== "deliver") return undefined;
-  const sending = computation.sendings.get(wayOf(peer, node, args[1]));
+  const sending = computation.sendings.get(messageKey(peer, node, args[1]));
   if (sending === undefined) return undefined;
   return add(computation, seen, `receipt of ${describe(args[1])}`, args[2] as Stamp, sending);
 };
 
-export const happenedBefore = <Stamp>(a: Happening<Stamp>, b: Happening<Stamp>): boolean => b.past.has(a.number);
+export const happenedBefore = <Stamp>(a: StampedEvent<Stamp>, b: StampedEvent<Stamp>): boolean => b.past.has(a.number);

@@ -70,7 +70,7 @@ const canonicalSteps = <Input, Output>(steps: readonly Step<Input, Output>[]): S
 };
 
 /** A checker's verdict on a history. `exercised` is the number of cases checked. */
-type Judgement =
+type CheckResult =
   | { readonly verdict: "holds"; readonly exercised?: number }
   | { readonly verdict: "unknown"; readonly reason: string }
   | {
@@ -85,7 +85,7 @@ type Judgement =
 export const historyProperty = <Input, Output>(
   { countsCases = false, ...about }: Pick<AnyProperty, "id" | "name" | "text"> & { readonly countsCases?: boolean },
   operations: Operations<Input, Output>,
-  check: (history: History<Input, Output>, report: Report) => Judgement,
+  check: (history: History<Input, Output>, report: Report) => CheckResult,
 ): AnyProperty =>
   property<{ readonly steps: Step<Input, Output>[]; readonly open: Set<NodeId> }>({
     ...about,
@@ -105,14 +105,14 @@ export const historyProperty = <Input, Output>(
         s.open.add(node);
         s.steps.push({ kind: "call", node, input, event });
       } else if (kind === "indication" && s.open.has(node)) {
-        const answer = operations.output(name, args);
-        if (answer === undefined) return;
+        const response = operations.output(name, args);
+        if (response === undefined) return;
         if (!countsCases) report.premise();
         s.open.delete(node);
-        if (answer === "without effect") s.steps.push({ kind: "discard", node });
+        if (response === "without effect") s.steps.push({ kind: "discard", node });
         // Like an operation of a crashed process, it stays indeterminate forever. The process itself continues.
-        else if (answer === "maybe") s.steps.push({ kind: "crash", node });
-        else s.steps.push({ kind: "answer", node, output: answer.output, event });
+        else if (response === "maybe") s.steps.push({ kind: "crash", node });
+        else s.steps.push({ kind: "answer", node, output: response.output, event });
       }
     },
     end(s, _prospect, report) {

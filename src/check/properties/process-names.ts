@@ -9,8 +9,8 @@ const [begin, end] = ["\uE000", "\uE001"];
  */
 export const processNames = (...nodes: readonly NodeId[]): string => `${begin}${nodes.join()}${end}`;
 
-const marked = /\uE000([\d,]*)\uE001/g;
-const spoken = /\b([Pp]rocess) (\d+)\b(?!(?:,| and|, and) \d)/g;
+const placeholder = /\uE000([\d,]*)\uE001/g;
+const processPhrase = /\b([Pp]rocess) (\d+)\b(?!(?:,| and|, and) \d)/g;
 
 /** Yields "process p2", but "client 2": a name with a space already says what kind of process it is. */
 const described = (word: string, name: string): string => (name.includes(" ") ? name : `${word} ${name}`);
@@ -21,7 +21,10 @@ const described = (word: string, name: string): string => (name.includes(" ") ? 
  */
 export const withNames = (clause: string, names: readonly string[]): string => {
   const nameOf = (id: string): string => names[Number(id)] ?? id;
-  if (clause.includes(begin)) return clause.replace(marked, (_, ids: string) => ids.split(",").map(nameOf).join(", "));
-  const isOfThisRun = [...clause.matchAll(spoken)].every(([, , id]) => names[Number(id)] !== undefined);
-  return isOfThisRun ? clause.replace(spoken, (_, word: string, id: string) => described(word, nameOf(id))) : clause;
+  if (clause.includes(begin))
+    return clause.replace(placeholder, (_, ids: string) => ids.split(",").map(nameOf).join(", "));
+  const isOfThisRun = [...clause.matchAll(processPhrase)].every(([, , id]) => names[Number(id)] !== undefined);
+  return isOfThisRun
+    ? clause.replace(processPhrase, (_, word: string, id: string) => described(word, nameOf(id)))
+    : clause;
 };

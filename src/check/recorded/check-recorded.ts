@@ -13,18 +13,18 @@ import {
 } from "../consistency/session-guarantees.ts";
 import { checkSetInterval } from "../consistency/set-interval.ts";
 import { KeyNames } from "../formats/key-names.ts";
-import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { type History, HistoryError, type Operation } from "../history.ts";
 import { type CheckLimits, checkLinearizability } from "../linearizability/linearizability.ts";
 import type { HistoryModel } from "../models/history-model.ts";
 import { historiesByKey, keyedModel, keyingOf } from "../models/keying.ts";
-import type { CounterInput } from "../specifications/counter.ts";
-import type { SetInput, SetOutput } from "../specifications/set.ts";
+import type { CounterInput, SetInput, SetOutput } from "../specifications/collection-operations.ts";
 import { describeOperation, type Specification } from "../specifications/specification.ts";
-import { findLogFault, hasPolled } from "./check-log.ts";
-import { nothingAnswered, withMissingCalls, withNames } from "./named-verdict.ts";
+import { findLogViolation, hasPolled } from "./check-log.ts";
 import { objectOperations, type SourcedOperation } from "./object-history.ts";
-import { type RecordedVerdict, type ToldCulprit, type ToldOperation, toldOperation } from "./recorded-verdict.ts";
+import { type RecordedVerdict, reportOperation, type ToldCulprit, type ToldOperation } from "./recorded-verdict.ts";
+import { unknownIfNoResults, withMissingCalls, withNames } from "./verdict-adjustments.ts";
 
 /** The consistency models that a non-transactional history can be checked against. */
 export type ObjectConsistency =
@@ -68,7 +68,7 @@ type Operations = readonly SourcedOperation[];
 const recordOf = (operation: Operation<unknown, unknown>): RecordedOperation => (operation as SourcedOperation).record;
 
 /** Converts a checker's operations to their reported form. */
-class Teller {
+class OperationReporter {
   readonly #history: RecordedHistory;
   readonly #specification: Specification<unknown, unknown, unknown>;
 
@@ -77,14 +77,14 @@ class Teller {
     this.#specification = specification;
   }
 
-  told(operation: Operation<unknown, unknown>): ToldOperation {
+  report(operation: Operation<unknown, unknown>): ToldOperation {
     const record = recordOf(operation);
     const key = this.#specification.keyOf?.(operation.input);
-    return toldOperation(this.#history, record, describeOperation(this.#specification, operation), key);
+    return reportOperation(this.#history, record, describeOperation(this.#specification, operation), key);
   }
 
   all(operations: readonly Operation<unknown, unknown>[]): readonly ToldOperation[] {
-    return operations.map((operation) => this.told(operation));
+    return operations.map((operation) => this.report(operation));
   }
 
   /** Replays an order, and lists each operation's index with the state after it. */
@@ -105,7 +105,7 @@ class Teller {
 type Checker = (
   operations: Operations,
   specification: Specification<unknown, unknown, unknown>,
-  teller: Teller,
+  reporter: OperationReporter,
   check: RecordedCheck,
   history: RecordedHistory,
 ) => RecordedVerdict;
@@ -117,41 +117,41 @@ const weakerCheck = ({ name, monitor }: Specification<unknown, unknown, unknown>
   return name === "set" || name === "counter" ? "; --consistency interval is weaker, and fast to check" : "";
 };
 
-const linearizable: Checker = (operations, specification, teller, limits) => {
+const linearizable: Checker = (operations, specification, reporter, limits) => {
   const result = checkLinearizability(operations, specification, limits);
-  if (result.verdict === "holds") return { verdict: "holds", witness: teller.all(result.witness) };
+  if (result.verdict === "holds") return { verdict: "holds", witness: reporter.all(result.witness) };
   if (result.verdict === "unknown") {
     return { verdict: "unknown", reason: `${result.reason}${weakerCheck(specification)}` };
   }
-  const { key, sentence, minimal, before, misfit, best, operations: few } = result.culprit;
+  const { key, sentence, minimal, before, misfit, best, operations: involved } = result.culprit;
   return {
     verdict: "violated",
     culprit: {
       sentence,
       ...(key === undefined ? {} : { key }),
-      operations: teller.all(few),
+      operations: reporter.all(involved),
       minimal,
       before: before.map((state) => describe(state)),
-      misfit: few.indexOf(misfit),
-      best: teller.states(few, best.before, best.order),
+      misfit: involved.indexOf(misfit),
+      best: reporter.states(involved, best.before, best.order),
     },
   };
 };
 
-const sequential: Checker = (operations, specification, teller, limits) => {
+const sequential: Checker = (operations, specification, reporter, limits) => {
   const result = checkSequentialConsistency(operations, specification, limits);
-  if (result.verdict === "holds") return { verdict: "holds", witness: teller.all(result.witness) };
+  if (result.verdict === "holds") return { verdict: "holds", witness: reporter.all(result.witness) };
   if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason };
-  const { sentence, minimal, best, operations: few } = result.culprit;
-  const order = teller.states(few, specification.init(), best.order);
-  return { verdict: "violated", culprit: { sentence, operations: teller.all(few), minimal, best: order } };
+  const { sentence, minimal, best, operations: involved } = result.culprit;
+  const order = reporter.states(involved, specification.init(), best.order);
+  return { verdict: "violated", culprit: { sentence, operations: reporter.all(involved), minimal, best: order } };
 };
 
 type WeakChecker = typeof checkCausalConsistency | typeof checkPramConsistency;
 
 const weak =
   (checkWeak: WeakChecker): Checker =>
-  (operations, specification, teller, { expired, stepsMax, bytesMax }) => {
+  (operations, specification, reporter, { expired, stepsMax, bytesMax }) => {
     const result = checkWeak(operations as ReadWriteHistory, {
       initial: initialOf(specification),
       ...(expired === undefined ? {} : { expired }),
@@ -162,10 +162,10 @@ const weak =
     if (result.verdict === "holds")
       return {
         verdict: "holds",
-        views: result.views.map(({ process, order }) => ({ process, order: teller.all(order) })),
+        views: result.views.map(({ process, order }) => ({ process, order: reporter.all(order) })),
       };
-    const { sentence, minimal, operations: few } = result.culprit;
-    return { verdict: "violated", culprit: { sentence, operations: teller.all(few), minimal } };
+    const { sentence, minimal, operations: involved } = result.culprit;
+    return { verdict: "violated", culprit: { sentence, operations: reporter.all(involved), minimal } };
   };
 
 const initialOf = ({ register, init }: Specification<unknown, unknown, unknown>): unknown =>
@@ -173,16 +173,16 @@ const initialOf = ({ register, init }: Specification<unknown, unknown, unknown>)
 
 const session =
   (check: (history: ReadWriteHistory, knowledge: { readonly initial?: unknown }) => SessionVerdict): Checker =>
-  (operations, specification, teller) => {
+  (operations, specification, reporter) => {
     const result = check(operations as ReadWriteHistory, { initial: initialOf(specification) });
     if (result.verdict === "holds") return { verdict: "holds" };
     if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason };
-    const { sentence, operations: few } = result.culprit;
-    return { verdict: "violated", culprit: { sentence, operations: teller.all(few) } };
+    const { sentence, operations: involved } = result.culprit;
+    return { verdict: "violated", culprit: { sentence, operations: reporter.all(involved) } };
   };
 
-const isAnsweredRead = ({ input, returnedAt, output }: Operation<unknown, unknown>): boolean =>
-  !isChange(input) && returnedAt !== undefined && output !== undefined;
+const isCompletedRead = ({ input, returnedAt, output }: Operation<unknown, unknown>): boolean =>
+  !isUpdate(input) && returnedAt !== undefined && output !== undefined;
 
 /** Selects the final reads: those marked as final or, if none is, each client's last read after all updates. */
 const isFinal = (operations: Operations): ((read: Operation<unknown, unknown>) => boolean) => {
@@ -190,24 +190,24 @@ const isFinal = (operations: Operations): ((read: Operation<unknown, unknown>) =
   if (operations.some(isMarked)) return isMarked;
   let last = Number.NEGATIVE_INFINITY;
   for (const { input, invokeEvent = 0, returnEvent } of operations)
-    if (isChange(input)) last = Math.max(last, returnEvent ?? invokeEvent);
+    if (isUpdate(input)) last = Math.max(last, returnEvent ?? invokeEvent);
   const clientOf = (read: Operation<unknown, unknown>): number => recordOf(read).thread ?? read.process;
   // Group by input too, because a `contains` is superseded only by a later one for the same element.
-  const questionOf = (read: Operation<unknown, unknown>): string => JSON.stringify([clientOf(read), read.input]);
-  const late = operations.filter((read) => isAnsweredRead(read) && (read.invokeEvent ?? 0) > last);
-  const finals = new Set<Operation<unknown, unknown>>(new Map(late.map((read) => [questionOf(read), read])).values());
+  const groupOf = (read: Operation<unknown, unknown>): string => JSON.stringify([clientOf(read), read.input]);
+  const late = operations.filter((read) => isCompletedRead(read) && (read.invokeEvent ?? 0) > last);
+  const finals = new Set<Operation<unknown, unknown>>(new Map(late.map((read) => [groupOf(read), read])).values());
   return (read) => finals.has(read);
 };
 
-const isChange = (input: unknown): boolean => {
+const isUpdate = (input: unknown): boolean => {
   const { kind } = input as SetInput<unknown> | CounterInput;
   return kind === "add" || kind === "remove";
 };
 
 const interval =
-  (isOfFinal: boolean): Checker =>
-  (operations, specification, teller) => {
-    const isSettled = isOfFinal ? isFinal(operations) : () => true;
+  (finalReadsOnly: boolean): Checker =>
+  (operations, specification, reporter) => {
+    const isSettled = finalReadsOnly ? isFinal(operations) : () => true;
     const first = specification.init();
     const result =
       typeof first === "number"
@@ -220,9 +220,9 @@ const interval =
     if (result.verdict === "violated")
       return {
         verdict: "violated",
-        culprit: { sentence: result.culprit.sentence, operations: teller.all(result.culprit.operations) },
+        culprit: { sentence: result.culprit.sentence, operations: reporter.all(result.culprit.operations) },
       };
-    const isExercised = operations.some((each) => isAnsweredRead(each) && isSettled(each));
+    const isExercised = operations.some((each) => isCompletedRead(each) && isSettled(each));
     if (isExercised) return { verdict: "holds" };
     return { verdict: "unknown", reason: "never exercised: no read was called after the last change" };
   };
@@ -238,15 +238,15 @@ const checkers: { readonly [Consistency in ObjectConsistency]: Checker } = {
   "writes-follow-reads": session(checkWritesFollowReads),
   interval: interval(false),
   "final-interval": interval(true),
-  log: (all, _specification, teller, _check, history) => {
-    const fault = findLogFault(history);
-    if (fault === undefined) {
+  log: (all, _specification, reporter, _check, history) => {
+    const violation = findLogViolation(history);
+    if (violation === undefined) {
       if (hasPolled(history)) return { verdict: "holds" };
       return { verdict: "unknown", reason: "never exercised: no poll shows a record" };
     }
-    const { sentence, key, operations } = fault;
-    const blamed = all.filter(({ record }) => operations.includes(record));
-    return { verdict: "violated", culprit: { sentence, key, operations: teller.all(blamed) } };
+    const { sentence, key, operations } = violation;
+    const involved = all.filter(({ record }) => operations.includes(record));
+    return { verdict: "violated", culprit: { sentence, key, operations: reporter.all(involved) } };
   },
 };
 
@@ -255,7 +255,7 @@ const accesses: ReadonlySet<string> = new Set(["read", "get", "write", "put"]);
 /** Whether a model is a set or a counter, to which the interval checks apply. */
 export const hasIntervals = ({ functions }: HistoryModel): boolean => "add" in functions;
 
-const refuseIntervals = (history: RecordedHistory, model: HistoryModel, consistency: ObjectConsistency): void => {
+const requireIntervalModel = (history: RecordedHistory, model: HistoryModel, consistency: ObjectConsistency): void => {
   if (hasIntervals(model)) return;
   throw history.source.error(
     `${consistency} applies to a set or a counter: expected --model set or counter, found ${model.name}`,
@@ -264,7 +264,11 @@ const refuseIntervals = (history: RecordedHistory, model: HistoryModel, consiste
 };
 
 /** The causal, PRAM and session checkers support only reads and writes. */
-const refuseOthers = (history: RecordedHistory, operations: Operations, consistency: ObjectConsistency): void => {
+const requireReadsAndWrites = (
+  history: RecordedHistory,
+  operations: Operations,
+  consistency: ObjectConsistency,
+): void => {
   for (const { input, record } of operations) {
     const { invokeOffset, name } = record;
     if (accesses.has((input as { readonly kind: string }).kind)) continue;
@@ -282,7 +286,7 @@ const modelFor = (history: RecordedHistory, model: HistoryModel, isLocal: boolea
   return isPlain || keyingOf(history) === "none" ? model : keyedModel(model, isLocal);
 };
 
-const isOfIntervals = (consistency: ObjectConsistency): boolean =>
+const isIntervalCheck = (consistency: ObjectConsistency): boolean =>
   consistency === "interval" || consistency === "final-interval";
 
 /** Checks each key separately and returns the worst verdict. */
@@ -300,7 +304,7 @@ const checkEachKey = (history: RecordedHistory, model: HistoryModel, check: Reco
 };
 
 /** In Porcupine's histories, keys start as "". A Jepsen history can look the same, but its reads return nil instead. */
-const usualInitial = ({ format, operations }: RecordedHistory): "" | undefined => {
+const defaultInitial = ({ format, operations }: RecordedHistory): "" | undefined => {
   if (format !== "porcupine-kv") return undefined;
   const isRead = (value: unknown): boolean =>
     operations.some(
@@ -312,13 +316,13 @@ const usualInitial = ({ format, operations }: RecordedHistory): "" | undefined =
 const checkObject = (history: RecordedHistory, model: HistoryModel, check: RecordedCheck): RecordedVerdict => {
   const expanded = model.expanded?.(history, check.initial);
   const operations = objectOperations(expanded === undefined ? history : { ...history, operations: expanded }, model);
-  const specification = model.specification(check.initial === undefined ? usualInitial(history) : check.initial);
+  const specification = model.specification(check.initial === undefined ? defaultInitial(history) : check.initial);
   const { consistency } = check;
-  const isWeak = !isOfIntervals(consistency) && !["linearizable", "sequential", "log"].includes(consistency);
-  if (isWeak) refuseOthers(history, operations, consistency);
-  const teller = new Teller(history, specification);
+  const isWeak = !isIntervalCheck(consistency) && !["linearizable", "sequential", "log"].includes(consistency);
+  if (isWeak) requireReadsAndWrites(history, operations, consistency);
+  const reporter = new OperationReporter(history, specification);
   try {
-    return checkers[consistency](operations, specification, teller, check, history);
+    return checkers[consistency](operations, specification, reporter, check, history);
   } catch (thrown) {
     // With duplicate values, or overlapping operations in one process, these checkers cannot decide the history.
     if (thrown instanceof HistoryError) return { verdict: "unknown", reason: thrown.message };
@@ -343,25 +347,25 @@ const whyUndecided = (history: RecordedHistory, model: HistoryModel, initial: un
  */
 export const checkRecorded = (history: RecordedHistory, model: HistoryModel, check: RecordedCheck): RecordedVerdict => {
   const { consistency } = check;
-  if (isOfIntervals(consistency)) refuseIntervals(history, model, consistency);
+  if (isIntervalCheck(consistency)) requireIntervalModel(history, model, consistency);
   if ((consistency === "log") !== (model.usual === "log")) {
     const message = `${model.name} cannot be checked as ${consistency}: --consistency log is for --model kafka, and only that`;
     throw history.source.error(message, history.operations[0]?.invokeOffset ?? 0);
   }
   const verdict = withMissingCalls(history, (known) =>
-    isOfIntervals(consistency)
+    isIntervalCheck(consistency)
       ? checkEachKey(known, model, check)
       : checkObject(known, modelFor(known, model, consistency === "linearizable"), check),
   );
   const reason = verdict.verdict === "holds" ? whyUndecided(history, model, check.initial) : undefined;
   return withNames(
     history,
-    nothingAnswered(history) ?? (reason === undefined ? verdict : { verdict: "unknown", reason }),
+    unknownIfNoResults(history) ?? (reason === undefined ? verdict : { verdict: "unknown", reason }),
   );
 };
 
 /** All operations of a history in their reported form, except those that failed. */
 export const tellRecorded = (history: RecordedHistory, model: HistoryModel): readonly ToldOperation[] => {
   const known = modelFor(history, model, true);
-  return new Teller(history, known.specification(undefined)).all(objectOperations(history, known));
+  return new OperationReporter(history, known.specification(undefined)).all(objectOperations(history, known));
 };

@@ -10,20 +10,20 @@ import type { SnapshotMoment } from "../transactions/snapshot-schedule.ts";
 import type { ListAppendTransaction, RegisterTransaction } from "../transactions/transaction.ts";
 import type { TransactionsVerdict } from "../transactions/transactions-verdict.ts";
 import type { VersionAssumptions } from "../transactions/version-order.ts";
-import { fromInitial } from "./initial-transactions.ts";
-import { tryLastAppends } from "./last-appends.ts";
-import { nothingAnswered, withMissingCalls, withNames } from "./named-verdict.ts";
+import { withoutInitialValue } from "./initial-value.ts";
 import {
   type RecordedVerdict,
+  reportOperation,
   type ToldCulprit,
   type ToldMoment,
   type ToldOperation,
-  toldOperation,
 } from "./recorded-verdict.ts";
 import { searchTransactions } from "./search-transactions.ts";
 import { describeTransaction, type TransactionWorkload, transactionHistory } from "./transaction-history.ts";
+import { tryLastAppends } from "./unread-appends.ts";
+import { unknownIfNoResults, withMissingCalls, withNames } from "./verdict-adjustments.ts";
 
-const checked = (
+const checkWorkload = (
   transactions: ReturnType<typeof transactionHistory>,
   workload: TransactionWorkload,
   options: TransactionOptions,
@@ -34,27 +34,27 @@ const checked = (
 
 const culpritOf = (
   { kind, transactions, steps, sentence }: TransactionAnomaly,
-  told: (transaction: number) => ToldOperation,
+  report: (transaction: number) => ToldOperation,
 ): ToldCulprit => {
-  const few = [...new Set(transactions)].sort((a, b) => a - b);
+  const involved = [...new Set(transactions)].sort((a, b) => a - b);
   const dependencies = steps?.map(({ from, to, dependency, sentence: why }) => ({
-    from: few.indexOf(from),
-    to: few.indexOf(to),
+    from: involved.indexOf(from),
+    to: involved.indexOf(to),
     dependency,
     sentence: why,
   }));
   return {
     sentence,
     anomaly: kind,
-    operations: few.map(told),
+    operations: involved.map(report),
     ...(dependencies === undefined ? {} : { steps: dependencies }),
   };
 };
 
-const toldSchedule = (
+const reportSchedule = (
   schedule: readonly SnapshotMoment[],
-  told: (transaction: number) => ToldOperation,
-): readonly ToldMoment[] => schedule.map(({ transaction, moment }) => ({ moment, operation: told(transaction) }));
+  report: (transaction: number) => ToldOperation,
+): readonly ToldMoment[] => schedule.map(({ transaction, moment }) => ({ moment, operation: report(transaction) }));
 
 /** Options of `checkRecordedTransactions`. */
 export interface RecordedTransactionsCheck extends Omit<TransactionOptions, "consistency">, VersionAssumptions {
@@ -69,43 +69,47 @@ const checkDatabase = (
   check: RecordedTransactionsCheck,
 ): RecordedVerdict => {
   const transactions = transactionHistory(history, workload);
-  const told = (at: number): ToldOperation =>
-    toldOperation(history, history.operations[at]!, `T${at}: ${describeTransaction(transactions[at]!)}`);
-  const verdict = inferred(transactions, workload, consistency, check, told);
+  const report = (at: number): ToldOperation =>
+    reportOperation(history, history.operations[at]!, `T${at}: ${describeTransaction(transactions[at]!)}`);
+  const verdict = checkByDependencies(transactions, workload, consistency, check, report);
   if (verdict.verdict !== "unknown" || check.expired?.() === true) return verdict;
   if (workload === "list-append") {
     const last = transactions.length;
     // The final read is synthetic, so label it as such.
-    const toldAll = (at: number): ToldOperation =>
-      at < last ? told(at) : { ...told(last - 1), text: `T${at}: the final state of the lists` };
-    const judge = (all: typeof transactions): RecordedVerdict => inferred(all, workload, consistency, check, toldAll);
-    return tryLastAppends(transactions, check.initial, judge) ?? verdict;
+    const reportAny = (at: number): ToldOperation =>
+      at < last ? report(at) : { ...report(last - 1), text: `T${at}: the final state of the lists` };
+    const checkWithFinalRead = (all: typeof transactions): RecordedVerdict =>
+      checkByDependencies(all, workload, consistency, check, reportAny);
+    return tryLastAppends(transactions, check.initial, checkWithFinalRead) ?? verdict;
   }
   const { expired, bytesMax, initial } = check;
   const limits = { ...(expired && { expired }), ...(bytesMax === undefined ? {} : { bytesMax }), initial };
-  const searched = searchTransactions(transactions, consistency, limits, told);
+  const searched = searchTransactions(transactions, consistency, limits, report);
   return searched === undefined || searched.verdict === "unknown" ? verdict : searched;
 };
 
 /** Runs the dependency-graph checker and converts its verdict to the reported form. */
-const inferred = (
+const checkByDependencies = (
   transactions: ReturnType<typeof transactionHistory>,
   workload: TransactionWorkload,
   consistency: ConsistencyModel,
   { initial, ...limits }: RecordedTransactionsCheck,
-  told: (at: number) => ToldOperation,
+  report: (at: number) => ToldOperation,
 ): RecordedVerdict => {
   try {
-    const result = checked(fromInitial(transactions, workload, initial), workload, { ...limits, consistency });
+    const result = checkWorkload(withoutInitialValue(transactions, workload, initial), workload, {
+      ...limits,
+      consistency,
+    });
     const anomalies = result.anomalies.map(({ kind, sentence }) => ({ kind, sentence }));
     if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason, anomalies };
     if (result.verdict === "violated") {
-      return { verdict: "violated", culprit: culpritOf(result.culprit, told), anomalies };
+      return { verdict: "violated", culprit: culpritOf(result.culprit, report), anomalies };
     }
     return {
       verdict: "holds",
-      ...(result.order === undefined ? {} : { witness: result.order.map(told) }),
-      ...(result.schedule === undefined ? {} : { schedule: toldSchedule(result.schedule, told) }),
+      ...(result.order === undefined ? {} : { witness: result.order.map(report) }),
+      ...(result.schedule === undefined ? {} : { schedule: reportSchedule(result.schedule, report) }),
       anomalies,
     };
   } catch (thrown) {
@@ -145,7 +149,7 @@ export const checkRecordedTransactions = (
     verdicts.find(({ verdict }) => verdict === "violated") ??
     verdicts.find(({ verdict }) => verdict === "unknown") ??
     (verdicts.length === 1 ? verdicts[0]! : { verdict: "holds" as const });
-  return withNames(history, nothingAnswered(history) ?? worst);
+  return withNames(history, unknownIfNoResults(history) ?? worst);
 };
 
 /** All transactions of a history in their reported form. */
@@ -154,5 +158,5 @@ export const tellRecordedTransactions = (
   workload: TransactionWorkload,
 ): readonly ToldOperation[] =>
   transactionHistory(history, workload).map((transaction, at) =>
-    toldOperation(history, history.operations[at]!, `T${at}: ${describeTransaction(transaction)}`),
+    reportOperation(history, history.operations[at]!, `T${at}: ${describeTransaction(transaction)}`),
   );

@@ -19,7 +19,7 @@ const worst = (verdicts: readonly string[]): string =>
   ["violated", "holds"].find((verdict) => verdicts.includes(verdict)) ?? "unknown";
 
 /** Splits a history by key, and removes the keys. */
-const splitByHand = (lines: readonly EventLine[]): readonly (readonly Line[])[] =>
+const splitByKey = (lines: readonly EventLine[]): readonly (readonly Line[])[] =>
   [...new Set(lines.map(({ key }) => key))].map((wanted) =>
     lines.filter(({ key }) => key === wanted).map(({ key, ...line }) => line),
   );
@@ -31,7 +31,7 @@ describe("generated histories of several objects", () => {
       const lines = recordedEvents(object, seed);
       const { model } = object;
       const expected = worst(
-        splitByHand(lines).map((part) => verdictOf(readHistory(jsonLines(part)), model, "linearizable")),
+        splitByKey(lines).map((part) => verdictOf(readHistory(jsonLines(part)), model, "linearizable")),
       );
       const pairs = lines.map(({ key, value, ...line }) => ({ ...line, value: [key, value] }));
       for (const text of [jsonLines(lines), jsonLines(pairs)]) {
@@ -45,7 +45,7 @@ describe("generated histories of several objects", () => {
   it.each(simulatedObjects)("$model: a single key does not change the sequential consistency verdict", (object) => {
     for (let seed = 0; seed < seeds; seed++) {
       const lines = recordedEvents(object, seed).filter(({ key }) => key === "a");
-      const [alone] = splitByHand(lines);
+      const [alone] = splitByKey(lines);
       if (alone === undefined) continue;
       const expected = verdictOf(readHistory(jsonLines(alone)), object.model, "sequential");
       expect(verdictOf(readHistory(jsonLines(lines)), object.model, "sequential"), `seed ${seed}`).toBe(expected);
@@ -56,7 +56,7 @@ describe("generated histories of several objects", () => {
     const object = simulatedObjects.find((one) => one.model === model)!;
     for (let seed = 0; seed < seeds; seed++) {
       const lines = recordedEvents(object, seed);
-      const parts = splitByHand(lines).map((part) => verdictOf(readHistory(jsonLines(part)), model, "interval"));
+      const parts = splitByKey(lines).map((part) => verdictOf(readHistory(jsonLines(part)), model, "interval"));
       const isViolated = verdictOf(readHistory(jsonLines(lines)), model, "interval") === "violated";
       expect(isViolated, `seed ${seed}`).toBe(parts.includes("violated"));
     }
@@ -77,9 +77,9 @@ const ednLine = ({ type, f, ...line }: EventLine): string => `{:type :${type}, :
 const operationsOf = (lines: readonly EventLine[]): readonly object[] =>
   lines.flatMap(({ process: client, type, f, key, value, time }, at) => {
     if (type !== "invoke") return [];
-    const answer = lines.slice(at + 1).find((line) => line.process === client);
+    const completion = lines.slice(at + 1).find((line) => line.process === client);
     const record = { client, op: f, key, input: value, start: time };
-    return answer?.type === "ok" ? { ...record, output: answer.value, end: answer.time } : record;
+    return completion?.type === "ok" ? { ...record, output: completion.value, end: completion.time } : record;
   });
 
 /** Gives a client a new process number after each `info`, as Jepsen does. */

@@ -4,10 +4,10 @@ export * from "../formats/history-format-error.ts";
 export {
   type ReadHistoryOptions,
   type RecordedHistory,
-  type RecordedOperation,
   readHistory,
   readHistoryFiles,
 } from "../formats/recorded-history.ts";
+export type { RecordedOperation } from "../formats/recorded-operation.ts";
 export type { SourceFile, SourceText } from "../formats/source-text.ts";
 export { ownModel, type RecordedInput, type RecordedSpecification } from "../models/custom-model.ts";
 export { guessModel } from "../models/guess-model.ts";

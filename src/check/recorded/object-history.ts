@@ -1,10 +1,11 @@
 import { standardName } from "../formats/function-names.ts";
 import { KeyNames } from "../formats/key-names.ts";
-import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { Operation } from "../history.ts";
 import type { HistoryModel, Translate, Translated } from "../models/history-model.ts";
 import { historyModels } from "../models/history-models.ts";
-import { RecordedCall, UnfitOperation } from "../models/recorded-call.ts";
+import { ModelMismatch, RecordedCall } from "../models/recorded-call.ts";
 
 /** An operation together with the record it came from. */
 export interface SourcedOperation extends Operation<unknown, unknown> {
@@ -50,7 +51,7 @@ const translated = (
       new RecordedCall(operation, model.isKeyed === true, names, history.clients?.get(operation.process)),
     );
   } catch (thrown) {
-    if (!(thrown instanceof UnfitOperation)) throw thrown;
+    if (!(thrown instanceof ModelMismatch)) throw thrown;
     const offset = thrown.isResult ? (returnOffset ?? invokeOffset) : invokeOffset;
     throw history.source.error(`${model.name}: ${thrown.message}, in ${name}`, offset);
   }
@@ -58,8 +59,9 @@ const translated = (
 
 const operationOf = (record: RecordedOperation, { input, output }: Translated<unknown, unknown>): SourcedOperation => {
   const { process, invokedAt, invokeEvent, returnedAt, returnEvent } = record;
-  const isOpen = returnedAt === undefined || returnEvent === undefined;
-  if (isOpen) return { record, process, input, invokedAt, invokeEvent, ...(output === undefined ? {} : { output }) };
+  const isIndeterminate = returnedAt === undefined || returnEvent === undefined;
+  if (isIndeterminate)
+    return { record, process, input, invokedAt, invokeEvent, ...(output === undefined ? {} : { output }) };
   return output === undefined
     ? { record, process, input, invokedAt, invokeEvent, returnedAt, returnEvent }
     : { record, process, input, invokedAt, invokeEvent, returnedAt, returnEvent, output };

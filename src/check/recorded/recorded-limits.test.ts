@@ -11,10 +11,10 @@ type Event = readonly [process: number, type: "invoke" | "ok", f: string, value:
 const textOf = (...events: readonly Event[]): string =>
   events.map(([process, type, f, value]) => `${JSON.stringify({ process, type, f, value })}\n`).join("");
 
-const verdictOf = (text: string, model: string, consistency: ObjectConsistency, isLate = false): RecordedVerdict =>
+const verdictOf = (text: string, model: string, consistency: ObjectConsistency, isExpired = false): RecordedVerdict =>
   checkRecorded(readHistory(text), historyModels.find(({ name }) => name === model)!, {
     consistency,
-    expired: () => isLate,
+    expired: () => isExpired,
   });
 
 describe("resource limits", () => {
@@ -92,7 +92,12 @@ describe("interval checks", () => {
       end: "holds",
     },
     { what: "a lost element", events: [...added(1, 2), ...read([2])], at: "violated", end: "violated" },
-    { what: "an element that was never added", events: [...added(1), ...read([1, 9])], at: "violated", end: "violated" },
+    {
+      what: "an element that was never added",
+      events: [...added(1), ...read([1, 9])],
+      at: "violated",
+      end: "violated",
+    },
     {
       what: "every element",
       events: [...added(1), ...read([1]), ...added(2), ...read([2, 1])],
@@ -190,10 +195,13 @@ describe("a custom specification that throws", () => {
   const fail = (): never => {
     throw new Error("boom");
   };
-  it.each(["init", "step", "keyOf", "readOnly", "describe"] as const)("in %s is reported with the line of the operation", (rule) => {
-    const history = readHistory(textOf([0, "invoke", "write", 1], [0, "ok", "write", 1]));
-    const check = (): unknown =>
-      checkRecorded(history, ownModel(history, { ...rules, [rule]: fail }), { consistency: "linearizable" });
-    expect(check).toThrow(new RegExp(`line 1, column 1: the specification of the mine: ${rule} threw \\(boom\\)`));
-  });
+  it.each(["init", "step", "keyOf", "readOnly", "describe"] as const)(
+    "in %s is reported with the line of the operation",
+    (rule) => {
+      const history = readHistory(textOf([0, "invoke", "write", 1], [0, "ok", "write", 1]));
+      const check = (): unknown =>
+        checkRecorded(history, ownModel(history, { ...rules, [rule]: fail }), { consistency: "linearizable" });
+      expect(check).toThrow(new RegExp(`line 1, column 1: the specification of the mine: ${rule} threw \\(boom\\)`));
+    },
+  );
 });

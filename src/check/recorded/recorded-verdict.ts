@@ -1,4 +1,5 @@
-import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { Outcome } from "../properties/verdict.ts";
 
 /** An operation as it appears in a report. Plain data. */
@@ -89,7 +90,7 @@ export const placeOf = ({ file, line }: Pick<ToldOperation, "file" | "line">): s
   file === undefined ? `${line}` : `${file.replace(/^.*[\\/]/, "")}:${line}`;
 
 /** Converts a recorded operation to its reported form. */
-export const toldOperation = (
+export const reportOperation = (
   { source, clients }: RecordedHistory,
   record: RecordedOperation,
   text: string,
@@ -98,22 +99,22 @@ export const toldOperation = (
   const { process, invokedAt, invokeEvent, returnedAt, returnEvent, invokeOffset, returnOffset } = record;
   const { line, file } = source.position(invokeOffset);
   const client = clients?.get(process);
-  const isAnswered = returnedAt !== undefined && returnEvent !== undefined && returnOffset !== undefined;
-  if (isAnswered && key !== undefined && client === undefined && file === undefined) {
+  const hasReturned = returnedAt !== undefined && returnEvent !== undefined && returnOffset !== undefined;
+  if (hasReturned && key !== undefined && client === undefined && file === undefined) {
     const returnLine = source.position(returnOffset).line;
     return { process, text, key, invokedAt, returnedAt, invokeEvent, returnEvent, line, returnLine };
   }
   // Avoid conditional spreads: a witness lists every operation, and they would take longer than the search itself.
-  const told: { -readonly [Field in keyof ToldOperation]?: ToldOperation[Field] } = { process };
-  if (client !== undefined) told.client = client;
-  told.text = text;
-  if (key !== undefined) told.key = key;
-  told.invokedAt = invokedAt;
-  if (returnedAt !== undefined) told.returnedAt = returnedAt;
-  told.invokeEvent = invokeEvent;
-  if (returnEvent !== undefined) told.returnEvent = returnEvent;
-  told.line = line;
-  if (returnOffset !== undefined) told.returnLine = source.position(returnOffset).line;
-  if (file !== undefined) told.file = file;
-  return told as ToldOperation;
+  const reported: { -readonly [Field in keyof ToldOperation]?: ToldOperation[Field] } = { process };
+  if (client !== undefined) reported.client = client;
+  reported.text = text;
+  if (key !== undefined) reported.key = key;
+  reported.invokedAt = invokedAt;
+  if (returnedAt !== undefined) reported.returnedAt = returnedAt;
+  reported.invokeEvent = invokeEvent;
+  if (returnEvent !== undefined) reported.returnEvent = returnEvent;
+  reported.line = line;
+  if (returnOffset !== undefined) reported.returnLine = source.position(returnOffset).line;
+  if (file !== undefined) reported.file = file;
+  return reported as ToldOperation;
 };

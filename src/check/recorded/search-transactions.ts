@@ -32,7 +32,7 @@ const registers = (initial: unknown): Specification<Registers, Parts, Parts> => 
 });
 
 /** The order that a serial execution must respect, for each model that the search supports. */
-const searches: { readonly [Model in ConsistencyModel]?: "real time" | "sessions" | "none" } = {
+const requiredOrders: { readonly [Model in ConsistencyModel]?: "real time" | "sessions" | "none" } = {
   "strict-serializable": "real time",
   "strong-session-serializable": "sessions",
   serializable: "none",
@@ -50,24 +50,24 @@ export const searchTransactions = (
   transactions: readonly Transaction<TransactionPart>[],
   consistency: ConsistencyModel,
   { initial = null, ...limits }: CheckLimits & { readonly initial?: unknown },
-  told: (transaction: number) => ToldOperation,
+  report: (transaction: number) => ToldOperation,
 ): RecordedVerdict | undefined => {
-  const kept = searches[consistency];
-  if (kept === undefined) return undefined;
+  const requiredOrder = requiredOrders[consistency];
+  if (requiredOrder === undefined) return undefined;
   const numbers = new Map<Operation<Parts, Parts>, number>();
   for (const [number, { process, operations, invokedAt, returnedAt, status }] of transactions.entries()) {
     if (status === "fail") continue;
     const isOk = status === "ok" && returnedAt !== undefined;
-    const client = kept === "none" ? number : process;
+    const client = requiredOrder === "none" ? number : process;
     const operation = { process: client, input: operations, invokedAt };
     numbers.set(isOk ? { ...operation, output: operations, returnedAt } : operation, number);
   }
-  const check = kept === "real time" ? checkLinearizability : checkSequentialConsistency;
+  const check = requiredOrder === "real time" ? checkLinearizability : checkSequentialConsistency;
   const result = check([...numbers.keys()], registers(initial), { stepsMax: stepsMaxDefault, ...limits });
-  const tell = (operations: readonly Operation<Parts, Parts>[]): readonly ToldOperation[] =>
-    operations.map((operation) => told(numbers.get(operation)!));
-  if (result.verdict === "holds") return { verdict: "holds", witness: tell(result.witness) };
+  const reportAll = (operations: readonly Operation<Parts, Parts>[]): readonly ToldOperation[] =>
+    operations.map((operation) => report(numbers.get(operation)!));
+  if (result.verdict === "holds") return { verdict: "holds", witness: reportAll(result.witness) };
   if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason };
   const { sentence, minimal, operations } = result.culprit;
-  return { verdict: "violated", culprit: { sentence, minimal, operations: tell(operations) } };
+  return { verdict: "violated", culprit: { sentence, minimal, operations: reportAll(operations) } };
 };

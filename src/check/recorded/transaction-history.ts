@@ -1,6 +1,7 @@
 import { describe } from "../../model/plain/plain.ts";
 import { KeyNames } from "../formats/key-names.ts";
-import type { RecordedHistory, RecordedOperation } from "../formats/recorded-history.ts";
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { Key } from "../specifications/key-value.ts";
 import type { Transaction, TransactionValue } from "../transactions/transaction.ts";
 
@@ -38,8 +39,8 @@ class TransactionReader {
     const { process, outcome, invokeEvent, returnEvent, invokeOffset, returnOffset } = operation;
     const called = this.#parts(operation, operation.argument, invokeOffset);
     const isOk = outcome === "ok";
-    const answered = isOk ? this.#parts(operation, operation.result, returnOffset ?? invokeOffset) : called;
-    if (isOk && !isSame(called, answered)) {
+    const completed = isOk ? this.#parts(operation, operation.result, returnOffset ?? invokeOffset) : called;
+    if (isOk && !isSame(called, completed)) {
       throw this.#history.source.error(
         `a completion has different operations from its invocation: expected ${describe(operation.argument)}, with the values read`,
         returnOffset ?? invokeOffset,
@@ -47,7 +48,7 @@ class TransactionReader {
     }
     return {
       process,
-      operations: answered.map((part) => this.#typed(part, isOk, (isOk ? returnOffset : undefined) ?? invokeOffset)),
+      operations: completed.map((part) => this.#typed(part, isOk, (isOk ? returnOffset : undefined) ?? invokeOffset)),
       invokedAt: invokeEvent,
       ...(returnEvent === undefined ? {} : { returnedAt: returnEvent }),
       status: outcome === "ok" || outcome === "fail" ? outcome : "info",
@@ -98,12 +99,12 @@ class TransactionReader {
   }
 
   /** Validates the value of a micro-operation. A read keeps its value only if the transaction committed. */
-  #typed({ kind, key, value }: TransactionPart, isAnswered: boolean, offset: number): TransactionPart {
+  #typed({ kind, key, value }: TransactionPart, isCommitted: boolean, offset: number): TransactionPart {
     if (kind !== "read") {
       if (isScalar(value)) return { kind, key, value };
       throw this.#history.source.error(`expected text or a number to ${kind}, found ${describe(value)}`, offset);
     }
-    if (!isAnswered) return { kind, key };
+    if (!isCommitted) return { kind, key };
     const isList = Array.isArray(value) && value.every(isScalar);
     const fits = value === null || value === undefined || (this.#workload === "list-append" ? isList : isScalar(value));
     if (fits) return { kind, key, value: value ?? null };
@@ -123,11 +124,11 @@ const needsName = (value: unknown): boolean =>
 const isPartList = (value: unknown): value is readonly (readonly unknown[])[] =>
   Array.isArray(value) && value.every((part) => Array.isArray(part) && part.length >= 2);
 
-const isSame = (called: readonly TransactionPart[], answered: readonly TransactionPart[]): boolean =>
-  called.length === answered.length &&
+const isSame = (called: readonly TransactionPart[], completed: readonly TransactionPart[]): boolean =>
+  called.length === completed.length &&
   called.every(
     ({ kind, key, value }, at) =>
-      kind === answered[at]!.kind && key === answered[at]!.key && (kind === "read" || value === answered[at]!.value),
+      kind === completed[at]!.kind && key === completed[at]!.key && (kind === "read" || value === completed[at]!.value),
   );
 
 /** Converts a recorded history to transactions. Throws `HistoryFormatError` if an operation is not a transaction. */

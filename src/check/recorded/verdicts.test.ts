@@ -12,7 +12,7 @@ interface Options extends ReadHistoryOptions {
 }
 
 /** Checks a text as `quorate check` does, with the guessed model and its default consistency. */
-const judge = (text: string, { consistency, initial, ...reading }: Options = {}): RecordedVerdict => {
+const verdictOf = (text: string, { consistency, initial, ...reading }: Options = {}): RecordedVerdict => {
   const history = readHistory(text, undefined, reading);
   const name = guessModel(history);
   if (name === "rw-register" || name === "list-append") {
@@ -22,22 +22,22 @@ const judge = (text: string, { consistency, initial, ...reading }: Options = {})
   return checkRecorded(history, model, { consistency: consistency ?? model.usual ?? "linearizable", initial });
 };
 
-type Call = readonly [process: unknown, f: string, value: unknown, answer?: unknown];
+type Call = readonly [process: unknown, f: string, value: unknown, result?: unknown];
 
 /** Formats sequential operations as JSON Lines. */
 const lines = (...calls: readonly Call[]): string =>
   calls
-    .flatMap(([process, f, value, answer = value]) => [
+    .flatMap(([process, f, value, result = value]) => [
       JSON.stringify({ process, type: "invoke", f, value }),
-      JSON.stringify({ process, type: "ok", f, value: answer }),
+      JSON.stringify({ process, type: "ok", f, value: result }),
     ])
     .join("\n");
 
-const edn = (...calls: readonly (readonly [f: string, value: string, answer?: string])[]): string =>
+const edn = (...calls: readonly (readonly [f: string, value: string, result?: string])[]): string =>
   calls
-    .flatMap(([f, value, answer = value], process) => [
+    .flatMap(([f, value, result = value], process) => [
       `{:process ${process}, :type :invoke, :f :${f}, :value ${value}}`,
-      `{:process ${process}, :type :ok, :f :${f}, :value ${answer}}`,
+      `{:process ${process}, :type :ok, :f :${f}, :value ${result}}`,
     ])
     .join("\n");
 
@@ -49,7 +49,7 @@ interface Case {
 }
 
 const check = ({ text, verdict, options }: Case): void => {
-  expect(judge(text, options).verdict).toBe(verdict);
+  expect(verdictOf(text, options).verdict).toBe(verdict);
 };
 
 const written = '{"process":"loader","type":"invoke","f":"write","value":7}';
@@ -72,11 +72,14 @@ describe("clients", () => {
     const history = readHistory(`${faults}\n${lines(["web", "write", 1])}`);
     expect(history.notes).toEqual(["2 events of nemesis ignored: not client operations"]);
     expect([...history.clients!.values()]).toEqual(["web"]);
-    expect(judge(faults)).toMatchObject({ verdict: "unknown", reason: "never exercised: no client called anything" });
+    expect(verdictOf(faults)).toMatchObject({
+      verdict: "unknown",
+      reason: "never exercised: no client called anything",
+    });
   });
 
   it("appear by name in a culprit's sentence and operations", () => {
-    const { culprit } = judge(lines(["api", "write", 1], ["web", "read", null, 4]));
+    const { culprit } = verdictOf(lines(["api", "write", 1], ["web", "read", null, 4]));
     expect(culprit?.sentence).toContain("process web");
     expect(culprit?.operations.at(-1)).toMatchObject({ client: "web" });
   });
@@ -84,14 +87,34 @@ describe("clients", () => {
 
 describe("EDN values", () => {
   it.each<Case>([
-    { what: "a keyword differs from a string", text: edn(["write", ":a"], ["read", "nil", '"a"']), verdict: "violated" },
+    {
+      what: "a keyword differs from a string",
+      text: edn(["write", ":a"], ["read", "nil", '"a"']),
+      verdict: "violated",
+    },
     { what: "a float differs from an integer", text: edn(["write", "2.0"], ["read", "nil", "2"]), verdict: "violated" },
     { what: "a set has no order", text: edn(["write", "#{1 2 3}"], ["read", "nil", "#{3 1 2}"]), verdict: "holds" },
-    { what: "a character equals its escape code", text: edn(["write", "\\u00e9"], ["read", "nil", "\\é"]), verdict: "holds" },
-    { what: "different characters differ", text: edn(["write", "\\u00e9"], ["read", "nil", "\\u00e8"]), verdict: "violated" },
+    {
+      what: "a character equals its escape code",
+      text: edn(["write", "\\u00e9"], ["read", "nil", "\\é"]),
+      verdict: "holds",
+    },
+    {
+      what: "different characters differ",
+      text: edn(["write", "\\u00e9"], ["read", "nil", "\\u00e8"]),
+      verdict: "violated",
+    },
     { what: "different ratios differ", text: edn(["write", "1/3"], ["read", "nil", "2/3"]), verdict: "violated" },
-    { what: "a map has no order", text: edn(["write", '{1 5 "1" 6}'], ["read", "nil", '{"1" 6 1 5}']), verdict: "holds" },
-    { what: "a numeric map key differs from a string", text: edn(["write", "{1 5}"], ["read", "nil", '{"1" 5}']), verdict: "violated" },
+    {
+      what: "a map has no order",
+      text: edn(["write", '{1 5 "1" 6}'], ["read", "nil", '{"1" 6 1 5}']),
+      verdict: "holds",
+    },
+    {
+      what: "a numeric map key differs from a string",
+      text: edn(["write", "{1 5}"], ["read", "nil", '{"1" 5}']),
+      verdict: "violated",
+    },
     {
       what: "a key may be a pair",
       text: edn(["txn", "[[:append [1 2] 3]]"], ["txn", "[[:r [1 2] nil]]", "[[:r [1 2] [3]]]"]),
@@ -116,7 +139,7 @@ describe("EDN values", () => {
     ];
     for (const value of odd) {
       const text = `{:process 0, :type :invoke, :f :read, :error ${value}}\n{:process 0, :type :ok, :f :read, :value nil}`;
-      expect(judge(text).verdict, value).toBe("holds");
+      expect(verdictOf(text).verdict, value).toBe("holds");
     }
   });
 });
@@ -190,16 +213,16 @@ describe("initial values", () => {
   ])("$what", check);
 
   it("throw if they do not fit the model", () => {
-    expect(() => judge(lines([0, "add", 1], [0, "read", null, 1]), { initial: "x" })).toThrow(/expected a number/);
-    expect(() => judge(lines([0, "enqueue", 1]), { initial: 5 })).toThrow(/expected a list/);
+    expect(() => verdictOf(lines([0, "add", 1], [0, "read", null, 1]), { initial: "x" })).toThrow(/expected a number/);
+    expect(() => verdictOf(lines([0, "enqueue", 1]), { initial: 5 })).toThrow(/expected a list/);
     const sent = lines([0, "send", [["send", "k", 1]]]);
-    expect(() => judge(sent, { initial: [] })).toThrow(/a log begins empty/);
+    expect(() => verdictOf(sent, { initial: [] })).toThrow(/a log begins empty/);
   });
 });
 
 describe("workloads", () => {
-  const drained = (...answer: readonly number[]): string =>
-    lines([0, "enqueue", 1], [0, "enqueue", 2], [1, "drain", null, answer]);
+  const drained = (...result: readonly number[]): string =>
+    lines([0, "enqueue", 1], [0, "enqueue", 2], [1, "drain", null, result]);
   const both = [0, 1].map((process) => `{"process":${process},"type":"invoke","f":"drain"}`).join("\n");
   const shared = (first: string, second: string): string =>
     `${lines([0, "enqueue", 1], [0, "enqueue", 2], [0, "enqueue", 3])}\n${both}
@@ -298,9 +321,9 @@ describe("workloads", () => {
       JSON.stringify({ process: 1, type: "ok", f: "read", value, final });
     const call = '{"process":1,"type":"invoke","f":"read"}';
     const text = [lines([0, "add", 4]), call, read(0, false), call, read(4, true)].join("\n");
-    expect(judge(text, { consistency: "final-interval" }).verdict).toBe("holds");
+    expect(verdictOf(text, { consistency: "final-interval" }).verdict).toBe("holds");
     expect(
-      judge(text.replace('"value":4,"final"', '"value":3,"final"'), { consistency: "final-interval" }).verdict,
+      verdictOf(text.replace('"value":4,"final"', '"value":3,"final"'), { consistency: "final-interval" }).verdict,
     ).toBe("violated");
   });
 });
@@ -362,24 +385,24 @@ describe("records of whole operations", () => {
 describe("incomplete events", () => {
   it("violations are still found without invocations or without processes", () => {
     const own = edn(["txn", "[[:append 1 1] [:append 1 2]]"], ["txn", "[[:r 1 nil]]", "[[:r 1 [2 1]]]"]);
-    expect(judge(own.replaceAll(/:process \d+, /g, "")).verdict).toBe("violated");
-    const answers = own.split("\n").filter((line) => line.includes(":ok"));
-    expect(judge(answers.join("\n")).verdict).toBe("violated");
-    expect(readHistory(answers.join("\n")).notes).toEqual([expect.stringContaining("2 completions have no call")]);
+    expect(verdictOf(own.replaceAll(/:process \d+, /g, "")).verdict).toBe("violated");
+    const completions = own.split("\n").filter((line) => line.includes(":ok"));
+    expect(verdictOf(completions.join("\n")).verdict).toBe("violated");
+    expect(readHistory(completions.join("\n")).notes).toEqual([expect.stringContaining("2 completions have no call")]);
   });
 });
 
 describe("calls that were not recorded", () => {
-  const answers = (...values: readonly number[]): string =>
+  const completions = (...values: readonly number[]): string =>
     values
       .map(
         (value, process) => `{:process ${process}, :type :ok, :f ${process < 2 ? ":write" : ":read"}, :value ${value}}`,
       )
       .join("\n");
   it.each<Case>([
-    { what: "holds if the completion order is legal", text: answers(1, 2, 2), verdict: "holds" },
-    { what: "unknown if operations would have to overlap", text: answers(1, 2, 1), verdict: "unknown" },
-    { what: "violated if no order is legal", text: answers(1, 2, 3), verdict: "violated" },
+    { what: "holds if the completion order is legal", text: completions(1, 2, 2), verdict: "holds" },
+    { what: "unknown if operations would have to overlap", text: completions(1, 2, 1), verdict: "unknown" },
+    { what: "violated if no order is legal", text: completions(1, 2, 3), verdict: "violated" },
   ])("$what", check);
 });
 
@@ -396,7 +419,7 @@ describe("timestamps", () => {
     expect(readHistory(text).notes).toEqual([expect.stringMatching(/^time goes backwards once, first in line 5/)]);
     expect(readHistory(text, undefined, { order: "lines" }).notes).toEqual([]);
     const stale = `${text}\n${operation(2, "read", 2, 5, 6)}\n${operation(2, "read", 1, 7, 8)}`;
-    expect(judge(stale).verdict).toBe("violated");
+    expect(verdictOf(stale).verdict).toBe("violated");
   });
 
   it.each([

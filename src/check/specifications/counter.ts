@@ -1,9 +1,7 @@
 import { describe } from "../../model/plain/plain.ts";
 import { counterMonitor } from "../linearizability/monitors/counter-monitor.ts";
+import type { CounterInput } from "./collection-operations.ts";
 import { type Specification, specificationOf } from "./specification.ts";
-
-/** An operation on a counter. */
-export type CounterInput = { readonly kind: "read" } | { readonly kind: "add"; readonly delta: number };
 
 /** A counter. A read returns the sum. An add returns either the new sum or nothing. */
 export const counter = (initial: number = 0): Specification<number, CounterInput, number> =>

@@ -1,4 +1,5 @@
 export * from "./cas-register.ts";
+export * from "./collection-operations.ts";
 export * from "./counter.ts";
 export * from "./key-value.ts";
 export * from "./list-append.ts";

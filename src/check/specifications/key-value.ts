@@ -21,7 +21,7 @@ export type KeyValueOutput<V> = V | null | boolean;
 /** The existing keys and their values. */
 export type KeyValueState<V> = ReadonlyMap<Key, V>;
 
-const holding = <V>(state: KeyValueState<V>, key: Key, value: V): KeyValueState<V> => new Map(state).set(key, value);
+const withValue = <V>(state: KeyValueState<V>, key: Key, value: V): KeyValueState<V> => new Map(state).set(key, value);
 
 const without = <V>(state: KeyValueState<V>, key: Key): KeyValueState<V> => {
   const rest = new Map(state);
@@ -30,12 +30,12 @@ const without = <V>(state: KeyValueState<V>, key: Key): KeyValueState<V> => {
 };
 
 const describeKeyValue = <V>(input: KeyValueInput<V>, output: KeyValueOutput<V> | undefined): string => {
-  const answer = output === undefined ? "" : ` → ${describe(output)}`;
-  if (input.kind === "get") return `get(${input.key})${answer}`;
-  if (input.kind === "delete") return `delete(${input.key})${answer}`;
+  const result = output === undefined ? "" : ` → ${describe(output)}`;
+  if (input.kind === "get") return `get(${input.key})${result}`;
+  if (input.kind === "delete") return `delete(${input.key})${result}`;
   if (input.kind === "put") return `put(${input.key}, ${describe(input.value)})`;
   if (input.kind === "append") return `append(${input.key}, ${describe(input.suffix)})`;
-  return `cas(${input.key}, ${describe(input.expected)}, ${describe(input.value)})${answer}`;
+  return `cas(${input.key}, ${describe(input.expected)}, ${describe(input.value)})${result}`;
 };
 
 /** A delete is not a register access: its output depends on the current value, and it restores the initial value. */
@@ -68,14 +68,14 @@ export const keyValue = <V>(
       case "get":
         return { state, output: value };
       case "put":
-        return { state: holding<V | string>(state, input.key, input.value), output: undefined };
+        return { state: withValue<V | string>(state, input.key, input.value), output: undefined };
       case "append": {
         const text = typeof value === "string" ? value + input.suffix : input.suffix;
-        return { state: holding<V | string>(state, input.key, text), output: undefined };
+        return { state: withValue<V | string>(state, input.key, text), output: undefined };
       }
       case "cas":
         if (!equalContent(value, input.expected)) return { state, output: false };
-        return { state: holding<V | string>(state, input.key, input.value), output: true };
+        return { state: withValue<V | string>(state, input.key, input.value), output: true };
       case "delete":
         return { state: without(state, input.key), output: state.has(input.key) };
     }

@@ -1,9 +1,7 @@
 import { describe } from "../../model/plain/plain.ts";
 import { queueMonitor } from "../linearizability/monitors/queue-monitor.ts";
+import type { QueueInput } from "./collection-operations.ts";
 import { type Applied, type Specification, specificationOf } from "./specification.ts";
-
-/** An operation on a queue. */
-export type QueueInput<V> = { readonly kind: "enqueue"; readonly value: V } | { readonly kind: "dequeue" };
 
 const apply = <V>(state: readonly V[], input: QueueInput<V>): Applied<readonly V[], V | null> => {
   if (input.kind === "enqueue") return { state: [...state, input.value], output: undefined };

@@ -1,14 +1,7 @@
 import { describe } from "../../model/plain/plain.ts";
 import { setMonitor } from "../linearizability/monitors/set-monitor.ts";
+import type { SetInput, SetOutput } from "./collection-operations.ts";
 import { type Applied, illegal, type Specification, specificationOf } from "./specification.ts";
-
-/** An operation on a set. */
-export type SetInput<V> =
-  | { readonly kind: "add" | "remove" | "contains"; readonly value: V }
-  | { readonly kind: "read" };
-
-/** `add` and `remove` may return whether they changed the set. `contains` returns a boolean, `read` the members. */
-export type SetOutput<V> = boolean | readonly V[];
 
 const apply = <V>(state: ReadonlySet<V>, input: SetInput<V>): Applied<ReadonlySet<V>, SetOutput<V>> => {
   if (input.kind === "read") return { state, output: [...state] };
@@ -22,8 +15,8 @@ const apply = <V>(state: ReadonlySet<V>, input: SetInput<V>): Applied<ReadonlySe
 };
 
 /** Whether `result` lists every member of the set exactly once, in any order. */
-const shows = <V>(state: ReadonlySet<V>, shown: readonly V[]): boolean =>
-  shown.length === state.size && shown.every((value) => state.has(value)) && new Set(shown).size === shown.length;
+const listsMembers = <V>(state: ReadonlySet<V>, result: readonly V[]): boolean =>
+  result.length === state.size && result.every((value) => state.has(value)) && new Set(result).size === result.length;
 
 /** A set of scalars. A read may list the members in any order, but must not repeat one. */
 export const set = <V extends string | number>(
@@ -43,7 +36,7 @@ export const set = <V extends string | number>(
   // The search tries each read in many states, so compare directly instead of building a list per state.
   const step: typeof specification.step = (state, input, output) => {
     if (input.kind !== "read" || output === undefined) return specification.step(state, input, output);
-    return typeof output === "object" && shows(state, output) ? state : illegal;
+    return typeof output === "object" && listsMembers(state, output) ? state : illegal;
   };
   return { ...specification, step, monitor: { ...setMonitor(initial), step } };
 };

@@ -92,8 +92,9 @@ export const specificationOf = <State, Input, Output>(
 ): Specification<State, Input, Output> => {
   const matches = rules.matches ?? equalContent;
   const step = (state: State, input: Input, output: Output | undefined): State | typeof illegal => {
-    const due = rules.apply(state, input);
-    if (output === undefined || due.output === undefined || matches(due.output, output)) return due.state;
+    const expected = rules.apply(state, input);
+    if (output === undefined || expected.output === undefined || matches(expected.output, output))
+      return expected.state;
     return illegal;
   };
   return Object.assign(

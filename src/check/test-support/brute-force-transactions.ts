@@ -26,7 +26,7 @@ export const inRealTimeOrder: ComesBefore = (first, second) =>
 const isSame = (seen: Content, held: Content): boolean => JSON.stringify(seen ?? []) === JSON.stringify(held ?? []);
 
 /** Executes a transaction in isolation. Returns the new store, or `undefined` if a recorded read does not match. */
-const ran = (store: Store, { operations, status }: AnyTransaction): Store | undefined => {
+const execute = (store: Store, { operations, status }: AnyTransaction): Store | undefined => {
   const after = new Map(store);
   for (const { kind, key, value } of operations) {
     const held = after.get(key) ?? null;
@@ -39,15 +39,15 @@ const ran = (store: Store, { operations, status }: AnyTransaction): Store | unde
 
 /** Tries every serial order of the committed transactions and any indeterminate ones. */
 export const hasSerialOrder = (history: readonly AnyTransaction[], before: ComesBefore): boolean => {
-  const go = (store: Store, left: readonly AnyTransaction[]): boolean =>
+  const search = (store: Store, left: readonly AnyTransaction[]): boolean =>
     left.every(({ status }) => status === "info") ||
     left.some((next) => {
       const rest = left.filter((other) => other !== next);
       if (rest.some((other) => before(other, next))) return false;
-      const after = ran(store, next);
-      return after !== undefined && go(after, rest);
+      const after = execute(store, next);
+      return after !== undefined && search(after, rest);
     });
-  return go(
+  return search(
     new Map(),
     history.filter(({ status }) => status !== "fail"),
   );
@@ -58,7 +58,7 @@ export const explainsInOrder = (order: readonly AnyTransaction[], before: ComesB
   let store: Store | undefined = new Map();
   for (const [at, transaction] of order.entries()) {
     if (order.slice(at + 1).some((later) => before(later, transaction))) return false;
-    store = store && ran(store, transaction);
+    store = store && execute(store, transaction);
   }
   return store !== undefined;
 };
@@ -77,7 +77,7 @@ const keysWrittenBy = ({ operations }: AnyTransaction): readonly Key[] =>
  * start snapshot plus its own writes. If two concurrent transactions write the same key, only one may commit.
  */
 export const hasSnapshotOrder = (history: readonly AnyTransaction[]): boolean => {
-  const go = (
+  const search = (
     store: Store,
     changedAt: ReadonlyMap<Key, number>,
     left: readonly AnyTransaction[],
@@ -86,10 +86,11 @@ export const hasSnapshotOrder = (history: readonly AnyTransaction[]): boolean =>
   ): boolean => {
     if (running.length === 0 && left.every(({ status }) => status === "info")) return true;
     const starts = left.some((transaction) => {
-      const after = ran(store, transaction);
+      const after = execute(store, transaction);
       const rest = left.filter((other) => other !== transaction);
       return (
-        after !== undefined && go(store, changedAt, rest, [...running, { transaction, after, startedAt: now }], now + 1)
+        after !== undefined &&
+        search(store, changedAt, rest, [...running, { transaction, after, startedAt: now }], now + 1)
       );
     });
     return (
@@ -102,7 +103,7 @@ export const hasSnapshotOrder = (history: readonly AnyTransaction[]): boolean =>
           committed.set(key, one.after.get(key) ?? null);
           changes.set(key, now);
         }
-        return go(
+        return search(
           committed,
           changes,
           left,
@@ -113,7 +114,7 @@ export const hasSnapshotOrder = (history: readonly AnyTransaction[]): boolean =>
     );
   };
   const alive = history.filter(({ status }) => status !== "fail");
-  return go(new Map(), new Map(), alive, [], 0);
+  return search(new Map(), new Map(), alive, [], 0);
 };
 
 /** Whether a schedule of snapshots and commits is valid under snapshot isolation and reproduces all recorded reads. */
@@ -126,7 +127,7 @@ export const explainsSchedule = (
   let store: Store = new Map();
   for (const [now, { transaction, moment }] of schedule.entries()) {
     if (moment === "snapshot") {
-      const after = ran(store, history[transaction]!);
+      const after = execute(store, history[transaction]!);
       if (after === undefined) return false;
       running.set(transaction, { after, startedAt: now });
       continue;

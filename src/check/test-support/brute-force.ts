@@ -20,31 +20,34 @@ export const inProgramOrder: Before = (first, second) =>
  * Whether a legal order exists, by trying every order of the completed operations and any indeterminate ones. It has no
  * cache or pruning, and shares only the specification with the checkers.
  */
-export const explains = <State, Input, Output>(
+export const hasLegalOrder = <State, Input, Output>(
   history: History<Input, Output>,
   { init, step }: Specification<State, Input, Output>,
   before: Before,
 ): boolean => {
   // The predecessors of each operation, as a bit mask.
-  const waitsFor = history.map((operation) =>
+  const predecessors = history.map((operation) =>
     history.reduce((bits, other, at) => (other !== operation && before(other, operation) ? bits | (1 << at) : bits), 0),
   );
-  const isDue = history.reduce((bits, { returnedAt }, at) => (returnedAt === undefined ? bits : bits | (1 << at)), 0);
-  const go = (state: State, left: number): boolean => {
-    if ((left & isDue) === 0) return true;
+  const required = history.reduce(
+    (bits, { returnedAt }, at) => (returnedAt === undefined ? bits : bits | (1 << at)),
+    0,
+  );
+  const search = (state: State, left: number): boolean => {
+    if ((left & required) === 0) return true;
     for (const [at, { input, output, returnedAt }] of history.entries()) {
-      if ((left & (1 << at)) === 0 || (left & waitsFor[at]!) !== 0) continue;
+      if ((left & (1 << at)) === 0 || (left & predecessors[at]!) !== 0) continue;
       const after = step(state, input, returnedAt === undefined ? undefined : output);
-      if (after !== illegal && go(after, left & ~(1 << at))) return true;
+      if (after !== illegal && search(after, left & ~(1 << at))) return true;
     }
     return false;
   };
   if (history.length > 30) throw new Error(`${history.length} operations have too many orders`);
-  return go(init(), (1 << history.length) - 1);
+  return search(init(), (1 << history.length) - 1);
 };
 
 /** Whether an order respects `before` and is legal from the state `from`. */
-export const isExplainedBy = <State, Input, Output>(
+export const isLegalOrder = <State, Input, Output>(
   order: readonly Operation<Input, Output>[],
   { step }: Specification<State, Input, Output>,
   from: State,

@@ -1,8 +1,8 @@
 import type { History } from "../history.ts";
 import { checkLinearizability, type LinearizabilityVerdict } from "../linearizability/linearizability.ts";
 import type { Specification } from "../specifications/specification.ts";
-import { agree } from "./agree.ts";
-import { explains, inRealTime, isExplainedBy } from "./brute-force.ts";
+import { assertSame } from "./assert-same.ts";
+import { hasLegalOrder, inRealTime, isLegalOrder } from "./brute-force.ts";
 
 /** History sizes small enough for brute force. */
 export const smallSizes: readonly {
@@ -20,14 +20,15 @@ export const smallSizes: readonly {
 export const verdictByPermutations = <S, I, O>(
   history: History<I, O>,
   specification: Specification<S, I, O>,
-  told: () => string,
+  context: () => string,
 ): LinearizabilityVerdict<S, I, O> => {
   const result = checkLinearizability(history, specification);
-  agree(result.verdict, explains(history, specification, inRealTime) ? "holds" : "violated", told);
+  assertSame(result.verdict, hasLegalOrder(history, specification, inRealTime) ? "holds" : "violated", context);
   if (result.verdict !== "holds") return result;
   const placed = new Set(result.witness);
-  agree(placed.size, result.witness.length, told);
-  for (const operation of history) if (operation.returnedAt !== undefined) agree(placed.has(operation), true, told);
-  agree(isExplainedBy(result.witness, specification, specification.init(), inRealTime), true, told);
+  assertSame(placed.size, result.witness.length, context);
+  for (const operation of history)
+    if (operation.returnedAt !== undefined) assertSame(placed.has(operation), true, context);
+  assertSame(isLegalOrder(result.witness, specification, specification.init(), inRealTime), true, context);
   return result;
 };

@@ -2,7 +2,7 @@ import type { Operation } from "../history.ts";
 import type { Specification } from "../specifications/specification.ts";
 
 /** A seeded random generator (xorshift). Each call returns an integer from 0 to `bound - 1`. */
-export const drawing = (seed: number): ((bound: number) => number) => {
+export const seededRandom = (seed: number): ((bound: number) => number) => {
   let state = (seed * 2654435761) | 1;
   return (bound) => {
     state ^= state << 13;
@@ -29,7 +29,7 @@ interface Draft<Input, Output> {
   readonly call: number;
   readonly effect: number;
   readonly end: number;
-  readonly isLost: boolean;
+  readonly isIndeterminate: boolean;
   output?: Output | undefined;
 }
 
@@ -43,9 +43,16 @@ const drafts = <Input, Output>(
     const call = clocks[process]! + draw(6);
     const effect = call + draw(8);
     const end = effect + draw(8);
-    const isLost = draw(100) < shape.indeterminate;
-    clocks[process] = isLost ? call + 1 : end + 1;
-    return { process, input: shape.input(draw), call, effect: isLost ? call + draw(60) : effect, end, isLost };
+    const isIndeterminate = draw(100) < shape.indeterminate;
+    clocks[process] = isIndeterminate ? call + 1 : end + 1;
+    return {
+      process,
+      input: shape.input(draw),
+      call,
+      effect: isIndeterminate ? call + draw(60) : effect,
+      end,
+      isIndeterminate,
+    };
   });
 };
 
@@ -58,21 +65,21 @@ export const randomHistory = <State, Input, Output>(
   { init, apply }: Specification<State, Input, Output>,
   shape: HistoryShape<Input, Output>,
 ): Operation<Input, Output>[] => {
-  const draw = drawing(seed);
+  const draw = seededRandom(seed);
   const all = drafts(draw, shape);
   const isArbitrary = draw(2) === 0;
   let state = init();
   for (const draft of all.slice().sort((a, b) => a.effect - b.effect)) {
     if (isArbitrary) draft.output = shape.output(draw, draft.input);
-    else if (!draft.isLost || draw(2) === 0) ({ state, output: draft.output } = apply!(state, draft.input));
+    else if (!draft.isIndeterminate || draw(2) === 0) ({ state, output: draft.output } = apply!(state, draft.input));
   }
   const changed = all[draw(2 * all.length)];
   if (changed !== undefined) changed.output = shape.output(draw, changed.input);
-  return all.map(({ process, input, call, end, isLost, output }) => ({
+  return all.map(({ process, input, call, end, isIndeterminate, output }) => ({
     process,
     input,
     invokedAt: call,
-    ...(isLost ? {} : { returnedAt: end }),
-    ...(isLost || output === undefined ? {} : { output }),
+    ...(isIndeterminate ? {} : { returnedAt: end }),
+    ...(isIndeterminate || output === undefined ? {} : { output }),
   }));
 };

@@ -76,7 +76,7 @@ const run = (draw: Draw, all: readonly Plan[][], order: readonly Step[], aborted
 };
 
 /** Sometimes corrupts one read, by truncating its list or appending a value. */
-const disturb = (draw: Draw, all: readonly Plan[][]): void => {
+const corruptRead = (draw: Draw, all: readonly Plan[][]): void => {
   const reads = all.flat().filter(({ isRead }) => isRead);
   const read = reads[draw(3 * reads.length + 1)];
   if (read === undefined) return;
@@ -131,7 +131,7 @@ const random = (draw: Draw, shape: TransactionShape): { readonly all: Plan[][]; 
     order,
     statuses.map((status) => status === "fail" || (status === "info" && draw(2) === 0)),
   );
-  disturb(draw, all);
+  corruptRead(draw, all);
   return { all, times: timed(draw, order, statuses) };
 };
 

@@ -1,4 +1,4 @@
-import { drawing } from "./random-histories.ts";
+import { seededRandom } from "./random-histories.ts";
 
 type Draw = (bound: number) => number;
 
@@ -20,9 +20,9 @@ export interface SimulatedObject {
   readonly functions: readonly string[];
   argument(draw: Draw, f: string, serial: number): unknown;
   /** Executes an operation, and returns the next state and the result. */
-  run(state: never, f: string, argument: never, process: number): readonly [state: unknown, answer: unknown];
+  run(state: never, f: string, argument: never, process: number): readonly [state: unknown, result: unknown];
   /** Corrupts a result. Returns it unchanged if the function's result is not checked. */
-  wrong(answer: unknown, draw: Draw, f: string): unknown;
+  corrupt(result: unknown, draw: Draw, f: string): unknown;
 }
 
 const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -35,7 +35,7 @@ export const simulatedObjects: readonly SimulatedObject[] = [
     functions: ["read", "write"],
     argument: (draw, f) => (f === "write" ? draw(3) : null),
     run: (state: unknown, f, argument: unknown) => (f === "read" ? [state, state] : [argument, argument]),
-    wrong: (answer, _draw, f) => (f === "read" ? 5 : answer),
+    corrupt: (result, _draw, f) => (f === "read" ? 5 : result),
   },
   {
     model: "cas-register",
@@ -48,7 +48,7 @@ export const simulatedObjects: readonly SimulatedObject[] = [
       const [expected, value] = argument as readonly number[];
       return state === expected ? [value, true] : [state, false];
     },
-    wrong: (answer, _draw, f) => (f === "cas" ? answer !== true : f === "read" ? 5 : answer),
+    corrupt: (result, _draw, f) => (f === "cas" ? result !== true : f === "read" ? 5 : result),
   },
   {
     model: "set",
@@ -60,7 +60,7 @@ export const simulatedObjects: readonly SimulatedObject[] = [
       const rest = state.filter((one) => one !== argument);
       return [f === "add" ? [...rest, argument] : rest, argument];
     },
-    wrong: (answer) => (Array.isArray(answer) ? (answer.length === 0 ? [9] : answer.slice(1)) : answer),
+    corrupt: (result) => (Array.isArray(result) ? (result.length === 0 ? [9] : result.slice(1)) : result),
   },
   {
     model: "queue",
@@ -69,7 +69,7 @@ export const simulatedObjects: readonly SimulatedObject[] = [
     argument: (_draw, f, serial) => (f === "enqueue" ? serial : null),
     run: (state: readonly number[], f, argument: number) =>
       f === "enqueue" ? [[...state, argument], argument] : [state.slice(1), state[0] ?? null],
-    wrong: (answer, draw) => (answer === null ? draw(5) : null),
+    corrupt: (result, draw) => (result === null ? draw(5) : null),
   },
   {
     model: "lock",
@@ -80,7 +80,7 @@ export const simulatedObjects: readonly SimulatedObject[] = [
       if (f === "acquire") return holder === null ? [process, true] : [holder, false];
       return holder === process ? [null, true] : [holder, false];
     },
-    wrong: (answer) => answer !== true,
+    corrupt: (result) => result !== true,
   },
   {
     model: "counter",
@@ -88,7 +88,7 @@ export const simulatedObjects: readonly SimulatedObject[] = [
     functions: ["add", "read"],
     argument: (draw, f) => (f === "add" ? 1 + draw(3) : null),
     run: (state: number, f, argument: number) => (f === "add" ? [state + argument, null] : [state, state]),
-    wrong: (answer) => (answer === null ? null : (answer as number) + 1),
+    corrupt: (result) => (result === null ? null : (result as number) + 1),
   },
   {
     model: "bank",
@@ -97,7 +97,7 @@ export const simulatedObjects: readonly SimulatedObject[] = [
     argument: (draw, f) => (f === "read" ? null : { from: "a", to: "b", amount: 1 + draw(4) }),
     run: (state: { a: number; b: number }, f, argument: { amount: number }) =>
       f === "read" ? [state, state] : [{ a: state.a - argument.amount, b: state.b + argument.amount }, argument],
-    wrong: (answer) => (isEqual(Object.keys(answer as object), ["a", "b"]) ? { a: 10, b: 11 } : answer),
+    corrupt: (result) => (isEqual(Object.keys(result as object), ["a", "b"]) ? { a: 10, b: 11 } : result),
   },
   {
     model: "unique-ids",
@@ -105,7 +105,7 @@ export const simulatedObjects: readonly SimulatedObject[] = [
     functions: ["generate"],
     argument: () => null,
     run: (state: number) => [state + 1, state + 1],
-    wrong: (answer) => Math.max(1, (answer as number) - 1),
+    corrupt: (result) => Math.max(1, (result as number) - 1),
   },
 ];
 
@@ -113,7 +113,7 @@ interface Call {
   readonly f: string;
   readonly key: string;
   readonly argument: unknown;
-  answer?: { readonly value: unknown };
+  result?: { readonly value: unknown };
 }
 
 const keys = ["a", "b", "c"];
@@ -125,7 +125,7 @@ const steps = 60;
  * and its return. Some operations end as `info`, and about half of the histories contain one wrong result.
  */
 export const recordedEvents = (object: SimulatedObject, seed: number): readonly EventLine[] => {
-  const draw = drawing(seed + 1);
+  const draw = seededRandom(seed + 1);
   const states = new Map<string, unknown>(keys.map((key) => [key, object.initial]));
   const calls = new Map<number, Call>();
   const lines: EventLine[] = [];
@@ -141,7 +141,7 @@ export const recordedEvents = (object: SimulatedObject, seed: number): readonly 
       const argument = object.argument(draw, f, step);
       calls.set(process, { f, key, argument });
       line("invoke", f, key, argument);
-    } else if (call.answer === undefined) {
+    } else if (call.result === undefined) {
       const run = object.run as unknown as (
         state: unknown,
         f: string,
@@ -150,15 +150,15 @@ export const recordedEvents = (object: SimulatedObject, seed: number): readonly 
       ) => readonly unknown[];
       const [state, value] = run(states.get(call.key), call.f, call.argument, process);
       states.set(call.key, state);
-      call.answer = { value };
+      call.result = { value };
     } else {
-      const { f, key, answer } = call;
+      const { f, key, result } = call;
       calls.delete(process);
-      const isLost = draw(12) === 0;
-      const wrong = step < wrongAt || isLost ? answer.value : object.wrong(answer.value, draw, f);
+      const isIndeterminate = draw(12) === 0;
+      const corrupt = step < wrongAt || isIndeterminate ? result.value : object.corrupt(result.value, draw, f);
       // If this result could not be corrupted, try again at the next completion.
-      if (!isEqual(wrong, answer.value)) wrongAt = steps;
-      line(isLost ? "info" : "ok", f, key, isLost ? null : wrong);
+      if (!isEqual(corrupt, result.value)) wrongAt = steps;
+      line(isIndeterminate ? "info" : "ok", f, key, isIndeterminate ? null : corrupt);
     }
   }
   return lines;

@@ -1,7 +1,7 @@
 import type { ConsistencyModel } from "../transactions/consistency-models.ts";
 import type { ListAppendTransaction, RegisterTransaction } from "../transactions/transaction.ts";
 import type { TransactionsVerdict } from "../transactions/transactions-verdict.ts";
-import { agree } from "./agree.ts";
+import { assertSame } from "./assert-same.ts";
 import {
   type ComesBefore,
   explainsInOrder,
@@ -30,22 +30,22 @@ export interface TransactionComparison<T extends ListAppendTransaction | Registe
 }
 
 /** The number of histories per verdict. */
-export interface VerdictsSeen {
+export interface VerdictCounts {
   holds: number;
   violated: number;
   unknown: number;
 }
 
 /** Asserts that a witness is a legal serial order that contains every committed transaction. */
-const agreeOnOrder = <T extends ListAppendTransaction | RegisterTransaction>(
+const assertValidOrder = <T extends ListAppendTransaction | RegisterTransaction>(
   history: readonly T[],
   { order }: { readonly order?: readonly number[] },
   before: ComesBefore,
-  told: () => string,
+  context: () => string,
 ): void => {
-  agree(order !== undefined && explainsInOrder(order.map((at) => history[at]!) as never, before), true, told);
+  assertSame(order !== undefined && explainsInOrder(order.map((at) => history[at]!) as never, before), true, context);
   const placed = new Set(order);
-  for (const [at, { status }] of history.entries()) if (status === "ok") agree(placed.has(at), true, told);
+  for (const [at, { status }] of history.entries()) if (status === "ok") assertSame(placed.has(at), true, context);
 };
 
 /** Compares verdicts with a brute-force search over serial orders, and verifies each witness. */
@@ -54,17 +54,17 @@ export const compareWithSerialOrders = <T extends ListAppendTransaction | Regist
   historyOf,
   check,
   decidesAll,
-}: TransactionComparison<T>): VerdictsSeen => {
-  const seen: VerdictsSeen = { holds: 0, violated: 0, unknown: 0 };
+}: TransactionComparison<T>): VerdictCounts => {
+  const seen: VerdictCounts = { holds: 0, violated: 0, unknown: 0 };
   for (let seed = 1; seed <= histories; seed++) {
     const history = historyOf(seed);
     for (const [consistency, before] of serialModels) {
-      const told = (): string => `${consistency}, seed ${seed}: ${JSON.stringify(history)}`;
+      const context = (): string => `${consistency}, seed ${seed}: ${JSON.stringify(history)}`;
       const result = check(history, { consistency });
       seen[result.verdict]++;
       if (result.verdict === "unknown" && !decidesAll) continue;
-      agree(result.verdict, hasSerialOrder(history as never, before) ? "holds" : "violated", told);
-      if (result.verdict === "holds") agreeOnOrder(history, result, before, told);
+      assertSame(result.verdict, hasSerialOrder(history as never, before) ? "holds" : "violated", context);
+      if (result.verdict === "holds") assertValidOrder(history, result, before, context);
     }
   }
   return seen;
@@ -75,17 +75,17 @@ export const compareWithSnapshots = <T extends ListAppendTransaction | RegisterT
   histories,
   historyOf,
   check,
-}: Omit<TransactionComparison<T>, "decidesAll">): VerdictsSeen & { onlySnapshots: number } => {
+}: Omit<TransactionComparison<T>, "decidesAll">): VerdictCounts & { onlySnapshots: number } => {
   const seen = { holds: 0, violated: 0, unknown: 0, onlySnapshots: 0 };
   for (let seed = 1; seed <= histories; seed++) {
     const history = historyOf(seed);
-    const told = (): string => `seed ${seed}: ${JSON.stringify(history)}`;
+    const context = (): string => `seed ${seed}: ${JSON.stringify(history)}`;
     const result = check(history, { consistency: "snapshot-isolation" });
     seen[result.verdict]++;
     if (result.verdict === "unknown") continue;
-    agree(result.verdict, hasSnapshotOrder(history as never) ? "holds" : "violated", told);
+    assertSame(result.verdict, hasSnapshotOrder(history as never) ? "holds" : "violated", context);
     if (result.verdict !== "holds" || result.order !== undefined) continue;
-    agree(explainsSchedule(history as never, result.schedule!), true, told);
+    assertSame(explainsSchedule(history as never, result.schedule!), true, context);
     seen.onlySnapshots++;
   }
   return seen;

@@ -7,50 +7,50 @@ import type { ListAppendTransaction, RegisterTransaction } from "./transaction.t
 
 interface Pair {
   /** A minimal history with the anomaly. */
-  readonly has: readonly string[];
+  readonly positive: readonly string[];
   /** A similar history without it. */
-  readonly hasNot: readonly string[];
+  readonly negative: readonly string[];
 }
 
 type WithCycles = { readonly [Kind in Exclude<AnomalyKind, "cyclic-versions">]: Pair };
 
 const onLists: WithCycles = {
-  G0: { has: ["x+1 y+1", "x+2 y+2", "x?1,2 y?2,1"], hasNot: ["x+1 y+1", "x+2 y+2", "x?1,2 y?1,2"] },
+  G0: { positive: ["x+1 y+1", "x+2 y+2", "x?1,2 y?2,1"], negative: ["x+1 y+1", "x+2 y+2", "x?1,2 y?1,2"] },
   "G0-process": {
-    has: ["x+2 @0 0-1", "x+1 @0 2-3", "x?1,2"],
-    hasNot: ["x+2 @0 0-1", "x+1 @1 2-3", "x?1,2"],
+    positive: ["x+2 @0 0-1", "x+1 @0 2-3", "x?1,2"],
+    negative: ["x+2 @0 0-1", "x+1 @1 2-3", "x?1,2"],
   },
-  "G0-realtime": { has: ["x+2 0-1", "x+1 2-3", "x?1,2"], hasNot: ["x+2 0-1", "x+1 1-3", "x?1,2"] },
-  G1a: { has: ["!x+1", "x?1"], hasNot: ["~x+1", "x?1"] },
-  G1b: { has: ["x+1 x+2", "x?1"], hasNot: ["x+1 x+2", "x?1,2"] },
-  G1c: { has: ["x+1 y?1", "y+1 x?1"], hasNot: ["x+1 y?", "y+1 x?1"] },
-  "G1c-process": { has: ["x?1 @0 0-1", "x+1 @0 2-3"], hasNot: ["x?1 @0 0-1", "x+1 @1 2-3"] },
-  "G1c-realtime": { has: ["x?1 0-1", "x+1 2-3"], hasNot: ["x?1 0-2", "x+1 2-3"] },
-  "G-single": { has: ["x+1 y+1", "x?1 y?"], hasNot: ["x+1 y+1", "x? y?"] },
-  "G-single-process": { has: ["x+1 @0 0-1", "x? @0 2-3"], hasNot: ["x+1 @0 0-1", "x? @1 2-3"] },
-  "G-single-realtime": { has: ["x+1 0-1", "x? 2-3"], hasNot: ["x+1 0-2", "x? 2-3"] },
-  "G-nonadjacent": { has: ["x+1", "y+1", "x?1 y?", "x? y?1"], hasNot: ["x+1", "y+1", "x?1 y?", "x?1 y?1"] },
+  "G0-realtime": { positive: ["x+2 0-1", "x+1 2-3", "x?1,2"], negative: ["x+2 0-1", "x+1 1-3", "x?1,2"] },
+  G1a: { positive: ["!x+1", "x?1"], negative: ["~x+1", "x?1"] },
+  G1b: { positive: ["x+1 x+2", "x?1"], negative: ["x+1 x+2", "x?1,2"] },
+  G1c: { positive: ["x+1 y?1", "y+1 x?1"], negative: ["x+1 y?", "y+1 x?1"] },
+  "G1c-process": { positive: ["x?1 @0 0-1", "x+1 @0 2-3"], negative: ["x?1 @0 0-1", "x+1 @1 2-3"] },
+  "G1c-realtime": { positive: ["x?1 0-1", "x+1 2-3"], negative: ["x?1 0-2", "x+1 2-3"] },
+  "G-single": { positive: ["x+1 y+1", "x?1 y?"], negative: ["x+1 y+1", "x? y?"] },
+  "G-single-process": { positive: ["x+1 @0 0-1", "x? @0 2-3"], negative: ["x+1 @0 0-1", "x? @1 2-3"] },
+  "G-single-realtime": { positive: ["x+1 0-1", "x? 2-3"], negative: ["x+1 0-2", "x? 2-3"] },
+  "G-nonadjacent": { positive: ["x+1", "y+1", "x?1 y?", "x? y?1"], negative: ["x+1", "y+1", "x?1 y?", "x?1 y?1"] },
   "G-nonadjacent-process": {
-    has: ["x+1 @0 0-5", "y? @0 5-6", "y+1 @1 0-5", "x? @1 5-6"],
-    hasNot: ["x+1 @0 0-5", "y? @2 5-6", "y+1 @1 0-5", "x? @1 5-6"],
+    positive: ["x+1 @0 0-5", "y? @0 5-6", "y+1 @1 0-5", "x? @1 5-6"],
+    negative: ["x+1 @0 0-5", "y? @2 5-6", "y+1 @1 0-5", "x? @1 5-6"],
   },
   "G-nonadjacent-realtime": {
-    has: ["x+1", "y+1 0-1", "x?1 y?", "x? 2-3"],
-    hasNot: ["x+1", "y+1 0-2", "x?1 y?", "x? 2-3"],
+    positive: ["x+1", "y+1 0-1", "x?1 y?", "x? 2-3"],
+    negative: ["x+1", "y+1 0-2", "x?1 y?", "x? 2-3"],
   },
-  "G2-item": { has: ["x? y+1", "y? x+1"], hasNot: ["x? y+1", "y?1 x+1"] },
+  "G2-item": { positive: ["x? y+1", "y? x+1"], negative: ["x? y+1", "y?1 x+1"] },
   "G2-item-process": {
-    has: ["y+1 @0 0-5", "x? @0 5-9", "x+1 y?"],
-    hasNot: ["y+1 @0 0-5", "x? @1 5-9", "x+1 y?"],
+    positive: ["y+1 @0 0-5", "x? @0 5-9", "x+1 y?"],
+    negative: ["y+1 @0 0-5", "x? @1 5-9", "x+1 y?"],
   },
-  "G2-item-realtime": { has: ["y+1 0-1", "x? 2-3", "x+1 y?"], hasNot: ["y+1 0-2", "x? 2-3", "x+1 y?"] },
-  "duplicate-elements": { has: ["x+1", "x?1,1"], hasNot: ["x+1", "x?1"] },
-  "unexpected-element": { has: ["x?1"], hasNot: ["x?"] },
-  "dirty-update": { has: ["!x+1", "x+2", "x?1,2"], hasNot: ["!x+1", "x+2", "x?2"] },
-  "incompatible-order": { has: ["x+1 x+2", "x?2"], hasNot: ["x+1 x+2", "x?1,2"] },
-  internal: { has: ["x+1 x?"], hasNot: ["x+1 x?1"] },
-  "fractured-read": { has: ["x+1 y+1", "x?1 y?"], hasNot: ["x+1 y+1", "x?1 y?1"] },
-  "lost-update": { has: ["x? x+1", "x? x+2"], hasNot: ["x? x+1", "x?1 x+2"] },
+  "G2-item-realtime": { positive: ["y+1 0-1", "x? 2-3", "x+1 y?"], negative: ["y+1 0-2", "x? 2-3", "x+1 y?"] },
+  "duplicate-elements": { positive: ["x+1", "x?1,1"], negative: ["x+1", "x?1"] },
+  "unexpected-element": { positive: ["x?1"], negative: ["x?"] },
+  "dirty-update": { positive: ["!x+1", "x+2", "x?1,2"], negative: ["!x+1", "x+2", "x?2"] },
+  "incompatible-order": { positive: ["x+1 x+2", "x?2"], negative: ["x+1 x+2", "x?1,2"] },
+  internal: { positive: ["x+1 x?"], negative: ["x+1 x?1"] },
+  "fractured-read": { positive: ["x+1 y+1", "x?1 y?"], negative: ["x+1 y+1", "x?1 y?1"] },
+  "lost-update": { positive: ["x? x+1", "x? x+2"], negative: ["x? x+1", "x?1 x+2"] },
 };
 
 const kindsOnLists = (history: readonly ListAppendTransaction[]): readonly AnomalyKind[] =>
@@ -69,10 +69,11 @@ const smaller = <T extends { readonly operations: readonly unknown[] }>(history:
   ]);
 
 describe("each list-append anomaly is found in a minimal history and not in a similar one", () => {
-  it.each(Object.entries(onLists) as [AnomalyKind, Pair][])("%s", (kind, { has, hasNot }) => {
-    expect(kindsOnLists(lists(...has))).toContain(kind);
-    expect(kindsOnLists(lists(...hasNot))).not.toContain(kind);
-    for (const less of smaller(lists(...has))) expect(kindsOnLists(less), JSON.stringify(less)).not.toContain(kind);
+  it.each(Object.entries(onLists) as [AnomalyKind, Pair][])("%s", (kind, { positive, negative }) => {
+    expect(kindsOnLists(lists(...positive))).toContain(kind);
+    expect(kindsOnLists(lists(...negative))).not.toContain(kind);
+    for (const less of smaller(lists(...positive)))
+      expect(kindsOnLists(less), JSON.stringify(less)).not.toContain(kind);
   });
 
   it("incompatible-order: two reads disagree, or one transaction's appends are reversed", () => {
@@ -98,8 +99,8 @@ describe("each list-append anomaly is found in a minimal history and not in a si
   });
 
   it("internal: a read is not repeatable, or sees its transaction's later append", () => {
-    for (const torn of ["x? x?1", "x?1 x?", "x+2 x?2,1"])
-      expect(kindsOnLists(lists("x+1", torn))).toContain("internal");
+    for (const transaction of ["x? x?1", "x?1 x?", "x+2 x?2,1"])
+      expect(kindsOnLists(lists("x+1", transaction))).toContain("internal");
     expect(kindsOnLists(lists("x?1 x+1"))).toContain("internal");
     expect(kindsOnLists(lists("x+1", "x?1 x+2 x?1,2"))).toEqual([]);
   });
@@ -217,31 +218,31 @@ describe("the verdict on lists is unknown", () => {
 });
 
 const onRegisters: { readonly [kind: string]: Pair } = {
-  G1a: { has: ["!x=1", "x?1"], hasNot: ["~x=1", "x?1"] },
-  G1b: { has: ["x=1 x=2", "x?1"], hasNot: ["x=1 x=2", "x?2"] },
-  G1c: { has: ["x=1 y?1", "y=1 x?1"], hasNot: ["x=1 y?", "y=1 x?1"] },
-  "G1c-process": { has: ["x?1 @0 0-1", "x=1 @0 2-3"], hasNot: ["x?1 @0 0-1", "x=1 @1 2-3"] },
-  "G1c-realtime": { has: ["x?1 0-1", "x=1 2-3"], hasNot: ["x?1 0-2", "x=1 2-3"] },
-  "G-single": { has: ["x=1 y=1", "x?1 y?"], hasNot: ["x=1 y=1", "x? y?"] },
-  "G-single-process": { has: ["x=1 @0 0-1", "x? @0 2-3"], hasNot: ["x=1 @0 0-1", "x? @1 2-3"] },
-  "G-single-realtime": { has: ["x=1 0-1", "x? 2-3"], hasNot: ["x=1 0-2", "x? 2-3"] },
-  "G-nonadjacent": { has: ["x=1", "y=1", "x?1 y?", "x? y?1"], hasNot: ["x=1", "y=1", "x?1 y?", "x?1 y?1"] },
-  "G2-item": { has: ["x? y=1", "y? x=1"], hasNot: ["x? y=1", "y?1 x=1"] },
-  "unexpected-element": { has: ["x?1"], hasNot: ["x?"] },
-  "dirty-update": { has: ["!x=1", "x?1 x=2"], hasNot: ["!x=1", "x? x=2"] },
-  internal: { has: ["x=1 x?"], hasNot: ["x=1 x?1"] },
-  "fractured-read": { has: ["x=1 y=1", "x?1 y?"], hasNot: ["x=1 y=1", "x?1 y?1"] },
-  "lost-update": { has: ["x? x=1", "x? x=2"], hasNot: ["x? x=1", "x?1 x=2"] },
+  G1a: { positive: ["!x=1", "x?1"], negative: ["~x=1", "x?1"] },
+  G1b: { positive: ["x=1 x=2", "x?1"], negative: ["x=1 x=2", "x?2"] },
+  G1c: { positive: ["x=1 y?1", "y=1 x?1"], negative: ["x=1 y?", "y=1 x?1"] },
+  "G1c-process": { positive: ["x?1 @0 0-1", "x=1 @0 2-3"], negative: ["x?1 @0 0-1", "x=1 @1 2-3"] },
+  "G1c-realtime": { positive: ["x?1 0-1", "x=1 2-3"], negative: ["x?1 0-2", "x=1 2-3"] },
+  "G-single": { positive: ["x=1 y=1", "x?1 y?"], negative: ["x=1 y=1", "x? y?"] },
+  "G-single-process": { positive: ["x=1 @0 0-1", "x? @0 2-3"], negative: ["x=1 @0 0-1", "x? @1 2-3"] },
+  "G-single-realtime": { positive: ["x=1 0-1", "x? 2-3"], negative: ["x=1 0-2", "x? 2-3"] },
+  "G-nonadjacent": { positive: ["x=1", "y=1", "x?1 y?", "x? y?1"], negative: ["x=1", "y=1", "x?1 y?", "x?1 y?1"] },
+  "G2-item": { positive: ["x? y=1", "y? x=1"], negative: ["x? y=1", "y?1 x=1"] },
+  "unexpected-element": { positive: ["x?1"], negative: ["x?"] },
+  "dirty-update": { positive: ["!x=1", "x?1 x=2"], negative: ["!x=1", "x? x=2"] },
+  internal: { positive: ["x=1 x?"], negative: ["x=1 x?1"] },
+  "fractured-read": { positive: ["x=1 y=1", "x?1 y?"], negative: ["x=1 y=1", "x?1 y?1"] },
+  "lost-update": { positive: ["x? x=1", "x? x=2"], negative: ["x? x=1", "x?1 x=2"] },
 };
 
 const kindsOnRegisters = (history: readonly RegisterTransaction[]): readonly AnomalyKind[] =>
   checkRegisters(history).anomalies.map(({ kind }) => kind);
 
 describe("each register anomaly is found in a minimal history and not in a similar one", () => {
-  it.each(Object.entries(onRegisters) as [AnomalyKind, Pair][])("%s", (kind, { has, hasNot }) => {
-    expect(kindsOnRegisters(registers(...has))).toContain(kind);
-    expect(kindsOnRegisters(registers(...hasNot))).not.toContain(kind);
-    for (const less of smaller(registers(...has))) expect(kindsOnRegisters(less)).not.toContain(kind);
+  it.each(Object.entries(onRegisters) as [AnomalyKind, Pair][])("%s", (kind, { positive, negative }) => {
+    expect(kindsOnRegisters(registers(...positive))).toContain(kind);
+    expect(kindsOnRegisters(registers(...negative))).not.toContain(kind);
+    for (const less of smaller(registers(...positive))) expect(kindsOnRegisters(less)).not.toContain(kind);
   });
 
   it("the culprit explains every edge of the cycle", () => {

@@ -1,4 +1,4 @@
-import { Patience } from "../patience.ts";
+import { Deadline } from "../deadline.ts";
 import { PlainAnomalies } from "./anomaly.ts";
 import { type ConsistencyModel, forbidsAbortedReads } from "./consistency-models.ts";
 import type { CycleStep } from "./cycle-search.ts";
@@ -8,12 +8,12 @@ import { ListAppendIndex } from "./list-append-index.ts";
 import { snapshotSchedule } from "./snapshot-schedule.ts";
 import type { ListAppendTransaction } from "./transaction.ts";
 import {
-  type Judgement,
-  judgeTransactions,
+  type CycleCheckResult,
+  checkDependencies,
+  orderIgnoringRw,
   orderOf,
-  orderWithoutReads,
   type TransactionsVerdict,
-  withinBounds,
+  withinLimits,
 } from "./transactions-verdict.ts";
 
 /** Options of a transaction check. */
@@ -30,7 +30,7 @@ export interface TransactionOptions {
 export const transactionBytesMaxDefault: number = 1 << 30;
 
 /** Finds unordered writers of one key in the same strongly connected component. Ordering them may create an anomaly. */
-const unordered = (unobserved: readonly Unobserved[], { components }: Judgement): Unobserved | undefined =>
+const unordered = (unobserved: readonly Unobserved[], { components }: CycleCheckResult): Unobserved | undefined =>
   unobserved.find(({ writers }) => {
     const seen = new Set<number>();
     for (const writer of writers) {
@@ -57,46 +57,46 @@ export const checkListAppend = (
   transactions: readonly ListAppendTransaction[],
   { consistency = "strict-serializable", expired, bytesMax = transactionBytesMaxDefault }: TransactionOptions = {},
 ): TransactionsVerdict =>
-  withinBounds(transactions, () => judged(transactions, consistency, new Patience(expired, bytesMax)));
+  withinLimits(transactions, () => check(transactions, consistency, new Deadline(expired, bytesMax)));
 
-const judged = (
+const check = (
   transactions: readonly ListAppendTransaction[],
   consistency: ConsistencyModel,
-  patience: Patience,
+  deadline: Deadline,
 ): TransactionsVerdict => {
   const anomalies = new PlainAnomalies();
   const index = new ListAppendIndex(transactions, anomalies, forbidsAbortedReads(consistency));
-  patience.look();
+  deadline.check();
   const { committed } = index;
-  const edges = new DependencyEdges(transactions.length, patience, arenaFor(transactions.length));
+  const edges = new DependencyEdges(transactions.length, deadline, arenaFor(transactions.length));
   const dependencies = new ListAppendDependencies(index, edges, anomalies);
-  const meaning = {
+  const workload = {
     transactions,
     committed,
     edges,
     anomalies,
-    patience,
-    findAmong: (isOnCycle: (transaction: number) => boolean) => dependencies.findFracturedReads(isOnCycle),
+    deadline,
+    findOnCycles: (isOnCycle: (transaction: number) => boolean) => dependencies.findFracturedReads(isOnCycle),
     explain: (step: CycleStep) => dependencies.explain(step),
   };
-  return judgeTransactions(meaning, consistency, (found) => {
+  return checkDependencies(workload, consistency, (found) => {
     if (index.ambiguity !== undefined) return { reason: index.ambiguity };
-    const { graph, components, isWithoutReads } = found;
+    const { graph, components, allowsRwCycles } = found;
     if (components.size.every((count) => count === 1)) return { order: orderOf(components, committed) };
-    if (isWithoutReads) return { order: orderWithoutReads(graph, committed) };
-    const open = unordered(dependencies.unobserved, found);
-    if (open !== undefined) {
-      const who = [...open.writers]
+    if (allowsRwCycles) return { order: orderIgnoringRw(graph, committed) };
+    const undecided = unordered(dependencies.unobserved, found);
+    if (undecided !== undefined) {
+      const names = [...undecided.writers]
         .slice(0, 3)
         .map((writer) => `T${writer}`)
         .join(", ");
-      const reason = `the last appends to key ${index.keys[open.key]!.name} (${who}) were never read: the verdict depends on their unknown order`;
+      const reason = `the last appends to key ${index.keys[undecided.key]!.name} (${names}) were never read: the verdict depends on their unknown order`;
       return { reason };
     }
     if (consistency !== "consistent-view") {
       const writers = dependencies.unobserved.map((ofKey) => ofKey.writers);
       return { schedule: snapshotSchedule(graph, components, committed, writers) };
     }
-    return found.mayHideSingle ? { reason: "the search for a cycle with one rw dependency took too long" } : {};
+    return found.mayHaveMissedGSingle ? { reason: "the search for a cycle with one rw dependency took too long" } : {};
   });
 };

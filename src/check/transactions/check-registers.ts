@@ -1,5 +1,5 @@
 import { describe } from "../../model/plain/plain.ts";
-import { Patience } from "../patience.ts";
+import { Deadline } from "../deadline.ts";
 import { PlainAnomalies } from "./anomaly.ts";
 import { type TransactionOptions, transactionBytesMaxDefault } from "./check-list-append.ts";
 import { type ConsistencyModel, cyclesForbiddenBy, forbidsAbortedReads, variantsOf } from "./consistency-models.ts";
@@ -11,12 +11,7 @@ import { RegisterIndex } from "./register-index.ts";
 import { serialOrder } from "./serial-order.ts";
 import { snapshotSchedule } from "./snapshot-schedule.ts";
 import type { RegisterTransaction } from "./transaction.ts";
-import {
-  judgeTransactions,
-  orderWithoutReads,
-  type TransactionsVerdict,
-  withinBounds,
-} from "./transactions-verdict.ts";
+import { checkDependencies, orderIgnoringRw, type TransactionsVerdict, withinLimits } from "./transactions-verdict.ts";
 import { type VersionAssumptions, type VersionImplications, VersionOrder } from "./version-order.ts";
 
 /** Options of `checkRegisters`, including assumptions about the version order of each key. */
@@ -53,13 +48,13 @@ const orderBySearch = (
   graph: DependencyGraph,
   index: RegisterIndex,
   consistency: ConsistencyModel,
-  patience: Patience,
+  deadline: Deadline,
 ): readonly number[] | undefined => {
   const hasRealTime = impliedBy(consistency).realTime;
-  const bare = serialOrder(graph, index, hasRealTime ? attempts : 1, patience);
-  if (bare !== undefined) return bare;
+  const unguided = serialOrder(graph, index, hasRealTime ? attempts : 1, deadline);
+  if (unguided !== undefined) return unguided;
   const { transactions, committed } = index;
-  const edges = new DependencyEdges(transactions.length, patience);
+  const edges = new DependencyEdges(transactions.length, deadline);
   const found = new PlainAnomalies();
   const versions = new VersionOrder(index, { linearizableKeys: true }, { sessions: false, realTime: false }, found);
   new RegisterDependencies(index, versions, edges, found);
@@ -67,8 +62,8 @@ const orderBySearch = (
   if (variantsOf(consistency).includes("-process")) addSessionOrder(edges, transactions, committed, calls);
   addRealTimeOrder(edges, transactions, committed, calls);
   return (
-    serialOrder(edges.graph(), index, attempts, patience) ??
-    (hasRealTime ? undefined : serialOrder(graph, index, attempts, patience))
+    serialOrder(edges.graph(), index, attempts, deadline) ??
+    (hasRealTime ? undefined : serialOrder(graph, index, attempts, deadline))
   );
 };
 
@@ -91,40 +86,40 @@ export const checkRegisters = (
   options: RegisterOptions = {},
 ): TransactionsVerdict => {
   const { expired, bytesMax = transactionBytesMaxDefault } = options;
-  return withinBounds(transactions, () => judged(transactions, options, new Patience(expired, bytesMax)));
+  return withinLimits(transactions, () => check(transactions, options, new Deadline(expired, bytesMax)));
 };
 
-const judged = (
+const check = (
   transactions: readonly RegisterTransaction[],
   { consistency = "strict-serializable", sequentialKeys = false, linearizableKeys = false }: RegisterOptions,
-  patience: Patience,
+  deadline: Deadline,
 ): TransactionsVerdict => {
   const anomalies = new PlainAnomalies();
   const index = new RegisterIndex(transactions, anomalies, forbidsAbortedReads(consistency));
-  patience.look();
+  deadline.check();
   const { committed } = index;
   const order = new VersionOrder(index, { sequentialKeys, linearizableKeys }, impliedBy(consistency), anomalies);
-  patience.look();
-  const edges = new DependencyEdges(transactions.length, patience, arenaFor(transactions.length));
+  deadline.check();
+  const edges = new DependencyEdges(transactions.length, deadline, arenaFor(transactions.length));
   const dependencies = new RegisterDependencies(index, order, edges, anomalies);
-  const meaning = {
+  const workload = {
     transactions,
     committed,
     edges,
     anomalies,
-    patience,
-    findAmong: (isOnCycle: (transaction: number) => boolean) => dependencies.findFracturedReads(isOnCycle),
+    deadline,
+    findOnCycles: (isOnCycle: (transaction: number) => boolean) => dependencies.findFracturedReads(isOnCycle),
     explain: (step: CycleStep) => dependencies.explain(step),
   };
-  return judgeTransactions(meaning, consistency, ({ graph, components, isWithoutReads, mayHideSingle }) => {
+  return checkDependencies(workload, consistency, ({ graph, components, allowsRwCycles, mayHaveMissedGSingle }) => {
     if (index.ambiguity !== undefined) return { reason: index.ambiguity };
     const isAcyclic = components.size.every((count) => count === 1);
-    const serial = isAcyclic ? orderBySearch(graph, index, consistency, patience) : undefined;
+    const serial = isAcyclic ? orderBySearch(graph, index, consistency, deadline) : undefined;
     if (serial !== undefined) return { order: serial };
-    if (isWithoutReads && consistency !== "read-atomic") return { order: orderWithoutReads(graph, committed) };
+    if (allowsRwCycles && consistency !== "read-atomic") return { order: orderIgnoringRw(graph, committed) };
     if (order.unknown !== undefined) return { reason: unknownOrder(index, order.unknown) };
-    if (consistency === "read-atomic") return { order: orderWithoutReads(graph, committed) };
+    if (consistency === "read-atomic") return { order: orderIgnoringRw(graph, committed) };
     if (consistency !== "consistent-view") return { schedule: snapshotSchedule(graph, components, committed, []) };
-    return mayHideSingle ? { reason: "the search for a cycle with one rw dependency took too long" } : {};
+    return mayHaveMissedGSingle ? { reason: "the search for a cycle with one rw dependency took too long" } : {};
   });
 };

@@ -5,12 +5,12 @@ import { checkListAppend } from "./check-list-append.ts";
 import { anomaliesForbiddenBy, type ConsistencyModel, consistencyModels } from "./consistency-models.ts";
 
 const abortedRead = ["!x+1", "x?1"];
-const tornWrites = ["x+1 y+1", "x+2 y+2", "x?1,2 y?2,1"];
+const dirtyWrites = ["x+1 y+1", "x+2 y+2", "x?1,2 y?2,1"];
 const fracturedRead = ["x+1 y+1", "x?1 y?"];
 const missedCause = ["x+1", "x?1 y+1", "y?1 x?"];
 const longFork = ["x+1", "y+1", "x?1 y?", "x? y?1"];
 const writeSkew = ["x? y+1", "y? x+1"];
-const forgetsOwn = ["x+1 @0 0-1", "x? @0 2-3"];
+const missesOwnWrite = ["x+1 @0 0-1", "x? @0 2-3"];
 const staleRead = ["x+1 0-1", "x? 2-3"];
 const readsFuture = ["x?1 0-1", "x+1 2-3"];
 const readsOwnFuture = ["x?1 @0 0-1", "x+1 @0 2-3"];
@@ -18,34 +18,34 @@ const writesInPast = ["x+2 0-1", "x+1 2-3", "x?1,2"];
 const writesInOwnPast = ["x+2 @0 0-1", "x+1 @0 2-3", "x?1,2"];
 
 /** For each model, a minimal history that satisfies it and one that violates it. */
-const models: { readonly [Model in ConsistencyModel]: { readonly has: string[]; readonly hasNot: string[] } } = {
-  "read-uncommitted": { has: abortedRead, hasNot: tornWrites },
-  "read-committed": { has: fracturedRead, hasNot: abortedRead },
-  "read-atomic": { has: missedCause, hasNot: fracturedRead },
-  "consistent-view": { has: longFork, hasNot: missedCause },
-  "snapshot-isolation": { has: writeSkew, hasNot: longFork },
-  "repeatable-read": { has: forgetsOwn, hasNot: writeSkew },
-  serializable: { has: forgetsOwn, hasNot: writeSkew },
-  "strong-session-read-uncommitted": { has: readsOwnFuture, hasNot: writesInOwnPast },
-  "strong-session-read-committed": { has: forgetsOwn, hasNot: readsOwnFuture },
-  "strong-session-snapshot-isolation": { has: staleRead, hasNot: forgetsOwn },
-  "strong-session-serializable": { has: staleRead, hasNot: forgetsOwn },
-  "strong-read-uncommitted": { has: readsFuture, hasNot: writesInPast },
-  "strong-read-committed": { has: staleRead, hasNot: readsFuture },
-  "strong-snapshot-isolation": { has: writeSkew, hasNot: staleRead },
-  "strict-serializable": { has: ["x+1 0-1", "x?1 2-3"], hasNot: staleRead },
+const models: { readonly [Model in ConsistencyModel]: { readonly valid: string[]; readonly invalid: string[] } } = {
+  "read-uncommitted": { valid: abortedRead, invalid: dirtyWrites },
+  "read-committed": { valid: fracturedRead, invalid: abortedRead },
+  "read-atomic": { valid: missedCause, invalid: fracturedRead },
+  "consistent-view": { valid: longFork, invalid: missedCause },
+  "snapshot-isolation": { valid: writeSkew, invalid: longFork },
+  "repeatable-read": { valid: missesOwnWrite, invalid: writeSkew },
+  serializable: { valid: missesOwnWrite, invalid: writeSkew },
+  "strong-session-read-uncommitted": { valid: readsOwnFuture, invalid: writesInOwnPast },
+  "strong-session-read-committed": { valid: missesOwnWrite, invalid: readsOwnFuture },
+  "strong-session-snapshot-isolation": { valid: staleRead, invalid: missesOwnWrite },
+  "strong-session-serializable": { valid: staleRead, invalid: missesOwnWrite },
+  "strong-read-uncommitted": { valid: readsFuture, invalid: writesInPast },
+  "strong-read-committed": { valid: staleRead, invalid: readsFuture },
+  "strong-snapshot-isolation": { valid: writeSkew, invalid: staleRead },
+  "strict-serializable": { valid: ["x+1 0-1", "x?1 2-3"], invalid: staleRead },
 };
 
 describe("each transactional model accepts one minimal history and rejects another", () => {
   it.each(Object.entries(models) as [ConsistencyModel, (typeof models)["serializable"]][])(
     "%s",
     (consistency, pair) => {
-      expect(checkListAppend(lists(...pair.has), { consistency }).verdict).toBe("holds");
-      const result = checkListAppend(lists(...pair.hasNot), { consistency });
+      expect(checkListAppend(lists(...pair.valid), { consistency }).verdict).toBe("holds");
+      const result = checkListAppend(lists(...pair.invalid), { consistency });
       expect(result.verdict).toBe("violated");
       expect(result.ruledOut).toContain(consistency);
-      for (const at of pair.hasNot.keys()) {
-        const less = lists(...pair.hasNot).filter((_, other) => other !== at);
+      for (const at of pair.invalid.keys()) {
+        const less = lists(...pair.invalid).filter((_, other) => other !== at);
         expect(checkListAppend(less, { consistency }).anomalies.map(({ kind }) => kind)).not.toContain(
           result.verdict === "violated" && result.culprit.kind,
         );

@@ -1,9 +1,9 @@
-import { isOutOfTime, type Patience } from "../patience.ts";
+import { type Deadline, isOutOfTime } from "../deadline.ts";
 import type { AnomalyKind, CycleKind, CycleVariant } from "./consistency-models.ts";
-import { anyRead, type DependencyGraph, dependency } from "./dependency-graph.ts";
+import { anyRw, type DependencyGraph, dependency } from "./dependency-graph.ts";
 import { ShortestPaths } from "./shortest-path.ts";
 import { type StrongComponents, strongComponents } from "./strong-components.ts";
-import { type Subgraph, withoutAdjacentReads } from "./subgraph.ts";
+import { type Subgraph, withoutAdjacentRw } from "./subgraph.ts";
 import type { Transaction } from "./transaction.ts";
 
 /*
@@ -35,15 +35,15 @@ export type Cycle = readonly CycleStep[];
 export interface FoundCycles {
   readonly cycles: ReadonlyMap<AnomalyKind, Cycle>;
   /** True if the search for G-single hit its work limit without finding one. */
-  readonly mayHideSingle: boolean;
+  readonly mayHaveMissedGSingle: boolean;
   /** True if the time limit ended the search early. */
-  readonly isLate: boolean;
+  readonly isTimedOut: boolean;
 }
 
-const isRead = ({ label }: CycleStep): boolean => (label & anyRead) !== 0;
+const isRw = ({ label }: CycleStep): boolean => (label & anyRw) !== 0;
 
-const hasAdjacentReads = (cycle: Cycle): boolean =>
-  cycle.some((step, at) => isRead(step) && isRead(cycle[(at + 1) % cycle.length]!));
+const hasAdjacentRw = (cycle: Cycle): boolean =>
+  cycle.some((step, at) => isRw(step) && isRw(cycle[(at + 1) % cycle.length]!));
 
 const has = (cycle: Cycle, labels: number): boolean => cycle.some(({ label }) => (label & labels) !== 0);
 
@@ -52,11 +52,11 @@ const has = (cycle: Cycle, labels: number): boolean => cycle.some(({ label }) =>
  * history has a G-single cycle instead. Such a cycle therefore proves G-single at most, never G0 or G1c.
  */
 const cycleKindOf = (cycle: Cycle): CycleKind => {
-  const reads = cycle.filter(isRead).length;
+  const reads = cycle.filter(isRw).length;
   if (reads <= 1 && has(cycle, inferred)) return "G-single";
   if (reads === 0) return cycle.some(({ label }) => label === wr) ? "G1c" : "G0";
   if (reads === 1) return "G-single";
-  return hasAdjacentReads(cycle) ? "G2-item" : "G-nonadjacent";
+  return hasAdjacentRw(cycle) ? "G2-item" : "G-nonadjacent";
 };
 
 const variantOf = (cycle: Cycle): CycleVariant => {
@@ -65,13 +65,13 @@ const variantOf = (cycle: Cycle): CycleVariant => {
 };
 
 /** Reduces a closed walk without adjacent rw edges to a simple cycle with the same property. */
-const simple = (walk: Cycle): Cycle => {
+const toSimpleCycle = (walk: Cycle): Cycle => {
   for (let at = 0; at < walk.length; at++) {
     const again = walk.findIndex(({ from }, other) => other > at && from === walk[at]!.from);
     if (again < 0) continue;
     const inner = walk.slice(at, again);
     // If the cut makes two rw edges adjacent in one half, the other half has no rw edge at the cut.
-    return simple(hasAdjacentReads(inner) ? [...walk.slice(again), ...walk.slice(0, at)] : inner);
+    return toSimpleCycle(hasAdjacentRw(inner) ? [...walk.slice(again), ...walk.slice(0, at)] : inner);
   }
   return walk;
 };
@@ -86,7 +86,7 @@ interface VariantLabels {
 const labelsOf: { readonly [Variant in CycleVariant]: VariantLabels } = {
   "": { writes: ww, reads: rw, orders: onward },
   "-process": { writes: ww | wwBySession, reads: rw | rwBySession, orders: onward | process },
-  "-realtime": { writes: ww | wwBySession | wwByTime, reads: anyRead, orders: onward | process | realtime },
+  "-realtime": { writes: ww | wwBySession | wwByTime, reads: anyRw, orders: onward | process | realtime },
 };
 
 const weightOf = (cycle: Cycle): number =>
@@ -99,42 +99,42 @@ class CycleSearch {
   readonly #part: Subgraph;
   readonly #transactions: number;
   readonly #isIndeterminate: (transaction: number) => boolean;
-  readonly #patience: Patience;
+  readonly #deadline: Deadline;
   readonly #paths: ShortestPaths;
   #doubled: ShortestPaths | undefined;
   readonly cycles = new Map<AnomalyKind, Cycle>();
-  mayHideSingle = false;
+  mayHaveMissedGSingle = false;
 
-  constructor(part: Subgraph, transactions: readonly Transaction<unknown>[], patience: Patience) {
+  constructor(part: Subgraph, transactions: readonly Transaction<unknown>[], deadline: Deadline) {
     this.#part = part;
     this.#transactions = transactions.length;
     this.#isIndeterminate = (transaction) => transactions[transaction]!.status === "info";
-    this.#patience = patience;
+    this.#deadline = deadline;
     this.#paths = new ShortestPaths(part.graph);
   }
 
-  ofVariant(variant: CycleVariant): void {
+  searchVariant(variant: CycleVariant): void {
     const { graph } = this.#part;
     const { writes, reads, orders } = labelsOf[variant];
     const observed = writes | wr | orders;
-    this.#through(graph, this.#paths, strongComponents(graph, writes | orders), writes, writes | orders);
-    this.#through(graph, this.#paths, strongComponents(graph, observed), wr, observed);
+    this.#closeEdges(graph, this.#paths, strongComponents(graph, writes | orders), writes, writes | orders);
+    this.#closeEdges(graph, this.#paths, strongComponents(graph, observed), wr, observed);
     const all = strongComponents(graph, observed | reads);
-    const isComplete = this.#through(graph, this.#paths, all, reads, observed);
-    if (!isComplete && !this.#hasSingle()) this.mayHideSingle = true;
-    this.#ofSnapshots(reads, observed | reads);
-    this.#through(graph, this.#paths, all, reads, observed | reads);
+    const isComplete = this.#closeEdges(graph, this.#paths, all, reads, observed);
+    if (!isComplete && !this.#hasGSingle()) this.mayHaveMissedGSingle = true;
+    this.#searchNonadjacent(reads, observed | reads);
+    this.#closeEdges(graph, this.#paths, all, reads, observed | reads);
   }
 
-  #hasSingle(): boolean {
+  #hasGSingle(): boolean {
     return [...this.cycles.keys()].some((kind) => kind.startsWith("G-single"));
   }
 
   /** Searches for cycles without adjacent rw edges, which snapshot isolation forbids. */
-  #ofSnapshots(reads: number, labels: number): void {
-    this.#doubled ??= new ShortestPaths(withoutAdjacentReads(this.#part.graph));
+  #searchNonadjacent(reads: number, labels: number): void {
+    this.#doubled ??= new ShortestPaths(withoutAdjacentRw(this.#part.graph));
     const { graph } = this.#doubled;
-    this.#through(graph, this.#doubled, strongComponents(graph, labels), reads, labels);
+    this.#closeEdges(graph, this.#doubled, strongComponents(graph, labels), reads, labels);
   }
 
   /**
@@ -142,7 +142,7 @@ class CycleSearch {
    * Returns false if the work limit stopped it. If `labels` includes `closed`, a cycle must exist, so the limit applies
    * only after the first is found.
    */
-  #through(
+  #closeEdges(
     graph: DependencyGraph,
     paths: ShortestPaths,
     { component }: StrongComponents,
@@ -158,10 +158,10 @@ class CycleSearch {
         if (paths.work - start > workMax && (shortest < Number.POSITIVE_INFINITY || (labels & closed) === 0)) {
           return false;
         }
-        this.#patience.look();
+        this.#deadline.check();
         const path = paths.find(to, from, labels, shortest - 2);
         if (path === undefined) continue;
-        const cycle = this.#told(graph, from, [edge, ...path]);
+        const cycle = this.#toCycle(graph, from, [edge, ...path]);
         shortest = Math.min(shortest, cycle.length);
         this.#keep(cycle);
       }
@@ -180,7 +180,7 @@ class CycleSearch {
   }
 
   /** Converts a closed walk to steps between transactions, skipping auxiliary vertices. */
-  #told(graph: DependencyGraph, start: number, edges: readonly number[]): Cycle {
+  #toCycle(graph: DependencyGraph, start: number, edges: readonly number[]): Cycle {
     const isDoubled = graph !== this.#part.graph;
     const nameOf = (vertex: number): number => this.#part.original[isDoubled ? vertex >> 1 : vertex]!;
     const steps: CycleStep[] = [];
@@ -194,7 +194,7 @@ class CycleSearch {
       steps.push({ from, to, label: graph.label[leaving]!, key: graph.key[leaving]! });
       from = to;
     }
-    return isDoubled ? simple(steps) : steps;
+    return isDoubled ? toSimpleCycle(steps) : steps;
   }
 }
 
@@ -203,15 +203,15 @@ export const findCycles = (
   part: Subgraph,
   transactions: readonly Transaction<unknown>[],
   variants: readonly CycleVariant[],
-  patience: Patience,
+  deadline: Deadline,
 ): FoundCycles => {
-  const search = new CycleSearch(part, transactions, patience);
-  let isLate = false;
+  const search = new CycleSearch(part, transactions, deadline);
+  let isTimedOut = false;
   try {
-    if (part.graph.vertices > 0) for (const variant of variants) search.ofVariant(variant);
+    if (part.graph.vertices > 0) for (const variant of variants) search.searchVariant(variant);
   } catch (thrown) {
     if (!isOutOfTime(thrown)) throw thrown;
-    isLate = true;
+    isTimedOut = true;
   }
-  return { cycles: search.cycles, mayHideSingle: search.mayHideSingle, isLate };
+  return { cycles: search.cycles, mayHaveMissedGSingle: search.mayHaveMissedGSingle, isTimedOut };
 };

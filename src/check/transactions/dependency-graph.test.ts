@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { drawing } from "../test-support/random-histories.ts";
+import { seededRandom } from "../test-support/random-histories.ts";
 import { Arena } from "./arena.ts";
 import { DependencyEdges, type DependencyGraph, dependency } from "./dependency-graph.ts";
 import { ShortestPaths } from "./shortest-path.ts";
@@ -54,7 +54,7 @@ describe("addAll connects every source to every other target with linearly many 
 
 describe("random graphs", () => {
   const random = (seed: number): DependencyGraph => {
-    const draw = drawing(seed);
+    const draw = seededRandom(seed);
     const vertices = 2 + draw(14);
     const edges = new DependencyEdges(vertices);
     for (let count = draw(3 * vertices); count > 0; count--) {

@@ -1,5 +1,5 @@
+import { Deadline } from "../deadline.ts";
 import { grown } from "../linearizability/configuration-table.ts";
-import { Patience } from "../patience.ts";
 import { Arena } from "./arena.ts";
 
 /**
@@ -20,21 +20,21 @@ export const dependency = {
 } as const;
 
 /** The labels of all anti-dependencies (rw edges). */
-export const anyRead: number = dependency.rw | dependency.rwBySession | dependency.rwByTime;
+export const anyRw: number = dependency.rw | dependency.rwBySession | dependency.rwByTime;
 
 export const anyLabel: number = Object.values(dependency).reduce<number>((all, bit) => all | bit, 0);
 
 /** Estimated memory per edge (edge list plus graph) and per vertex (graph plus search tables). */
-const bytesAnEdge = 26;
-const bytesAVertex = 28;
+const bytesPerEdge = 26;
+const bytesPerVertex = 28;
 
-const edgesAtFirst = 1024;
+const initialEdgeCapacity = 1024;
 /** Typical for a history with session and real-time edges. */
-const edgesATransaction = 12;
-const bytesATransaction = edgesATransaction * bytesAnEdge + 4 * bytesAVertex;
+const edgesPerTransaction = 12;
+const bytesPerTransaction = edgesPerTransaction * bytesPerEdge + 4 * bytesPerVertex;
 
 /** An arena large enough for the edges, graph and components of a typical history. */
-export const arenaFor = (transactions: number): Arena => new Arena(transactions * bytesATransaction);
+export const arenaFor = (transactions: number): Arena => new Arena(transactions * bytesPerTransaction);
 
 /**
  * Builds a dependency graph. Vertices below `transactions` are transactions. The others are auxiliary vertices, which
@@ -42,11 +42,11 @@ export const arenaFor = (transactions: number): Arena => new Arena(transactions 
  */
 export class DependencyEdges {
   readonly transactions: number;
-  readonly #patience: Patience;
+  readonly #deadline: Deadline;
   #vertices: number;
   #count = 0;
   /** The edge count at which the memory limit is checked next. */
-  #checkedAt = edgesAtFirst;
+  #checkedAt = initialEdgeCapacity;
   readonly #arena: Arena;
   #from: Int32Array;
   #to: Int32Array;
@@ -54,20 +54,20 @@ export class DependencyEdges {
   /** The index of the key that causes each dependency. */
   #key: Int32Array;
 
-  constructor(transactions: number, patience: Patience = new Patience(), arena: Arena = new Arena()) {
+  constructor(transactions: number, deadline: Deadline = new Deadline(), arena: Arena = new Arena()) {
     this.transactions = transactions;
-    this.#patience = patience;
+    this.#deadline = deadline;
     this.#vertices = transactions;
     this.#arena = arena;
-    const room = Math.max(edgesAtFirst, edgesATransaction * Math.floor(arena.free / bytesATransaction));
-    this.#from = arena.int32(room);
-    this.#to = arena.int32(room);
-    this.#label = arena.int32(room);
-    this.#key = arena.int32(room);
+    const capacity = Math.max(initialEdgeCapacity, edgesPerTransaction * Math.floor(arena.free / bytesPerTransaction));
+    this.#from = arena.int32(capacity);
+    this.#to = arena.int32(capacity);
+    this.#label = arena.int32(capacity);
+    this.#key = arena.int32(capacity);
   }
 
   /** Adds an auxiliary vertex. */
-  joint(): number {
+  addAuxiliaryVertex(): number {
     return this.#vertices++;
   }
 
@@ -101,13 +101,13 @@ export class DependencyEdges {
     const before: number[] = [];
     for (const [place, target] of targets.entries()) {
       places.set(target, place);
-      before.push(this.joint());
+      before.push(this.addAuxiliaryVertex());
       this.add(before[place]!, target, dependency.onward, key);
       if (place > 0) this.add(before[place]!, before[place - 1]!, dependency.onward, key);
     }
     const after = new Int32Array(targets.length);
     for (let place = targets.length - 1; place >= 0; place--) {
-      after[place] = this.joint();
+      after[place] = this.addAuxiliaryVertex();
       this.add(after[place]!, targets[place]!, dependency.onward, key);
       if (place + 1 < targets.length) this.add(after[place]!, after[place + 1]!, dependency.onward, key);
     }
@@ -125,7 +125,7 @@ export class DependencyEdges {
   }
 
   #checkMemory(): void {
-    this.#patience.needs(2 * this.#count * bytesAnEdge + this.#vertices * bytesAVertex);
+    this.#deadline.needs(2 * this.#count * bytesPerEdge + this.#vertices * bytesPerVertex);
     this.#checkedAt *= 2;
   }
 

@@ -2,7 +2,7 @@ import { describe } from "../../model/plain/plain.ts";
 import type { PlainAnomalies } from "./anomaly.ts";
 import type { CycleStep } from "./cycle-search.ts";
 import { type DependencyEdges, dependency } from "./dependency-graph.ts";
-import { type ListAppendIndex, type ListKey, nobody } from "./list-append-index.ts";
+import { type ListAppendIndex, type ListKey, none } from "./list-append-index.ts";
 import type { TransactionValue } from "./transaction.ts";
 
 const { ww, wr, rw } = dependency;
@@ -20,16 +20,16 @@ interface Source {
 }
 
 /** The current transaction's accesses to one key so far. */
-class OwnUse {
-  transaction: number = nobody;
+class OwnAccesses {
+  transaction: number = none;
   /** Its latest append, or `none`. */
-  append: number = nobody;
+  append: number = none;
   /** The length of its latest read, without its own appends; -1 before the first read. */
   external = -1;
 
   reset(transaction: number): void {
     this.transaction = transaction;
-    this.append = nobody;
+    this.append = none;
     this.external = -1;
   }
 }
@@ -40,7 +40,7 @@ export class ListAppendDependencies {
   readonly #index: ListAppendIndex;
   readonly #edges: DependencyEdges;
   readonly #anomalies: PlainAnomalies;
-  readonly #uses: readonly OwnUse[];
+  readonly #uses: readonly OwnAccesses[];
   /** For each key and prefix length: the next committed writer, skipping the writer of the prefix's last element. */
   readonly #next: readonly Int32Array[];
   /** For each key and prefix length: a transaction that read exactly that prefix and then appended. */
@@ -52,29 +52,29 @@ export class ListAppendDependencies {
     this.#index = index;
     this.#edges = edges;
     this.#anomalies = anomalies;
-    this.#uses = index.keys.map(() => new OwnUse());
-    this.#updater = index.keys.map(({ at }) => new Int32Array(at.length + 1).fill(nobody));
+    this.#uses = index.keys.map(() => new OwnAccesses());
+    this.#updater = index.keys.map(({ at }) => new Int32Array(at.length + 1).fill(none));
     this.#last = index.keys.map(() => []);
-    this.#next = index.keys.map((key, number) => this.#ofWrites(key, number));
+    this.#next = index.keys.map((key, keyIndex) => this.#addWriteEdges(key, keyIndex));
     this.unobserved = this.#findUnobserved();
-    const isOpen = new Uint8Array(index.keys.length);
-    for (const { key } of this.unobserved) isOpen[key] = 1;
-    this.#ofReads(isOpen);
+    const hasUnobserved = new Uint8Array(index.keys.length);
+    for (const { key } of this.unobserved) hasUnobserved[key] = 1;
+    this.#addReadEdges(hasUnobserved);
     for (const { key, writers } of this.unobserved) edges.addAll(this.#last[key]!, writers, key);
   }
 
   /** Adds the ww edges of a key, and returns its entry of `#next`. */
-  #ofWrites(key: ListKey, number: number): Int32Array {
+  #addWriteEdges(key: ListKey, keyIndex: number): Int32Array {
     const { at } = key;
-    const next = new Int32Array(at.length + 1).fill(nobody);
-    let following = nobody;
-    let afterThat = nobody;
+    const next = new Int32Array(at.length + 1).fill(none);
+    let following = none;
+    let afterThat = none;
     for (let place = at.length - 1; place >= 0; place--) {
       const writer = this.#index.committedWriter(at[place]!);
-      next[place + 1] = writer === following && writer !== nobody ? afterThat : following;
-      if (writer === nobody || writer === following) continue;
-      if (following !== nobody) this.#edges.add(writer, following, ww, number);
-      else this.#last[number]!.push({ vertex: writer, label: ww });
+      next[place + 1] = writer === following && writer !== none ? afterThat : following;
+      if (writer === none || writer === following) continue;
+      if (following !== none) this.#edges.add(writer, following, ww, keyIndex);
+      else this.#last[keyIndex]!.push({ vertex: writer, label: ww });
       afterThat = following;
       following = writer;
     }
@@ -87,10 +87,10 @@ export class ListAppendDependencies {
     const aborted = this.#index.writer[at[firstAborted]!]!;
     for (let place = firstAborted + 1; place < at.length; place++) {
       const writer = this.#index.committedWriter(at[place]!);
-      if (writer === nobody) continue;
-      const tell = (): string =>
+      if (writer === none) continue;
+      const sentence = (): string =>
         `T${writer} committed an append to key ${name} on top of one of T${aborted}, which was aborted`;
-      this.#anomalies.add("dirty-update", [aborted, writer], tell);
+      this.#anomalies.add("dirty-update", [aborted, writer], sentence);
       return;
     }
   }
@@ -99,15 +99,15 @@ export class ListAppendDependencies {
     const { appends, place, writer, committed, keyOfAppend, keys } = this.#index;
     const writers: number[][] = keys.map(() => []);
     for (let append = 0; append < appends; append++) {
-      const [by, key] = [writer[append]!, keyOfAppend[append]!];
-      if (place[append]! >= 0 || committed[by] === 0 || keys[key]!.isContradicted) continue;
+      const [transaction, key] = [writer[append]!, keyOfAppend[append]!];
+      if (place[append]! >= 0 || committed[transaction] === 0 || keys[key]!.isContradicted) continue;
       const ofKey = writers[key]!;
-      if (ofKey.at(-1) !== by) ofKey.push(by);
+      if (ofKey.at(-1) !== transaction) ofKey.push(transaction);
     }
     return writers.flatMap((ofKey, key) => (ofKey.length === 0 ? [] : [{ key, writers: Int32Array.from(ofKey) }]));
   }
 
-  #ofReads(isOpen: Uint8Array): void {
+  #addReadEdges(hasUnobserved: Uint8Array): void {
     const { transactions, firstOperation, keyOfOperation } = this.#index;
     let append = 0;
     for (let at = 0; at < transactions.length; at++) {
@@ -116,111 +116,114 @@ export class ListAppendDependencies {
       for (const operation of operations) {
         const key = keyOfOperation[place++]!;
         if (operation.kind === "append") {
-          if (status === "ok") this.#appends(at, key, append);
+          if (status === "ok") this.#onAppend(at, key, append);
           append++;
         } else if (status === "ok" && operation.value !== undefined) {
-          this.#reads(at, key, operation.value ?? [], isOpen[key] === 1);
+          this.#onRead(at, key, operation.value ?? [], hasUnobserved[key] === 1);
         }
       }
     }
   }
 
-  #useOf(by: number, key: number): OwnUse {
+  #useOf(transaction: number, key: number): OwnAccesses {
     const use = this.#uses[key]!;
-    if (use.transaction !== by) use.reset(by);
+    if (use.transaction !== transaction) use.reset(transaction);
     return use;
   }
 
-  #appends(by: number, number: number, append: number): void {
-    const use = this.#useOf(by, number);
-    if (use.append === nobody && use.external >= 0) this.#updates(by, number, use.external);
+  #onAppend(transaction: number, keyIndex: number, append: number): void {
+    const use = this.#useOf(transaction, keyIndex);
+    if (use.append === none && use.external >= 0) this.#checkLostUpdate(transaction, keyIndex, use.external);
     use.append = append;
   }
 
   /** Detects a lost update: two transactions read the same list, and both append to it. */
-  #updates(by: number, number: number, length: number): void {
-    const updater = this.#updater[number]!;
+  #checkLostUpdate(transaction: number, keyIndex: number, length: number): void {
+    const updater = this.#updater[keyIndex]!;
     if (length >= updater.length) return;
     const other = updater[length]!;
-    updater[length] = by;
-    if (other === nobody || other === by) return;
-    const key = this.#index.keys[number]!;
+    updater[length] = transaction;
+    if (other === none || other === transaction) return;
+    const key = this.#index.keys[keyIndex]!;
     this.#anomalies.add(
       "lost-update",
-      [other, by],
+      [other, transaction],
       () =>
-        `T${other} and T${by} both read ${describe(key.longest.slice(0, length))} from key ${key.name} and then append to it`,
+        `T${other} and T${transaction} both read ${describe(key.longest.slice(0, length))} from key ${key.name} and then append to it`,
     );
   }
 
-  #reads(by: number, number: number, list: readonly TransactionValue[], isOpen: boolean): void {
-    const key = this.#index.keys[number]!;
-    const use = this.#useOf(by, number);
-    const length = this.#external(by, key, list, use);
-    if (list.length > key.firstAborted || list.length > key.at.length) this.#findAborted(by, key, list);
-    const last = length > 0 ? key.appendAt(list, length - 1) : nobody;
+  #onRead(transaction: number, keyIndex: number, list: readonly TransactionValue[], hasUnobserved: boolean): void {
+    const key = this.#index.keys[keyIndex]!;
+    const use = this.#useOf(transaction, keyIndex);
+    const length = this.#externalLength(transaction, key, list, use);
+    if (list.length > key.firstAborted || list.length > key.at.length) this.#findAborted(transaction, key, list);
+    const last = length > 0 ? key.appendAt(list, length - 1) : none;
     const writer = this.#index.committedWriter(last);
-    if (writer !== nobody) {
-      this.#edges.add(writer, by, wr, number);
-      if (this.#index.isIntermediate[last] === 1 && writer !== by)
-        this.#readsIntermediate(by, key, list, length, writer);
+    if (writer !== none) {
+      this.#edges.add(writer, transaction, wr, keyIndex);
+      if (this.#index.isIntermediate[last] === 1 && writer !== transaction)
+        this.#reportIntermediateRead(transaction, key, list, length, writer);
     }
     if (length > key.at.length) return;
-    const next = this.#next[number]![length]!;
-    if (next !== nobody) this.#edges.add(by, next, rw, number);
-    else if (isOpen) this.#last[number]!.push({ vertex: by, label: rw });
+    const next = this.#next[keyIndex]![length]!;
+    if (next !== none) this.#edges.add(transaction, next, rw, keyIndex);
+    else if (hasUnobserved) this.#last[keyIndex]!.push({ vertex: transaction, label: rw });
   }
 
   /**
    * The length of a read without the reader's own appends. Reports an internal anomaly unless the list ends with
    * exactly those appends, and the rest has the same length as in the transaction's previous read.
    */
-  #external(by: number, key: ListKey, list: readonly TransactionValue[], use: OwnUse): number {
+  #externalLength(transaction: number, key: ListKey, list: readonly TransactionValue[], use: OwnAccesses): number {
     const { writer, previousOwn } = this.#index;
     let length = list.length;
     let own = use.append;
     let isInternal = true;
     for (; length > 0; length--) {
       const append = key.appendAt(list, length - 1);
-      if (append === nobody || writer[append] !== by) break;
+      if (append === none || writer[append] !== transaction) break;
       if (append !== own) isInternal = false;
-      own = own === nobody ? nobody : previousOwn[own]!;
+      own = own === none ? none : previousOwn[own]!;
     }
-    if (own !== nobody || (use.external >= 0 && use.external !== length)) isInternal = false;
+    if (own !== none || (use.external >= 0 && use.external !== length)) isInternal = false;
     if (!isInternal) {
       this.#anomalies.add(
         "internal",
-        [by],
-        () => `T${by} reads ${describe(list)} from key ${key.name}, which is not what it read or appended there before`,
+        [transaction],
+        () =>
+          `T${transaction} reads ${describe(list)} from key ${key.name}, which is not what it read or appended there before`,
       );
     }
     use.external = length;
     return length;
   }
 
-  #findAborted(by: number, key: ListKey, list: readonly TransactionValue[]): void {
+  #findAborted(transaction: number, key: ListKey, list: readonly TransactionValue[]): void {
     const seen = new Set<TransactionValue>();
     for (const [place, value] of list.entries()) {
       const append = key.appendAt(list, place);
       if (append >= 0 && this.#index.isAborted(append)) {
         const writer = this.#index.writer[append]!;
-        const tell = (): string =>
-          `T${by} observed T${writer}'s append of ${describe(value)} to key ${key.name}, and T${writer} was aborted`;
-        this.#anomalies.add("G1a", [writer, by], tell);
+        const sentence = (): string =>
+          `T${transaction} observed T${writer}'s append of ${describe(value)} to key ${key.name}, and T${writer} was aborted`;
+        this.#anomalies.add("G1a", [writer, transaction], sentence);
       }
       if (!key.appendOf.has(value)) {
-        const tell = (): string => `T${by} reads ${describe(value)} from key ${key.name}, which was never appended`;
-        this.#anomalies.add("unexpected-element", [by], tell);
+        const sentence = (): string =>
+          `T${transaction} reads ${describe(value)} from key ${key.name}, which was never appended`;
+        this.#anomalies.add("unexpected-element", [transaction], sentence);
       } else if (seen.has(value)) {
-        const tell = (): string => `T${by} reads ${describe(value)} twice in one list from key ${key.name}`;
-        this.#anomalies.add("duplicate-elements", [by], tell);
+        const sentence = (): string =>
+          `T${transaction} reads ${describe(value)} twice in one list from key ${key.name}`;
+        this.#anomalies.add("duplicate-elements", [transaction], sentence);
       }
       seen.add(value);
     }
   }
 
-  #readsIntermediate(
-    by: number,
+  #reportIntermediateRead(
+    transaction: number,
     { name }: ListKey,
     list: readonly TransactionValue[],
     length: number,
@@ -228,9 +231,9 @@ export class ListAppendDependencies {
   ): void {
     this.#anomalies.add(
       "G1b",
-      [writer, by],
+      [writer, transaction],
       () =>
-        `T${by} observed T${writer}'s append of ${describe(list[length - 1])} to key ${name}, and T${writer} appended to it again`,
+        `T${transaction} observed T${writer}'s append of ${describe(list[length - 1])} to key ${name}, and T${writer} appended to it again`,
     );
   }
 
@@ -241,63 +244,65 @@ export class ListAppendDependencies {
       if (transactions[at]!.status !== "ok" || !isConcerned(at)) continue;
       const reads = this.#readsOf(at);
       for (const { writer, key } of reads) {
-        if (writer === nobody || !isConcerned(writer)) continue;
-        const torn = reads.find((other) => other.key !== key && this.#misses(other.key, other.length, writer));
-        if (torn === undefined) continue;
-        const [seen, missed] = [key, torn.key].map((number) => this.#index.keys[number]!.name);
-        const tell = (): string =>
+        if (writer === none || !isConcerned(writer)) continue;
+        const fractured = reads.find((other) => other.key !== key && this.#misses(other.key, other.length, writer));
+        if (fractured === undefined) continue;
+        const [seen, missed] = [key, fractured.key].map((keyIndex) => this.#index.keys[keyIndex]!.name);
+        const sentence = (): string =>
           `T${at} observed T${writer}'s append to key ${seen} and not its append to key ${missed}`;
-        this.#anomalies.add("fractured-read", [writer, at], tell);
+        this.#anomalies.add("fractured-read", [writer, at], sentence);
         return;
       }
     }
   }
 
   /** For each read of a transaction: its length without own appends, and the committed writer of its last element. */
-  #readsOf(by: number): readonly { readonly key: number; readonly length: number; readonly writer: number }[] {
+  #readsOf(transaction: number): readonly { readonly key: number; readonly length: number; readonly writer: number }[] {
     const { transactions, keys, firstOperation, keyOfOperation, committed } = this.#index;
-    return transactions[by]!.operations.flatMap((operation, place) => {
+    return transactions[transaction]!.operations.flatMap((operation, place) => {
       if (operation.kind !== "read" || operation.value === undefined) return [];
-      const number = keyOfOperation[firstOperation[by]! + place]!;
+      const keyIndex = keyOfOperation[firstOperation[transaction]! + place]!;
       const list = operation.value ?? [];
       let length = list.length;
-      while (length > 0 && this.#writerAt(keys[number]!, list, length) === by) length--;
-      const writer = length > 0 ? this.#writerAt(keys[number]!, list, length) : nobody;
-      return [{ key: number, length, writer: writer !== nobody && committed[writer] === 1 ? writer : nobody }];
+      while (length > 0 && this.#writerAt(keys[keyIndex]!, list, length) === transaction) length--;
+      const writer = length > 0 ? this.#writerAt(keys[keyIndex]!, list, length) : none;
+      return [{ key: keyIndex, length, writer: writer !== none && committed[writer] === 1 ? writer : none }];
     });
   }
 
-  #misses(number: number, length: number, writer: number): boolean {
+  #misses(keyIndex: number, length: number, writer: number): boolean {
     const { operations } = this.#index.transactions[writer]!;
-    const { name, appendOf } = this.#index.keys[number]!;
+    const { name, appendOf } = this.#index.keys[keyIndex]!;
     return operations.some(({ kind, key, value }) => {
       const append = kind === "append" && key === name ? appendOf.get(value as TransactionValue) : undefined;
-      if (append === undefined || append === nobody) return false;
+      if (append === undefined || append === none) return false;
       const place = this.#index.place[append]!;
-      return place < 0 ? !this.#index.keys[number]!.isContradicted : place >= length;
+      return place < 0 ? !this.#index.keys[keyIndex]!.isContradicted : place >= length;
     });
   }
 
   /** Describes a dependency in one sentence. */
-  explain({ from, to, label, key: number }: CycleStep): string {
-    const key = this.#index.keys[number]!;
+  explain({ from, to, label, key: keyIndex }: CycleStep): string {
+    const key = this.#index.keys[keyIndex]!;
     if (label === wr) {
-      return `T${to} observed T${from}'s append of ${this.#observed(from, to, number)} to key ${key.name}`;
+      return `T${to} observed T${from}'s append of ${this.#observed(from, to, keyIndex)} to key ${key.name}`;
     }
-    const appended = describe(this.#valueBy(to, number));
+    const appended = describe(this.#valueBy(to, keyIndex));
     if (label === rw) return `T${from} did not observe T${to}'s append of ${appended} to key ${key.name}`;
-    return `T${to} appended ${appended} to key ${key.name} after T${from} appended ${describe(this.#valueBy(from, number))}`;
+    return `T${to} appended ${appended} to key ${key.name} after T${from} appended ${describe(this.#valueBy(from, keyIndex))}`;
   }
 
   /** The last value that a transaction appended to a key. */
-  #valueBy(by: number, number: number): TransactionValue | undefined {
-    const { name } = this.#index.keys[number]!;
-    const own = this.#index.transactions[by]!.operations.filter(({ kind, key }) => kind === "append" && key === name);
+  #valueBy(transaction: number, keyIndex: number): TransactionValue | undefined {
+    const { name } = this.#index.keys[keyIndex]!;
+    const own = this.#index.transactions[transaction]!.operations.filter(
+      ({ kind, key }) => kind === "append" && key === name,
+    );
     return own.at(-1)?.value as TransactionValue | undefined;
   }
 
-  #observed(from: number, to: number, number: number): string {
-    const key = this.#index.keys[number]!;
+  #observed(from: number, to: number, keyIndex: number): string {
+    const key = this.#index.keys[keyIndex]!;
     const isFrom = (list: readonly TransactionValue[]): boolean => {
       let length = list.length;
       while (length > 0 && this.#writerAt(key, list, length) === to) length--;
@@ -313,6 +318,6 @@ export class ListAppendDependencies {
 
   #writerAt(key: ListKey, list: readonly TransactionValue[], length: number): number {
     const append = key.appendAt(list, length - 1);
-    return append === nobody ? nobody : this.#index.writer[append]!;
+    return append === none ? none : this.#index.writer[append]!;
   }
 }

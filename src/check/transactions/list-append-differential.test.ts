@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { agree } from "../test-support/agree.ts";
+import { assertSame } from "../test-support/assert-same.ts";
 import { explainsInOrder, inAnyOrder } from "../test-support/brute-force-transactions.ts";
-import { drawing } from "../test-support/random-histories.ts";
+import { seededRandom } from "../test-support/random-histories.ts";
 import { randomListTransactions } from "../test-support/random-transactions.ts";
 import { compareWithSerialOrders, compareWithSnapshots } from "../test-support/transaction-comparison.ts";
 import { lists } from "../test-support/transaction-notation.ts";
@@ -11,7 +11,7 @@ import type { ListAppendTransaction } from "./transaction.ts";
 
 const shape = { operationsMax: 3, keys: 2, aborted: 8, indeterminate: 12 };
 const historyOf = (seed: number, transactions: number): ListAppendTransaction[] =>
-  randomListTransactions(drawing(seed), { ...shape, transactions, keys: 1 + (seed % 3) });
+  randomListTransactions(seededRandom(seed), { ...shape, transactions, keys: 1 + (seed % 3) });
 
 describe("checkListAppend agrees with brute force", () => {
   it("for serializability, with no constraint, session order and real-time order", () => {
@@ -51,7 +51,7 @@ describe("anomalies", () => {
       }
       for (const model of consistencyModels) {
         const { verdict } = checkListAppend(history, { consistency: model });
-        agree(verdict === "violated", ruledOut.includes(model), () => `${model}, seed ${seed}`);
+        assertSame(verdict === "violated", ruledOut.includes(model), () => `${model}, seed ${seed}`);
       }
       expect(ruledOut).toEqual(modelsRuledOutBy(anomalies.map(({ kind }) => kind)));
     }

@@ -7,7 +7,7 @@ import type { ListAppendTransaction, TransactionValue } from "./transaction.ts";
 const empty: readonly never[] = [];
 
 /** No append or no transaction. Also used where the writer of a value is ambiguous. */
-export const nobody = -1;
+export const none = -1;
 
 /** One key's appends, and its version order as far as all reads agree on it. */
 export class ListKey {
@@ -16,7 +16,7 @@ export class ListKey {
   readonly appendOf: Map<TransactionValue, number> = new Map();
   /** The longest list read, and the transaction that read it. */
   longest: readonly TransactionValue[] = empty;
-  longestBy: number = nobody;
+  longestBy: number = none;
   /** The first position at which two reads disagree; infinity if none do. */
   agreed: number = Number.POSITIVE_INFINITY;
   /** The append at each position of the agreed order, or `none`. */
@@ -34,11 +34,11 @@ export class ListKey {
 
   /** The append that wrote the element at `place` of a list that was read. */
   appendAt(list: readonly TransactionValue[], place: number): number {
-    return place < this.at.length ? this.at[place]! : (this.appendOf.get(list[place]!) ?? nobody);
+    return place < this.at.length ? this.at[place]! : (this.appendOf.get(list[place]!) ?? none);
   }
 }
 
-const commonPrefix = (a: readonly TransactionValue[], b: readonly TransactionValue[]): number => {
+const commonPrefixLength = (a: readonly TransactionValue[], b: readonly TransactionValue[]): number => {
   const length = Math.min(a.length, b.length);
   let at = 0;
   while (at < length && a[at] === b[at]) at++;
@@ -81,14 +81,14 @@ export class ListAppendIndex {
     const operations = this.firstOperation[transactions.length]!;
     this.keyOfOperation = new Int32Array(operations);
     this.writer = new Int32Array(operations);
-    this.previousOwn = new Int32Array(operations).fill(nobody);
+    this.previousOwn = new Int32Array(operations).fill(none);
     this.isIntermediate = new Uint8Array(operations);
     this.place = new Int32Array(operations).fill(-1);
     this.keyOfAppend = new Int32Array(operations);
     this.committed = new Uint8Array(transactions.length);
     this.#scan();
     for (const key of this.keys) this.#order(key);
-    if (isReadCommitted) this.#commitSeen();
+    if (isReadCommitted) this.#commitObserved();
   }
 
   valueOf(append: number): TransactionValue {
@@ -103,7 +103,7 @@ export class ListAppendIndex {
 
   /** The transaction of an append if it committed, otherwise `none`. */
   committedWriter(append: number): number {
-    return append >= 0 && this.committed[this.writer[append]!] === 1 ? this.writer[append]! : nobody;
+    return append >= 0 && this.committed[this.writer[append]!] === 1 ? this.writer[append]! : none;
   }
 
   #scan(): void {
@@ -119,7 +119,7 @@ export class ListAppendIndex {
         if (key === undefined) {
           key = this.keys.push(new ListKey(operation.key)) - 1;
           numbers.set(operation.key, key);
-          last.push(nobody);
+          last.push(none);
         }
         this.keyOfOperation[place++] = key;
         if (operation.kind === "append") last[key] = this.#append(at, key, operation.value, last[key]!);
@@ -128,42 +128,42 @@ export class ListAppendIndex {
     }
   }
 
-  #append(by: number, number: number, value: TransactionValue, last: number): number {
-    const key = this.keys[number]!;
+  #append(transaction: number, keyIndex: number, value: TransactionValue, last: number): number {
+    const key = this.keys[keyIndex]!;
     const append = this.appends++;
-    this.writer[append] = by;
-    this.keyOfAppend[append] = number;
-    if (last >= 0 && this.writer[last] === by) {
+    this.writer[append] = transaction;
+    this.keyOfAppend[append] = keyIndex;
+    if (last >= 0 && this.writer[last] === transaction) {
       this.previousOwn[append] = last;
       this.isIntermediate[last] = 1;
     }
     const other = key.appendOf.get(value);
-    key.appendOf.set(value, other === undefined ? append : nobody);
+    key.appendOf.set(value, other === undefined ? append : none);
     if (other !== undefined) {
       this.ambiguity ??= `${describe(value)} is appended twice to key ${key.name}, so its writer is ambiguous`;
     }
     return append;
   }
 
-  #read(by: number, number: number, list: readonly TransactionValue[]): void {
-    const key = this.keys[number]!;
+  #read(transaction: number, keyIndex: number, list: readonly TransactionValue[]): void {
+    const key = this.keys[keyIndex]!;
     const { longest } = key;
-    const common = commonPrefix(longest, list);
+    const common = commonPrefixLength(longest, list);
     if (common < longest.length && common < list.length) {
       key.agreed = Math.min(key.agreed, common);
-      this.#anomalies.add("incompatible-order", [key.longestBy, by], () => {
-        const [a, b] = [key.longestBy, by].map((reader) => `T${reader}`);
+      this.#anomalies.add("incompatible-order", [key.longestBy, transaction], () => {
+        const [a, b] = [key.longestBy, transaction].map((reader) => `T${reader}`);
         return `${a} reads ${describe(longest)} from key ${key.name} and ${b} reads ${describe(list)}: no order of appends gives both`;
       });
-      this.#seen(key, list);
-    } else if (list.length > longest.length || key.longestBy === nobody) {
+      this.#noteObserved(key, list);
+    } else if (list.length > longest.length || key.longestBy === none) {
       key.longest = list;
-      key.longestBy = by;
+      key.longestBy = transaction;
     }
   }
 
   /** Remembers values read outside the agreed order. They still prove that their writers committed. */
-  #seen(key: ListKey, list: readonly TransactionValue[]): void {
+  #noteObserved(key: ListKey, list: readonly TransactionValue[]): void {
     for (const value of list) this.#observed.push([key, value]);
   }
 
@@ -177,7 +177,7 @@ export class ListAppendIndex {
     for (let place = 0; place < length; place++) {
       const value = longest[place]!;
       const append = appendOf.get(value);
-      at[place] = append ?? nobody;
+      at[place] = append ?? none;
       if (append === undefined) {
         this.#anomalies.add(
           "unexpected-element",
@@ -185,7 +185,7 @@ export class ListAppendIndex {
           () => `T${longestBy} reads ${describe(value)} from key ${key.name}, which was never appended`,
         );
       } else if (append >= 0 && this.place[append]! >= 0) {
-        at[place] = nobody;
+        at[place] = none;
         this.#anomalies.add(
           "duplicate-elements",
           [longestBy, this.writer[append]!],
@@ -195,7 +195,7 @@ export class ListAppendIndex {
       } else if (append >= 0) this.#put(key, append, place);
     }
     key.at = at;
-    if (key.isContradicted) this.#seen(key, longest.slice(length));
+    if (key.isContradicted) this.#noteObserved(key, longest.slice(length));
   }
 
   #put(key: ListKey, append: number, place: number): void {
@@ -212,12 +212,12 @@ export class ListAppendIndex {
   }
 
   /** Marks an indeterminate transaction as committed if any of its appends was read. */
-  #commitSeen(): void {
+  #commitObserved(): void {
     const see = (append: number): void => {
       if (append >= 0 && this.transactions[this.writer[append]!]!.status === "info")
         this.committed[this.writer[append]!] = 1;
     };
     for (let append = 0; append < this.appends; append++) if (this.place[append]! >= 0) see(append);
-    for (const [{ appendOf }, value] of this.#observed) see(appendOf.get(value) ?? nobody);
+    for (const [{ appendOf }, value] of this.#observed) see(appendOf.get(value) ?? none);
   }
 }

@@ -26,7 +26,8 @@ export const inOrderOfCall = (transactions: readonly Transaction<unknown>[]): In
 };
 
 /** Only a completed transaction precedes later ones. An indeterminate one may take effect at any later time. */
-const isOver = ({ status, returnedAt }: Transaction<unknown>): boolean => status === "ok" && returnedAt !== undefined;
+const isCompleted = ({ status, returnedAt }: Transaction<unknown>): boolean =>
+  status === "ok" && returnedAt !== undefined;
 
 /**
  * Adds session-order edges. Each session gets a chain of auxiliary vertices, so that a transaction reaches every later
@@ -42,22 +43,24 @@ export const addSessionOrder = (
 ): void => {
   const { process: label, onward } = dependency;
   const past = new Map<number, number>();
-  const free = new Map<number, number>();
+  const lastReturn = new Map<number, number>();
   for (const at of order) {
     const transaction = transactions[at]!;
     if (committed[at] === 0) continue;
     const { process, invokedAt } = transaction;
-    if (invokedAt < (free.get(process) ?? invokedAt)) {
-      throw new HistoryError(`process ${process} has two overlapping transactions at ${invokedAt}, so its session order is undefined`);
+    if (invokedAt < (lastReturn.get(process) ?? invokedAt)) {
+      throw new HistoryError(
+        `process ${process} has two overlapping transactions at ${invokedAt}, so its session order is undefined`,
+      );
     }
     const before = past.get(process);
     if (before !== undefined) edges.add(before, at, onward, noKey);
-    if (!isOver(transaction)) continue;
-    const joint = edges.joint();
-    if (before !== undefined) edges.add(before, joint, onward, noKey);
-    edges.add(at, joint, label, noKey);
-    past.set(process, joint);
-    free.set(process, transaction.returnedAt as number);
+    if (!isCompleted(transaction)) continue;
+    const auxiliary = edges.addAuxiliaryVertex();
+    if (before !== undefined) edges.add(before, auxiliary, onward, noKey);
+    edges.add(at, auxiliary, label, noKey);
+    past.set(process, auxiliary);
+    lastReturn.set(process, transaction.returnedAt as number);
   }
 };
 
@@ -81,22 +84,22 @@ export const addRealTimeOrder = (
   const next = new Int32Array(count).fill(count);
   const isNeeded = new Uint8Array(count);
   for (let at = 0; at < count; at++) {
-    if (committed[at] === 0 || !isOver(transactions[at]!)) continue;
+    if (committed[at] === 0 || !isCompleted(transactions[at]!)) continue;
     next[at] = firstAfter(calls, transactions[at]!.returnedAt as number);
     if (next[at]! < count) isNeeded[next[at]!] = 1;
   }
-  const joints = new Int32Array(count);
-  let joint = -1;
+  const auxiliaries = new Int32Array(count);
+  let auxiliary = -1;
   for (let place = 0; place < count; place++) {
     if (isNeeded[place] === 1) {
-      const before = joint;
-      joint = edges.joint();
-      if (before >= 0) edges.add(before, joint, onward, noKey);
+      const before = auxiliary;
+      auxiliary = edges.addAuxiliaryVertex();
+      if (before >= 0) edges.add(before, auxiliary, onward, noKey);
     }
-    joints[place] = joint;
-    if (joint >= 0 && committed[order[place]!] === 1) edges.add(joint, order[place]!, onward, noKey);
+    auxiliaries[place] = auxiliary;
+    if (auxiliary >= 0 && committed[order[place]!] === 1) edges.add(auxiliary, order[place]!, onward, noKey);
   }
-  for (let at = 0; at < count; at++) if (next[at]! < count) edges.add(at, joints[next[at]!]!, realtime, noKey);
+  for (let at = 0; at < count; at++) if (next[at]! < count) edges.add(at, auxiliaries[next[at]!]!, realtime, noKey);
 };
 
 /** The index of the first call later than `time`. */

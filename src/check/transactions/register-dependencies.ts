@@ -24,7 +24,7 @@ export class RegisterDependencies {
     this.#index = index;
     this.#order = order;
     this.#anomalies = anomalies;
-    const readers = this.#ofReads(edges);
+    const readers = this.#addReadEdges(edges);
     // Skip pairs whose newer version is the initial one: it has no writer to depend on.
     const written = order.pairs.filter((pair) => index.writerOf(pair.newer) !== noVersion);
     for (const pair of written) {
@@ -36,7 +36,7 @@ export class RegisterDependencies {
       }
     }
     for (const read of [rw, rwBySession, rwByTime]) {
-      this.#ofMissedWrites(
+      this.#addAntiDependencies(
         edges,
         readers,
         written.filter((pair) => labelsOf(pair).read === read),
@@ -46,7 +46,7 @@ export class RegisterDependencies {
     this.#findLostUpdates();
   }
 
-  #ofMissedWrites(edges: DependencyEdges, readers: Grouped, pairs: readonly VersionPair[], label: number): void {
+  #addAntiDependencies(edges: DependencyEdges, readers: Grouped, pairs: readonly VersionPair[], label: number): void {
     if (pairs.length === 0) return;
     const { versions } = this.#index;
     const writers = new Grouped(
@@ -68,14 +68,14 @@ export class RegisterDependencies {
   }
 
   /** Adds the wr edges and returns the readers of each version. An intermediate version counts as its writer's last. */
-  #ofReads(edges: DependencyEdges): Grouped {
+  #addReadEdges(edges: DependencyEdges): Grouped {
     const versions: number[] = [];
     const readers: number[] = [];
     for (const { transaction, key, read } of this.#index.uses) {
       for (const version of read) {
         const writer = this.#index.writerOf(version);
         if (writer !== noVersion) edges.add(writer, transaction, wr, key);
-        versions.push(this.#order.standing(version));
+        versions.push(this.#order.installedVersion(version));
         readers.push(transaction);
       }
     }
@@ -92,9 +92,9 @@ export class RegisterDependencies {
         updater.set(version, transaction);
         if (other === undefined || other === transaction) continue;
         const value = describe(this.#index.valueOf[version] ?? null);
-        const tell = (): string =>
+        const sentence = (): string =>
           `T${other} and T${transaction} both read ${value} from key ${this.#index.keys[key]!.name} and then write it`;
-        this.#anomalies.add("lost-update", [other, transaction], tell);
+        this.#anomalies.add("lost-update", [other, transaction], sentence);
       }
     }
   }
@@ -108,15 +108,15 @@ export class RegisterDependencies {
         for (const version of read) {
           const writer = this.#index.writerOf(version);
           if (writer === noVersion) continue;
-          const torn = uses[writer]!.find(
+          const fractured = uses[writer]!.find(
             (other) =>
               other.key !== key && own.some((use) => use.key === other.key && this.#misses(use.read, other.wrote)),
           );
-          if (torn === undefined) continue;
-          const [seen, missed] = [key, torn.key].map((number) => this.#index.keys[number]!.name);
-          const tell = (): string =>
+          if (fractured === undefined) continue;
+          const [seen, missed] = [key, fractured.key].map((number) => this.#index.keys[number]!.name);
+          const sentence = (): string =>
             `T${reader} observed T${writer}'s write to key ${seen} and not its write to key ${missed}`;
-          this.#anomalies.add("fractured-read", [writer, reader], tell);
+          this.#anomalies.add("fractured-read", [writer, reader], sentence);
           return;
         }
       }
@@ -127,9 +127,9 @@ export class RegisterDependencies {
     if (wrote === noVersion) return false;
     const { place } = this.#order;
     return read.some((version) => {
-      const standing = this.#order.standing(version);
-      if (standing === noVersion) return false;
-      return standing >= this.#index.initialOf(0) || (place[standing]! >= 0 && place[standing]! < place[wrote]!);
+      const installed = this.#order.installedVersion(version);
+      if (installed === noVersion) return false;
+      return installed >= this.#index.initialOf(0) || (place[installed]! >= 0 && place[installed]! < place[wrote]!);
     });
   }
 
@@ -140,7 +140,7 @@ export class RegisterDependencies {
     const newer = describe(this.#writtenBy(to, key));
     if (label === ww)
       return `T${to} wrote ${newer} to key ${name} after T${from} wrote ${describe(this.#writtenBy(from, key))}`;
-    const version = this.#useOf(from, key)?.read.find((one) => one !== noVersion);
+    const version = this.#useOf(from, key)?.read.find((candidate) => candidate !== noVersion);
     const older = describe(version === undefined ? null : (this.#index.valueOf[version] ?? null));
     return `T${from} read ${older} from key ${name}, before T${to} wrote ${newer}`;
   }
@@ -150,7 +150,7 @@ export class RegisterDependencies {
   }
 
   #readFrom(from: number, to: number, key: number): string {
-    const version = this.#useOf(to, key)?.read.find((one) => this.#index.writerOf(one) === from);
+    const version = this.#useOf(to, key)?.read.find((candidate) => this.#index.writerOf(candidate) === from);
     return describe(version === undefined ? undefined : this.#index.valueOf[version]);
   }
 

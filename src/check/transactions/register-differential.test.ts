@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { explainsInOrder } from "../test-support/brute-force-transactions.ts";
-import { drawing } from "../test-support/random-histories.ts";
+import { seededRandom } from "../test-support/random-histories.ts";
 import { randomRegisterTransactions } from "../test-support/random-transactions.ts";
 import { compareWithSerialOrders, compareWithSnapshots, serialModels } from "../test-support/transaction-comparison.ts";
 import { checkRegisters } from "./check-registers.ts";
@@ -8,7 +8,7 @@ import type { RegisterTransaction } from "./transaction.ts";
 
 const shape = { operationsMax: 3, aborted: 8, indeterminate: 12 };
 const historyOf = (seed: number, transactions: number): RegisterTransaction[] =>
-  randomRegisterTransactions(drawing(seed), { ...shape, transactions, keys: 1 + (seed % 3) });
+  randomRegisterTransactions(seededRandom(seed), { ...shape, transactions, keys: 1 + (seed % 3) });
 
 describe("checkRegisters agrees with brute force, unless its verdict is unknown", () => {
   it("for serializability, with no constraint, session order and real-time order", () => {
@@ -39,7 +39,7 @@ describe("checkRegisters agrees with brute force, unless its verdict is unknown"
 describe("long histories", () => {
   /** A strictly serializable history of blind writes and reads. */
   const atomicStore = (seed: number, transactions: number, clients: number): RegisterTransaction[] => {
-    const draw = drawing(seed);
+    const draw = seededRandom(seed);
     const store = new Map<string, number>();
     const free = Array.from({ length: clients }, () => 0);
     const made: RegisterTransaction[] = [];

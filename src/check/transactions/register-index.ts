@@ -26,7 +26,7 @@ export interface RegisterKey {
 }
 
 /** The accesses of the current transaction to one key so far. */
-interface OpenUse {
+interface PartialUse {
   read: number[];
   readFirst: number[];
   seen: TransactionValue | null | undefined;
@@ -60,7 +60,7 @@ export class RegisterIndex {
     for (let at = 0; at < transactions.length; at++) this.#addWrites(at);
     for (let at = 0; at < transactions.length; at++) this.#addUses(at);
     for (const { transaction, read } of isReadCommitted ? this.uses : []) {
-      if (transactions[transaction]!.status === "ok") for (const version of read) this.#commitSeen(version);
+      if (transactions[transaction]!.status === "ok") for (const version of read) this.#commitObserved(version);
     }
   }
 
@@ -89,7 +89,7 @@ export class RegisterIndex {
     return installed;
   }
 
-  #commitSeen(version: number): void {
+  #commitObserved(version: number): void {
     const writer = this.writer[version];
     if (version >= 0 && writer !== undefined && this.transactions[writer]!.status === "info")
       this.committed[writer] = 1;
@@ -104,13 +104,13 @@ export class RegisterIndex {
     return number;
   }
 
-  #addWrites(by: number): void {
+  #addWrites(transaction: number): void {
     const last = new Map<number, number>();
-    for (const operation of this.transactions[by]!.operations) {
+    for (const operation of this.transactions[transaction]!.operations) {
       const key = this.#numberOf(operation.key);
       if (operation.kind !== "write") continue;
       const { name, writeOf } = this.keys[key]!;
-      const write = this.writer.push(by) - 1;
+      const write = this.writer.push(transaction) - 1;
       this.keyOfWrite.push(key);
       this.valueOf.push(operation.value);
       const before = last.get(key);
@@ -124,54 +124,60 @@ export class RegisterIndex {
     }
   }
 
-  #addUses(by: number): void {
-    const { operations, status } = this.transactions[by]!;
-    const open = new Map<number, OpenUse>();
-    let write = this.#firstWriteOf(by);
+  #addUses(transaction: number): void {
+    const { operations, status } = this.transactions[transaction]!;
+    const partial = new Map<number, PartialUse>();
+    let write = this.#firstWriteOf(transaction);
     for (const operation of operations) {
       const key = this.#numberOf(operation.key);
-      const use = open.get(key) ?? { read: [], readFirst: [], seen: undefined, write: noVersion };
-      open.set(key, use);
+      const use = partial.get(key) ?? { read: [], readFirst: [], seen: undefined, write: noVersion };
+      partial.set(key, use);
       if (operation.kind === "write") {
         use.seen = operation.value;
         use.write = write++;
-      } else if (status === "ok" && operation.value !== undefined) this.#read(by, key, operation.value, use);
+      } else if (status === "ok" && operation.value !== undefined) this.#read(transaction, key, operation.value, use);
     }
     if (status === "fail") return;
-    for (const [key, { read, readFirst, write: wrote }] of open) {
-      this.uses.push({ transaction: by, key, read, readFirst, wrote });
+    for (const [key, { read, readFirst, write: wrote }] of partial) {
+      this.uses.push({ transaction: transaction, key, read, readFirst, wrote });
     }
   }
 
   #nextWrite = 0;
 
-  #firstWriteOf(by: number): number {
-    while (this.#nextWrite < this.writer.length && this.writer[this.#nextWrite]! < by) this.#nextWrite++;
+  #firstWriteOf(transaction: number): number {
+    while (this.#nextWrite < this.writer.length && this.writer[this.#nextWrite]! < transaction) this.#nextWrite++;
     return this.#nextWrite;
   }
 
-  #read(by: number, number: number, value: TransactionValue | null, use: OpenUse): void {
+  #read(transaction: number, number: number, value: TransactionValue | null, use: PartialUse): void {
     const { name } = this.keys[number]!;
     if (use.seen !== undefined && use.seen !== value) {
       const [seen, before] = [value, use.seen].map((one) => describe(one));
-      const tell = (): string => `T${by} reads ${seen} from key ${name}, where it had read or written ${before} before`;
-      this.#anomalies.add("internal", [by], tell);
+      const sentence = (): string =>
+        `T${transaction} reads ${seen} from key ${name}, where it had read or written ${before} before`;
+      this.#anomalies.add("internal", [transaction], sentence);
     }
     const isOwn = use.write !== noVersion && use.seen === value;
     use.seen = value;
     if (isOwn) return;
     const version = value === null ? this.initialOf(number) : this.keys[number]!.writeOf.get(value);
     if (version === undefined) {
-      const tell = (): string => `T${by} reads ${describe(value)} from key ${name}, which was never written`;
-      this.#anomalies.add("unexpected-element", [by], tell);
-    } else if (version !== noVersion) this.#observe(by, number, version, use);
+      const sentence = (): string =>
+        `T${transaction} reads ${describe(value)} from key ${name}, which was never written`;
+      this.#anomalies.add("unexpected-element", [transaction], sentence);
+    } else if (version !== noVersion) this.#observe(transaction, number, version, use);
   }
 
-  #observe(by: number, number: number, version: number, use: OpenUse): void {
+  #observe(transaction: number, number: number, version: number, use: PartialUse): void {
     const writer = this.writer[version];
     const [{ name }, value] = [this.keys[number]!, describe(this.valueOf[version])];
-    if (writer === by) {
-      this.#anomalies.add("internal", [by], () => `T${by} reads ${value} from key ${name} before it writes it`);
+    if (writer === transaction) {
+      this.#anomalies.add(
+        "internal",
+        [transaction],
+        () => `T${transaction} reads ${value} from key ${name} before it writes it`,
+      );
       return;
     }
     if (!use.read.includes(version)) use.read.push(version);
@@ -179,18 +185,27 @@ export class RegisterIndex {
     if (writer === undefined) return;
     const what = (): string => `T${writer}'s write of ${value} to key ${name}`;
     if (this.transactions[writer]!.status === "fail") {
-      this.#anomalies.add("G1a", [writer, by], () => `T${by} observed ${what()}, and T${writer} was aborted`);
-      if (this.#writesLater(by, number)) {
-        const tell = (): string => `T${by} committed a write on top of ${what()}, and T${writer} was aborted`;
-        this.#anomalies.add("dirty-update", [writer, by], tell);
+      this.#anomalies.add(
+        "G1a",
+        [writer, transaction],
+        () => `T${transaction} observed ${what()}, and T${writer} was aborted`,
+      );
+      if (this.#writesLater(transaction, number)) {
+        const sentence = (): string =>
+          `T${transaction} committed a write on top of ${what()}, and T${writer} was aborted`;
+        this.#anomalies.add("dirty-update", [writer, transaction], sentence);
       }
     } else if (this.isIntermediate[version] === true) {
-      this.#anomalies.add("G1b", [writer, by], () => `T${by} observed ${what()}, and T${writer} wrote it again`);
+      this.#anomalies.add(
+        "G1b",
+        [writer, transaction],
+        () => `T${transaction} observed ${what()}, and T${writer} wrote it again`,
+      );
     }
   }
 
-  #writesLater(by: number, number: number): boolean {
+  #writesLater(transaction: number, number: number): boolean {
     const { name } = this.keys[number]!;
-    return this.transactions[by]!.operations.some(({ kind, key }) => kind === "write" && key === name);
+    return this.transactions[transaction]!.operations.some(({ kind, key }) => kind === "write" && key === name);
   }
 }

@@ -1,4 +1,4 @@
-import type { Patience } from "../patience.ts";
+import type { Deadline } from "../deadline.ts";
 import type { DependencyGraph } from "./dependency-graph.ts";
 import { Grouped } from "./grouped.ts";
 import { RankQueue } from "./rank-queue.ts";
@@ -20,7 +20,7 @@ interface Problem {
   readonly graph: DependencyGraph;
   readonly index: RegisterIndex;
   /** The predecessors of each vertex. */
-  readonly sources: Grouped;
+  readonly predecessors: Grouped;
   /** For each committed transaction, its indices into `index.uses`. */
   readonly usesOf: Grouped;
   /** The readers of each version. */
@@ -45,14 +45,14 @@ const problemOf = (graph: DependencyGraph, index: RegisterIndex): Problem => {
   return {
     graph,
     index,
-    sources: new Grouped(graph.vertices, graph.to, from),
+    predecessors: new Grouped(graph.vertices, graph.to, from),
     usesOf: new Grouped(transactions.length, alive),
     readersOf: new Grouped(versions, read, readers),
   };
 };
 
 /** A learned constraint: `first` must be placed before `second`. */
-interface Lesson {
+interface Constraint {
   readonly first: number;
   readonly second: number;
 }
@@ -60,7 +60,7 @@ interface Lesson {
 class SerialOrder {
   readonly #problem: Problem;
   /** The number of unplaced predecessors of each vertex; -1 once the vertex itself is placed. */
-  readonly #open: Int32Array;
+  readonly #blockers: Int32Array;
   /** The number of unplaced readers of each version. */
   readonly #readersLeft: Int32Array;
   /** The current version of each key. */
@@ -76,12 +76,12 @@ class SerialOrder {
   /** A stack of overwritten versions, for backtracking. */
   readonly #replaced: number[] = [];
   /** For each vertex, the vertices that learned constraints put before it. */
-  readonly #lessons = new Map<number, number[]>();
+  readonly #constraints = new Map<number, number[]>();
   /** Visited marks of `#earlierWriter`: the number of the last call that reached each vertex. */
-  readonly #look: Int32Array;
-  #looks = 0;
+  readonly #visitedIn: Int32Array;
+  #visits = 0;
   /** The queue of `#earlierWriter`, reused to avoid an allocation per write. */
-  readonly #path: number[] = [];
+  readonly #lookAheadQueue: number[] = [];
   #placed = 0;
   readonly order: number[] = [];
 
@@ -90,33 +90,33 @@ class SerialOrder {
     this.#problem = problem;
     this.#placedAt = new Int32Array(graph.vertices).fill(-1);
     this.#sequence = new Int32Array(graph.vertices);
-    this.#look = new Int32Array(graph.vertices);
-    this.#open = new Int32Array(graph.vertices);
-    for (const to of graph.to) this.#open[to]!++;
+    this.#visitedIn = new Int32Array(graph.vertices);
+    this.#blockers = new Int32Array(graph.vertices);
+    for (const to of graph.to) this.#blockers[to]!++;
     const rank = new Float64Array(graph.vertices).fill(Number.NEGATIVE_INFINITY);
     for (const [at, { returnedAt }] of index.transactions.entries()) rank[at] = returnedAt ?? Number.POSITIVE_INFINITY;
     this.#queue = new RankQueue(rank);
     this.#readersLeft = new Int32Array(index.versions);
     for (let version = 0; version < index.versions; version++) this.#readersLeft[version] = readersOf.sizeOf(version);
     this.#current = Int32Array.from(index.keys, (_, key) => index.initialOf(key));
-    for (let vertex = 0; vertex < graph.vertices; vertex++) if (this.#open[vertex] === 0) this.#queue.push(vertex);
+    for (let vertex = 0; vertex < graph.vertices; vertex++) if (this.#blockers[vertex] === 0) this.#queue.push(vertex);
   }
 
   /** Places as many vertices as possible. Returns whether all committed transactions are placed. */
-  run(patience: Patience): boolean {
+  run(deadline: Deadline): boolean {
     const { index } = this.#problem;
     while (this.#queue.size > 0) {
-      patience.tick();
+      deadline.tick();
       const vertex = this.#queue.pop();
       // Skip stale entries: the vertex is already placed, or backtracking removed a predecessor.
-      if (this.#open[vertex] !== 0) continue;
+      if (this.#blockers[vertex] !== 0) continue;
       if (vertex >= index.transactions.length) this.#place(vertex);
-      else if (!this.#reads(vertex)) {
+      else if (!this.#readsAreCurrent(vertex)) {
         this.#queue.push(vertex);
         return false;
       } else if (this.#mayBePlaced(vertex)) this.#place(vertex);
     }
-    return index.committed.every((one, at) => one === 0 || this.#open[at] === -1);
+    return index.committed.every((one, at) => one === 0 || this.#blockers[at] === -1);
   }
 
   #use(transaction: number, place: number): RegisterUse {
@@ -124,7 +124,7 @@ class SerialOrder {
   }
 
   /** Whether every version that the transaction read is current. */
-  #reads(transaction: number): boolean {
+  #readsAreCurrent(transaction: number): boolean {
     for (let place = this.#problem.usesOf.sizeOf(transaction) - 1; place >= 0; place--) {
       const { key, read } = this.#use(transaction, place);
       for (const version of read) if (this.#current[key] !== version) return false;
@@ -134,7 +134,7 @@ class SerialOrder {
 
   /** Whether a transaction can be placed now. If not, it is registered as waiting. */
   #mayBePlaced(transaction: number): boolean {
-    const earlier = this.#lessons.get(transaction)?.find((other) => this.#open[other] !== -1);
+    const earlier = this.#constraints.get(transaction)?.find((other) => this.#blockers[other] !== -1);
     if (earlier !== undefined) {
       this.#hold(transaction, earlier);
       return false;
@@ -167,24 +167,24 @@ class SerialOrder {
 
   /** Finds an unplaced writer of the same key that a reader of `wrote` depends on. That writer must go first. */
   #earlierWriter(vertex: number, key: number, wrote: number): number | undefined {
-    const { sources, readersOf } = this.#problem;
+    const { predecessors, readersOf } = this.#problem;
     const readers = readersOf.sizeOf(wrote);
     if (readers === 0) return undefined;
-    const look = ++this.#looks;
-    const path = this.#path;
+    const visit = ++this.#visits;
+    const path = this.#lookAheadQueue;
     path.length = 0;
-    this.#look[vertex] = look;
+    this.#visitedIn[vertex] = visit;
     for (let at = 0; at < readers; at++) {
       const reader = readersOf.at(wrote, at);
       path.push(reader);
-      this.#look[reader] = look;
+      this.#visitedIn[reader] = visit;
     }
     for (let nearest = 0; nearest < path.length && path.length < lookAheadMax; nearest++) {
       const next = path[nearest]!;
-      for (let at = sources.sizeOf(next) - 1; at >= 0; at--) {
-        const source = sources.at(next, at);
-        if (this.#open[source] === -1 || this.#look[source] === look) continue;
-        this.#look[source] = look;
+      for (let at = predecessors.sizeOf(next) - 1; at >= 0; at--) {
+        const source = predecessors.at(next, at);
+        if (this.#blockers[source] === -1 || this.#visitedIn[source] === visit) continue;
+        this.#visitedIn[source] = visit;
         path.push(source);
         if (this.#writes(source, key)) return source;
       }
@@ -203,7 +203,7 @@ class SerialOrder {
 
   #place(vertex: number): void {
     const { graph, index, usesOf } = this.#problem;
-    this.#open[vertex] = -1;
+    this.#blockers[vertex] = -1;
     this.#sequence[this.#placed] = vertex;
     this.#placedAt[vertex] = this.#placed++;
     if (vertex < index.transactions.length) {
@@ -225,8 +225,8 @@ class SerialOrder {
     }
     for (let edge = graph.first[vertex]!; edge < graph.first[vertex + 1]!; edge++) {
       const to = graph.to[edge]!;
-      this.#open[to]!--;
-      if (this.#open[to] === 0) this.#queue.push(to);
+      this.#blockers[to]!--;
+      if (this.#blockers[to] === 0) this.#queue.push(to);
     }
   }
 
@@ -239,7 +239,7 @@ class SerialOrder {
       this.#waiting.delete(key);
       this.#wake(waiting);
     } else if (this.#readersLeft[current] === 1) {
-      const reader = this.#problem.readersOf.of(current).find((one) => this.#open[one] !== -1)!;
+      const reader = this.#problem.readersOf.of(current).find((one) => this.#blockers[one] !== -1)!;
       const at = waiting.indexOf(reader);
       if (at < 0) return;
       waiting.splice(at, 1);
@@ -255,7 +255,7 @@ class SerialOrder {
    * Analyzes a deadlock. It follows the wait-for chain to a cycle and blames the most recently placed writer whose
    * version blocks a member of the cycle. The constraint puts that blocked member first.
    */
-  lesson(): Lesson | undefined {
+  constraint(): Constraint | undefined {
     const waitsAt = new Map(
       [...this.#waiting].flatMap(([key, waiting]) => waiting.map((vertex) => [vertex, key] as const)),
     );
@@ -263,19 +263,19 @@ class SerialOrder {
       [...this.#held].flatMap(([earlier, held]) => held.map((vertex) => [vertex, earlier] as const)),
     );
     const seen = new Map<number, number>();
-    const links: Lesson[] = [];
+    const links: Constraint[] = [];
     let vertex = [...waitsAt.keys()][0];
     while (vertex !== undefined && !seen.has(vertex)) {
       seen.set(vertex, links.length);
       const key = waitsAt.get(vertex);
       const first = vertex;
-      const reader = key === undefined ? waitsFor.get(vertex) : this.#readerBut(vertex, key);
+      const reader = key === undefined ? waitsFor.get(vertex) : this.#otherUnplacedReader(vertex, key);
       links.push({ first, second: key === undefined ? noVersion : this.#problem.index.writerOf(this.#current[key]!) });
       vertex = reader === undefined ? undefined : this.#blocked(reader);
     }
     if (vertex === undefined) return undefined;
-    const circle = links.slice(seen.get(vertex));
-    const wrong = circle
+    const cycle = links.slice(seen.get(vertex));
+    const wrong = cycle
       .filter(
         ({ first, second }) =>
           second !== noVersion && !this.#isLearned(second, first) && !this.#comesAfter(first, second),
@@ -283,38 +283,38 @@ class SerialOrder {
       .sort((a, b) => this.#placedAt[b.second]! - this.#placedAt[a.second]!)[0];
     if (wrong !== undefined) return wrong;
     // Otherwise, if a member waits only because of an earlier constraint, reverse that constraint.
-    const misled = circle.find(({ first }) => this.#isLearned(waitsFor.get(first) ?? noVersion, first));
+    const misled = cycle.find(({ first }) => this.#isLearned(waitsFor.get(first) ?? noVersion, first));
     return misled && { first: misled.first, second: waitsFor.get(misled.first)! };
   }
 
   #isLearned(first: number, second: number): boolean {
-    return this.#lessons.get(second)?.includes(first) === true;
+    return this.#constraints.get(second)?.includes(first) === true;
   }
 
   /** Adds a constraint and backtracks to just before `second` was placed. Returns the number of vertices undone. */
-  learn({ first, second }: Lesson): number {
-    const lessons = this.#lessons.get(second) ?? [];
-    this.#lessons.set(second, lessons);
-    lessons.push(first);
-    const opposite = this.#lessons.get(first) ?? [];
+  learn({ first, second }: Constraint): number {
+    const constraints = this.#constraints.get(second) ?? [];
+    this.#constraints.set(second, constraints);
+    constraints.push(first);
+    const opposite = this.#constraints.get(first) ?? [];
     if (opposite.includes(second)) opposite.splice(opposite.indexOf(second), 1);
     const end = this.#placed;
     // When an earlier constraint is reversed, `second` is not placed, so there is nothing to undo.
     const start = this.#placedAt[second]! < 0 ? end : this.#placedAt[second]!;
-    while (this.#placed > start) this.#takeBack();
+    while (this.#placed > start) this.#undo();
     for (const waiting of [...this.#waiting.values(), ...this.#held.values()]) this.#wake(waiting);
     this.#waiting.clear();
     this.#held.clear();
     return end - start;
   }
 
-  #takeBack(): void {
+  #undo(): void {
     const { graph, index, usesOf } = this.#problem;
     const vertex = this.#sequence[--this.#placed]!;
     this.#placedAt[vertex] = -1;
-    this.#open[vertex] = 0;
+    this.#blockers[vertex] = 0;
     this.#queue.push(vertex);
-    for (let edge = graph.first[vertex]!; edge < graph.first[vertex + 1]!; edge++) this.#open[graph.to[edge]!]!++;
+    for (let edge = graph.first[vertex]!; edge < graph.first[vertex + 1]!; edge++) this.#blockers[graph.to[edge]!]!++;
     if (vertex >= index.transactions.length) return;
     if (index.committed[vertex] === 1) this.order.pop();
     for (let place = 0; place < usesOf.sizeOf(vertex); place++) {
@@ -324,16 +324,17 @@ class SerialOrder {
     }
   }
 
-  #readerBut(vertex: number, key: number): number | undefined {
+  #otherUnplacedReader(vertex: number, key: number): number | undefined {
     const readers = this.#problem.readersOf.of(this.#current[key]!);
-    return readers.find((reader) => reader !== vertex && this.#open[reader] !== -1);
+    return readers.find((reader) => reader !== vertex && this.#blockers[reader] !== -1);
   }
 
   /** Follows unplaced predecessors to a vertex that has none, and so is blocked for another reason. */
   #blocked(vertex: number): number {
-    const { sources } = this.#problem;
+    const { predecessors } = this.#problem;
     let blocked = vertex;
-    while (this.#open[blocked]! > 0) blocked = sources.of(blocked).find((source) => this.#open[source] !== -1)!;
+    while (this.#blockers[blocked]! > 0)
+      blocked = predecessors.of(blocked).find((source) => this.#blockers[source] !== -1)!;
     return blocked;
   }
 
@@ -343,8 +344,8 @@ class SerialOrder {
     const path = [vertex];
     for (let next = path.pop(); next !== undefined; next = path.pop()) {
       if (next === placed) return true;
-      for (const source of this.#problem.sources.of(next)) {
-        const isBefore = this.#open[source] === -1 && this.#placedAt[source]! < this.#placedAt[placed]!;
+      for (const source of this.#problem.predecessors.of(next)) {
+        const isBefore = this.#blockers[source] === -1 && this.#placedAt[source]! < this.#placedAt[placed]!;
         if (isBefore || seen.has(source)) continue;
         seen.add(source);
         path.push(source);
@@ -355,26 +356,26 @@ class SerialOrder {
 }
 
 /** The search may learn one additional constraint per this many transactions. */
-const transactionsAChoice = 100;
+const transactionsPerConstraint = 100;
 /** Backtracking may undo this many times the number of vertices, in total. */
-const walksMax = 30;
+const undoFactorMax = 30;
 
 /** Looks for a serial order in which every read is legal. `undefined` does not prove that there is none. */
 export const serialOrder = (
   graph: DependencyGraph,
   index: RegisterIndex,
   attempts: number,
-  patience: Patience,
+  deadline: Deadline,
 ): readonly number[] | undefined => {
   const search = new SerialOrder(problemOf(graph, index));
-  const choices = attempts === 1 ? 1 : attempts + index.transactions.length / transactionsAChoice;
-  let takenBack = 0;
-  for (let choice = 0; choice < choices && takenBack < walksMax * graph.vertices; choice++) {
-    patience.look();
-    if (search.run(patience)) return search.order;
-    const lesson = search.lesson();
-    if (lesson === undefined) return undefined;
-    takenBack += search.learn(lesson);
+  const choices = attempts === 1 ? 1 : attempts + index.transactions.length / transactionsPerConstraint;
+  let undone = 0;
+  for (let choice = 0; choice < choices && undone < undoFactorMax * graph.vertices; choice++) {
+    deadline.check();
+    if (search.run(deadline)) return search.order;
+    const constraint = search.constraint();
+    if (constraint === undefined) return undefined;
+    undone += search.learn(constraint);
   }
   return undefined;
 };

@@ -6,7 +6,7 @@ export class ShortestPaths {
   readonly #distance: Int32Array;
   /** The number of the last search that reached each vertex. This avoids clearing the arrays. */
   readonly #search: Int32Array;
-  readonly #by: Int32Array;
+  readonly #viaEdge: Int32Array;
   readonly #previous: Int32Array;
   #searches = 0;
   /** The number of edges examined so far. */
@@ -16,7 +16,7 @@ export class ShortestPaths {
     this.graph = graph;
     this.#distance = new Int32Array(graph.vertices);
     this.#search = new Int32Array(graph.vertices);
-    this.#by = new Int32Array(graph.vertices);
+    this.#viaEdge = new Int32Array(graph.vertices);
     this.#previous = new Int32Array(graph.vertices);
   }
 
@@ -60,13 +60,13 @@ export class ShortestPaths {
   #reach(vertex: number, distance: number, edge: number, previous: number): void {
     this.#search[vertex] = this.#searches;
     this.#distance[vertex] = distance;
-    this.#by[vertex] = edge;
+    this.#viaEdge[vertex] = edge;
     this.#previous[vertex] = previous;
   }
 
   #pathTo(from: number, to: number): readonly number[] {
     const edges: number[] = [];
-    for (let vertex = to; vertex !== from; vertex = this.#previous[vertex]!) edges.push(this.#by[vertex]!);
+    for (let vertex = to; vertex !== from; vertex = this.#previous[vertex]!) edges.push(this.#viaEdge[vertex]!);
     return edges.reverse();
   }
 }

@@ -1,4 +1,4 @@
-import { anyRead, DependencyEdges, type DependencyGraph, dependency } from "./dependency-graph.ts";
+import { anyRw, DependencyEdges, type DependencyGraph, dependency } from "./dependency-graph.ts";
 import type { Committed } from "./order-edges.ts";
 import { type StrongComponents, strongComponents } from "./strong-components.ts";
 
@@ -30,7 +30,7 @@ export const snapshotSchedule = (
     if (vertex < committed.length) edges.add(2 * vertex, 2 * vertex + 1, onward, -1);
     for (let edge = graph.first[vertex]!; edge < graph.first[vertex + 1]!; edge++) {
       const to = graph.to[edge]!;
-      if ((graph.label[edge]! & anyRead) !== 0) edges.add(2 * vertex, 2 * to + 1, onward, -1);
+      if ((graph.label[edge]! & anyRw) !== 0) edges.add(2 * vertex, 2 * to + 1, onward, -1);
       else if (graph.label[edge] !== onward) follows(vertex, to);
       else {
         edges.add(2 * vertex, 2 * to, onward, -1);

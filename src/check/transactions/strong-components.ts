@@ -22,28 +22,28 @@ export const strongComponents = (
   const low = arena.int32(vertices);
   const edge = arena.int32(vertices);
   const path = arena.int32(vertices);
-  const open = arena.int32(vertices);
+  const stack = arena.int32(vertices);
   let indices = 0;
   let components = 0;
-  let openCount = 0;
+  let stackSize = 0;
   for (let root = 0; root < vertices; root++) {
     if (index[root]! >= 0) continue;
     let depth = 0;
     path[0] = root;
     index[root] = low[root] = indices++;
     edge[root] = first[root]!;
-    open[openCount++] = root;
+    stack[stackSize++] = root;
     while (depth >= 0) {
       const vertex = path[depth]!;
       const end = first[vertex + 1]!;
       let at = edge[vertex]!;
       let lowest = low[vertex]!;
-      let deeper = -1;
+      let child = -1;
       for (; at < end; at++) {
         if ((label[at]! & labels) === 0) continue;
         const next = to[at]!;
         if (index[next]! < 0) {
-          deeper = next;
+          child = next;
           at++;
           break;
         }
@@ -51,17 +51,17 @@ export const strongComponents = (
       }
       edge[vertex] = at;
       low[vertex] = lowest;
-      if (deeper >= 0) {
-        index[deeper] = low[deeper] = indices++;
-        edge[deeper] = first[deeper]!;
-        open[openCount++] = deeper;
-        path[++depth] = deeper;
+      if (child >= 0) {
+        index[child] = low[child] = indices++;
+        edge[child] = first[child]!;
+        stack[stackSize++] = child;
+        path[++depth] = child;
         continue;
       }
       if (lowest === index[vertex]!) {
         let member: number;
         do {
-          member = open[--openCount]!;
+          member = stack[--stackSize]!;
           component[member] = components;
           size[components]!++;
         } while (member !== vertex);

@@ -1,4 +1,4 @@
-import { anyRead, DependencyEdges, type DependencyGraph, dependency } from "./dependency-graph.ts";
+import { anyRw, DependencyEdges, type DependencyGraph, dependency } from "./dependency-graph.ts";
 import type { StrongComponents } from "./strong-components.ts";
 
 /** A subgraph. `original` maps its vertices to those of the full graph. */
@@ -28,14 +28,14 @@ export const cyclicPart = (whole: DependencyGraph, { component, size }: StrongCo
  * A product graph in which no path has two adjacent rw edges. Vertex v splits into 2v, where an rw edge may follow, and
  * 2v + 1, reached by an rw edge. Its cycles are those that snapshot isolation forbids (Cerone and Gotsman 2018).
  */
-export const withoutAdjacentReads = (graph: DependencyGraph): DependencyGraph => {
+export const withoutAdjacentRw = (graph: DependencyGraph): DependencyGraph => {
   const edges = new DependencyEdges(2 * graph.vertices);
   for (let from = 0; from < graph.vertices; from++) {
     for (let edge = graph.first[from]!; edge < graph.first[from + 1]!; edge++) {
       const to = graph.to[edge]!;
       const label = graph.label[edge]!;
       const key = graph.key[edge]!;
-      if ((label & anyRead) !== 0) edges.add(2 * from, 2 * to + 1, label, key);
+      if ((label & anyRw) !== 0) edges.add(2 * from, 2 * to + 1, label, key);
       else {
         edges.add(2 * from, 2 * to, label, key);
         edges.add(2 * from + 1, 2 * to + (label === dependency.onward ? 1 : 0), label, key);

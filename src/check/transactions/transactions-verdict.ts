@@ -1,4 +1,4 @@
-import { isOutOfMemory, isOutOfTime, memoryReason, type Patience, timeReason } from "../patience.ts";
+import { type Deadline, isOutOfMemory, isOutOfTime, memoryReason, timeReason } from "../deadline.ts";
 import type { DependencyStep, PlainAnomalies, TransactionAnomaly } from "./anomaly.ts";
 import {
   type AnomalyKind,
@@ -49,25 +49,25 @@ export type TransactionsVerdict = TransactionsFound &
   );
 
 /** What a workload (list-append or register) derives from a history, as input for the common cycle check. */
-export interface Interpretation {
+export interface Workload {
   readonly transactions: readonly Transaction<unknown>[];
   readonly committed: Committed;
   readonly edges: DependencyEdges;
   readonly anomalies: PlainAnomalies;
-  readonly patience: Patience;
+  readonly deadline: Deadline;
   /** Looks for non-cycle anomalies that can only involve transactions on a cycle, namely fractured reads. */
-  findAmong(isOnCycle: (transaction: number) => boolean): void;
+  findOnCycles(isOnCycle: (transaction: number) => boolean): void;
   explain(step: CycleStep): string;
 }
 
 /** The results of a cycle check that found no forbidden anomaly. */
-export interface Judgement {
+export interface CycleCheckResult {
   readonly graph: DependencyGraph;
   /** The components over all dependencies, plus the session and real-time edges that the model requires. */
   readonly components: StrongComponents;
-  readonly mayHideSingle: boolean;
+  readonly mayHaveMissedGSingle: boolean;
   /** Whether the model allows every cycle that contains an rw edge. */
-  readonly isWithoutReads: boolean;
+  readonly allowsRwCycles: boolean;
   /** Whether the model forbids every cycle. */
   readonly isSerializable: boolean;
 }
@@ -88,7 +88,7 @@ const nameOfLabel: { readonly [label: number]: DependencyStep["dependency"] } = 
   [rwByTime]: "rw",
 };
 
-const sentenceOfStep = ({ transactions, explain }: Interpretation, step: CycleStep): string => {
+const sentenceOfStep = ({ transactions, explain }: Workload, step: CycleStep): string => {
   const { from, to, label } = step;
   if (label === process) return `process ${transactions[from]!.process} called T${to} after T${from}`;
   if (label === realtime) return `T${from} had returned when T${to} was called`;
@@ -98,10 +98,10 @@ const sentenceOfStep = ({ transactions, explain }: Interpretation, step: CycleSt
   return `${sentence}, according to ${(label & (wwByTime | rwByTime)) === 0 ? "session order" : "real-time order"}`;
 };
 
-const toldCycle = (meaning: Interpretation, kind: AnomalyKind, cycle: Cycle): TransactionAnomaly => {
+const describeCycle = (workload: Workload, kind: AnomalyKind, cycle: Cycle): TransactionAnomaly => {
   const steps = cycle.map((step): DependencyStep => {
     const { from, to, label } = step;
-    return { from, to, dependency: nameOfLabel[label]!, sentence: sentenceOfStep(meaning, step) };
+    return { from, to, dependency: nameOfLabel[label]!, sentence: sentenceOfStep(workload, step) };
   });
   const order = [...cycle.map(({ from }) => from), cycle[0]!.from].map((at) => `T${at}`).join(" < ");
   const sentence = `${order}: ${steps.map((step) => step.sentence).join("; ")}`;
@@ -126,7 +126,7 @@ export const orderOf = ({ component }: StrongComponents, committed: Committed): 
 };
 
 /** Adds the session and real-time edges that the model requires, and builds the graph. */
-const graphOf = ({ transactions, committed, edges }: Interpretation, model: ConsistencyModel): DependencyGraph => {
+const graphOf = ({ transactions, committed, edges }: Workload, model: ConsistencyModel): DependencyGraph => {
   const variants = variantsOf(model);
   const order = inOrderOfCall(transactions);
   if (variants.includes("-process")) addSessionOrder(edges, transactions, committed, order);
@@ -137,16 +137,16 @@ const graphOf = ({ transactions, committed, edges }: Interpretation, model: Cons
 const isAcyclic = ({ size }: StrongComponents): boolean => size.every((count) => count === 1);
 
 /** Runs a check, and turns an exceeded time or memory limit into the verdict `unknown`. */
-export const withinBounds = (
+export const withinLimits = (
   transactions: readonly Transaction<unknown>[],
   check: () => TransactionsVerdict,
 ): TransactionsVerdict => {
   try {
     return check();
   } catch (thrown) {
-    const isLate = isOutOfTime(thrown);
-    if (!(isLate || isOutOfMemory(thrown))) throw thrown;
-    const reason = (isLate ? timeReason : memoryReason)(`${transactions.length} transactions`);
+    const isTimedOut = isOutOfTime(thrown);
+    if (!(isTimedOut || isOutOfMemory(thrown))) throw thrown;
+    const reason = (isTimedOut ? timeReason : memoryReason)(`${transactions.length} transactions`);
     return { verdict: "unknown", anomalies: [], ruledOut: [], reason };
   }
 };
@@ -155,39 +155,41 @@ export const withinBounds = (
  * Searches the dependency graph for anomalies that `model` forbids. If there are none, `conclude` decides the verdict:
  * it returns either a witness or the reason why the verdict is unknown.
  */
-export const judgeTransactions = (
-  meaning: Interpretation,
+export const checkDependencies = (
+  workload: Workload,
   model: ConsistencyModel,
-  judge: (found: Judgement) => { readonly reason: string } | Witness,
+  conclude: (found: CycleCheckResult) => { readonly reason: string } | Witness,
 ): TransactionsVerdict => {
-  const { patience, transactions } = meaning;
-  patience.look();
-  const graph = graphOf(meaning, model);
-  patience.look();
+  const { deadline, transactions } = workload;
+  deadline.check();
+  const graph = graphOf(workload, model);
+  deadline.check();
   const components = strongComponents(graph, anyLabel);
-  const { cycles, mayHideSingle, isLate }: FoundCycles = isAcyclic(components)
-    ? { cycles: new Map(), mayHideSingle: false, isLate: false }
-    : findCycles(cyclicPart(graph, components), transactions, variantsOf(model), patience);
-  if (cycles.size > 0) meaning.findAmong((at) => components.size[components.component[at]!]! > 1);
+  const { cycles, mayHaveMissedGSingle, isTimedOut }: FoundCycles = isAcyclic(components)
+    ? { cycles: new Map(), mayHaveMissedGSingle: false, isTimedOut: false }
+    : findCycles(cyclicPart(graph, components), transactions, variantsOf(model), deadline);
+  if (cycles.size > 0) workload.findOnCycles((at) => components.size[components.component[at]!]! > 1);
   const anomalies = [
-    ...meaning.anomalies.found.values(),
-    ...[...cycles].map(([kind, cycle]) => toldCycle(meaning, kind, cycle)),
+    ...workload.anomalies.found.values(),
+    ...[...cycles].map(([kind, cycle]) => describeCycle(workload, kind, cycle)),
   ];
   const found = { anomalies, ruledOut: modelsRuledOutBy(anomalies.map(({ kind }) => kind)) };
   const culprit = culpritOf(anomalies, model);
   if (culprit !== undefined) return { verdict: "violated", ...found, culprit };
-  if (isLate) return { verdict: "unknown", ...found, reason: timeReason(`${transactions.length} transactions`) };
+  if (isTimedOut) return { verdict: "unknown", ...found, reason: timeReason(`${transactions.length} transactions`) };
   const forbidden = cyclesForbiddenBy(model).length;
-  const judged = judge({
+  const conclusion = conclude({
     graph,
     components,
-    mayHideSingle,
-    isWithoutReads: forbidden <= 2,
+    mayHaveMissedGSingle,
+    allowsRwCycles: forbidden <= 2,
     isSerializable: forbidden === cycleKinds.length,
   });
-  return "reason" in judged ? { verdict: "unknown", ...found, ...judged } : { verdict: "holds", ...found, ...judged };
+  return "reason" in conclusion
+    ? { verdict: "unknown", ...found, ...conclusion }
+    : { verdict: "holds", ...found, ...conclusion };
 };
 
 /** An order for a model that allows cycles with rw edges. Without those edges, the graph is acyclic. */
-export const orderWithoutReads = (graph: DependencyGraph, committed: Committed): readonly number[] =>
+export const orderIgnoringRw = (graph: DependencyGraph, committed: Committed): readonly number[] =>
   orderOf(strongComponents(graph, ww | wr | process | realtime | onward), committed);

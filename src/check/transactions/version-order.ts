@@ -54,7 +54,7 @@ export class VersionOrder {
     const pairs = [...this.#readThenWrite()];
     if (sequentialKeys || sessions) this.#addSessions(pairs, !sequentialKeys);
     if (linearizableKeys || realTime) this.#addRealTime(pairs, !linearizableKeys);
-    this.#addFirst(pairs);
+    this.#addInitial(pairs);
     this.pairs = pairs;
     this.place = new Int32Array(index.versions).fill(-1);
     const certain = pairs.filter(({ isImplied }) => isImplied !== true);
@@ -65,7 +65,7 @@ export class VersionOrder {
   }
 
   /** Maps an intermediate version to its transaction's last write of the key, and an uncommitted one to `noVersion`. */
-  standing(version: number): number {
+  installedVersion(version: number): number {
     const { isIntermediate, keyOfWrite, writer } = this.#index;
     if (version === noVersion || writer[version] === undefined) return version;
     if (this.#index.writerOf(version) === noVersion) return noVersion;
@@ -80,7 +80,7 @@ export class VersionOrder {
     for (const { readFirst, wrote, transaction } of this.#index.uses) {
       if (wrote === noVersion || this.#index.committed[transaction] === 0) continue;
       for (const version of readFirst) {
-        const older = this.standing(version);
+        const older = this.installedVersion(version);
         if (older !== noVersion) yield { older, newer: wrote, reason: "read-then-write" };
       }
     }
@@ -92,8 +92,8 @@ export class VersionOrder {
     const [found, left] = [new Int32Array(uses.length), new Int32Array(uses.length)];
     for (const [at, { read, readFirst, wrote }] of uses.entries()) {
       const isWriter = wrote !== noVersion;
-      found[at] = this.standing(readFirst[0] ?? (isWriter ? wrote : (read[0] ?? noVersion)));
-      left[at] = isWriter ? wrote : this.standing(read.at(-1) ?? noVersion);
+      found[at] = this.installedVersion(readFirst[0] ?? (isWriter ? wrote : (read[0] ?? noVersion)));
+      left[at] = isWriter ? wrote : this.installedVersion(read.at(-1) ?? noVersion);
     }
     return { found, left };
   }
@@ -149,14 +149,14 @@ export class VersionOrder {
         .of(key)
         .filter((at) => ended[at]! < Infinity)
         .sort((a, b) => ended[a]! - ended[b]!);
-      let over = 0;
+      let completed = 0;
       // Transactions that returned before `latestCall` are already ordered transitively, through a later one.
       let latestCall = -Infinity;
       for (const at of byKey.of(key)) {
-        for (; over < returned.length && ended[returned[over]!]! < called[at]!; over++) {
-          latestCall = Math.max(latestCall, called[returned[over]!]!);
+        for (; completed < returned.length && ended[returned[completed]!]! < called[at]!; completed++) {
+          latestCall = Math.max(latestCall, called[returned[completed]!]!);
         }
-        for (let back = over - 1; back >= 0 && ended[returned[back]!]! >= latestCall; back--) {
+        for (let back = completed - 1; back >= 0 && ended[returned[back]!]! >= latestCall; back--) {
           this.#addPair(pairs, { older: left[returned[back]!]!, newer: found[at]!, reason: "realtime", isImplied });
         }
       }
@@ -164,7 +164,7 @@ export class VersionOrder {
   }
 
   /** Orders the initial version before every version that has no known predecessor. */
-  #addFirst(pairs: VersionPair[]): void {
+  #addInitial(pairs: VersionPair[]): void {
     const hasOlder = new Uint8Array(this.#index.versions);
     for (const { newer, isImplied } of pairs) if (isImplied !== true) hasOlder[newer] = 1;
     for (const write of this.#index.installed()) {
@@ -196,16 +196,16 @@ export class VersionOrder {
     for (const write of this.#index.installed()) ofKey[keyOfWrite[write]!]!.push(write);
     /** Each version's successor in a topological order, and whether a pair confirms that link. */
     const next = new Int32Array(versions).fill(noVersion);
-    const isTold = new Uint8Array(versions);
+    const isConfirmed = new Uint8Array(versions);
     for (const all of ofKey) {
       all.sort((a, b) => component[b]! - component[a]!);
       for (let at = 1; at < all.length; at++) next[all[at - 1]!] = all[at]!;
     }
-    for (const { older, newer } of pairs) if (next[older] === newer) isTold[older] = 1;
+    for (const { older, newer } of pairs) if (next[older] === newer) isConfirmed[older] = 1;
     let unknown: [number, number] | undefined;
     for (const all of ofKey) {
       const gap = all.findIndex(
-        (version) => next[version] !== noVersion && version < firstInitial && isTold[version] === 0,
+        (version) => next[version] !== noVersion && version < firstInitial && isConfirmed[version] === 0,
       );
       if (gap >= 0) unknown ??= [all[gap]!, all[gap + 1]!];
       else for (const [at, version] of all.entries()) place[version] = at;
@@ -224,9 +224,9 @@ export class VersionOrder {
     const versions = [...component.keys()].filter((version) => component[version] === component[first.older]);
     const { name } = keys[keyOfWrite[first.newer] ?? first.newer - this.#index.initialOf(0)]!;
     const named = versions.map((version) => describe(this.#index.valueOf[version] ?? null)).join(" and ");
-    const tell = (): string =>
+    const sentence = (): string =>
       `under the assumptions about key ${name}, its values ${named} form a cycle in the version order`;
     const writers = versions.map((version) => writer[version]).filter((one) => one !== undefined);
-    anomalies.add("cyclic-versions", writers, tell);
+    anomalies.add("cyclic-versions", writers, sentence);
   }
 }

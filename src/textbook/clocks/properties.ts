@@ -1,9 +1,9 @@
 import {
   type Computation,
   emptyComputation,
-  type Happening,
   happened,
   happenedBefore,
+  type StampedEvent,
 } from "../../check/properties/happens-before.ts";
 import { type AnyProperty, property } from "../../check/properties/property.ts";
 import { describe, type NodeId } from "../../model/index.ts";
@@ -11,7 +11,8 @@ import { describe, type NodeId } from "../../model/index.ts";
 /** Whether one stamp precedes another in the order of the clock. */
 export type StampOrder<Stamp> = (a: Stamp, b: Stamp) => boolean;
 
-const at = ({ what, node, stamp }: Happening<unknown>): string => `the ${what} at process ${node} (${describe(stamp)})`;
+const at = ({ what, node, stamp }: StampedEvent<unknown>): string =>
+  `the ${what} at process ${node} (${describe(stamp)})`;
 
 /** A clock property that checks each event as it happens. */
 const watching = <Stamp>(
@@ -19,8 +20,8 @@ const watching = <Stamp>(
   text: string,
   look: (
     computation: Computation<Stamp>,
-    happening: Happening<Stamp>,
-    report: { premise(): void; violated(clause: string, a: Happening<Stamp>, b: Happening<Stamp>): void },
+    happening: StampedEvent<Stamp>,
+    report: { premise(): void; violated(clause: string, a: StampedEvent<Stamp>, b: StampedEvent<Stamp>): void },
   ) => void,
 ): AnyProperty =>
   property<Computation<Stamp>>({

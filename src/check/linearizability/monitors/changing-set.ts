@@ -1,9 +1,9 @@
 import { describe } from "../../../model/plain/plain.ts";
 import { never } from "../../endpoint-order.ts";
-import type { SetInput, SetOutput } from "../../specifications/set.ts";
+import type { SetInput, SetOutput } from "../../specifications/collection-operations.ts";
 import { contradiction, type MonitorVerdict, type ObservedOperations, undecided, withFree } from "./monitor.ts";
 import { orderByPrecedence } from "./precedence.ts";
-import { type Lifetime, type Look, none, SetLifetimes } from "./set-lifetimes.ts";
+import { type Lifetime, none, type Observation, SetLifetimes } from "./set-lifetimes.ts";
 
 type Observed<V> = ObservedOperations<SetInput<V>, SetOutput<V>>;
 
@@ -18,19 +18,19 @@ interface Read<V> {
 }
 
 /** The operations whose interval has not ended, during a sweep over time. Ended ones are dropped lazily. */
-class UnderWay<Item extends { readonly node: number }> {
+class ActiveOperations<Item extends { readonly node: number }> {
   readonly #before: readonly number[];
   #items: Item[] = [];
-  #lookAt = 32;
+  #pruneAt = 32;
 
   constructor(before: readonly number[]) {
     this.#before = before;
   }
 
   add(item: Item, now: number): void {
-    if (this.#items.length >= this.#lookAt) {
+    if (this.#items.length >= this.#pruneAt) {
       this.#items = this.#items.filter(({ node }) => this.#before[node]! >= now);
-      this.#lookAt = 2 * this.#items.length + 32;
+      this.#pruneAt = 2 * this.#items.length + 32;
     }
     this.#items.push(item);
   }
@@ -57,7 +57,7 @@ export class ChangingSet<V extends string | number> {
   readonly #pairs: number[] = [];
   /** The element that a node changes or observes. */
   readonly #changes = new Map<number, Lifetime<V>>();
-  readonly #looks = new Map<number, Look<V>>();
+  readonly #observations = new Map<number, Observation<V>>();
   readonly #adders = new Map<V, number>();
   readonly #removers = new Map<V, number>();
 
@@ -67,15 +67,15 @@ export class ChangingSet<V extends string | number> {
   }
 
   verdict(initial: readonly V[]): MonitorVerdict {
-    if (!this.#lifetimes.sort()) return undecided;
+    if (!this.#lifetimes.build()) return undecided;
     const { invoked, returned } = this.#observed;
     for (const lifetime of this.#lifetimes.of.values()) this.#addChanges(lifetime);
-    for (const look of this.#lifetimes.looks) {
-      const lifetime = this.#lifetimes.of.get(look.value);
-      const { operation } = look;
+    for (const observation of this.#lifetimes.observations) {
+      const lifetime = this.#lifetimes.of.get(observation.value);
+      const { operation } = observation;
       const node = this.#node(operation, invoked[operation]!, returned[operation]!);
-      this.#looks.set(node, look);
-      if (lifetime !== undefined) this.#relate(node, lifetime, look.isThere);
+      this.#observations.set(node, observation);
+      if (lifetime !== undefined) this.#relate(node, lifetime, observation.isPresent);
     }
     for (const read of this.#lifetimes.reads) this.#node(read, invoked[read]!, returned[read]!);
     this.#relateReads();
@@ -87,7 +87,7 @@ export class ChangingSet<V extends string | number> {
     if (found.kind === "cycle") return this.#contradicting(found.cycle);
     const order = found.order.map((node) => this.#operations[node]!);
     return (
-      this.#misfit(found.order, initial) ?? {
+      this.#firstWrongResult(found.order, initial) ?? {
         kind: "holds",
         order: withFree(order, this.#lifetimes.free, this.#observed),
       }
@@ -115,10 +115,10 @@ export class ChangingSet<V extends string | number> {
   }
 
   /** Orders an observer between the element's add and remove if it saw the element, and outside them if it did not. */
-  #relate(node: number, lifetime: Lifetime<V>, isThere: boolean): void {
+  #relate(node: number, lifetime: Lifetime<V>, isPresent: boolean): void {
     const adder = this.#adders.get(lifetime.value);
     const remover = this.#removers.get(lifetime.value);
-    if (isThere) {
+    if (isPresent) {
       if (adder !== undefined) this.#pairs.push(adder, node);
       if (remover !== undefined) this.#pairs.push(node, remover);
     } else if (this.#isBefore(node, lifetime)) {
@@ -136,8 +136,8 @@ export class ChangingSet<V extends string | number> {
 
   /** Orders each full read relative to concurrent changes only; real time already orders it relative to the others. */
   #relateReads(): void {
-    const changes = new UnderWay<Change<V>>(this.#before);
-    const reads = new UnderWay<Read<V>>(this.#before);
+    const changes = new ActiveOperations<Change<V>>(this.#before);
+    const reads = new ActiveOperations<Read<V>>(this.#before);
     const { inputs, outputs } = this.#observed;
     const nodes = Int32Array.from(this.#operations.keys()).sort((a, b) => this.#after[a]! - this.#after[b]!);
     for (const node of nodes) {
@@ -165,14 +165,17 @@ export class ChangingSet<V extends string | number> {
   /** An element's add and remove and, if they are indeterminate, the observations that prove they took effect. */
   #evidence({ adder, remover, firstSeen, missed }: Lifetime<V>): readonly number[] {
     const { returned } = this.#observed;
-    const isLost = (operation: number): boolean => operation !== none && returned[operation] === never;
-    return [adder, remover, ...(isLost(adder) ? [firstSeen] : []), ...(isLost(remover) ? [missed] : [])].filter(
-      (operation) => operation !== none,
-    );
+    const isIndeterminate = (operation: number): boolean => operation !== none && returned[operation] === never;
+    return [
+      adder,
+      remover,
+      ...(isIndeterminate(adder) ? [firstSeen] : []),
+      ...(isIndeterminate(remover) ? [missed] : []),
+    ].filter((operation) => operation !== none);
   }
 
   /** Replays an order and reports the first wrong result. This covers elements not concurrent with their observer. */
-  #misfit(order: readonly number[], initial: readonly V[]): MonitorVerdict | undefined {
+  #firstWrongResult(order: readonly number[], initial: readonly V[]): MonitorVerdict | undefined {
     const members = new Set(initial);
     for (const node of order) {
       const lifetime = this.#changes.get(node);
@@ -182,9 +185,13 @@ export class ChangingSet<V extends string | number> {
         else members.delete(lifetime.value);
         continue;
       }
-      const look = this.#looks.get(node);
-      const wrong = look === undefined ? this.#wrongIn(operation, members) : look.value;
-      if (wrong === undefined || (look !== undefined && members.has(look.value) === look.isThere)) continue;
+      const observation = this.#observations.get(node);
+      const wrong = observation === undefined ? this.#wrongIn(operation, members) : observation.value;
+      if (
+        wrong === undefined ||
+        (observation !== undefined && members.has(observation.value) === observation.isPresent)
+      )
+        continue;
       return this.#wrong(operation, wrong, !members.has(wrong));
     }
     return undefined;
@@ -193,9 +200,9 @@ export class ChangingSet<V extends string | number> {
   /** A value that a read wrongly includes, omits or repeats. */
   #wrongIn(read: number, members: ReadonlySet<V>): V | undefined {
     const shown = this.#observed.outputs[read] as readonly V[];
-    const foreign = shown.find((value) => !members.has(value));
-    if (foreign !== undefined || shown.length === members.size) {
-      if (foreign !== undefined || new Set(shown).size === shown.length) return foreign;
+    const unexpected = shown.find((value) => !members.has(value));
+    if (unexpected !== undefined || shown.length === members.size) {
+      if (unexpected !== undefined || new Set(shown).size === shown.length) return unexpected;
     }
     const once = new Set(shown);
     return [...members].find((value) => !once.has(value)) ?? shown.find((value, at) => shown.indexOf(value) !== at);
@@ -213,7 +220,7 @@ export class ChangingSet<V extends string | number> {
       if (lifetime.removedBefore < invoked[operation]!) return contradiction(all, `a ${what} after it was removed`);
       return undecided;
     }
-    const isThere = lifetime.addedBefore < invoked[operation]! && returned[operation]! < lifetime.removedAfter;
-    return isThere ? contradiction(all, `a ${what}, which was in the set`) : undecided;
+    const isPresent = lifetime.addedBefore < invoked[operation]! && returned[operation]! < lifetime.removedAfter;
+    return isPresent ? contradiction(all, `a ${what}, which was in the set`) : undecided;
   }
 }

@@ -6,8 +6,9 @@
  *
  * Benchmark: the rows "bank" of `npm run bench -- histories`.
  */
+
+import type { Deadline } from "../../deadline.ts";
 import { never } from "../../endpoint-order.ts";
-import type { Patience } from "../../patience.ts";
 import { illegal } from "../../specifications/specification.ts";
 import type { ObservedOperations } from "./monitor.ts";
 
@@ -35,9 +36,9 @@ interface Position<State> {
 /** This many of the latest indeterminate updates are tried in every combination; older ones only singly. */
 const pendingCombined = 3;
 /** The maximum backtracking depth, in reads. */
-const readsKept = 64;
+const backtrackReadsMax = 64;
 const stepsWithoutProgressMax = 500_000;
-const stepsAnOperationMax = 1_000;
+const stepsPerOperationMax = 1_000;
 
 function* subsets(items: readonly number[], size: number, from = 0): Generator<readonly number[]> {
   if (size === 0) yield [];
@@ -48,7 +49,7 @@ function* subsets(items: readonly number[], size: number, from = 0): Generator<r
 class ReadToRead<State, Input, Output> {
   readonly #observed: ObservedOperations<Input, Output>;
   readonly #object: Commuting<State, Input, Output>;
-  readonly #patience: Patience;
+  readonly #deadline: Deadline;
   readonly #hashes: Int32Array;
   readonly #isPlaced: Uint8Array;
   readonly #pendingByHash = new Map<number, number[]>();
@@ -58,11 +59,11 @@ class ReadToRead<State, Input, Output> {
   constructor(
     observed: ObservedOperations<Input, Output>,
     object: Commuting<State, Input, Output>,
-    patience: Patience,
+    deadline: Deadline,
   ) {
     this.#observed = observed;
     this.#object = object;
-    this.#patience = patience;
+    this.#deadline = deadline;
     this.#hashes = Int32Array.from(observed.inputs, (input, at) => object.hashOf(input, observed.outputs[at]));
     this.#isPlaced = new Uint8Array(observed.inputs.length);
     this.#hashes.forEach((hash, at) => {
@@ -88,10 +89,10 @@ class ReadToRead<State, Input, Output> {
         continue;
       }
       for (const at of position.placed) this.#isPlaced[at] = 1;
-      if (choices.push(this.#next(position)) > readsKept) choices.shift();
+      if (choices.push(this.#next(position)) > backtrackReadsMax) choices.shift();
       if (path.push(position.placed) <= longest) continue;
       longest++;
-      this.#stepsMax = stepsWithoutProgressMax + Math.min(this.#steps, stepsAnOperationMax * position.called);
+      this.#stepsMax = stepsWithoutProgressMax + Math.min(this.#steps, stepsPerOperationMax * position.called);
     }
     return path.flat().concat([...inputs.keys()].filter((at) => returned[at] !== never && this.#isPlaced[at] === 0));
   }
@@ -104,15 +105,15 @@ class ReadToRead<State, Input, Output> {
   #widened({ state, hash, called: before, open: left }: Position<State>): Position<State> {
     const { invoked, returned } = this.#observed;
     const open = left.slice();
-    let deadline = open.reduce((first, at) => (this.#isRead(at) ? Math.min(first, returned[at]!) : first), never);
+    let nextReadReturn = open.reduce((first, at) => (this.#isRead(at) ? Math.min(first, returned[at]!) : first), never);
     let called = before;
-    for (; called < invoked.length && invoked[called]! < deadline; called++) {
-      if (this.#isRead(called)) deadline = Math.min(deadline, returned[called]!);
+    for (; called < invoked.length && invoked[called]! < nextReadReturn; called++) {
+      if (this.#isRead(called)) nextReadReturn = Math.min(nextReadReturn, returned[called]!);
       if (!this.#isRead(called) || returned[called] !== never) open.push(called);
     }
     open.sort((a, b) => returned[a]! - returned[b]! || b - a);
-    const answered = open.filter((at) => returned[at] !== never).length;
-    return { state, hash, called, open: open.slice(0, answered + pendingCombined), placed: [] };
+    const completed = open.filter((at) => returned[at] !== never).length;
+    return { state, hash, called, open: open.slice(0, completed + pendingCombined), placed: [] };
   }
 
   /** Yields the ways to place one more read, fewest updates first. */
@@ -123,26 +124,29 @@ class ReadToRead<State, Input, Output> {
     const reads = here.open
       .filter((at) => this.#isRead(at))
       .map((read) => {
-        const needed = updates.filter((at) => returned[at]! < invoked[read]!);
-        const lacking = needed.reduce((sum, at) => sum - this.#hashes[at]!, this.#hashes[read]! - (here.hash ?? 0));
-        return { read, needed, optional: updates.slice(needed.length), lacking };
+        const required = updates.filter((at) => returned[at]! < invoked[read]!);
+        const difference = required.reduce(
+          (sum, at) => sum - this.#hashes[at]!,
+          this.#hashes[read]! - (here.hash ?? 0),
+        );
+        return { read, required, optional: updates.slice(required.length), difference };
       });
     for (let size = 0; size <= updates.length; size++)
-      for (const { read, needed, optional, lacking } of reads)
-        for (const some of subsets(optional, size - needed.length)) {
-          this.#patience.tick();
+      for (const { read, required, optional, difference } of reads)
+        for (const some of subsets(optional, size - required.length)) {
+          this.#deadline.tick();
           if (++this.#steps > this.#stepsMax) return;
-          const more = this.#makingUp(here, some.reduce((sum, at) => sum - this.#hashes[at]!, lacking) | 0);
-          const next = more && this.#after(here, [...needed, ...some, ...more], read);
+          const more = this.#closeDifference(here, some.reduce((sum, at) => sum - this.#hashes[at]!, difference) | 0);
+          const next = more && this.#after(here, [...required, ...some, ...more], read);
           if (next !== undefined) yield next;
         }
   }
 
   /** Closes a hash difference with at most one older indeterminate update. Returns `undefined` if none matches. */
-  #makingUp({ hash, called, open }: Position<State>, lacking: number): readonly number[] | undefined {
-    if (lacking === 0 || hash === undefined) return [];
+  #closeDifference({ hash, called, open }: Position<State>, difference: number): readonly number[] | undefined {
+    if (difference === 0 || hash === undefined) return [];
     const isFree = (at: number): boolean => at < called && this.#isPlaced[at] === 0 && !open.includes(at);
-    const found = this.#pendingByHash.get(lacking)?.find(isFree);
+    const found = this.#pendingByHash.get(difference)?.find(isFree);
     return found === undefined ? undefined : [found];
   }
 
@@ -166,5 +170,5 @@ class ReadToRead<State, Input, Output> {
 export const orderOfCommuting = <State, Input, Output>(
   observed: ObservedOperations<Input, Output>,
   object: Commuting<State, Input, Output>,
-  patience: Patience,
-): readonly number[] | undefined => new ReadToRead(observed, object, patience).order();
+  deadline: Deadline,
+): readonly number[] | undefined => new ReadToRead(observed, object, deadline).order();

@@ -32,7 +32,7 @@ export interface CounterState {
   readonly trail: Trail | undefined;
 }
 
-export interface OpenOperation {
+export interface PendingOperation {
   readonly operation: number;
   /** The amount added; `undefined` for a read. */
   readonly delta: number | undefined;
@@ -65,87 +65,87 @@ export const effortMax = 3;
 export class CounterFrontier {
   readonly #costOf: CostOfAmount;
   readonly #limits: FrontierLimits;
-  readonly open: (OpenOperation | undefined)[];
+  readonly pending: (PendingOperation | undefined)[];
   states: readonly CounterState[];
   /** Whether states were dropped because of a limit. If so, an empty frontier does not prove a violation. */
-  isCut = false;
+  isTruncated = false;
 
   constructor(
     states: readonly CounterState[],
-    open: readonly (OpenOperation | undefined)[],
+    pending: readonly (PendingOperation | undefined)[],
     limits: FrontierLimits,
     costOf: CostOfAmount,
   ) {
     this.states = states;
-    this.open = open.slice();
+    this.pending = pending.slice();
     this.#limits = limits;
     this.#costOf = costOf;
   }
 
   /** Handles a call. The slot must be free. */
-  call(place: number, operation: OpenOperation): void {
-    this.open[place] = operation;
+  call(slot: number, operation: PendingOperation): void {
+    this.pending[slot] = operation;
     if (operation.value !== undefined) this.states = this.states.map((state) => this.#withReads(state));
   }
 
   /** Handles the return of the operation in a slot. */
-  return(place: number, effort: number): void {
-    const bit = 1 << place;
+  return(slot: number, effort: number): void {
+    const bit = 1 << slot;
     const states: CounterState[] = [];
     const waiting: CounterState[] = [];
     for (const state of this.states) {
       if ((state.placed & bit) === 0) waiting.push(state);
       else states.push(withPlaced(state, state.placed & ~bit));
     }
-    this.#place(place, effort, waiting, states);
-    this.open[place] = undefined;
-    this.states = this.#kept(states);
+    this.#place(slot, effort, waiting, states);
+    this.pending[slot] = undefined;
+    this.states = this.#prune(states);
   }
 
   /** Drops the most expensive states. */
-  #kept(states: CounterState[]): readonly CounterState[] {
+  #prune(states: CounterState[]): readonly CounterState[] {
     if (states.length < 2) return states;
     states.sort((a, b) => a.cost - b.cost);
     const { costMargin, statesMax } = this.#limits;
     const costMax = states[0]!.cost + costMargin;
     const kept = states.filter(({ cost }, at) => at < statesMax && cost <= costMax);
-    if (kept.length < states.length) this.isCut = true;
+    if (kept.length < states.length) this.isTruncated = true;
     return kept;
   }
 
   /** Breadth-first search over the pending operations, until the returning one is placed. */
-  #place(place: number, effort: number, waiting: readonly CounterState[], states: CounterState[]): void {
-    const bit = 1 << place;
-    const sumMax = (this.#limits.isGrowing ? this.open[place]!.value : undefined) ?? Number.POSITIVE_INFINITY;
+  #place(slot: number, effort: number, waiting: readonly CounterState[], states: CounterState[]): void {
+    const bit = 1 << slot;
+    const sumMax = (this.#limits.isGrowing ? this.pending[slot]!.value : undefined) ?? Number.POSITIVE_INFINITY;
     const tried = waiting.slice();
     for (let at = 0; at < tried.length; at++) {
       if (tried.length > this.#limits.triedMax) {
-        this.isCut = true;
+        this.isTruncated = true;
         return;
       }
-      for (const next of this.#after(tried[at]!, place, effort)) {
+      for (const next of this.#after(tried[at]!, slot, effort)) {
         const isDone = (next.placed & bit) !== 0;
         if (!isDone && next.sum > sumMax) continue;
         const list = isDone ? states : tried;
         const reached = isDone ? withPlaced(next, next.placed & ~bit) : next;
-        if (!list.some((other) => isAsGood(other, reached))) list.push(reached);
+        if (!list.some((other) => dominates(other, reached))) list.push(reached);
       }
     }
   }
 
   #after(state: CounterState, returning: number, effort: number): readonly CounterState[] {
     const next: CounterState[] = [];
-    const rank = this.open[returning]!.returned;
+    const rank = this.pending[returning]!.returned;
     // If no read is pending, other additions can be postponed without losing a solution.
-    const isAwaited = this.#isReadOpen(state.placed);
-    for (let place = 0; place < this.open.length; place++) {
-      const one = this.open[place];
-      if (one === undefined || isPlaced(state.placed, place)) continue;
-      const { delta, value, operation } = one;
+    const isAwaited = this.#isReadPending(state.placed);
+    for (let slot = 0; slot < this.pending.length; slot++) {
+      const candidate = this.pending[slot];
+      if (candidate === undefined || isPlaced(state.placed, slot)) continue;
+      const { delta, value, operation } = candidate;
       if (delta !== undefined) {
-        if (place !== returning && (!isAwaited || this.#hasTwin(state.placed, one))) continue;
+        if (slot !== returning && (!isAwaited || this.#hasTwin(state.placed, candidate))) continue;
         const trail = after(state.trail, operation, delta, rank);
-        const placed = state.placed | (1 << place);
+        const placed = state.placed | (1 << slot);
         next.push(this.#withReads({ placed, sum: state.sum + delta, cost: state.cost, trail }));
         continue;
       }
@@ -158,18 +158,18 @@ export class CounterFrontier {
     return next;
   }
 
-  #isReadOpen(placed: number): boolean {
-    for (let place = 0; place < this.open.length; place++) {
-      if (this.open[place]?.value !== undefined && !isPlaced(placed, place)) return true;
+  #isReadPending(placed: number): boolean {
+    for (let slot = 0; slot < this.pending.length; slot++) {
+      if (this.pending[slot]?.value !== undefined && !isPlaced(placed, slot)) return true;
     }
     return false;
   }
 
   /** Whether an unplaced addition of the same amount returns earlier. That one must be placed first. */
-  #hasTwin(placed: number, { delta, returned }: OpenOperation): boolean {
-    for (let place = 0; place < this.open.length; place++) {
-      const other = this.open[place];
-      if (other?.delta === delta && other!.returned < returned && !isPlaced(placed, place)) return true;
+  #hasTwin(placed: number, { delta, returned }: PendingOperation): boolean {
+    for (let slot = 0; slot < this.pending.length; slot++) {
+      const other = this.pending[slot];
+      if (other?.delta === delta && other!.returned < returned && !isPlaced(placed, slot)) return true;
     }
     return false;
   }
@@ -177,20 +177,20 @@ export class CounterFrontier {
   /** Places all pending reads whose result equals the current sum. */
   #withReads(state: CounterState): CounterState {
     let { placed, trail } = state;
-    for (let place = 0; place < this.open.length; place++) {
-      const one = this.open[place];
-      if (one === undefined || one.value !== state.sum || isPlaced(placed, place)) continue;
-      placed |= 1 << place;
-      trail = after(trail, one.operation, 0, 0);
+    for (let slot = 0; slot < this.pending.length; slot++) {
+      const candidate = this.pending[slot];
+      if (candidate === undefined || candidate.value !== state.sum || isPlaced(placed, slot)) continue;
+      placed |= 1 << slot;
+      trail = after(trail, candidate.operation, 0, 0);
     }
     return placed === state.placed ? state : { placed, sum: state.sum, cost: state.cost, trail };
   }
 }
 
-const isPlaced = (placed: number, place: number): boolean => ((placed >>> place) & 1) === 1;
+const isPlaced = (placed: number, slot: number): boolean => ((placed >>> slot) & 1) === 1;
 
 const withPlaced = ({ sum, cost, trail }: CounterState, placed: number): CounterState => ({ placed, sum, cost, trail });
 
 /** Whether `state` equals `other` apart from its trail, at no higher cost. */
-const isAsGood = (state: CounterState, other: CounterState): boolean =>
+const dominates = (state: CounterState, other: CounterState): boolean =>
   state.placed === other.placed && Object.is(state.sum, other.sum) && state.cost <= other.cost;

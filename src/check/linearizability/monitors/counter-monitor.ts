@@ -1,6 +1,6 @@
+import type { Deadline } from "../../deadline.ts";
 import { never } from "../../endpoint-order.ts";
-import type { Patience } from "../../patience.ts";
-import type { CounterInput } from "../../specifications/counter.ts";
+import type { CounterInput } from "../../specifications/collection-operations.ts";
 import { CounterWalk, type ObservedCounter } from "./counter-walk.ts";
 import {
   contradiction,
@@ -12,7 +12,7 @@ import {
 } from "./monitor.ts";
 
 /** Whether the monitor applies: all amounts are integers, and no addition returns a value. */
-const isPlain = ({ inputs, outputs }: ObservedCounter, initial: number): boolean =>
+const isSupported = ({ inputs, outputs }: ObservedCounter, initial: number): boolean =>
   Number.isSafeInteger(initial) &&
   inputs.every(
     (input, at) => input.kind === "read" || (Number.isSafeInteger(input.delta) && outputs[at] === undefined),
@@ -20,19 +20,19 @@ const isPlain = ({ inputs, outputs }: ObservedCounter, initial: number): boolean
 
 /** Reports the operation that cannot be linearized, together with the completed operations that overlap it. */
 const misplaced = (at: number, { inputs, outputs, invoked, returned }: ObservedCounter): MonitorVerdict => {
-  const open = [...inputs.keys()].filter(
+  const concurrent = [...inputs.keys()].filter(
     (other) => invoked[other]! < returned[at]! && returned[other]! > invoked[at]! && returned[other] !== never,
   );
-  const told = inputs[at]!.kind === "read" ? `read → ${outputs[at]}` : "an addition";
+  const subject = inputs[at]!.kind === "read" ? `read → ${outputs[at]}` : "an addition";
   return contradiction(
-    [at, ...open],
-    `${told} cannot be linearized: no order of the additions produces all the sums read around it`,
+    [at, ...concurrent],
+    `${subject} cannot be linearized: no order of the additions produces all the sums read around it`,
   );
 };
 
-const decide = (observed: ObservedCounter, initial: number, patience: Patience): MonitorVerdict => {
-  if (!isPlain(observed, initial)) return undecided;
-  const walked = new CounterWalk(observed, patience).run(initial);
+const decide = (observed: ObservedCounter, initial: number, deadline: Deadline): MonitorVerdict => {
+  if (!isSupported(observed, initial)) return undecided;
+  const walked = new CounterWalk(observed, deadline).run(initial);
   if (walked.kind === "impossible") return misplaced(walked.operation, observed);
   if (walked.kind !== "found") return undecided;
   const { inputs, outputs, returned } = observed;
@@ -53,6 +53,6 @@ const replay = (initial: number): SequentialObject<CounterInput, number> => {
 
 /** A monitor for integer counters whose additions return nothing. */
 export const counterMonitor = (initial: number): Monitor<CounterInput, number> => ({
-  decide: (observed, patience) => decide(observed, initial, patience),
+  decide: (observed, deadline) => decide(observed, initial, deadline),
   replay: () => replay(initial),
 });

@@ -1,13 +1,13 @@
+import type { Deadline } from "../../deadline.ts";
 import { never } from "../../endpoint-order.ts";
-import type { Patience } from "../../patience.ts";
-import type { CounterInput } from "../../specifications/counter.ts";
+import type { CounterInput } from "../../specifications/collection-operations.ts";
 import {
   CounterFrontier,
   type CounterState,
   effortMax,
   type FrontierLimits,
   lostAddition,
-  type OpenOperation,
+  type PendingOperation,
   type Trail,
 } from "./counter-frontier.ts";
 import { LostAdditions } from "./lost-additions.ts";
@@ -16,23 +16,23 @@ import type { ObservedOperations } from "./monitor.ts";
 export type ObservedCounter = ObservedOperations<CounterInput, number>;
 
 /** The maximum number of concurrent operations. Each needs a bit in `CounterState.placed`. */
-const openMax = 24;
+const slotCount = 24;
 /** The last this many steps of a trail may still be revised, so their indeterminate additions are not chosen yet. */
-const settledBehind = 512;
+const commitLag = 512;
 /** The number of endpoints between checkpoints. */
-const stride = 128;
+const checkpointInterval = 128;
 /** Several checkpoints are kept, because the state needed may already have been dropped at the latest one. */
 const checkpointsKept = 5;
 
 type Limits = Omit<FrontierLimits, "isGrowing">;
 const quick: Limits = { statesMax: 8, triedMax: 512, costMargin: 2 };
-const patient: Limits = { statesMax: 384, triedMax: 4_096, costMargin: 8 };
+const wide: Limits = { statesMax: 384, triedMax: 4_096, costMargin: 8 };
 const thorough: Limits = { statesMax: 8_192, triedMax: 8_192, costMargin: Number.POSITIVE_INFINITY };
 /** The cost of a difference that needs more than two indeterminate additions. */
-const manyLost = 6;
+const manyLostCost = 6;
 
 /** `impossible` means that `operation` cannot be linearized, whatever happened before it. */
-export type Walked =
+export type WalkResult =
   | { readonly kind: "found"; readonly order: readonly number[] }
   | { readonly kind: "impossible"; readonly operation: number }
   | { readonly kind: "undecided" };
@@ -40,7 +40,7 @@ export type Walked =
 interface Checkpoint {
   readonly index: number;
   readonly states: readonly CounterState[];
-  readonly open: readonly (OpenOperation | undefined)[];
+  readonly pending: readonly (PendingOperation | undefined)[];
 }
 
 /** All endpoints in rank order. A call is encoded as the operation's index, a return as its bitwise complement. */
@@ -69,46 +69,46 @@ export class CounterWalk {
   readonly #observed: ObservedCounter;
   readonly #endpoints: Int32Array;
   /** The slot of each operation while it is pending, or -1. */
-  readonly #placeOf: Int8Array;
+  readonly #slotOf: Int8Array;
   readonly #lost = new LostAdditions();
   /** The indeterminate additions chosen for each trail step. They are fixed up to trail length `#committedLength`. */
   readonly #used = new Map<Trail, readonly number[]>();
-  #settled = 0;
+  #committedLength = 0;
   #lostUntil = 0;
-  readonly #patience: Patience;
+  readonly #deadline: Deadline;
   readonly #isGrowing: boolean;
 
-  constructor(observed: ObservedCounter, patience: Patience) {
+  constructor(observed: ObservedCounter, deadline: Deadline) {
     this.#observed = observed;
-    this.#patience = patience;
+    this.#deadline = deadline;
     this.#endpoints = endpointsOf(observed);
     this.#isGrowing = observed.inputs.every((input) => input.kind === "read" || input.delta >= 0);
-    this.#placeOf = new Int8Array(observed.inputs.length).fill(-1);
+    this.#slotOf = new Int8Array(observed.inputs.length).fill(-1);
   }
 
-  run(initial: number): Walked {
-    if (!this.#givePlaces()) return { kind: "undecided" };
+  run(initial: number): WalkResult {
+    if (!this.#assignSlots()) return { kind: "undecided" };
     let frontier = this.#frontier([{ placed: 0, sum: initial, cost: 0, trail: undefined }], [], quick);
     let checkpoints: readonly Checkpoint[] = [];
     for (let index = 0; index < this.#endpoints.length; index++) {
-      if (index % stride === 0) {
-        this.#settle(frontier.states[0]!.trail, settledBehind);
+      if (index % checkpointInterval === 0) {
+        this.#commit(frontier.states[0]!.trail, commitLag);
         checkpoints = [
           ...checkpoints.slice(1 - checkpointsKept),
-          { index, states: frontier.states, open: frontier.open.slice() },
+          { index, states: frontier.states, pending: frontier.pending.slice() },
         ];
       }
       this.#step(frontier, index, 1);
       if (frontier.states.length > 0) continue;
       const checkpoint = checkpoints.at(-2) ?? checkpoints[0]!;
-      let again = this.#again(checkpoint, index);
-      if (again.states.length === 0) {
+      let retried = this.#retry(checkpoint, index);
+      if (retried.states.length === 0) {
         if (this.#isImpossible(checkpoint, index, initial))
           return { kind: "impossible", operation: ~this.#endpoints[index]! };
-        again = this.#again(checkpoints[0]!, index);
-        if (again.states.length === 0) return { kind: "undecided" };
+        retried = this.#retry(checkpoints[0]!, index);
+        if (retried.states.length === 0) return { kind: "undecided" };
       }
-      frontier = this.#frontier(again.states, again.open, quick);
+      frontier = this.#frontier(retried.states, retried.pending, quick);
     }
     const order = this.#orderOf(frontier.states[0]!.trail);
     return order === undefined ? { kind: "undecided" } : { kind: "found", order };
@@ -118,22 +118,22 @@ export class CounterWalk {
    * Chooses the indeterminate additions for a trail, except for its last `behind` steps, and marks them as used.
    * Surviving trails almost always share this prefix. If the final trail does not, the result is undecided.
    */
-  #settle(trail: Trail | undefined, behind: number): void {
+  #commit(trail: Trail | undefined, behind: number): void {
     const until = (trail?.length ?? 0) - behind;
     const needed: Trail[] = [];
-    for (let step = trail; step !== undefined && step.length > this.#settled; step = step.before) {
+    for (let step = trail; step !== undefined && step.length > this.#committedLength; step = step.before) {
       if (step.length <= until && step.operation === lostAddition) needed.push(step);
     }
     for (const step of needed.reverse()) {
       const used = this.#lost.use(step.amount, step.rank);
       if (used !== undefined) this.#used.set(step, used);
     }
-    this.#settled = Math.max(this.#settled, until);
+    this.#committedLength = Math.max(this.#committedLength, until);
   }
 
   /** The order that a trail represents; `undefined` if the indeterminate additions it needs cannot be found. */
   #orderOf(trail: Trail | undefined): readonly number[] | undefined {
-    this.#settle(trail, 0);
+    this.#commit(trail, 0);
     const steps: Trail[] = [];
     for (let step = trail; step !== undefined; step = step.before) steps.push(step);
     const order: number[] = [];
@@ -147,52 +147,52 @@ export class CounterWalk {
 
   #frontier(
     states: readonly CounterState[],
-    open: readonly (OpenOperation | undefined)[],
+    pending: readonly (PendingOperation | undefined)[],
     limits: Limits,
   ): CounterFrontier {
-    return new CounterFrontier(states, open, { ...limits, isGrowing: this.#isGrowing }, (amount, effort) => {
+    return new CounterFrontier(states, pending, { ...limits, isGrowing: this.#isGrowing }, (amount, effort) => {
       if (this.#lost.hasSingle(amount)) return 1;
       if (effort === 1) return undefined;
       if (this.#lost.hasPair(amount)) return 2;
-      return effort > 2 && this.#lost.hasSum(amount) ? manyLost : undefined;
+      return effort > 2 && this.#lost.hasSum(amount) ? manyLostCost : undefined;
     });
   }
 
   /** Assigns slots. Returns false if too many operations are concurrent. */
-  #givePlaces(): boolean {
-    const free = Array.from({ length: openMax }, (_, place) => openMax - 1 - place);
+  #assignSlots(): boolean {
+    const free = Array.from({ length: slotCount }, (_, slot) => slotCount - 1 - slot);
     for (const endpoint of this.#endpoints) {
       if (endpoint < 0) {
-        if (this.#placeOf[~endpoint]! >= 0) free.push(this.#placeOf[~endpoint]!);
-      } else if (this.#isTold(endpoint)) {
-        const place = free.pop();
-        if (place === undefined) return false;
-        this.#placeOf[endpoint] = place;
+        if (this.#slotOf[~endpoint]! >= 0) free.push(this.#slotOf[~endpoint]!);
+      } else if (this.#isRequired(endpoint)) {
+        const slot = free.pop();
+        if (slot === undefined) return false;
+        this.#slotOf[endpoint] = slot;
       }
     }
     return true;
   }
 
   /** Indeterminate additions are optional, and reads without a result constrain nothing. */
-  #isTold(at: number): boolean {
+  #isRequired(at: number): boolean {
     const { inputs, outputs, returned } = this.#observed;
     return returned[at] !== never && (inputs[at]!.kind === "add" || outputs[at] !== undefined);
   }
 
   #step(frontier: CounterFrontier, index: number, effort: number): void {
     const endpoint = this.#endpoints[index]!;
-    this.#patience.tick();
+    this.#deadline.tick();
     if (endpoint < 0) {
-      const place = this.#placeOf[~endpoint]!;
-      if (place >= 0) frontier.return(place, effort);
+      const slot = this.#slotOf[~endpoint]!;
+      if (slot >= 0) frontier.return(slot, effort);
       return;
     }
     const { inputs, outputs, returned, invoked } = this.#observed;
     const input = inputs[endpoint]!;
     const delta = input.kind === "add" ? input.delta : undefined;
-    if (this.#isTold(endpoint)) {
+    if (this.#isRequired(endpoint)) {
       const value = delta === undefined ? outputs[endpoint] : undefined;
-      frontier.call(this.#placeOf[endpoint]!, { operation: endpoint, delta, value, returned: returned[endpoint]! });
+      frontier.call(this.#slotOf[endpoint]!, { operation: endpoint, delta, value, returned: returned[endpoint]! });
     } else if (index >= this.#lostUntil) {
       this.#lostUntil = index + 1;
       if (delta !== undefined && delta !== 0) this.#lost.add(endpoint, delta, invoked[endpoint]!);
@@ -200,9 +200,9 @@ export class CounterWalk {
   }
 
   /** Repeats the search from a checkpoint to endpoint `to`, with a wider beam and increasing effort. */
-  #again({ index, states, open }: Checkpoint, to: number): CounterFrontier {
+  #retry({ index, states, pending }: Checkpoint, to: number): CounterFrontier {
     for (let effort = 1; ; effort++) {
-      const frontier = this.#frontier(states, open, patient);
+      const frontier = this.#frontier(states, pending, wide);
       this.#stepTo(frontier, index, to, effort);
       if (frontier.states.length > 0 || effort === effortMax) return frontier;
     }
@@ -211,7 +211,7 @@ export class CounterWalk {
   /** Processes the endpoints `from` to `to`, inclusive. */
   #stepTo(frontier: CounterFrontier, from: number, to: number, effort: number): void {
     for (let index = from; index <= to && frontier.states.length > 0; index++) {
-      this.#patience.look();
+      this.#deadline.check();
       this.#step(frontier, index, effort);
     }
   }
@@ -219,9 +219,9 @@ export class CounterWalk {
   /**
    * Whether the search up to `to` fails for every possible sum and every set of placed operations at the checkpoint.
    */
-  #isImpossible({ index, open }: Checkpoint, to: number, initial: number): boolean {
+  #isImpossible({ index, pending }: Checkpoint, to: number, initial: number): boolean {
     const states: CounterState[] = [];
-    const bits = open.reduce((all, one, place) => (one === undefined ? all : all | (1 << place)), 0);
+    const bits = pending.reduce((all, one, slot) => (one === undefined ? all : all | (1 << slot)), 0);
     const sum = index === 0 ? initial : Number.NaN;
     // Enumerate all subsets of the pending operations.
     for (let placed = bits; ; placed = (placed - 1) & bits) {
@@ -229,8 +229,8 @@ export class CounterWalk {
       if (placed === 0 || states.length > thorough.statesMax) break;
     }
     if (states.length > thorough.statesMax) return false;
-    const frontier = this.#frontier(states, open, thorough);
+    const frontier = this.#frontier(states, pending, thorough);
     this.#stepTo(frontier, index, to, effortMax);
-    return frontier.states.length === 0 && !frontier.isCut;
+    return frontier.states.length === 0 && !frontier.isTruncated;
   }
 }

@@ -1,5 +1,5 @@
+import type { Deadline } from "../../deadline.ts";
 import { never } from "../../endpoint-order.ts";
-import type { Patience } from "../../patience.ts";
 
 /** The operations on one object, as parallel arrays in invocation order. */
 export interface ObservedOperations<Input, Output> {
@@ -33,7 +33,7 @@ export interface Contradiction {
  */
 export interface Monitor<Input, Output> {
   /** Finds a linearization or a contradiction. Long computations should call `deadline.tick()` regularly. */
-  decide(operations: ObservedOperations<Input, Output>, patience: Patience): MonitorVerdict;
+  decide(operations: ObservedOperations<Input, Output>, deadline: Deadline): MonitorVerdict;
   /** Creates an object in its initial state, for verifying an order. */
   replay(): SequentialObject<Input, Output>;
   /**

@@ -1,14 +1,15 @@
 import { describe, expect, it } from "vitest";
+import { Deadline } from "../../deadline.ts";
 import { endpointOrder } from "../../endpoint-order.ts";
 import type { History } from "../../history.ts";
 import { queueModel } from "../../models/queue-model.ts";
-import { Patience } from "../../patience.ts";
-import { type CounterInput, counter } from "../../specifications/counter.ts";
-import { type QueueInput, queue } from "../../specifications/queue.ts";
-import { type SetInput, type SetOutput, set } from "../../specifications/set.ts";
+import type { CounterInput, QueueInput, SetInput, SetOutput } from "../../specifications/collection-operations.ts";
+import { counter } from "../../specifications/counter.ts";
+import { queue } from "../../specifications/queue.ts";
+import { set } from "../../specifications/set.ts";
 import { illegal, type Specification } from "../../specifications/specification.ts";
-import { agree } from "../../test-support/agree.ts";
-import { explains, inRealTime } from "../../test-support/brute-force.ts";
+import { assertSame } from "../../test-support/assert-same.ts";
+import { hasLegalOrder, inRealTime } from "../../test-support/brute-force.ts";
 import { type HistoryShape, randomHistory } from "../../test-support/random-histories.ts";
 import { checkLinearizability } from "../linearizability.ts";
 import { isLinearization } from "./monitor.ts";
@@ -33,7 +34,7 @@ const monitored = <State, Input, Output>(
     invoked,
     returned,
   };
-  const verdict = monitor.decide(observed, new Patience());
+  const verdict = monitor.decide(observed, new Deadline());
   if (verdict.kind === "holds") expect(isLinearization(observed, verdict.order, monitor.replay())).toBe(true);
   return verdict.kind;
 };
@@ -53,8 +54,8 @@ const compare = <State, Input extends { readonly kind: string }, Output>(
     const found = monitored(history, specification);
     seen[found]++;
     if (found === "undecided") continue;
-    const expected = explains(history, specification, inRealTime) ? "holds" : "violated";
-    agree(found, expected, () => `seed ${seed}: ${JSON.stringify(history)}`);
+    const expected = hasLegalOrder(history, specification, inRealTime) ? "holds" : "violated";
+    assertSame(found, expected, () => `seed ${seed}: ${JSON.stringify(history)}`);
   }
   return seen;
 };
@@ -98,7 +99,7 @@ describe("monitors agree with brute force", () => {
       const found = monitored(history, specification);
       seen[found]++;
       if (found !== "undecided")
-        agree(found, checkLinearizability(history, specification).verdict, () => `seed ${seed}`);
+        assertSame(found, checkLinearizability(history, specification).verdict, () => `seed ${seed}`);
     }
     expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(Math.max(50, seen.undecided));
   });

@@ -8,7 +8,7 @@ export interface Precedence {
 }
 
 /** An order that satisfies all constraints, or a cycle in which each operation must precede the next. */
-export type Precedent =
+export type PrecedenceResult =
   | { readonly kind: "order"; readonly order: readonly number[] }
   | { readonly kind: "cycle"; readonly cycle: readonly number[] };
 
@@ -32,28 +32,28 @@ const followersOf = (count: number, pairs: readonly number[]): readonly [starts:
  * Topological sort in O(n log n). Real-time edges stay implicit: an operation becomes available once its interval
  * starts no later than the earliest end among the unplaced operations.
  */
-export const orderByPrecedence = ({ after, before, pairs }: Precedence): Precedent => {
+export const orderByPrecedence = ({ after, before, pairs }: Precedence): PrecedenceResult => {
   const count = after.length;
   const [starts, followers] = followersOf(count, pairs);
   /** For each operation: its unplaced predecessors, plus 1 until real time allows it; or `placed`. */
-  const waits = new Int32Array(count).fill(1);
-  for (const follower of followers) waits[follower]!++;
+  const blockers = new Int32Array(count).fill(1);
+  for (const follower of followers) blockers[follower]!++;
   const byBegin = sortedBy(after);
   const byEnd = sortedBy(before);
   const ready: number[] = [];
   const order: number[] = [];
   let begun = 0;
-  let over = 0;
+  let ended = 0;
   const release = (operation: number): void => {
-    if (--waits[operation]! === 0) ready.push(operation);
+    if (--blockers[operation]! === 0) ready.push(operation);
   };
   while (order.length < count) {
-    while (waits[byEnd[over]!] === placed) over++;
-    const first = byEnd[over]!;
+    while (blockers[byEnd[ended]!] === placed) ended++;
+    const first = byEnd[ended]!;
     while (begun < count && after[byBegin[begun]!]! <= before[first]!) release(byBegin[begun++]!);
     const next = ready.pop();
-    if (next === undefined) return { kind: "cycle", cycle: cycleOf({ after, before, pairs }, waits, first) };
-    waits[next] = placed;
+    if (next === undefined) return { kind: "cycle", cycle: cycleOf({ after, before, pairs }, blockers, first) };
+    blockers[next] = placed;
     order.push(next);
     for (let at = starts[next]!; at < starts[next + 1]!; at++) release(followers[at]!);
   }
@@ -61,10 +61,11 @@ export const orderByPrecedence = ({ after, before, pairs }: Precedence): Precede
 };
 
 /** Every unplaced operation has an unplaced predecessor, so following predecessors must reach a cycle. */
-const cycleOf = ({ after, before, pairs }: Precedence, waits: Int32Array, first: number): readonly number[] => {
-  const awaited = new Map<number, number>();
+const cycleOf = ({ after, before, pairs }: Precedence, blockers: Int32Array, first: number): readonly number[] => {
+  const predecessor = new Map<number, number>();
   for (let at = 0; at < pairs.length; at += 2) {
-    if (waits[pairs[at]!] !== placed && waits[pairs[at + 1]!] !== placed) awaited.set(pairs[at + 1]!, pairs[at]!);
+    if (blockers[pairs[at]!] !== placed && blockers[pairs[at + 1]!] !== placed)
+      predecessor.set(pairs[at + 1]!, pairs[at]!);
   }
   const path: number[] = [];
   const places = new Map<number, number>();
@@ -72,7 +73,7 @@ const cycleOf = ({ after, before, pairs }: Precedence, waits: Int32Array, first:
   while (!places.has(at)) {
     places.set(at, path.length);
     path.push(at);
-    at = before[first]! < after[at]! ? first : awaited.get(at)!;
+    at = before[first]! < after[at]! ? first : predecessor.get(at)!;
   }
   return path.slice(places.get(at)).reverse();
 };

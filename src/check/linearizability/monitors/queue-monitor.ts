@@ -1,6 +1,6 @@
 import { describe } from "../../../model/plain/plain.ts";
 import { never } from "../../endpoint-order.ts";
-import type { QueueInput } from "../../specifications/queue.ts";
+import type { QueueInput } from "../../specifications/collection-operations.ts";
 import {
   contradiction,
   type Monitor,
@@ -23,13 +23,13 @@ type DrainOf<V> = (input: QueueInput<V>) => number | undefined;
  * other value must be in the queue. If a value was never dequeued but a later one was (it was "overtaken"), an
  * indeterminate dequeue must have taken it.
  */
-class DistinctValues<V extends string | number | boolean> {
+class QueueChecker<V extends string | number | boolean> {
   readonly #observed: Observed<V>;
   readonly #values: QueueValue[] = [];
   readonly #valueOf = new Map<V, QueueValue>();
   /** Dequeues that found the queue empty, and indeterminate dequeues. */
   readonly #empties: number[] = [];
-  readonly #lost: number[] = [];
+  readonly #indeterminate: number[] = [];
   readonly #drainOf: DrainOf<V>;
   /** For each drain: the last value it took, and the value whose enqueue was called last. */
   readonly #drains = new Map<number | undefined, { readonly last: QueueValue; readonly newest: QueueValue }>();
@@ -53,15 +53,15 @@ class DistinctValues<V extends string | number | boolean> {
     for (let at = 0; at < inputs.length; at++) {
       if (inputs[at]!.kind !== "dequeue") continue;
       const output = outputs[at];
-      if (returned[at] === never) this.#lost.push(at);
+      if (returned[at] === never) this.#indeterminate.push(at);
       else if (output === undefined) return undecided;
       else if (output === null) this.#empties.push(at);
       else {
-        const fault = this.#taken(output, at);
-        if (fault !== undefined) return fault;
+        const violation = this.#matchDequeue(output, at);
+        if (violation !== undefined) return violation;
       }
     }
-    return this.#overtaken() ?? this.#ordered();
+    return this.#assignOvertaken() ?? this.#ordered();
   }
 
   #add(value: V, enqueue: number, enqueuedAfter: number, enqueuedBefore: number): void {
@@ -72,21 +72,24 @@ class DistinctValues<V extends string | number | boolean> {
       enqueuedBefore,
       dequeuedAfter: atTheEnd,
       dequeuedBefore: atTheEnd,
-      relations: 0,
+      satisfied: 0,
     };
     this.#values.push(added);
     this.#valueOf.set(value, added);
   }
 
-  #taken(output: V, dequeue: number): MonitorVerdict | undefined {
+  #matchDequeue(output: V, dequeue: number): MonitorVerdict | undefined {
     const value = this.#valueOf.get(output);
-    const told = `dequeue → ${describe(output)}`;
-    if (value === undefined) return contradiction([dequeue], `${told}: no client enqueued it`);
+    const subject = `dequeue → ${describe(output)}`;
+    if (value === undefined) return contradiction([dequeue], `${subject}: no client enqueued it`);
     if (value.dequeue !== none) {
-      return contradiction(this.#operationsOf([value], dequeue), `${told} was returned twice, but enqueued only once`);
+      return contradiction(
+        this.#operationsOf([value], dequeue),
+        `${subject} was returned twice, but enqueued only once`,
+      );
     }
     if (this.#observed.returned[dequeue]! < value.enqueuedAfter) {
-      return contradiction([dequeue, value.enqueue], `${told} had returned before the value was enqueued`);
+      return contradiction([dequeue, value.enqueue], `${subject} had returned before the value was enqueued`);
     }
     take(value, dequeue, this.#observed);
     return this.#drained(value);
@@ -109,7 +112,7 @@ class DistinctValues<V extends string | number | boolean> {
     const last = this.#drains.get(this.#drainOf(this.#observed.inputs[value.dequeue]!))?.last;
     if (last === undefined) return;
     last.successor = value;
-    value.relations = -1;
+    value.satisfied = -1;
     value.dequeuedAfter = Math.max(value.dequeuedAfter, last.dequeuedAfter);
   }
 
@@ -118,34 +121,34 @@ class DistinctValues<V extends string | number | boolean> {
   }
 
   /** Assigns overtaken values to indeterminate dequeues, earliest deadline first. */
-  #overtaken(): MonitorVerdict | undefined {
+  #assignOvertaken(): MonitorVerdict | undefined {
     const { invoked } = this.#observed;
-    const overtaken = this.#urgent();
+    const overtaken = this.#overtakenValues();
     for (const [place, { value, by }] of overtaken.entries()) {
-      const lost = this.#lost[place];
-      if (lost !== undefined && invoked[lost]! < by.dequeuedBefore) {
-        take(value, lost, this.#observed);
+      const indeterminate = this.#indeterminate[place];
+      if (indeterminate !== undefined && invoked[indeterminate]! < by.dequeuedBefore) {
+        take(value, indeterminate, this.#observed);
         continue;
       }
       const all = overtaken.slice(0, place + 1).flatMap((each) => [each.value, each.by]);
       const calls = place === 0 ? "no indeterminate dequeue" : `only ${place} indeterminate dequeues`;
       const sentence = `${place + 1} enqueued values were overtaken by later ones, and ${calls} can have taken them`;
-      return contradiction(this.#operationsOf(all, ...this.#lost.slice(0, place)), sentence);
+      return contradiction(this.#operationsOf(all, ...this.#indeterminate.slice(0, place)), sentence);
     }
     return undefined;
   }
 
   /** The overtaken values, sorted by deadline. `by` is the later value, or empty dequeue, whose return sets it. */
-  #urgent(): readonly { readonly value: QueueValue; readonly by: QueueValue }[] {
+  #overtakenValues(): readonly { readonly value: QueueValue; readonly by: QueueValue }[] {
     const takers = sortedBy(
-      [...this.#values.filter(({ dequeue }) => dequeue !== none), ...this.#emptied()],
+      [...this.#values.filter(({ dequeue }) => dequeue !== none), ...this.#dummyValues()],
       "enqueuedAfter",
     );
     const left = sortedBy(
       this.#values.filter(({ dequeue }) => dequeue === none),
       "enqueuedBefore",
     );
-    const urgent: { value: QueueValue; by: QueueValue }[] = [];
+    const overtaken: { value: QueueValue; by: QueueValue }[] = [];
     let next = takers.length - 1;
     let by: QueueValue | undefined;
     for (let at = left.length - 1; at >= 0; at--) {
@@ -153,13 +156,13 @@ class DistinctValues<V extends string | number | boolean> {
       for (; next >= 0 && takers[next]!.enqueuedAfter > value.enqueuedBefore; next--) {
         if (by === undefined || takers[next]!.dequeuedBefore < by.dequeuedBefore) by = takers[next]!;
       }
-      if (by !== undefined) urgent.push({ value, by });
+      if (by !== undefined) overtaken.push({ value, by });
     }
-    return urgent.reverse().sort((a, b) => a.by.dequeuedBefore - b.by.dequeuedBefore);
+    return overtaken.reverse().sort((a, b) => a.by.dequeuedBefore - b.by.dequeuedBefore);
   }
 
   /** The dummy values for dequeues that found the queue empty. */
-  #emptied(): readonly QueueValue[] {
+  #dummyValues(): readonly QueueValue[] {
     const { invoked, returned } = this.#observed;
     return this.#empties.map((at) => ({
       enqueue: at,
@@ -168,7 +171,7 @@ class DistinctValues<V extends string | number | boolean> {
       enqueuedBefore: returned[at]!,
       dequeuedAfter: invoked[at]!,
       dequeuedBefore: returned[at]!,
-      relations: 0,
+      satisfied: 0,
     }));
   }
 
@@ -179,14 +182,17 @@ class DistinctValues<V extends string | number | boolean> {
       ({ enqueue, dequeue }) => dequeue !== none || enqueue === none || returned[enqueue] !== never,
     );
     const gaps = new Gaps(kept);
-    const emptied = this.#emptied();
-    for (const value of emptied) {
+    const dummies = this.#dummyValues();
+    for (const value of dummies) {
       this.#follow(value);
       const moment = gaps.firstAfter(value.dequeuedAfter);
       if (moment > value.dequeuedBefore) {
         const cover = gaps.cover(value.dequeuedAfter, value.dequeuedBefore);
         // The assignment of values to indeterminate dequeues was a guess, so this proves nothing.
-        if (this.#lost.length > 0 && cover.some(({ dequeue }) => dequeue === none || returned[dequeue] === never))
+        if (
+          this.#indeterminate.length > 0 &&
+          cover.some(({ dequeue }) => dequeue === none || returned[dequeue] === never)
+        )
           return undecided;
         return contradiction(
           this.#operationsOf([value, ...cover]),
@@ -195,14 +201,13 @@ class DistinctValues<V extends string | number | boolean> {
       }
       value.enqueuedAfter = value.enqueuedBefore = value.dequeuedAfter = value.dequeuedBefore = moment;
     }
-    const order = orderOfValues([...kept, ...emptied]);
+    const order = orderOfValues([...kept, ...dummies]);
     if ("first" in order) {
       const { first, second } = order;
       const isClash = first.enqueuedBefore < second.enqueuedAfter && second.dequeuedBefore < first.dequeuedAfter;
       // With drains, a cycle may involve more than two values.
       if (this.#drains.size > 0 && !isClash) return undecided;
-      const sentence =
-        "FIFO order is violated: one value was enqueued before another, but dequeued after it";
+      const sentence = "FIFO order is violated: one value was enqueued before another, but dequeued after it";
       return contradiction(this.#operationsOf([order.first, order.second]), sentence);
     }
     return { kind: "holds", order: operationsInOrder(order) };
@@ -286,8 +291,8 @@ const replay = <V>(initial: readonly V[]): SequentialObject<QueueInput<V>, V | n
   return {
     next: (input, output) => {
       if (input.kind === "enqueue") return values.push(input.value) > 0;
-      const due = head < values.length ? values[head++]! : null;
-      return output === undefined || output === due;
+      const expected = head < values.length ? values[head++]! : null;
+      return output === undefined || output === expected;
     },
   };
 };
@@ -297,6 +302,6 @@ export const queueMonitor = <V extends string | number | boolean>(
   initial: readonly V[],
   drainOf: DrainOf<V> = () => undefined,
 ): Monitor<QueueInput<V>, V | null> => ({
-  decide: (observed) => new DistinctValues(observed, initial, drainOf).verdict(),
+  decide: (observed) => new QueueChecker(observed, initial, drainOf).verdict(),
   replay: () => replay(initial),
 });

@@ -14,7 +14,7 @@ export interface QueueValue {
   dequeuedAfter: number;
   dequeuedBefore: number;
   /** How many of the two orders (enqueue, dequeue) allow this value next. It is ready at 2, and `placed` at 3. */
-  relations: number;
+  satisfied: number;
   /** The next value of the same drain. Its `satisfied` starts at -1, because it also waits for this value. */
   successor?: QueueValue;
 }
@@ -57,17 +57,17 @@ export const orderOfValues = (values: readonly QueueValue[]): readonly QueueValu
   const order: QueueValue[] = [];
   const enqueues = new Frontier(values, "enqueuedAfter", "enqueuedBefore");
   const dequeues = new Frontier(values, "dequeuedAfter", "dequeuedBefore");
-  const meet = (value: QueueValue): void => {
-    if (++value.relations === 2) ready.push(value);
+  const satisfy = (value: QueueValue): void => {
+    if (++value.satisfied === 2) ready.push(value);
   };
   while (order.length < values.length) {
-    enqueues.advance(meet);
-    dequeues.advance(meet);
+    enqueues.advance(satisfy);
+    dequeues.advance(satisfy);
     const next = ready.pop();
     if (next === undefined) return { first: enqueues.earliest(), second: dequeues.earliest() };
-    next.relations = placed;
+    next.satisfied = placed;
     order.push(next);
-    if (next.successor !== undefined) meet(next.successor);
+    if (next.successor !== undefined) satisfy(next.successor);
   }
   return order;
 };
@@ -79,7 +79,7 @@ class Frontier {
   readonly #begin: "enqueuedAfter" | "dequeuedAfter";
   readonly #end: "enqueuedBefore" | "dequeuedBefore";
   #begun = 0;
-  #over = 0;
+  #ended = 0;
 
   constructor(
     values: readonly QueueValue[],
@@ -94,14 +94,14 @@ class Frontier {
 
   /** The unplaced value whose interval ends first. */
   earliest(): QueueValue {
-    while (this.#ends[this.#over]!.relations === placed) this.#over++;
-    return this.#ends[this.#over]!;
+    while (this.#ends[this.#ended]!.satisfied === placed) this.#ended++;
+    return this.#ends[this.#ended]!;
   }
 
-  advance(meet: (value: QueueValue) => void): void {
+  advance(satisfy: (value: QueueValue) => void): void {
     const until = this.earliest()[this.#end];
     while (this.#begun < this.#begins.length && this.#begins[this.#begun]![this.#begin] <= until) {
-      meet(this.#begins[this.#begun++]!);
+      satisfy(this.#begins[this.#begun++]!);
     }
   }
 }

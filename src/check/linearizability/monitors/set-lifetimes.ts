@@ -1,5 +1,5 @@
 import { never } from "../../endpoint-order.ts";
-import type { SetInput, SetOutput } from "../../specifications/set.ts";
+import type { SetInput, SetOutput } from "../../specifications/collection-operations.ts";
 import type { ObservedOperations } from "./monitor.ts";
 
 /** No operation. For example, an initial element has no adder. */
@@ -24,15 +24,15 @@ export interface Lifetime<V> {
 }
 
 /** An operation that revealed whether one element is present. */
-export interface Look<V> {
+export interface Observation<V> {
   readonly operation: number;
   readonly value: V;
-  readonly isThere: boolean;
+  readonly isPresent: boolean;
 }
 
 type Observed<V> = ObservedOperations<SetInput<V>, SetOutput<V>>;
 
-const always = Number.POSITIVE_INFINITY;
+const endOfTime = Number.POSITIVE_INFINITY;
 
 /** Derives each element's lifetime, for a set whose elements are added at most once and removed at most once. */
 export class SetLifetimes<V extends string | number> {
@@ -41,7 +41,7 @@ export class SetLifetimes<V extends string | number> {
   readonly of: Map<V, Lifetime<V>> = new Map();
   /** Full reads with a known result, in call order. */
   readonly reads: number[] = [];
-  readonly looks: Look<V>[] = [];
+  readonly observations: Observation<V>[] = [];
   /** Completed operations that neither change nor observe the set, and so fit anywhere. */
   readonly free: number[] = [];
 
@@ -51,22 +51,22 @@ export class SetLifetimes<V extends string | number> {
   }
 
   /** Computes the lifetimes. Returns false if an element is added twice or removed twice. */
-  sort(): boolean {
+  build(): boolean {
     const { inputs } = this.#observed;
-    for (let at = 0; at < inputs.length; at++) if (!this.#take(inputs[at]!, at)) return false;
+    for (let at = 0; at < inputs.length; at++) if (!this.#classify(inputs[at]!, at)) return false;
     for (const [value, remover] of this.#removers) {
       const lifetime = this.of.get(value);
       if (lifetime !== undefined) lifetime.remover = remover;
-      else if (this.#isAnswered(remover)) this.#withoutAdder(value, remover);
+      else if (this.#hasReturned(remover)) this.#withoutAdder(value, remover);
     }
-    for (const { operation, value, isThere } of this.looks) if (isThere) this.#seen(value, operation);
+    for (const { operation, value, isPresent } of this.observations) if (isPresent) this.#seen(value, operation);
     for (const read of this.reads) {
       for (const value of this.#observed.outputs[read] as readonly V[]) this.#seen(value, read);
     }
-    for (const lifetime of this.of.values()) this.#settleAddition(lifetime);
-    for (const look of this.looks) this.#missed(look);
+    for (const lifetime of this.of.values()) this.#boundAddition(lifetime);
+    for (const observation of this.observations) this.#missed(observation);
     const missed = this.#missedReads();
-    for (const lifetime of this.of.values()) this.#settleRemoval(lifetime, missed.get(lifetime.value));
+    for (const lifetime of this.of.values()) this.#boundRemoval(lifetime, missed.get(lifetime.value));
     this.free.sort((a, b) => a - b);
     return true;
   }
@@ -79,8 +79,8 @@ export class SetLifetimes<V extends string | number> {
       remover: none,
       addedAfter: isInitial ? -1 : this.#observed.invoked[adder]!,
       addedBefore: isInitial ? -1 : this.#observed.returned[adder]!,
-      removedAfter: always,
-      removedBefore: always,
+      removedAfter: endOfTime,
+      removedBefore: endOfTime,
       firstSeen: none,
       lastSeen: none,
       missed: none,
@@ -88,22 +88,22 @@ export class SetLifetimes<V extends string | number> {
     });
   }
 
-  #isAnswered(operation: number): boolean {
+  #hasReturned(operation: number): boolean {
     return this.#observed.returned[operation] !== never;
   }
 
-  #take(input: SetInput<V>, at: number): boolean {
-    const output = this.#isAnswered(at) ? this.#observed.outputs[at] : undefined;
+  #classify(input: SetInput<V>, at: number): boolean {
+    const output = this.#hasReturned(at) ? this.#observed.outputs[at] : undefined;
     if (input.kind === "read" || input.kind === "contains") {
       if (output === undefined) {
-        if (this.#isAnswered(at)) this.free.push(at);
+        if (this.#hasReturned(at)) this.free.push(at);
       } else if (input.kind === "read") this.reads.push(at);
-      else this.looks.push({ operation: at, value: input.value, isThere: output === true });
+      else this.observations.push({ operation: at, value: input.value, isPresent: output === true });
       return true;
     }
     const { kind, value } = input;
     if (output === false) {
-      this.looks.push({ operation: at, value, isThere: kind === "add" });
+      this.observations.push({ operation: at, value, isPresent: kind === "add" });
       return true;
     }
     if (kind === "remove") {
@@ -118,7 +118,8 @@ export class SetLifetimes<V extends string | number> {
 
   /** Handles the removal of an element that was never added. If it claims success, it is a false observation. */
   #withoutAdder(value: V, remover: number): void {
-    if (this.#observed.outputs[remover] === true) this.looks.push({ operation: remover, value, isThere: true });
+    if (this.#observed.outputs[remover] === true)
+      this.observations.push({ operation: remover, value, isPresent: true });
     else this.free.push(remover);
   }
 
@@ -129,19 +130,19 @@ export class SetLifetimes<V extends string | number> {
     lifetime.lastSeen = Math.max(lifetime.lastSeen, operation);
   }
 
-  #missed({ operation, value, isThere }: Look<V>): void {
+  #missed({ operation, value, isPresent }: Observation<V>): void {
     const lifetime = this.of.get(value);
-    if (isThere || lifetime === undefined || lifetime.missed !== none) return;
+    if (isPresent || lifetime === undefined || lifetime.missed !== none) return;
     if (this.#observed.invoked[operation]! > lifetime.addedBefore) lifetime.missed = operation;
   }
 
-  #settleAddition(lifetime: Lifetime<V>): void {
+  #boundAddition(lifetime: Lifetime<V>): void {
     const { adder, remover, value, firstSeen } = lifetime;
-    if (adder === none || this.#isAnswered(adder)) return;
+    if (adder === none || this.#hasReturned(adder)) return;
     const isRemoved = remover !== none && this.#observed.outputs[remover] === true;
     if (firstSeen === none && !isRemoved) {
       // The element was never observed, so assume that the indeterminate add did not happen.
-      if (remover !== none && this.#isAnswered(remover)) this.free.push(remover);
+      if (remover !== none && this.#hasReturned(remover)) this.free.push(remover);
       this.of.delete(value);
       return;
     }
@@ -153,7 +154,7 @@ export class SetLifetimes<V extends string | number> {
   #missedReads(): ReadonlyMap<V, number> {
     const missed = new Map<V, number>();
     for (const { value, remover, addedBefore } of this.of.values()) {
-      if (remover !== none && !this.#isAnswered(remover)) missed.set(value, this.#firstReadAfter(addedBefore));
+      if (remover !== none && !this.#hasReturned(remover)) missed.set(value, this.#firstReadAfter(addedBefore));
     }
     if (missed.size === 0) return missed;
     for (const [place, read] of this.reads.entries()) {
@@ -164,11 +165,11 @@ export class SetLifetimes<V extends string | number> {
     return missed;
   }
 
-  #settleRemoval(lifetime: Lifetime<V>, missedRead: number | undefined): void {
+  #boundRemoval(lifetime: Lifetime<V>, missedRead: number | undefined): void {
     const { invoked, returned, outputs } = this.#observed;
     const { remover } = lifetime;
     if (remover === none) return;
-    if (this.#isAnswered(remover)) {
+    if (this.#hasReturned(remover)) {
       const isBefore = returned[remover]! < lifetime.addedAfter;
       const isAfter = invoked[remover]! > lifetime.addedBefore;
       if (outputs[remover] !== true && !isAfter) {
@@ -176,7 +177,7 @@ export class SetLifetimes<V extends string | number> {
         lifetime.isGuessed = !isBefore;
         if (isBefore || isSeenLater) {
           lifetime.remover = none;
-          this.looks.push({ operation: remover, value: lifetime.value, isThere: false });
+          this.observations.push({ operation: remover, value: lifetime.value, isPresent: false });
           return;
         }
       }
@@ -191,7 +192,7 @@ export class SetLifetimes<V extends string | number> {
         return;
       }
     }
-    const end = this.#isAnswered(remover) ? remover : lifetime.missed;
+    const end = this.#hasReturned(remover) ? remover : lifetime.missed;
     lifetime.removedAfter = Math.max(invoked[remover]!, lifetime.addedAfter);
     lifetime.removedBefore = returned[end]!;
     lifetime.addedBefore = Math.min(lifetime.addedBefore, lifetime.removedBefore);

@@ -1,6 +1,6 @@
 import { describe } from "../../../model/plain/plain.ts";
 import { never } from "../../endpoint-order.ts";
-import type { SetInput, SetOutput } from "../../specifications/set.ts";
+import type { SetInput, SetOutput } from "../../specifications/collection-operations.ts";
 import { ChangingSet } from "./changing-set.ts";
 import {
   contradiction,
@@ -15,7 +15,7 @@ import {
 type Observed<V> = ObservedOperations<SetInput<V>, SetOutput<V>>;
 
 /** Thrown to end the check at the first contradiction. */
-class Fault {
+class Violation {
   readonly verdict: MonitorVerdict;
 
   constructor(operations: readonly number[], sentence: string) {
@@ -43,19 +43,19 @@ class GrowingSet<V extends string | number> {
   }
 
   verdict(): MonitorVerdict {
-    if (!this.#sort()) return undecided;
+    if (!this.#classify()) return undecided;
     try {
       const steps = this.#steps();
-      this.#checkTime(steps);
+      this.#checkRealTime(steps);
       return { kind: "holds", order: withFree(steps.flat(), this.#free, this.#observed) };
     } catch (thrown) {
-      if (thrown instanceof Fault) return thrown.verdict;
+      if (thrown instanceof Violation) return thrown.verdict;
       throw thrown;
     }
   }
 
   /** Returns false if an element is added twice, or if there are operations other than add and read. */
-  #sort(): boolean {
+  #classify(): boolean {
     const { inputs, outputs, returned } = this.#observed;
     for (let at = 0; at < inputs.length; at++) {
       const input = inputs[at]!;
@@ -83,7 +83,7 @@ class GrowingSet<V extends string | number> {
     for (const read of bySize) {
       const size = shown.size;
       const added = this.#newIn(read, shown);
-      if (shown.size > this.#membersOf(read).length) this.#missing(read, smaller);
+      if (shown.size > this.#membersOf(read).length) this.#reportMissing(read, smaller);
       if (shown.size > size || steps.length === 0) steps.push(added, []);
       steps.at(-1)!.push(read);
       smaller = read;
@@ -99,43 +99,46 @@ class GrowingSet<V extends string | number> {
     const added: number[] = [];
     for (const value of this.#membersOf(read)) {
       const last = shown.get(value);
-      if (last === read) throw new Fault([read], `${this.#told(read)} names ${describe(value)} twice`);
+      if (last === read) throw new Violation([read], `${this.#describeRead(read)} names ${describe(value)} twice`);
       shown.set(value, read);
       if (last !== undefined) continue;
       const adder = this.#adder.get(value);
       if (adder === undefined)
-        throw new Fault([read], `${this.#told(read)} shows ${describe(value)}, which no client added`);
+        throw new Violation([read], `${this.#describeRead(read)} shows ${describe(value)}, which no client added`);
       added.push(adder);
     }
     return added;
   }
 
   /** Reports a read that lacks an initial element, or an element of a smaller read. */
-  #missing(read: number, smaller: number | undefined): never {
+  #reportMissing(read: number, smaller: number | undefined): never {
     const members = new Set(this.#membersOf(read));
     const initial = this.#initial.find((value) => !members.has(value));
     if (initial !== undefined) {
-      throw new Fault([read], `${this.#told(read)} misses ${describe(initial)}, which is an initial member`);
+      throw new Violation(
+        [read],
+        `${this.#describeRead(read)} misses ${describe(initial)}, which is an initial member`,
+      );
     }
     const before = new Set(this.#membersOf(smaller!));
     const missed = [...before].find((value) => !members.has(value))!;
     // This read is at least as large and has no duplicates, so it must have an element that the other lacks.
     const other = [...members].find((value) => !before.has(value))!;
     const adders = [missed, other].map((value) => this.#adder.get(value)!);
-    throw new Fault(
+    throw new Violation(
       [read, smaller!, ...adders.filter((adder) => adder >= 0)],
-      `${this.#told(read)} misses ${describe(missed)} and ${this.#told(smaller!)} misses ${describe(other)}, which the other one shows`,
+      `${this.#describeRead(read)} misses ${describe(missed)} and ${this.#describeRead(smaller!)} misses ${describe(other)}, which the other one shows`,
     );
   }
 
   /** Checks that no operation returned before an operation of an earlier step was called. */
-  #checkTime(steps: readonly (readonly number[])[]): void {
+  #checkRealTime(steps: readonly (readonly number[])[]): void {
     const { invoked, returned } = this.#observed;
     let latest = -1;
     let latestStep = -1;
     for (const [step, operations] of steps.entries()) {
       for (const at of operations) {
-        if (latest >= 0 && returned[at]! < invoked[latest]!) this.#late(steps, latestStep, latest, step, at);
+        if (latest >= 0 && returned[at]! < invoked[latest]!) this.#reportInversion(steps, latestStep, latest, step, at);
       }
       const last = operations.at(-1);
       if (last !== undefined && (latest < 0 || invoked[last]! > invoked[latest]!)) [latest, latestStep] = [last, step];
@@ -143,7 +146,7 @@ class GrowingSet<V extends string | number> {
   }
 
   /** Reports that the reads put `late` before `early`, although `late` was called after `early` returned. */
-  #late(
+  #reportInversion(
     steps: readonly (readonly number[])[],
     lateStep: number,
     late: number,
@@ -156,9 +159,11 @@ class GrowingSet<V extends string | number> {
     const { inputs } = this.#observed;
     const [first, second] = [late, early].map((at) => {
       const input = inputs[at]!;
-      return input.kind === "read" ? this.#told(at) : `add(${describe((input as { readonly value: V }).value)})`;
+      return input.kind === "read"
+        ? this.#describeRead(at)
+        : `add(${describe((input as { readonly value: V }).value)})`;
     });
-    throw new Fault(
+    throw new Violation(
       [late, early, witness, ...this.#differing(late, early)],
       `${first} was called after ${second} had returned, but the reads require the opposite order`,
     );
@@ -173,7 +178,7 @@ class GrowingSet<V extends string | number> {
     return [this.#adder.get(more)!].filter((adder) => adder >= 0);
   }
 
-  #told(read: number): string {
+  #describeRead(read: number): string {
     return `a read of ${this.#membersOf(read).length} members`;
   }
 }
@@ -191,11 +196,11 @@ const replay = <V extends string | number>(initial: readonly V[]): SequentialObj
           shown.every((value) => members.has(value))
         );
       }
-      const isThere = members.has(input.value);
+      const isPresent = members.has(input.value);
       if (input.kind === "add") members.add(input.value);
       if (input.kind === "remove") members.delete(input.value);
-      const due = input.kind === "add" ? !isThere : isThere;
-      return output === undefined || output === due;
+      const expected = input.kind === "add" ? !isPresent : isPresent;
+      return output === undefined || output === expected;
     },
   };
 };

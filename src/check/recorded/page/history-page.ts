@@ -29,10 +29,10 @@ const shownAfter = 60;
 /** Limits on the operations drawn for a history that holds: per key, and in total. */
 const shownOfKeyMax = 1_000;
 const shownMax = 6_000;
-const keysOpen = 3;
+const expandedKeysMax = 3;
 
-const paragraph = (text: string, look = ""): string =>
-  `<p${look === "" ? "" : ` class="${look}"`}>${escaped(text)}</p>`;
+const paragraph = (text: string, className = ""): string =>
+  `<p${className === "" ? "" : ` class="${className}"`}>${escaped(text)}</p>`;
 
 const row = (cells: readonly string[], isBad: boolean): string =>
   `<tr${isBad ? ' class="bad"' : ""}>${cells.map((cell, at) => `<td${at === 2 || at === 4 ? ' class="op"' : ""}>${escaped(cell)}</td>`).join("")}</tr>`;
@@ -59,7 +59,7 @@ const table = ({ operations, misfit, best }: ToldCulprit): string => {
 const numbersOf = ({ best = [] }: ToldCulprit): ReadonlyMap<number, number> =>
   new Map(best.map(({ operation }, at) => [operation, at + 1]));
 
-const carriedIn = ({ before = [] }: ToldCulprit): string =>
+const startStates = ({ before = [] }: ToldCulprit): string =>
   before.length === 0 ? "" : paragraph(`State before these operations: ${before.join(", or ")}.`);
 
 const cycle = ({ steps = [], operations }: ToldCulprit): string => {
@@ -73,17 +73,17 @@ const cycle = ({ steps = [], operations }: ToldCulprit): string => {
 
 /** Draws the operations on the same key around the violation, with the counterexample highlighted. */
 const surroundings = (page: HistoryPage, culprit: ToldCulprit): string => {
-  const blamed = new Set(culprit.operations.map(({ invokeEvent }) => invokeEvent));
+  const involved = new Set(culprit.operations.map(({ invokeEvent }) => invokeEvent));
   const centre = culprit.operations[culprit.misfit ?? culprit.operations.length - 1];
   if (centre === undefined) return "";
   const ofKey = page.operations.filter(({ key }) => culprit.key === undefined || key === culprit.key);
   const at = ofKey.findIndex(({ invokeEvent }) => invokeEvent === centre.invokeEvent);
   const places = [...ofKey.keys()].filter(
-    (place) => (place >= at - shownBefore && place <= at + shownAfter) || blamed.has(ofKey[place]!.invokeEvent),
+    (place) => (place >= at - shownBefore && place <= at + shownAfter) || involved.has(ofKey[place]!.invokeEvent),
   );
   const window = places.map((place) => ofKey[place]!);
   if (window.length <= culprit.operations.length) return "";
-  const stressed = new Set([...window.keys()].filter((place) => blamed.has(window[place]!.invokeEvent)));
+  const highlighted = new Set([...window.keys()].filter((place) => involved.has(window[place]!.invokeEvent)));
   const breaks = new Set([...places.keys()].filter((place) => places[place]! > (places[place - 1] ?? -1) + 1));
   const misfit = culprit.misfit === undefined ? -1 : places.indexOf(at);
   const where = culprit.key === undefined ? "" : ` on key ${culprit.key}`;
@@ -92,8 +92,8 @@ const surroundings = (page: HistoryPage, culprit: ToldCulprit): string => {
   const figure = {
     operations: window,
     numbers: new Map(),
-    hasMoments: false,
-    stressed,
+    hasPoints: false,
+    highlighted,
     breaks,
     ...(misfit < 0 ? {} : { misfit }),
   };
@@ -106,14 +106,14 @@ const violated = (page: HistoryPage, culprit: ToldCulprit): string => {
   const figure = {
     operations: culprit.operations,
     numbers: numbersOf(culprit),
-    hasMoments: false,
+    hasPoints: false,
     ...(misfit === undefined ? {} : { misfit }),
   };
   const size = culprit.minimal === true ? "None of these can be left out." : "";
   return [
     paragraph(sentence),
     `<h2>Counterexample</h2>`,
-    carriedIn(culprit),
+    startStates(culprit),
     paragraph(size, "faint"),
     intervalFigure(figure),
     cycle(culprit),
@@ -134,7 +134,7 @@ const keySection = (
   const placed = [...shown.keys()].filter((at) => orderOf.has(shown[at]!.invokeEvent));
   placed.sort((a, b) => orderOf.get(shown[a]!.invokeEvent)! - orderOf.get(shown[b]!.invokeEvent)!);
   const numbers = new Map(placed.map((at, order) => [at, order + 1]));
-  const figure = { operations: shown, numbers, hasMoments: page.consistency === "linearizable" };
+  const figure = { operations: shown, numbers, hasPoints: page.consistency === "linearizable" };
   const more = shown.length < operations.length ? `, the first ${shown.length} shown` : "";
   return `<details${isOpen ? " open" : ""}><summary>${escaped(`${key}: ${operations.length} operations${more}`)}</summary>${intervalFigure(figure)}</details>`;
 };
@@ -143,7 +143,7 @@ const recorded = ({ operations }: HistoryPage): string => {
   const shown = operations.slice(0, shownOfKeyMax);
   if (shown.length === 0) return "";
   const more = shown.length < operations.length ? `The first ${shown.length} of ${operations.length} operations.` : "";
-  const figure = { operations: shown, numbers: new Map<number, number>(), hasMoments: false };
+  const figure = { operations: shown, numbers: new Map<number, number>(), hasPoints: false };
   return `<h2>What was recorded</h2>${more === "" ? "" : paragraph(more, "faint")}${intervalFigure(figure)}`;
 };
 
@@ -153,8 +153,8 @@ const scheduled = (schedule: readonly ToldMoment[]): string => {
   const items = shown.map(({ moment, operation }) => {
     const { text } = operation;
     const [name = text, what = ""] = text.split(/: (.*)/s);
-    const told = moment === "snapshot" ? `takes its snapshot: ${what}` : "commits";
-    return `<li><b>${escaped(name)}</b> (line ${escaped(placeOf(operation))}, process ${escaped(clientOf(operation))}) ${escaped(told)}</li>`;
+    const action = moment === "snapshot" ? `takes its snapshot: ${what}` : "commits";
+    return `<li><b>${escaped(name)}</b> (line ${escaped(placeOf(operation))}, process ${escaped(clientOf(operation))}) ${escaped(action)}</li>`;
   });
   const more =
     shown.length < schedule.length ? paragraph(`${schedule.length - shown.length} more follow.`, "faint") : "";
@@ -178,7 +178,7 @@ const holds = (page: HistoryPage): string => {
   let left = shownMax;
   for (const [key, operations] of byKey) {
     if (left <= 0) break;
-    sections.push(keySection(key, operations, orderOf, page, sections.length < keysOpen));
+    sections.push(keySection(key, operations, orderOf, page, sections.length < expandedKeysMax));
     left -= Math.min(operations.length, shownOfKeyMax);
   }
   const rest = byKey.size - sections.length;

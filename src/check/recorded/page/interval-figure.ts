@@ -1,5 +1,5 @@
 import { clientOf, type ToldOperation } from "../recorded-verdict.ts";
-import { cutTo, escaped } from "./markup.ts";
+import { escaped, truncate } from "./markup.ts";
 
 /** The content of a timeline figure. */
 export interface IntervalFigure {
@@ -8,9 +8,9 @@ export interface IntervalFigure {
   /** The position of each operation in an order, keyed by its index in `operations`. */
   readonly numbers: ReadonlyMap<number, number>;
   /** Whether to draw linearization points. */
-  readonly hasMoments: boolean;
+  readonly hasPoints: boolean;
   /** The indices of the highlighted operations. Default: all. */
-  readonly stressed?: ReadonlySet<number>;
+  readonly highlighted?: ReadonlySet<number>;
   readonly misfit?: number;
   /** The indices before which operations were omitted. */
   readonly breaks?: ReadonlySet<number>;
@@ -38,7 +38,7 @@ const columns = (operations: readonly ToldOperation[]): ReadonlyMap<number, numb
 };
 
 /** Places each linearization point just after the latest call among the operation and its predecessors. */
-const moments = (
+const linearizationPoints = (
   { operations, numbers }: IntervalFigure,
   columnOf: ReadonlyMap<number, number>,
 ): ReadonlyMap<number, number> => {
@@ -65,7 +65,7 @@ const moments = (
 class Drawing {
   readonly #figure: IntervalFigure;
   readonly #columnOf: ReadonlyMap<number, number>;
-  readonly #moments: ReadonlyMap<number, number>;
+  readonly #points: ReadonlyMap<number, number>;
   readonly #lanes: ReadonlyMap<number, number>;
   readonly #columnWidth: number;
   readonly #width: number;
@@ -73,7 +73,7 @@ class Drawing {
   constructor(figure: IntervalFigure) {
     this.#figure = figure;
     this.#columnOf = columns(figure.operations);
-    this.#moments = figure.hasMoments ? moments(figure, this.#columnOf) : new Map();
+    this.#points = figure.hasPoints ? linearizationPoints(figure, this.#columnOf) : new Map();
     const processes = [...new Set(figure.operations.map(({ process }) => process))].sort((a, b) => a - b);
     this.#lanes = new Map(processes.map((process, at) => [process, at]));
     const textWidth = Math.max(...figure.operations.slice(-3).map(({ text }) => Math.min(text.length, 60)));
@@ -111,30 +111,30 @@ class Drawing {
   }
 
   #bar(operation: ToldOperation, at: number): string {
-    const { stressed, misfit, numbers } = this.#figure;
+    const { highlighted, misfit, numbers } = this.#figure;
     const y = marginTop + (this.#lanes.get(operation.process) as number) * laneHeight + laneHeight - barHeight - 4;
     const start = this.#columnOf.get(operation.invokeEvent) as number;
-    const isOpen = operation.returnEvent === undefined;
-    const end = isOpen ? this.#columnOf.size : (this.#columnOf.get(operation.returnEvent as number) as number);
+    const isIndeterminate = operation.returnEvent === undefined;
+    const end = isIndeterminate ? this.#columnOf.size : (this.#columnOf.get(operation.returnEvent as number) as number);
     const x = this.#x(start);
     const width = Math.max(8, this.#x(end) - x);
     const isMisfit = at === misfit;
-    const look = isMisfit ? "bad" : stressed === undefined || stressed.has(at) ? "bar" : "other";
+    const className = isMisfit ? "bad" : highlighted === undefined || highlighted.has(at) ? "bar" : "other";
     const number = numbers.get(at);
-    const shape = isOpen
-      ? `<path class="${look}" d="M${x} ${y}h${width}l6 ${barHeight / 2}l-6 ${barHeight / 2}h-${width}z"/>`
-      : `<rect class="${look}" x="${x}" y="${y}" width="${width}" height="${barHeight}" rx="2"/>`;
+    const shape = isIndeterminate
+      ? `<path class="${className}" d="M${x} ${y}h${width}l6 ${barHeight / 2}l-6 ${barHeight / 2}h-${width}z"/>`
+      : `<rect class="${className}" x="${x}" y="${y}" width="${width}" height="${barHeight}" rx="2"/>`;
     const label = `${number === undefined ? "" : `${number} `}${operation.text}`;
-    const room = this.#room(operation, start);
-    const words = `<text x="${x}" y="${y - 4}"${isMisfit ? ' class="badtext"' : look === "other" ? ' class="faint"' : ""}>${escaped(cutTo(`${isMisfit ? "✘ " : ""}${label}`, room))}</text>`;
-    const moment = this.#moments.get(at);
+    const labelLength = this.#labelLength(operation, start);
+    const caption = `<text x="${x}" y="${y - 4}"${isMisfit ? ' class="badtext"' : className === "other" ? ' class="faint"' : ""}>${escaped(truncate(`${isMisfit ? "✘ " : ""}${label}`, labelLength))}</text>`;
+    const moment = this.#points.get(at);
     const point =
       moment === undefined ? "" : `<circle class="point" cx="${this.#x(moment)}" cy="${y + barHeight / 2}" r="4"/>`;
-    return `<g${isMisfit && stressed !== undefined ? ' id="misfit"' : ""}><title>${escaped(`${label}, line ${operation.line}${isOpen ? ", no response" : ""}`)}</title>${shape}${point}${words}</g>`;
+    return `<g${isMisfit && highlighted !== undefined ? ' id="misfit"' : ""}><title>${escaped(`${label}, line ${operation.line}${isIndeterminate ? ", no response" : ""}`)}</title>${shape}${point}${caption}</g>`;
   }
 
   /** The number of label characters that fit before the process's next operation. */
-  #room({ process, invokeEvent }: ToldOperation, start: number): number {
+  #labelLength({ process, invokeEvent }: ToldOperation, start: number): number {
     let next = this.#columnOf.size + 8;
     for (const other of this.#figure.operations) {
       if (other.process !== process || other.invokeEvent <= invokeEvent) continue;

@@ -9,13 +9,13 @@ const outOfMemory = new Error("memory limit exceeded");
 export const isOutOfMemory = (thrown: unknown): boolean => thrown === outOfMemory;
 
 /** Reading the clock is slow, so it is read only once per this many ticks. */
-const ticksALook = 4_096;
+const ticksPerCheck = 4_096;
 
 /**
  * The time and memory limits of a check. The checkers have no clock, so the caller supplies `expired`. A method that
  * finds a limit exceeded throws an error that `isOutOfTime` or `isOutOfMemory` recognizes.
  */
-export class Patience {
+export class Deadline {
   readonly #expired: () => boolean;
   readonly #bytesMax: number;
   #ticks = 0;
@@ -38,13 +38,18 @@ export class Patience {
   /** Counts `ticks` units of work. */
   spend(ticks: number): void {
     this.#ticks += ticks;
-    if (this.#ticks >= ticksALook) this.look();
+    if (this.#ticks >= ticksPerCheck) this.check();
   }
 
   /** Reads the clock now. Call before a large step that does not count ticks. */
-  look(): void {
+  check(): void {
     this.#ticks = 0;
     if (this.#expired()) throw outOfTime;
+  }
+
+  /** @deprecated Use `check`. Custom monitors receive this object, so the released name keeps working. */
+  look(): void {
+    this.check();
   }
 }
 

@@ -48,16 +48,19 @@ const permutations = (values: readonly unknown[]): readonly (readonly unknown[])
 const factorial = (count: number): number => (count < 2 ? 1 : count * factorial(count - 1));
 
 /** Every possible final state of the lists, as a set of reads. Empty if there are too many. */
-const endings = (transactions: Transactions, initial: readonly unknown[]): readonly (readonly TransactionPart[])[] => {
-  const open = [...(listsOf(transactions, initial) ?? [])]
+const finalStates = (
+  transactions: Transactions,
+  initial: readonly unknown[],
+): readonly (readonly TransactionPart[])[] => {
+  const ambiguous = [...(listsOf(transactions, initial) ?? [])]
     .map(([key, { read, appended }]) => {
       const seen = new Set(read);
       return { key, read, unread: appended.filter((value) => !seen.has(value)) };
     })
     .filter(({ unread }) => unread.length > 1);
-  const count = open.reduce((product, { unread }) => product * factorial(unread.length), 1);
-  if (open.length === 0 || count * transactions.length > workMax) return [];
-  return open.reduce<readonly (readonly TransactionPart[])[]>(
+  const count = ambiguous.reduce((product, { unread }) => product * factorial(unread.length), 1);
+  if (ambiguous.length === 0 || count * transactions.length > workMax) return [];
+  return ambiguous.reduce<readonly (readonly TransactionPart[])[]>(
     (before, { key, read, unread }) =>
       permutations(unread).flatMap((order) =>
         before.map((parts) => [...parts, { kind: "read", key, value: [...read, ...order] } as const]),
@@ -73,16 +76,16 @@ const endings = (transactions: Transactions, initial: readonly unknown[]): reado
 export const tryLastAppends = (
   transactions: Transactions,
   initial: unknown,
-  judge: (transactions: Transactions) => RecordedVerdict,
+  check: (transactions: Transactions) => RecordedVerdict,
 ): RecordedVerdict | undefined => {
   const processes = transactions.map(({ process }) => process);
   const returns = transactions.map(({ invokedAt, returnedAt = invokedAt }) => returnedAt);
   const process = processes.reduce((a, b) => Math.max(a, b), 0) + 1;
   const invokedAt = returns.reduce((a, b) => Math.max(a, b), 0) + 1;
   let violated: RecordedVerdict | undefined;
-  for (const operations of endings(transactions, Array.isArray(initial) ? initial : [])) {
+  for (const operations of finalStates(transactions, Array.isArray(initial) ? initial : [])) {
     const reader = { process, operations, invokedAt, returnedAt: invokedAt + 1, status: "ok" } as const;
-    const verdict = judge([...transactions, reader]);
+    const verdict = check([...transactions, reader]);
     if (verdict.verdict === "unknown") return undefined;
     // Omit the witness, because it contains the synthetic transaction.
     if (verdict.verdict === "holds") return { verdict: "holds" };

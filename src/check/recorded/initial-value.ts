@@ -27,15 +27,15 @@ const registersFrom = (initial: unknown, part: TransactionPart): TransactionPart
 const listsFrom = (initial: readonly unknown[], part: TransactionPart): TransactionPart => {
   if (part.kind !== "read" || part.value === undefined) return part;
   const list = (part.value ?? []) as readonly unknown[];
-  const isBegun = equalContent(list.slice(0, initial.length), initial);
-  return { ...part, value: isBegun ? list.slice(initial.length) : [impossible] };
+  const hasPrefix = equalContent(list.slice(0, initial.length), initial);
+  return { ...part, value: hasPrefix ? list.slice(initial.length) : [impossible] };
 };
 
 /**
  * Rewrites transactions as if all keys had started empty, which the checkers assume. Throws `HistoryError` if a
  * transaction writes the initial value.
  */
-export const fromInitial = (
+export const withoutInitialValue = (
   transactions: readonly Transaction<TransactionPart>[],
   workload: TransactionWorkload,
   initial: unknown,

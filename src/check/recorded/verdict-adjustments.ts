@@ -2,7 +2,7 @@ import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 
 /** Returns the verdict `unknown` if no operation completed, since such a history tests nothing. */
-export const nothingAnswered = ({ operations }: RecordedHistory): RecordedVerdict | undefined => {
+export const unknownIfNoResults = ({ operations }: RecordedHistory): RecordedVerdict | undefined => {
   if (operations.some(({ outcome }) => outcome === "ok" || outcome === "refused")) return undefined;
   const what = operations.length === 0 ? "no client called anything" : "no operation has a result";
   return { verdict: "unknown", reason: `never exercised: ${what}` };
@@ -25,11 +25,11 @@ const withInstantCalls = (history: RecordedHistory): RecordedHistory => ({
  */
 export const withMissingCalls = (
   history: RecordedHistory,
-  judge: (history: RecordedHistory) => RecordedVerdict,
+  check: (history: RecordedHistory) => RecordedVerdict,
 ): RecordedVerdict => {
-  const verdict = judge(history);
+  const verdict = check(history);
   if (verdict.verdict !== "holds" || (history.callsMissing ?? 0) === 0) return verdict;
-  if (judge(withInstantCalls(history)).verdict !== "violated") return verdict;
+  if (check(withInstantCalls(history)).verdict !== "violated") return verdict;
   return { verdict: "unknown", reason: "the verdict depends on the times of calls that were not recorded" };
 };
 

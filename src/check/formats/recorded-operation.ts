@@ -1,0 +1,26 @@
+/** One operation of a recorded history: an invocation and its outcome. */
+export interface RecordedOperation {
+  readonly process: number;
+  /** The function called; undefined if the history does not record it. */
+  readonly name: string | undefined;
+  readonly key: unknown;
+  /** The value of the invocation. */
+  readonly argument: unknown;
+  /** Also `info` if no completion was recorded. */
+  readonly outcome: "ok" | "fail" | "info" | "refused" | "unseen";
+  /** The value of the completion; null if there is none. */
+  readonly result: unknown;
+  /** In milliseconds. If the history has no timestamps, event positions are used instead. */
+  readonly invokedAt: number;
+  readonly returnedAt: number | undefined;
+  /** Event positions, which determine the order of calls and returns. */
+  readonly invokeEvent: number;
+  readonly returnEvent: number | undefined;
+  /** The offsets of the invocation and the completion in the text. */
+  readonly invokeOffset: number;
+  readonly returnOffset: number | undefined;
+  /** The original process number, if the client continued under a new one after a crash. */
+  readonly thread?: number;
+  /** Whether the recorder marked it as a final read, taken after the replicas converged. */
+  readonly isFinal?: boolean;
+}

@@ -1,7 +1,0 @@
-/**
- * Throws unless two values are identical. The context is built only on failure, because differential tests make tens of
- * thousands of comparisons.
- */
-export const agree = (found: unknown, expected: unknown, told: () => string): void => {
-  if (found !== expected) throw new Error(`${String(found)} instead of ${String(expected)}, ${told()}`);
-};
