@@ -42,7 +42,7 @@ describe("causal consistency of known histories", () => {
         operations: [0, 1, 2, 4, 6].map((at) => ordered[at]),
         minimal: true,
         sentence:
-          "get(x) → 1 of process 3 comes after put(x, 2) of process 1, which for that process comes after put(x, 1) of process 0",
+          "get(x) → 1 of process 3 comes after put(x, 2) of process 1, which that process must order after put(x, 1) of process 0",
       },
     });
   });
@@ -53,7 +53,7 @@ describe("causal consistency of known histories", () => {
       verdict: "violated",
       culprit: {
         operations: reply,
-        sentence: "get(x) → 0 of process 2 comes after put(x, 1) of process 0, causally, and does not see it",
+        sentence: "get(x) → 0 of process 2 causally follows put(x, 1) of process 0, but does not see it",
       },
     });
   });

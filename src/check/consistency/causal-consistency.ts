@@ -198,7 +198,7 @@ class CausalMemory {
 
   #reversed(read: number, write: number, source: number): Finding {
     return contradiction(
-      `${this.#describe(read)} comes after ${this.#describe(write)}, which for that process comes after ${this.#describe(source)}`,
+      `${this.#describe(read)} comes after ${this.#describe(write)}, which that process must order after ${this.#describe(source)}`,
     );
   }
 

@@ -26,7 +26,7 @@ describe("PRAM consistency of known histories", () => {
         process: 3,
         operations: history,
         minimal: true,
-        sentence: "get(x) → 0 of process 3 comes after put(x, 1) of process 1, causally, and does not see it",
+        sentence: "get(x) → 0 of process 3 causally follows put(x, 1) of process 1, but does not see it",
       },
     });
   });

@@ -31,7 +31,8 @@ export type CoordinationRecord =
   /** An attempt to revoke, whatever its outcome. */
   | { readonly kind: "lease revoked"; readonly lease: number; readonly startMs: number }
   /**
-   * A linearizable read of a lease. `overdue` means that it was abandoned long enough ago that it must have expired.
+   * A linearizable read of a lease. `overdue` means that the lease was abandoned long ago and the cluster has
+   * been healthy since, so it must have expired.
    */
   | {
       readonly kind: "lease seen";

@@ -39,7 +39,7 @@ interface EtcdResponse {
   } | null;
 }
 
-/** Long values are recorded by their hash. */
+/** etcd's tests record a long value as its hash. */
 const textOf = (value: EtcdValue | undefined): string | null => {
   if (value === undefined) return null;
   return value.Value === "" && value.Hash ? `hash ${value.Hash}` : (value.Value ?? "");

@@ -16,6 +16,7 @@ export class SourceText {
     this.text = text.charCodeAt(0) === 0xfeff ? text.slice(1) : text;
   }
 
+  /** The line and column of an offset. */
   position(offset: number): TextPosition {
     const starts = this.#starts();
     let low = 0;

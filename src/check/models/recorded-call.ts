@@ -49,6 +49,7 @@ export class RecordedCall {
     return this.#operation.process;
   }
 
+  /** The key that the operation accesses. Throws if it has none. */
   get key(): Key {
     const { key, argument } = this.#operation;
     const found = this.#keyed && Array.isArray(argument) ? argument[0] : key;

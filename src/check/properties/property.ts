@@ -115,7 +115,7 @@ export interface Property<S = unknown> {
   readonly kind: PropertyKind;
   /** The property's statement in words. */
   readonly text: string;
-  /** The port that it watches; the top of the stack when absent. Family keys are left out: `slot[].leader`. */
+  /** The port to observe. Default: the top of the stack. Omit the keys of a family: `slot[].leader`. */
   readonly port?: string;
   /** The property's state before the first event of a run. */
   init(site: RunSite): S;

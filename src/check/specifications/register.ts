@@ -11,6 +11,7 @@ export const describeRegister = <V>(input: RegisterInput<V>, output: V | undefin
   return output === undefined ? "read" : `read → ${describe(output)}`;
 };
 
+/** Converts a read or a write to a register access. */
 export const readOrWrite = <V>(input: RegisterInput<V>, output: unknown): RegisterAccess => {
   if (input.kind === "write") return { kind: "write", value: input.value };
   return output === undefined ? { kind: "nothing" } : { kind: "read", value: output };

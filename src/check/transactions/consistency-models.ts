@@ -63,18 +63,18 @@ const readUncommitted: Level = {
   cycles: 1,
   plain: ["duplicate-elements", "unexpected-element", "cyclic-versions"],
 };
-// PL-2. If two reads have incompatible orders, one of them must have observed uncommitted state.
+// Adya's PL-2. If two reads have incompatible orders, one of them must have observed uncommitted state.
 const readCommitted: Level = {
   cycles: 2,
   plain: [...readUncommitted.plain, "G1a", "G1b", "dirty-update", "incompatible-order"],
 };
 // Bailis et al. 2014, plus internal consistency (INT in Cerone et al. 2015).
 const readAtomic: Level = { cycles: 2, plain: [...readCommitted.plain, "internal", "fractured-read"] };
-// PL-2+.
+// Adya's PL-2+.
 const consistentView: Level = { cycles: 3, plain: [...readAtomic.plain, "lost-update"] };
 // Allows only cycles with two adjacent rw edges (Cerone and Gotsman 2018, theorem 9).
 const snapshotIsolation: Level = { cycles: 4, plain: consistentView.plain };
-// PL-2.99 and PL-3.
+// Adya's PL-2.99 and PL-3.
 const serializable: Level = { cycles: 5, plain: consistentView.plain };
 
 const levels: { readonly [Model in ConsistencyModel]: readonly [Level, readonly CycleVariant[]] } = {

@@ -10,7 +10,7 @@ const { ww, wr, rw } = dependency;
 /** The committed writers of a key whose appends were never read. They follow all observed appends, in unknown order. */
 export interface Unobserved {
   readonly key: number;
-  /** Distinct transactions. */
+  /** Transaction indices, without duplicates. */
   readonly writers: Int32Array;
 }
 

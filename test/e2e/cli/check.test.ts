@@ -144,7 +144,7 @@ describe("quorate check", () => {
     expect(stdout).toMatch(/Read → null of process web-2 (fits into no order|is impossible)/);
     expect(stdout).toMatch(/ 5 {2}web-2 +read → null/);
     expect(JSON.parse((await quorateHere(["check", named, "--json"])).stdout)).toMatchObject({
-      notes: ["1 event of chaos left out: no operations of a client"],
+      notes: ["1 event of chaos ignored: not client operations"],
       culprit: { operations: [{ client: "web-0" }, { client: "web-1" }, { client: "web-2" }] },
     });
   });

@@ -86,7 +86,7 @@ const holdObject = (
     expired: expiryOf(budget),
   });
   // Only a verdict that ran into a limit gets the hint.
-  const isLimited = verdict.reason?.includes("did not suffice") === true;
+  const isLimited = verdict.reason?.includes("exceeded while checking") === true;
   const hasHint = verdict.reason?.includes("--consistency") === true;
   if (!isLimited || hasHint || consistency !== "linearizable" || !hasIntervals(object)) return verdict;
   return { ...verdict, reason: `${verdict.reason}; --consistency interval is weaker, and fast to check` };
