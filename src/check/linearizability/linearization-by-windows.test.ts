@@ -28,8 +28,8 @@ const atomicSet = (seed: number, count: number): SetOperation[] => {
     if (kind === "remove") members.delete(value);
     const invokedAt = Math.max(free[process]! + 0.5, time - draw(10));
     free[process] = time + draw(10);
-    const answer = draw(100) === 0 ? {} : { output, returnedAt: free[process]! };
-    made.push({ process, input, invokedAt, ...answer });
+    const response = draw(100) === 0 ? {} : { output, returnedAt: free[process]! };
+    made.push({ process, input, invokedAt, ...response });
   }
   return made;
 };

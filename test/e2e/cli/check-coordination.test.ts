@@ -18,7 +18,7 @@ const writes = [2, 4].map((token) => ({ kind: "fenced write", name: "job", token
 it.each([
   [0, "holds: 1 case checked", [held(2, 0), held(4, 10), ...writes]],
   [1, "held with token 2 until 9 ms", [held(2, 0), held(4, 5)]],
-  [2, "has no case", [held(2, 0), held(4, 10)]],
+  [2, "has nothing to check it on", [held(2, 0), held(4, 10)]],
   [64, "line 2", [held(2, 0), { kind: "lock held" }]],
 ])("records of locks in UTF-16 end with %i: %s", async (code, text, records) => {
   const file = join(folder, "locks.jsonl");

@@ -54,7 +54,7 @@ describe("quorate check", () => {
     expect(await json(stale)).toMatchObject({ verdict: "violated", operations: 3, culprit });
     expect(await json(stale, "--consistency", "monotonic-writes")).toMatchObject({
       verdict: "unknown",
-      reason: expect.stringContaining("which replica answered"),
+      reason: expect.stringContaining("the replica of each read"),
     });
   });
 
@@ -77,7 +77,7 @@ describe("quorate check", () => {
       [[file("two.jsonl", inversion[0]!, inversion[0]!)], /two\.jsonl, line 2, column 1: process 0 calls while/],
       [
         [file("lone.jsonl", inversion[0]!, inversion[5]!, inversion[5]!)],
-        /lone\.jsonl, line 3, column 1: process 0 completes/,
+        /lone\.jsonl, line 3, column 1: process 0 has a completion/,
       ],
       [[stale, "--model", "queue"], /stale\.jsonl, line 1, .*has no function "write": expected enqueue, dequeue/],
       [[stale, "--format", "jepsen"], /stale\.jsonl, line 1, /],
@@ -140,7 +140,7 @@ describe("quorate check", () => {
     );
     const { status, stdout } = await quorateHere(["check", named]);
     expect(status).toBe(1);
-    expect(stdout).toContain("Note: 1 event of chaos left out");
+    expect(stdout).toContain("Note: 1 event of chaos ignored");
     expect(stdout).toMatch(/Read → null of process web-2 (fits into no order|is impossible)/);
     expect(stdout).toMatch(/ 5 {2}web-2 +read → null/);
     expect(JSON.parse((await quorateHere(["check", named, "--json"])).stdout)).toMatchObject({
