@@ -3,33 +3,33 @@ import type { Checkpoint } from "./messages.ts";
 import { hasSigners, lowWatermark, multicast, type PbftIO, type PbftState, type Settings } from "./state.ts";
 import { replicatedOf, storeCheckpoint } from "./storage.ts";
 
-/** Signatures of checkpoints that are kept for each replica, so that a faulty one can't fill the memory. */
+/** Maximum checkpoint signatures kept for each replica, so that a faulty one can't fill the memory. */
 const signaturesMax = 4;
 
-/** Signs the state that this replica has now. */
+/** Takes a checkpoint of the current state, and sends its signed digest to the other replicas. */
 export const takeCheckpoint = (s: PbftState, io: PbftIO, settings: Settings): void => {
   const { executed: sequence, stable } = s;
-  // The others are ahead, and agree on a later state.
+  // A later checkpoint is already stable.
   if (sequence < stable.sequence) return;
   const { application, replies, forgotten } = s.replicated;
   const content = { application: settings.application.save(application), replies: new Map(replies), forgotten };
   const digest = settings.digestOf(content);
   if (sequence === stable.sequence && digest !== stable.digest) {
-    // As after a disk error: the state of the others replaces this one.
+    // The local state is corrupt, for example after a disk error. Fetch the state that the quorum signed.
     io.note("has another state than a quorum after", sequence);
     s.executed = sequence - 1;
     return fetchState(s, io, settings);
   }
   s.snapshots.push({ sequence, content });
   if (sequence === stable.sequence) return storeCheckpoint(s, io);
-  // The signature promises this state to others. Once it is stable, no new view orders the batches before it again.
+  // Store the state before signing it. Once the checkpoint is stable, no new view orders the earlier batches again.
   io.disk.unstable.append({ sequence, content });
   const checkpoint = io.sign<Checkpoint>({ sequence, digest });
   multicast(settings, io, { kind: "checkpoint", checkpoint });
   receiveCheckpoint(s, io, settings, checkpoint);
 };
 
-/** Whether signatures of a quorum stand behind one checkpoint. The initial state needs none. */
+/** Whether a quorum has signed a checkpoint. The initial state needs no proof. */
 export const isProven = (
   io: PbftIO,
   settings: Settings,
@@ -41,7 +41,7 @@ export const isProven = (
     : hasSigners(settings, proof, settings.quorum) &&
       proof.every((one) => one.body.sequence === sequence && one.body.digest === digest && io.verify(one));
 
-/** A checkpoint that a quorum signed is stable: what lies before it is not needed any more. */
+/** Counts a checkpoint signature. A checkpoint is stable once a quorum has signed it. */
 export const receiveCheckpoint = (
   s: PbftState,
   io: PbftIO,
@@ -52,7 +52,7 @@ export const receiveCheckpoint = (
   const isNew = s.checkpoints.every(({ signer, body }) => signer !== checkpoint.signer || body.sequence !== sequence);
   if (sequence <= s.stable.sequence || !isNew || !settings.replicas.includes(checkpoint.signer)) return;
   if (!io.verify(checkpoint)) return;
-  // The highest ones stay, so that replays of older signatures can't displace them.
+  // Keep the highest ones, so that replayed older signatures can't displace them.
   const ofSigner = [...s.checkpoints.filter(({ signer }) => signer === checkpoint.signer), checkpoint];
   s.checkpoints = [
     ...s.checkpoints.filter(({ signer }) => signer !== checkpoint.signer),
@@ -62,7 +62,7 @@ export const receiveCheckpoint = (
   if (proof.length >= settings.quorum) becomeStable(s, io, { sequence, digest }, proof);
 };
 
-/** Moves the window. A replica that has not executed so far asks for the state. */
+/** Advances the stable checkpoint, and with it the watermarks. */
 export const becomeStable = (
   s: PbftState,
   io: PbftIO,
@@ -76,23 +76,23 @@ export const becomeStable = (
   forgetSlots(s);
   s.checkpoints = s.checkpoints.filter(({ body }) => body.sequence > stable.sequence);
   s.snapshots = s.snapshots.filter(({ sequence }) => sequence >= stable.sequence);
-  // A replica that is only a little behind gets there by itself. Otherwise its next report of progress asks for the state.
+  // A replica that lags slightly catches up by itself. Otherwise a later progress report fetches the state.
   storeCheckpoint(s, io);
 };
 
-/** Forgets the sequence numbers that are over. */
+/** Deletes the slots up to the low watermark. */
 export const forgetSlots = (s: PbftState): void => {
   for (const sequence of s.slots.keys()) if (sequence <= lowWatermark(s)) s.slots.delete(sequence);
 };
 
-/** Asks f + 1 of those who signed the stable checkpoint for its state: one of them is correct. */
+/** Requests the state of the stable checkpoint from f + 1 of its signers, of which at least one is correct. */
 export const fetchState = (s: PbftState, io: PbftIO, { f }: Settings): void => {
   const others = s.proof.map(({ signer }) => signer).filter((signer) => signer !== io.self);
   for (const other of others.slice(0, f + 1))
     io.replicas.send(other, { kind: "fetch-state", sequence: s.stable.sequence });
 };
 
-/** Another replica fell behind. */
+/** Sends the state of a checkpoint to a replica that has fallen behind. */
 export const sendState = (s: PbftState, io: PbftIO, to: NodeId, sequence: number): void => {
   const snapshot = s.snapshots.find((one) => one.sequence === sequence);
   if (snapshot !== undefined) io.replicas.send(to, { kind: "state", sequence, snapshot: snapshot.content });

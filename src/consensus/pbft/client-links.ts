@@ -2,7 +2,7 @@ import type { Links, Module, Nothing } from "../../model/index.ts";
 import { type ClientMessage, isClientMessage } from "./messages.ts";
 import type { ReplicaService } from "./state.ts";
 
-/** Brings a replica its clients, where they are processes of the system that reach it over links. */
+/** Connects a replica to clients that reach it over links, as in a simulation. */
 export const clientLinks = <Operation, Result>(): Module<{
   provides: Nothing;
   uses: { replica: ReplicaService<Operation, Result>; clients: Links<ClientMessage<Operation, Result>> };

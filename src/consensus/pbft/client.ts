@@ -11,7 +11,7 @@ import {
 import { type ClientMessage, type Hello, isClientMessage, type Reply, type Request } from "./messages.ts";
 import type { PbftClientOptions } from "./options.ts";
 
-/** A replicated service, as its client sees it. One operation at a time. */
+/** The client's interface to a replicated service. At most one operation may be pending. */
 export interface Invocations<Operation, Result> extends Port {
   readonly requests: {
     /** Starts an operation. An indication ends it. */
@@ -20,15 +20,15 @@ export interface Invocations<Operation, Result> extends Port {
   readonly indications: {
     /** The result that the correct replicas gave. */
     readonly returned: (result: Result) => void;
-    /** The replicas no longer know the result, or this client: the operation took effect, or it did not. */
+    /** The replicas have dropped the result or this client. It is unknown whether the operation took effect. */
     readonly forgotten: () => void;
   };
 }
 
 interface ClientState<Operation, Result> {
-  /** The number under which it makes requests, if that is no longer its process id. */
+  /** The id under which the client signs requests, if it is no longer its process id. */
   identity?: NodeId;
-  /** That of the last request; at most the number of batches that the replicas have executed. */
+  /** The timestamp of the last request. It must not exceed the sequence number under which that request is executed. */
   timestamp: number;
   view: number;
   /** An operation that waits for the replicas to welcome this client. */
@@ -36,9 +36,9 @@ interface ClientState<Operation, Result> {
   open: Signed<Request<Operation>> | null;
   replies: Reply<Result>[];
   repliedBy: NodeId[];
-  /** How far the replicas are that have welcomed this client since it last introduced itself. */
+  /** The last executed sequence number of each replica that has answered the latest `hello`. */
   welcomes: Map<NodeId, number>;
-  /** When it last had news of the replicas; null before that. */
+  /** The time of the last result or quorum of welcomes. Null while the client waits for welcomes. */
   heardAtMs: number | null;
 }
 
@@ -49,10 +49,12 @@ export interface ClientSpec<Operation, Result> extends Spec {
   timers: { retry: [] };
 }
 
-/** After this time the replicas may have forgotten the client, if they have many. */
+/** After this long without contact, busy replicas may have forgotten the client, so it sends `hello` again. */
 const silentMsMax = 10_000;
 
-/** Introduces this client to the replicas, which tell how far they are. */
+/**
+ * Sends `hello` to the replicas that have not answered yet. Their `welcome` has their last executed sequence number.
+ */
 const greet = (
   { welcomes, identity }: ClientState<unknown, unknown>,
   io: ClientIO,
@@ -65,7 +67,7 @@ const greet = (
 
 type ClientIO = IO<ClientSpec<unknown, unknown>>;
 
-/** Sends the operation that waits to the primary. */
+/** Sends the queued operation to the primary. */
 const send = (s: ClientState<unknown, unknown>, io: ClientIO, replicas: readonly NodeId[], retryMs: number): void => {
   if (s.next === null) return;
   s.open = io.sign<Request<unknown>>({
@@ -80,7 +82,7 @@ const send = (s: ClientState<unknown, unknown>, io: ClientIO, replicas: readonly
   io.timers.retry.set(retryMs);
 };
 
-/** Counts one reply of each replica, and returns the replies that agree with it. */
+/** Counts one reply of each replica. Returns all replies so far with the same outcome as this one. */
 const countReply = (
   s: ClientState<unknown, unknown>,
   io: ClientIO,
@@ -89,7 +91,7 @@ const countReply = (
   const { signer, body } = reply;
   const isForOpen = body.timestamp === s.open?.body.timestamp && body.client === s.open.body.client;
   const at = s.repliedBy.includes(signer) ? s.repliedBy.indexOf(signer) : s.repliedBy.length;
-  // A request that was ahead is executed once the sequence numbers have caught up.
+  // `ahead` is not final: the request is executed once the sequence numbers have caught up.
   const isFinal = at < s.replies.length && s.replies[at]!.outcome.kind !== "ahead";
   if (!isForOpen || isFinal || !io.verify(reply)) return [];
   s.repliedBy[at] = signer;
@@ -150,7 +152,7 @@ export const clientModule = <Operation, Result>(
           if (m.kind === "welcome") {
             s.welcomes.set(from, m.sequence);
             if (s.heardAtMs !== null || s.welcomes.size < replicas.length - f) return;
-            // Of the f + 1 that are furthest, one is correct.
+            // Ignore the f highest numbers. The next one is at most that of a correct replica.
             const [sequence] = [...s.welcomes.values()].sort((a, b) => b - a).slice(f);
             s.timestamp = Math.max(s.timestamp, sequence!);
             s.heardAtMs = io.clock("monotonic");
@@ -160,7 +162,7 @@ export const clientModule = <Operation, Result>(
           const { body } = m.reply;
           const agreeing = countReply(s, io, m.reply);
           if (agreeing.length < replyQuorum || (body.outcome.kind === "ahead" && nextIdentity === null)) return;
-          // At least one of them is correct, so the lowest view is not an invention that misleads the client for long.
+          // At least one of these replies is correct, so a faulty replica cannot raise the lowest view.
           s.view = Math.min(...agreeing.map(({ view }) => view));
           s.open = null;
           s.heardAtMs = io.clock("monotonic");
@@ -176,7 +178,8 @@ export const clientModule = <Operation, Result>(
       timer: {
         retry(s, io) {
           if (s.open !== null) {
-            // Signed anew: a host that gave codes for each replica before gives a signature, which all replicas accept.
+            // Sign again: a host may use message authentication codes at first, but signs a retry, which all replicas
+            // can verify.
             s.open = io.sign(s.open.body);
             for (const replica of replicas) io.replicas.send(replica, { kind: "request", request: s.open });
           } else if (s.next !== null) greet(s, io, replicas);

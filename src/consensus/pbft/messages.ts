@@ -23,7 +23,10 @@ export interface Request<Operation> {
 /** The requests that get one sequence number. An empty batch fills a gap after a view change. */
 export type Batch<Operation> = readonly Signed<Request<Operation>>[];
 
-/** What the primary signs in a pre-prepare and a backup in a prepare: this batch has this number in this view. */
+/**
+ * The assignment of a sequence number to a batch in a view. The primary signs it as a pre-prepare, a backup as a
+ * prepare.
+ */
 export interface Order {
   readonly phase: "pre-prepare" | "prepare";
   readonly view: number;
@@ -31,19 +34,22 @@ export interface Order {
   readonly digest: string;
 }
 
-/** The state after the request with this sequence number. */
+/** The digest of the state after the batch with this sequence number. */
 export interface Checkpoint {
   readonly sequence: number;
   readonly digest: string;
 }
 
-/** Proof that a batch is prepared: the primary's order and 2f prepares that agree with it. Two batches can't both have one. */
+/**
+ * Proof that a batch is prepared: the primary's order and 2f matching prepares. In one view, only one batch for each
+ * number can have it.
+ */
 export interface PreparedCertificate {
   readonly order: Signed<Order>;
   readonly prepares: readonly Signed<Order>[];
 }
 
-/** A replica wants a new view, and says what the old ones may have committed. */
+/** A request for a new view. It lists the batches that earlier views may have committed. */
 export interface ViewChange {
   readonly view: number;
   /** The last stable checkpoint, with 2f + 1 signatures; none for the initial state. */
@@ -52,14 +58,14 @@ export interface ViewChange {
   readonly prepared: readonly PreparedCertificate[];
 }
 
-/** The primary of a new view shows a quorum of view changes, and orders again what follows from them. */
+/** Starts a view: a quorum of view changes, and the orders that follow from their certificates. */
 export interface NewView {
   readonly view: number;
   readonly changes: readonly Signed<ViewChange>[];
   readonly orders: readonly Signed<Order>[];
 }
 
-/** How far a replica is. The others send again what it lacks. */
+/** A replica's progress report. The other replicas resend the messages that it lacks. */
 export interface Progress {
   readonly view: number;
   readonly isInView: boolean;
@@ -69,7 +75,7 @@ export interface Progress {
   readonly executed: number;
 }
 
-/** What replicas send to each other. */
+/** A message between replicas. */
 export type ReplicaMessage<Operation, Snapshot = unknown> =
   /** A backup passes on a request that it has verified. */
   | { readonly kind: "request"; readonly request: Signed<Request<Operation>> }
@@ -87,16 +93,16 @@ export type ReplicaMessage<Operation, Snapshot = unknown> =
   | { readonly kind: "state"; readonly sequence: number; readonly snapshot: Snapshot }
   | { readonly kind: "progress"; readonly progress: Progress };
 
-/** A client introduces itself to one replica, before its first request and when it was silent for long. */
+/** A client's greeting to one replica, before its first request and after a long pause. */
 export interface Hello {
   readonly client: NodeId;
   readonly to: NodeId;
 }
 
-/** What a client learns of its request. */
+/** The outcome of a request. */
 export type Outcome<Result> =
   | { readonly kind: "result"; readonly result: Result }
-  /** The replicas have forgotten this client, or the result: they may have executed the request. */
+  /** The replicas have dropped this client or the result. They may have executed the request. */
   | { readonly kind: "forgotten" }
   /** The timestamp is above the sequence number: the cluster was restored from a backup. Clients of 0.2.0 ignore this. */
   | { readonly kind: "ahead" };
@@ -109,7 +115,7 @@ export interface Reply<Result> {
   readonly outcome: Outcome<Result>;
 }
 
-/** What clients and replicas send to each other. */
+/** A message between a client and a replica. */
 export type ClientMessage<Operation, Result> =
   | { readonly kind: "hello"; readonly hello: Signed<Hello> }
   /** The replica has executed up to this sequence number. */
@@ -148,7 +154,7 @@ const isReply = signedOf(
   fieldsOf<Reply<unknown>>({ client: wholeNumber, view: wholeNumber, timestamp: wholeNumber, outcome: isOutcome }),
 );
 
-/** Whether a value looks like a message of a replica: a faulty one may send anything. */
+/** Whether a value is a well-formed message between replicas. A faulty replica may send anything. */
 export const isReplicaMessage: Shape = kindsOf<ReplicaMessage<unknown>>({
   request: { request: isRequest },
   "pre-prepare": { order: isOrder, batch: listOf(isRequest) },
@@ -165,7 +171,7 @@ export const isReplicaMessage: Shape = kindsOf<ReplicaMessage<unknown>>({
   progress: { progress: isProgress },
 });
 
-/** The same for what comes from clients, and from replicas to clients. */
+/** Whether a value is a well-formed message between a client and a replica. */
 export const isClientMessage: Shape = kindsOf<ClientMessage<unknown, unknown>>({
   hello: { hello: signedOf(fieldsOf<Hello>({ client: wholeNumber, to: wholeNumber })) },
   welcome: { sequence: wholeNumber },

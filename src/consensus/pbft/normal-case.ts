@@ -19,11 +19,11 @@ import {
 import { store } from "./storage.ts";
 import { addVoucher, vouchersOf } from "./vouchers.ts";
 
-/** Whether a client made a request: the primary could invent one otherwise. */
+/** Whether a request was made by its client. Without this check the primary could invent requests. */
 const isGenuine = (io: PbftIO, request: Signed<Request<unknown>>): boolean =>
   request.signer === request.body.client && io.verify(request);
 
-/** A request comes from its client, or (`from`) from a backup that wants the primary to see it. */
+/** Handles a request from its client (`from` is null), or from a replica that forwards it. */
 export const receiveRequest = (
   s: PbftState,
   io: PbftIO,
@@ -41,7 +41,7 @@ export const receiveRequest = (
     return io.note("refuses a request whose client can't be verified", client);
   }
   if (last?.timestamp === timestamp) {
-    // Executed already: the reply was lost, or came from too few.
+    // A retry of an executed request: the client has not received enough replies.
     if (from === null) reply(s, io, client, last);
     return;
   }
@@ -58,8 +58,8 @@ export const receiveRequest = (
 };
 
 /**
- * Counts a replica that vouches for a request, and returns whether enough do. Then the primary orders the request even if
- * it can't verify it, so these replicas may time it.
+ * Counts a replica that vouches for a request, and returns whether enough do. The primary must then order the request
+ * even if it can't verify it, so the vouching backups start their timers.
  */
 const countVoucher = (
   s: PbftState,
@@ -88,7 +88,7 @@ const keepWaiting = (s: PbftState, io: PbftIO, settings: Settings, arrived: Omit
   if (before === undefined && s.waiting.size >= settings.clientsMax) return io.note("too many requests wait");
   const isKnown = before?.request.body.timestamp === timestamp;
   if (before !== undefined && before.request.body.timestamp > timestamp) return;
-  // The client may have signed what had only message authentication codes before.
+  // Replace a known request only by a copy with a stronger proof, such as a signature instead of authentication codes.
   if (isKnown && (convincesPrimary(settings, before) || !convincesPrimary(settings, arrived))) return;
   // A new request joins the end of the queue: backups time the oldest one.
   if (!isKnown) s.waiting.delete(client);
@@ -109,7 +109,10 @@ const nextBatch = (s: PbftState, { batchSizeMax, sizeOf }: Settings): Batch<unkn
   return batch;
 };
 
-/** Whether the primary may give out another number. While a few are under way, requests gather for the next batch. */
+/**
+ * Whether the primary may assign another sequence number. While its pipeline is full, requests collect for the next
+ * batch.
+ */
 const mayPropose = (s: PbftState, io: PbftIO, settings: Settings): boolean =>
   s.isInView &&
   s.waiting.size > 0 &&
@@ -127,7 +130,7 @@ const unproposed = ({ waiting }: PbftState): number => {
 export const isIdle = (s: PbftState, io: PbftIO, settings: Settings): boolean =>
   !mayPropose(s, io, settings) || unproposed(s) === 0;
 
-/** Whether the primary waits a moment for a larger batch. */
+/** Whether the primary should wait briefly for a larger batch. Starts the timer for that. */
 const gathers = (s: PbftState, io: PbftIO, { gatherMs }: Settings): boolean => {
   const count = unproposed(s);
   if (gatherMs === 0 || count === 0 || count >= s.lastBatch) return false;
@@ -136,7 +139,7 @@ const gathers = (s: PbftState, io: PbftIO, { gatherMs }: Settings): boolean => {
   return true;
 };
 
-/** The primary gives all requests that wait, and have no number, the next one. */
+/** Assigns sequence numbers to batches of the waiting requests, and sends their pre-prepares. */
 export const propose = (s: PbftState, io: PbftIO, settings: Settings): void => {
   while (mayPropose(s, io, settings) && !gathers(s, io, settings)) {
     const batch = nextBatch(s, settings);
@@ -149,13 +152,13 @@ export const propose = (s: PbftState, io: PbftIO, settings: Settings): void => {
     assert(slot !== null, "the primary assigns sequence numbers between the watermarks");
     const order = orderOf(io, s.view, sequence, settings.digestOf(batch));
     slot.batches.set(order.body.digest, { batch, isGenuine: true });
-    // After a restart this replica starts another view, so it need not remember the number that it gave.
+    // The order need not be durable first, because a primary that restarts moves to the next view.
     io.early(() => multicast(settings, io, { kind: "pre-prepare", order, batch }));
     acceptOrder(s, io, settings, order);
   }
 };
 
-/** An order of this replica as the primary, signed. */
+/** Signs an order as the primary. */
 export const orderOf = (io: PbftIO, view: number, sequence: number, digest: string): Signed<Order> =>
   io.sign<Order>({ phase: "pre-prepare", view, sequence, digest });
 
@@ -163,13 +166,16 @@ export const orderOf = (io: PbftIO, view: number, sequence: number, digest: stri
 export const isValidOrder = (io: PbftIO, settings: Settings, order: Signed<Order>): boolean =>
   order.body.phase === "pre-prepare" && order.signer === primaryOf(settings, order.body.view) && io.verify(order);
 
-/** Whether the start of this view leaves a number open for a batch. A replica that is behind has slots before that start. */
+/**
+ * Whether an order is consistent with the message that started this view. A lagging replica still has slots below that
+ * view's checkpoint.
+ */
 export const fitsNewView = ({ newView }: PbftState, { sequence, digest }: Order): boolean =>
   newView === null ||
   (newView.body.changes.every(({ body }) => body.stable.sequence < sequence) &&
     newView.body.orders.every(({ body }) => body.sequence !== sequence || body.digest === digest));
 
-/** Pre-prepare: the primary orders a batch. Any replica may pass it on. */
+/** Handles a pre-prepare: the primary orders a batch. Any replica may relay it. */
 export const receivePrePrepare = (
   s: PbftState,
   io: PbftIO,
@@ -193,7 +199,7 @@ export const receivePrePrepare = (
   acceptOrder(s, io, settings, order);
 };
 
-/** A backup takes one order for each number in a view. */
+/** Adopts the first order for a sequence number in this view. */
 export const acceptOrder = (s: PbftState, io: PbftIO, settings: Settings, order: Signed<Order>): void => {
   const slot = slotAt(s, settings, order.body.sequence);
   if (slot === null) return;
@@ -207,7 +213,7 @@ export const receivePrepare = (s: PbftState, io: PbftIO, settings: Settings, ord
   const isBackup = settings.replicas.includes(order.signer) && order.signer !== primaryOf(settings, view);
   if (phase !== "prepare" || view !== s.view || !isBackup || order.signer === io.self) return;
   const slot = slotAt(s, settings, sequence);
-  // Later ones would prove nothing new.
+  // Once the slot is prepared, further prepares add nothing.
   if (slot === null || slot.isPrepared || slot.prepares.some(({ signer }) => signer === order.signer)) return;
   if (!io.verify(order)) return;
   slot.prepares.push(order);
@@ -228,7 +234,7 @@ export const receiveCommit = (
   advance(s, io, settings, slot);
 };
 
-/** A replica has the batch of an order that came without it, in a new view. */
+/** Receives a batch that this replica fetched because it knew only the digest. */
 export const receiveBatch = (
   s: PbftState,
   io: PbftIO,
@@ -241,7 +247,7 @@ export const receiveBatch = (
   if (slot === undefined || wanted.every((one) => one == null || slot.batches.has(one))) return;
   const digest = settings.digestOf(batch);
   if (!wanted.includes(digest)) return;
-  // Its order follows from a certificate, or it was executed: correct replicas have verified the requests.
+  // The batch has a certificate or was executed, so correct replicas have verified its requests.
   slot.batches.set(digest, { batch, isGenuine: true });
   advance(s, io, settings, slot);
   execute(s, io, settings);
@@ -250,7 +256,7 @@ export const receiveBatch = (
 /** Whether a prepare or a commit counts for an order. */
 const isVoteFor = (vote: Vote, { view, digest }: Order): boolean => vote.view === view && vote.digest === digest;
 
-/** Goes as far with a sequence number as the messages allow: accepted, prepared, committed, executed. */
+/** Takes a slot through as many phases as its votes allow: accepted, prepared, committed, executed. */
 export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot): void => {
   const { order, sequence } = slot;
   if (order === null || !s.isInView) return;
@@ -262,8 +268,8 @@ export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot
   const known = slot.batches.get(digest);
   if (known === undefined) return;
   const agreeing = (): Signed<Order>[] => slot.prepares.filter(({ body }) => isVoteFor(body, order.body));
-  // A client may give message authentication codes that only some replicas can check. The primary and f backups vouch for
-  // its request: one of them is correct.
+  // This replica may be unable to verify a client's authentication codes. If the primary and f backups have accepted
+  // the batch, a correct replica has verified them.
   if (!known.isGenuine && agreeing().length >= settings.f) known.isGenuine = true;
   if (!slot.isAccepted && known.isGenuine) {
     slot.isAccepted = true;
@@ -275,7 +281,7 @@ export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot
       multicast(settings, io, { kind: "prepare", order: prepare });
     }
   }
-  // Prepared: the order and 2f prepares of backups agree, so a quorum stands behind this batch in this view.
+  // Prepared: the order and 2f matching prepares make a quorum for this batch in this view.
   const prepares = agreeing();
   if (slot.isAccepted && !slot.isPrepared && 1 + prepares.length >= settings.quorum) {
     slot.isPrepared = true;
@@ -287,7 +293,7 @@ export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot
   execute(s, io, settings);
 };
 
-/** What f + 1 replicas say that they have executed: one of them is correct. */
+/** The digest that f + 1 replicas report as executed, or null. At least one of them is correct. */
 export const claimedDigest = ({ claims }: Slot, { f }: Settings): string | null =>
   claims.find(({ digest }) => claims.filter((other) => other.digest === digest).length > f)?.digest ?? null;
 
@@ -298,7 +304,7 @@ const committedDigest = (slot: Slot, settings: Settings): string | null => {
   return isCommitted ? order.digest : claimedDigest(slot, settings);
 };
 
-/** Another replica has executed a batch. This one may be outside of the view in which the others agreed on it. */
+/** Counts a report that another replica has executed a batch. Such reports count in any view. */
 export const receiveExecuted = (
   s: PbftState,
   io: PbftIO,
@@ -314,7 +320,7 @@ export const receiveExecuted = (
   execute(s, io, settings);
 };
 
-/** Executes what is committed, in the order of the sequence numbers. */
+/** Executes committed batches in the order of their sequence numbers. */
 export const execute = (s: PbftState, io: PbftIO, settings: Settings): void => {
   for (;;) {
     const slot = s.slots.get(s.executed + 1);
@@ -343,7 +349,7 @@ const executeRequest = (
   const { replicated, executed: sequence } = s;
   const last = replicated.replies.get(client);
   if ((s.waiting.get(client)?.request.body.timestamp ?? Infinity) <= timestamp) s.waiting.delete(client);
-  // A request that got two numbers is executed once.
+  // A request that was ordered twice is executed only once.
   if (last !== undefined && last.timestamp >= timestamp) return;
   if (timestamp > sequence) return reply(s, io, client, { timestamp, outcome: { kind: "ahead" } });
   if (last === undefined && timestamp <= replicated.forgotten)
@@ -358,7 +364,7 @@ const executeRequest = (
   reply(s, io, client, { timestamp, outcome });
 };
 
-/** Keeps the last reply of each client, and forgets the client that was silent for longest if there are too many. */
+/** Caches a client's last reply. Above `clientsMax`, evicts the least recently active client. */
 const remember = (replicated: Replicated, { clientsMax }: Settings, client: NodeId, reply: LastReply): void => {
   const { replies } = replicated;
   replies.delete(client);

@@ -21,24 +21,24 @@ export interface PbftOptions<State, Operation, Result> {
   readonly progressMs?: number;
   /** Sequence numbers between two checkpoints. */
   readonly checkpointEvery?: number;
-  /** Batches that the primary has under way at a time. */
+  /** Maximum batches that the primary has ordered and not yet executed. */
   readonly pipelineMax?: number;
   /**
-   * Milliseconds that the primary waits for as many requests as the last batch had; 0 by default. Clients that got their
-   * results together ask again together, and a batch costs the same however many requests it has.
+   * Milliseconds that the primary waits for as many requests as the last batch had. The default is 0. Clients that got
+   * their results together send their next requests together, and a batch takes the same messages whatever its size.
    */
   readonly gatherMs?: number;
-  /** Clients whose last reply is kept, and whose requests may wait. The same at all replicas. */
+  /** Maximum clients with a cached reply, and with a waiting request. It must be the same at all replicas. */
   readonly clientsMax?: number;
-  /** Size of a batch with more than one request. */
+  /** Maximum size of a batch with more than one request, as measured by `sizeOf`. */
   readonly batchSizeMax?: number;
   /** The size of an operation; 1 by default. */
   readonly sizeOf?: (operation: Operation) => number;
-  /** Whether a result is kept in case that the client asks again; by default all are. The same at all replicas. */
+  /** Whether a result is cached for retries. By default all are. It must be the same at all replicas. */
   readonly isKept?: (result: Result) => boolean;
   /**
-   * Names a value by its content. The default is enough for simulations, without an attacker who looks for collisions. On a network it
-   * must be a cryptographic hash.
+   * Computes the digest of a value. The default suffices for simulations, where no attacker looks for collisions. On a
+   * network it must be a cryptographic hash.
    */
   readonly digestOf?: (value: unknown) => string;
   /**
@@ -53,7 +53,7 @@ export interface PbftOptions<State, Operation, Result> {
 /** Options of a client. */
 export interface PbftClientOptions {
   readonly replicas: readonly NodeId[];
-  /** Milliseconds until the request goes to all replicas. */
+  /** Milliseconds until the client retries, at all replicas. */
   readonly retryMs?: number;
   /** @deprecated Injects a known bug. To see one at work, use `quorate run byzantine/pbft --bug NAME`. */
   readonly bug?: "believes-first-reply" | undefined;

@@ -4,12 +4,15 @@ import type { Progress } from "./messages.ts";
 import { claimedDigest } from "./normal-case.ts";
 import { multicast, type PbftIO, type PbftState, primaryOf, type Settings, type Slot, slotsOf } from "./state.ts";
 
-/** How many sequence numbers are sent again at a time. */
+/** Maximum sequence numbers whose messages are resent for one progress report. */
 const againMax = 16;
-/** How often a replica is helped between two own reports: a faulty one could ask for everything all the time. */
+/**
+ * Maximum catch-up requests served for each replica in one `progressMs`. A faulty replica could otherwise ask without
+ * end.
+ */
 const helpMax = 32;
 
-/** Whether another replica may get what it asks for. */
+/** Counts a catch-up request of a replica, and returns whether it is within that limit. */
 export const mayHelp = (s: PbftState, replica: NodeId): boolean => {
   const count = s.helped.get(replica) ?? 0;
   s.helped.set(replica, count + 1);
@@ -17,8 +20,8 @@ export const mayHelp = (s: PbftState, replica: NodeId): boolean => {
 };
 
 /**
- * Tells the others how far this replica is, at the start and from time to time: links lose messages when a connection or a
- * process ends. What this replica itself waits for, it asks for again.
+ * Reports this replica's progress, at the start and periodically, because links lose messages when a connection closes
+ * or a process crashes. Also repeats its own pending requests and its view change.
  */
 export const reportProgress = (s: PbftState, io: PbftIO, settings: Settings): void => {
   const { view, isInView, stable, executed } = s;
@@ -35,7 +38,7 @@ export const reportProgress = (s: PbftState, io: PbftIO, settings: Settings): vo
   io.timers.progress.set(settings.progressMs);
 };
 
-/** Sends another replica what it lacks, if it has not moved since its last report. */
+/** Handles a progress report. If the sender has not advanced since its last one, resends the messages that it lacks. */
 export const receiveProgress = (
   s: PbftState,
   io: PbftIO,
@@ -58,7 +61,7 @@ export const receiveProgress = (
   if (s.isInView && isInView && view === s.view) sendSlots(io, settings, from, missing.slice(0, againMax));
 };
 
-/** Sends again what this replica said about the next sequence numbers. */
+/** Resends this replica's messages for some slots. */
 const sendSlots = (io: PbftIO, settings: Settings, to: NodeId, slots: readonly Slot[]): void => {
   for (const { sequence, order, isAccepted, isPrepared, prepares, batches } of slots) {
     if (order === null || !isAccepted) continue;
@@ -71,7 +74,7 @@ const sendSlots = (io: PbftIO, settings: Settings, to: NodeId, slots: readonly S
   }
 };
 
-/** Another replica lacks the batch of an order. */
+/** Sends a batch to a replica that lacks it. */
 export const sendBatch = (s: PbftState, io: PbftIO, to: NodeId, sequence: number, digest: string): void => {
   const known = s.slots.get(sequence)?.batches.get(digest);
   if (known !== undefined) io.replicas.send(to, { kind: "batch", sequence, batch: known.batch });

@@ -80,7 +80,7 @@ const newReplica = ({ application }: Settings): PbftState => ({
   helped: new Map(),
 });
 
-/** A message of another replica. */
+/** Dispatches a message from another replica. */
 const receive = (s: PbftState, io: PbftIO, settings: Settings, from: NodeId, m: ReplicaMessage<unknown>): void => {
   switch (m.kind) {
     case "request":
@@ -125,8 +125,8 @@ export const replicaModule = <Operation, Result>(settings: Settings): PbftReplic
     init: () => newReplica(settings),
     start(s, io) {
       recover(s, io, settings);
-      // A primary sends its orders before they are durable. After a restart it may have forgotten one, and would give its
-      // number to another batch.
+      // A primary sends its orders before they are durable. After a restart it could assign the same number to another
+      // batch, so it moves to the next view.
       if (!s.isInView) changeView(s, io, settings, s.view);
       else if (io.incarnation > 0 && primaryOf(settings, s.view) === io.self) changeView(s, io, settings, s.view + 1);
       timeRequests(s, io, settings);

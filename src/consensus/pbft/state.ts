@@ -13,7 +13,7 @@ import type {
   ViewChange,
 } from "./messages.ts";
 
-/** Where an operation stands in the order of all: the batch, and the request within it. */
+/** The position of an operation in the total order: its batch, and its place within that batch. */
 export interface Position {
   readonly sequence: number;
   readonly place: number;
@@ -30,36 +30,36 @@ export interface Application<State, Operation, Result> {
    * by default.
    */
   readonly save?: (state: State) => unknown;
-  /** The state with this content. */
+  /** Rebuilds a state from the result of `save`. */
   readonly restore?: (saved: unknown) => State;
 }
 
-/** A batch, and whether this replica knows that clients made its requests. */
+/** A batch, and whether its requests are known to come from their clients. */
 export interface KnownBatch {
   readonly batch: Batch<unknown>;
   isGenuine: boolean;
 }
 
-/** What a prepare or a commit is for. A quorum consists of votes of one view. */
+/** The subject of a prepare or a commit. All votes of a quorum must be from one view. */
 export interface Vote {
   readonly view: number;
   readonly digest: string;
 }
 
-/** What a replica knows of one sequence number. The order and the votes are those of the present view. */
+/** The state of one sequence number. The order and the votes belong to the current view. */
 export interface Slot {
   readonly sequence: number;
   /** The primary's order. It names this sequence number and the current view. */
   order: Signed<Order> | null;
-  /** This replica stands behind the order: it has prepared it, or proposed it. */
+  /** This replica has sent its prepare for the order, or is the primary that sent the order. */
   isAccepted: boolean;
-  /** Also those that came before the order. */
+  /** Includes prepares that arrived before the order. */
   prepares: Signed<Order>[];
   isPrepared: boolean;
   commits: (Vote & { readonly from: NodeId })[];
-  /** What other replicas say that they have executed. It holds in every view. */
+  /** The digests that other replicas report as executed. They stay valid across views. */
   claims: { readonly from: NodeId; readonly digest: string }[];
-  /** What this replica has executed. */
+  /** The digest of the batch that this replica has executed. */
   executedAs: string | null;
   /** The proof that a batch is prepared, of the latest view in which one was. It outlives the view. */
   certificate: PreparedCertificate | null;
@@ -68,7 +68,7 @@ export interface Slot {
    * number, because a faulty replica may hide the only certificate for a batch and show it in any later view change.
    */
   batches: Map<string, KnownBatch>;
-  /** Index of the first stored entry about this number. */
+  /** The index of the first entry on disk for this sequence number. */
   storedAt: number | null;
 }
 
@@ -78,16 +78,18 @@ export interface LastReply {
   readonly outcome: Outcome<unknown>;
 }
 
-/** What the replicas agree on. */
+/** The replicated state. */
 export interface Replicated {
   application: unknown;
-  /** By client, the one that was silent for longest first. */
+  /** The last reply to each client, least recently active first. */
   replies: Map<NodeId, LastReply>;
-  /** Clients without a reply may have made requests with timestamps up to this one. */
+  /**
+   * The highest timestamp of an evicted client. An unknown client's request up to it may have been executed already.
+   */
   forgotten: number;
 }
 
-/** A checkpoint of this replica: its state in the form that digests and other replicas see. */
+/** A local checkpoint: the state in the form that is hashed and sent to other replicas. */
 export interface Snapshot {
   readonly sequence: number;
   readonly content: unknown;
@@ -98,7 +100,7 @@ export interface Waiting {
   readonly request: Signed<Request<unknown>>;
   /** In this view, f + 1 replicas have passed it on. */
   readonly isVouchedFor?: true;
-  /** It has a number in this view. */
+  /** The request has a sequence number in this view. */
   isProposed: boolean;
 }
 
@@ -106,30 +108,30 @@ export interface Waiting {
 export interface PbftState {
   /** Never decreases. */
   view: number;
-  /** False from the moment that it asks for a new view until it enters one. */
+  /** False from the time that this replica asks for a new view until it enters one. */
   isInView: boolean;
   /** The last view that this replica entered. At most `view`, and equal to it while `isInView`. */
   lastView: number;
-  /** What began the present view; none for the first one. */
+  /** The message that started the last entered view. Null in the first view. */
   newView: Signed<NewView> | null;
   /** The highest sequence number that this replica proposed as primary. At least `stable.sequence`. */
   proposed: number;
   /** Requests in the last batch that this replica proposed. */
   lastBatch: number;
-  /** The timer for a larger batch runs. */
+  /** Whether the `gather` timer is running. */
   isGathering: boolean;
   /** Batches up to this number are executed, in order and without gaps, or covered by an installed checkpoint. */
   executed: number;
   replicated: Replicated;
   /** By sequence number. None is above the high watermark, `stable.sequence + windowSize`. */
   slots: Map<number, Slot>;
-  /** The timer for the requests that wait runs. */
+  /** Whether the `suspect` timer is running. */
   isTiming: boolean;
-  /** The request for which it runs; null if it runs for batches that the primary has ordered. */
+  /** The request for which that timer runs. Null if it runs for batches that the primary has ordered. */
   timed: { readonly client: NodeId; readonly timestamp: number } | null;
   /** The last view that made progress, at most `lastView`. Timeouts double with each view after it. */
   workingView: number;
-  /** The timer for the new view runs. */
+  /** Whether the `newView` timer is running. */
   isTimingView: boolean;
   /** By client, its latest request that is not executed. */
   waiting: Map<NodeId, Waiting>;
@@ -140,40 +142,40 @@ export interface PbftState {
   proof: readonly Signed<Checkpoint>[];
   /** Signatures for later checkpoints. */
   checkpoints: Signed<Checkpoint>[];
-  /** Own states at the stable checkpoint and after it, for replicas that fell behind. */
+  /** Local states at the stable checkpoint and after it, for replicas that have fallen behind. */
   snapshots: Snapshot[];
   /** By replica, the view change with the highest view. */
   viewChanges: Signed<ViewChange>[];
-  /** What each replica had executed when it last reported its progress. */
+  /** The last executed sequence number in each replica's latest progress report. */
   reported: Map<NodeId, number>;
-  /** How often each replica was helped since this one last reported its progress. */
+  /** Catch-up requests of each replica since this replica's last progress report. */
   helped: Map<NodeId, number>;
 }
 
-/** A change of this replica's view, durable before anybody learns of it. */
+/** A replica's view on disk. It is durable before any message of that view is sent. */
 export interface StoredView {
   readonly view: number;
   readonly isInView: boolean;
   readonly lastView: number;
   readonly newView: Signed<NewView> | null;
-  /** The window in which this replica speaks. It is ahead of the stored checkpoint while that state is missing. */
+  /** The checkpoint that sets the watermarks. It is ahead of the stored checkpoint while its state is still missing. */
   readonly stable?: Checkpoint;
   readonly proof?: readonly Signed<Checkpoint>[];
 }
 
-/** The stable checkpoint from which a replica starts again. */
+/** The stable checkpoint on disk, from which a replica restarts. */
 export interface StoredCheckpoint {
   readonly stable: Checkpoint;
   readonly proof: readonly Signed<Checkpoint>[];
   readonly content: unknown;
 }
 
-/** An entry of a replica's log: what it must not forget before it sends a prepare or a commit. */
+/** An entry of a replica's log. It must be durable before the replica sends the matching prepare or commit. */
 export type StoredEntry =
   | { readonly kind: "accepted"; readonly order: Signed<Order>; readonly batch: Batch<unknown> }
   | { readonly kind: "prepared"; readonly certificate: PreparedCertificate };
 
-/** How a replica stands, for operators. */
+/** The status of a replica, for operators. */
 export interface PbftStatus {
   readonly view: number;
   readonly isInView: boolean;
@@ -185,10 +187,10 @@ export interface PbftStatus {
   readonly waiting: number;
 }
 
-/** A replica, as the layer above it sees it: the one that brings it its clients. */
+/** The interface of a replica for the layer that connects its clients. */
 export interface ReplicaService<Operation, Result> extends Port {
   readonly requests: {
-    /** A client introduces itself over a connection, whose number is the caller's. */
+    /** A client's `hello`. The caller chooses the number of the connection. */
     readonly greet: (connection: number, hello: Signed<Hello>) => void;
     /** A client's request. The replies of all replicas go to that client. */
     readonly request: (request: Signed<Request<Operation>>) => void;
@@ -196,10 +198,10 @@ export interface ReplicaService<Operation, Result> extends Port {
     readonly askStatus: () => void;
   };
   readonly indications: {
-    /** It is this client that introduced itself. The replica has executed up to `sequence`. */
+    /** The client's `hello` on this connection is authentic. The replica has executed up to `sequence`. */
     readonly welcome: (connection: number, client: NodeId, sequence: number) => void;
     readonly reply: (reply: Signed<Reply<Result>>) => void;
-    /** How this replica stands, and the state of its application, which must not be changed. */
+    /** The status, and the application's state, which the receiver must not change. */
     readonly status: (status: PbftStatus, application: unknown) => void;
   };
 }
@@ -216,14 +218,16 @@ export interface PbftSpec<Operation, Result> extends Spec {
     /** The states of checkpoints that this replica has signed and that are not yet stable. */
     unstable: { readonly log: Snapshot };
   };
-  /** A request waits for too long; a new view does not begin; it is time to report the progress, or to propose a batch. */
+  /**
+   * Timeouts for a waiting request, for the start of a new view, for the next progress report, and for a larger batch.
+   */
   timers: { suspect: []; newView: []; progress: []; gather: [] };
 }
 
 /** Operations and results are opaque inside the protocol. */
 export type PbftIO = IO<PbftSpec<unknown, unknown>>;
 
-/** What a replica was configured with. */
+/** The options with their defaults filled in. */
 export interface Settings {
   readonly application: Required<Application<unknown, unknown, unknown>>;
   readonly replicas: readonly NodeId[];
@@ -260,15 +264,15 @@ export const assertInvariants = ({ view, isInView, lastView, workingView, propos
 /** The primary of a view. */
 export const primaryOf = ({ replicas }: Settings, view: number): NodeId => replicas[view % replicas.length]!;
 
-/** To all replicas but this one. */
+/** Sends a message to all other replicas. */
 export const multicast = ({ replicas }: Settings, io: PbftIO, message: ReplicaMessage<unknown>): void => {
   for (const replica of replicas) if (replica !== io.self) io.replicas.send(replica, message);
 };
 
-/** Sequence numbers up to this one are over: executed here, and covered by a stable checkpoint. */
+/** Sequence numbers up to this one are executed here, and covered by a stable checkpoint. */
 export const lowWatermark = ({ stable, executed }: PbftState): number => Math.min(stable.sequence, executed);
 
-/** The slot of a sequence number; null outside the window. */
+/** The slot of a sequence number, which is created on first use. Null outside the watermarks. */
 export const slotAt = (s: PbftState, { windowSize }: Settings, sequence: number): Slot | null => {
   if (sequence <= lowWatermark(s) || sequence > s.stable.sequence + windowSize) return null;
   const known = s.slots.get(sequence);
@@ -306,11 +310,17 @@ export const hasSigners = ({ replicas }: Settings, signed: readonly Signed<unkno
 /** The slots in the order of their numbers. */
 export const slotsOf = (s: PbftState): readonly Slot[] => [...s.slots.values()].sort((a, b) => a.sequence - b.sequence);
 
-/** Whether a correct primary accepts a request too. A proof that is not transferable may convince only this replica. */
+/**
+ * Whether a correct primary would accept a request too. A proof that is not transferable may convince only this
+ * replica.
+ */
 export const convincesPrimary = (settings: Settings, { request, isVouchedFor }: Omit<Waiting, "isProposed">): boolean =>
   isVouchedFor ?? settings.isTransferable(request);
 
-/** Whether the primary still has to show that it works. What it ordered counts too, since its client may be content already. */
+/**
+ * Whether this replica is waiting for the primary. Unexecuted batches count too, even if their clients already have
+ * results.
+ */
 export const isPending = (s: PbftState, settings: Settings): boolean => {
   if (!s.isInView) return false;
   for (const waiting of s.waiting.values()) if (convincesPrimary(settings, waiting)) return true;
@@ -318,7 +328,7 @@ export const isPending = (s: PbftState, settings: Settings): boolean => {
   return false;
 };
 
-/** Twice as long for each view that made no progress, so that in the end one has enough time, whatever the delays are. */
+/** The timeout doubles with each view without progress, so that some view eventually has enough time. */
 export const timeoutMsOf = ({ view, workingView }: PbftState, { requestTimeoutMs }: Settings): number =>
   requestTimeoutMs * (1 << Math.min(view - workingView, 16));
 
@@ -329,9 +339,9 @@ const oldestConvincing = (s: PbftState, settings: Settings): PbftState["timed"] 
 };
 
 /**
- * Times the requests that wait, unless that timer runs already: a client that asks again must not give the primary more
- * time. Nor must other batches, or a primary could ignore one client forever: after an execution (`hasExecuted`) the
- * timer starts anew only if its request no longer waits.
+ * Starts or stops the timer that suspects the primary. A running timer is not restarted by a client's retry. Nor is it
+ * restarted by other batches, or a primary could ignore one client forever: after an execution (`hasExecuted`) it
+ * restarts only if its own request no longer waits.
  */
 export const timeRequests = (s: PbftState, io: PbftIO, settings: Settings, hasExecuted = false): void => {
   const isNeeded = isPending(s, settings);

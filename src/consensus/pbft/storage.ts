@@ -10,21 +10,21 @@ import {
   slotAt,
 } from "./state.ts";
 
-/** Stores what this replica is about to send about a sequence number. The message waits until it is durable. */
+/** Logs an order or a certificate. The runtime delays the following messages until it is durable. */
 export const store = (slot: Slot, io: PbftIO, entry: StoredEntry): void => {
   slot.storedAt ??= io.disk.log.end;
   io.disk.log.append(entry);
 };
 
-/** Stores a change of view, before this replica says anything in or about it. */
+/** Stores the view, before this replica sends any message of it. */
 export const storeView = ({ view, isInView, lastView, newView, stable, proof }: PbftState, io: PbftIO): void =>
   io.disk.view.set({ view, isInView, lastView, newView, stable, proof });
 
-/** Stores the stable checkpoint once its state is here, and discards the log before it. */
+/** Stores the stable checkpoint once its state is available, and truncates the log before it. */
 export const storeCheckpoint = (s: PbftState, io: PbftIO): void => {
   const { stable, proof, snapshots, slots } = s;
   const snapshot = snapshots.find(({ sequence }) => sequence === stable.sequence);
-  // Without the new window, a restart would drop what this replica has promised in it.
+  // Store at least the new watermarks. Otherwise a restart would drop this replica's votes between them.
   if (snapshot === undefined) return storeView(s, io);
   io.disk.checkpoint.set({ stable, proof, content: snapshot.content });
   let first = io.disk.log.end;
@@ -34,15 +34,15 @@ export const storeCheckpoint = (s: PbftState, io: PbftIO): void => {
   unstable.cutBefore(unstable.end - snapshots.filter(({ sequence }) => sequence > stable.sequence).length);
 };
 
-/** The state with the content of a checkpoint. */
+/** Rebuilds the replicated state from the content of a checkpoint. */
 export const replicatedOf = ({ application }: Settings, content: unknown): Replicated => {
   const { application: saved, replies, forgotten } = content as Replicated;
   return { application: application.restore(saved), replies: new Map(replies), forgotten };
 };
 
 /**
- * After a restart: the checkpoints, the view, and what was sent in it. Which later batches were committed is not
- * stored. The others send their commits again.
+ * Restores the checkpoints, the view and this replica's votes from disk. Commits are not stored, so the other replicas
+ * resend theirs.
  */
 export const recover = (s: PbftState, io: PbftIO, settings: Settings): void => {
   const { checkpoint, view, log } = io.disk;

@@ -17,7 +17,7 @@ import {
 } from "./state.ts";
 import { storeView } from "./storage.ts";
 
-/** Leaves the present view, and tells the others what may have been committed in it and before. */
+/** Leaves the current view, and sends a view change with the certificates of all prepared batches. */
 export const changeView = (s: PbftState, io: PbftIO, settings: Settings, view: number): void => {
   assert(view >= s.view, "the view never decreases");
   s.view = view;
@@ -95,10 +95,10 @@ export const receiveViewChange = (s: PbftState, io: PbftIO, settings: Settings, 
 export const countViewChange = (s: PbftState, io: PbftIO, settings: Settings, change: Signed<ViewChange>): void => {
   const { view } = change.body;
   s.viewChanges = [...s.viewChanges.filter(({ signer }) => signer !== change.signer), change];
-  // Of f + 1 replicas one is correct: it has a reason to go on, and waits for the others.
+  // At least one of f + 1 replicas is correct, so join the lowest view that they ask for.
   const ahead = s.viewChanges.filter(({ body }) => body.view > s.view);
   if (ahead.length > settings.f) return changeView(s, io, settings, Math.min(...ahead.map(({ body }) => body.view)));
-  // A primary that gives its view up will order nothing more in it.
+  // A primary that abandons its view will order nothing more in it, so follow at once.
   if (s.isInView && view === s.view + 1 && change.signer === primaryOf(settings, s.view))
     return changeView(s, io, settings, view);
   if (s.isInView) return;
@@ -112,8 +112,8 @@ export const countViewChange = (s: PbftState, io: PbftIO, settings: Settings, ch
 };
 
 /**
- * Once a quorum has left the view, the new one has to begin in time.
- * A replica that suspects the primary alone waits for the others.
+ * Starts the timeout for the new view once a quorum has left the old one. A replica that suspects the primary alone
+ * keeps waiting for the others.
  */
 const timeNewView = (s: PbftState, io: PbftIO, settings: Settings): void => {
   if (s.isTimingView || s.viewChanges.filter(({ body }) => body.view >= s.view).length < settings.quorum) return;
@@ -122,8 +122,9 @@ const timeNewView = (s: PbftState, io: PbftIO, settings: Settings): void => {
 };
 
 /**
- * What a new view has to order again: for each number after the highest stable checkpoint the batch that was prepared in
- * the latest view, and nothing where none was. What was committed is prepared at a correct replica of every quorum.
+ * The batches that a new view must order again. Each number after the highest stable checkpoint gets the batch that was
+ * prepared in the latest view, or an empty batch. This keeps every committed batch, because each quorum includes a
+ * correct replica that has prepared it.
  */
 const orderedAgain = (
   changes: readonly Signed<ViewChange>[],
@@ -142,7 +143,7 @@ const orderedAgain = (
   });
 };
 
-/** The new primary begins its view. Every backup computes what it has to order, and believes nothing else. */
+/** Handles the start of a new view. The backup computes the required orders itself, and rejects any others. */
 export const receiveNewView = (s: PbftState, io: PbftIO, settings: Settings, newView: Signed<NewView>): void => {
   const { view, changes, orders } = newView.body;
   if (view < s.view || (view === s.view && s.isInView) || newView.signer !== primaryOf(settings, view)) return;
@@ -182,8 +183,8 @@ const enterView = (s: PbftState, io: PbftIO, settings: Settings, newView: Signed
   becomeStable(s, io, latest.stable, latest.proof);
   for (const slot of s.slots.values()) forgetOrder(slot, view);
   s.proposed = Math.max(s.stable.sequence, ...orders.map(({ body }) => body.sequence));
-  // Requests without signature come again, signed: their clients ask all replicas after a while. The request of a
-  // client that is no longer trusted would end one view after the other.
+  // Drop unsigned requests: their clients will retry with a signature. Also drop those of clients that are no longer
+  // trusted, which would make one view after another time out.
   s.vouched?.clear();
   for (const [client, { request }] of s.waiting)
     if (settings.isTransferable(request) && io.verify(request)) s.waiting.set(client, { request, isProposed: false });
@@ -195,7 +196,7 @@ const enterView = (s: PbftState, io: PbftIO, settings: Settings, newView: Signed
   timeRequests(s, io, settings);
 };
 
-/** Takes an order of a new view. Its batch comes from the log, or from those who prepared it. */
+/** Adopts an order of a new view. If its batch is not known locally, fetches it from the other replicas. */
 const orderAgain = (s: PbftState, io: PbftIO, settings: Settings, order: Signed<Order>): void => {
   const { sequence, digest } = order.body;
   const slot = slotAt(s, settings, sequence);

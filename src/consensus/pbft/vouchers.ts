@@ -13,7 +13,10 @@ export const addVoucher = (s: PbftState, settings: Settings, replica: NodeId, re
   if (digests.size > settings.clientsMax) digests.delete(digests.values().next().value!);
 };
 
-/** The replicas that vouch for a request, if they are f + 1: then a correct one has verified it. One never suffices. */
+/**
+ * The replicas that vouch for a request, if they are at least f + 1 and at least two. A correct one has then verified
+ * it.
+ */
 export const vouchersOf = (
   { vouched }: PbftState,
   { digestOf, f }: Settings,

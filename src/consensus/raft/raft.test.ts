@@ -65,28 +65,28 @@ const leader = (options: RaftOptions<string> = {}): ManualHost => {
 };
 
 describe("a follower's log", () => {
-  it("keeps what a late, shorter message does not mention", () => {
+  it("keeps its entries when a late, shorter message arrives", () => {
     const host = server();
     hear(host, 1, append(1, 0, 0, [1, 1, 1]));
     expect(hear(host, 1, append(1, 0, 0, [1]))).toMatchObject([{ success: true, matchIndex: 1 }]);
     expect(hear(host, 1, append(1, 3, 1, [1]))).toMatchObject([{ success: true, matchIndex: 4 }]);
   });
 
-  it("commits no further than the message vouches for", () => {
+  it("commits only the entries that the message confirms", () => {
     const host = server();
     hear(host, 1, append(1, 0, 0, [1, 1, 1]));
     hear(host, 1, append(1, 0, 0, [1], 3));
     expect(answersOf(host, "committed").map(([index]) => index)).toEqual([1]);
   });
 
-  it("says in one refusal how far back the logs can match", () => {
+  it("names the last possible match in a rejection", () => {
     const host = server();
     hear(host, 1, append(3, 0, 0, [1, 1, 2, 2, 2, 3]));
     // The other log has term 1 at index 6. In this one, every entry above index 2 has a later term.
     expect(hear(host, 1, append(4, 6, 1, []))).toMatchObject([{ success: false, hintIndex: 2, hintTerm: 1 }]);
   });
 
-  it("answers only when what it stored is durable", () => {
+  it("acknowledges entries only once they are durable", () => {
     const host = server();
     host.messages.length = 0;
     host.deliver("raft", 1, append(1, 0, 0, [1]));
@@ -108,14 +108,14 @@ const snapshotOf = (chunks: readonly string[], lastIncludedIndex: number) => {
   return checked.map((one, number) => ({ kind: "InstallSnapshot", term: 1, head, number, checked: one }) as const);
 };
 
-describe("a snapshot that comes in chunks", () => {
+describe("a snapshot that arrives in chunks", () => {
   const [first, second, third] = snapshotOf(["a", "b", "c"], 7) as readonly Message[] as readonly [
     Message,
     Message,
     Message,
   ];
 
-  it("goes on with the chunk that is missing, whatever comes in between", () => {
+  it("continues with the missing chunk after chunks out of order", () => {
     const host = server();
     expect(hear(host, 1, first)).toMatchObject([{ kind: "InstallSnapshotReply", next: 1 }]);
     expect(hear(host, 1, third)).toMatchObject([{ next: 1 }]);
@@ -123,7 +123,7 @@ describe("a snapshot that comes in chunks", () => {
     expect(hear(host, 1, third)).toMatchObject([{ kind: "AppendEntriesReply", success: true, matchIndex: 7 }]);
   });
 
-  it("refuses a chunk that is not what its checksum says, and takes the right one", () => {
+  it("rejects a chunk with a wrong checksum, and accepts its retry", () => {
     const host = server();
     hear(host, 1, first);
     const damaged = { ...second, checked: { chunk: "B", checksum: checksumOf("b") } } as InstallSnapshot<string>;
@@ -131,14 +131,14 @@ describe("a snapshot that comes in chunks", () => {
     expect(hear(host, 1, second)).toMatchObject([{ next: 2 }]);
   });
 
-  it("is begun anew where the chunks are not those of one snapshot", () => {
+  it("restarts if its chunks don't match the checksum of the whole", () => {
     const host = server();
     hear(host, 1, first);
     hear(host, 1, { ...second, checked: { chunk: "B", checksum: checksumOf("B") } } as InstallSnapshot<string>);
     expect(hear(host, 1, third)).toMatchObject([{ kind: "InstallSnapshotReply", next: 0 }]);
   });
 
-  it("is not installed where as much is committed already", () => {
+  it("is not installed if the commit index is already beyond it", () => {
     const host = server();
     hear(host, 1, append(1, 0, 0, [1, 1, 1, 1, 1, 1, 1, 1], 8));
     expect(hear(host, 1, first)).toMatchObject([{ kind: "AppendEntriesReply", success: true, matchIndex: 8 }]);
@@ -147,7 +147,7 @@ describe("a snapshot that comes in chunks", () => {
 });
 
 describe("a leader", () => {
-  it("refuses what comes when as much waits as may wait", () => {
+  it("refuses proposals beyond tailEntriesMax", () => {
     const host = leader({ tailEntriesMax: 3 });
     for (let id = 1; id <= 3; id++) host.machine.request("propose", [id, "x"]);
     sync(host);
@@ -155,7 +155,7 @@ describe("a leader", () => {
     expect(answersOf(host, "refused")).toEqual([[3, "overloaded", 0]]);
   });
 
-  it("takes no proposals while it hands over, and takes them again when that takes too long", () => {
+  it("refuses proposals during a transfer, and accepts them after the transfer times out", () => {
     const host = leader();
     host.machine.request("transferLeadership", [1, 2]);
     host.machine.request("propose", [2, "x"]);
@@ -167,7 +167,7 @@ describe("a leader", () => {
     expect(answersOf(host, "appended").map(([id]) => id)).toEqual([3]);
   });
 
-  it("sends entries before its own disk has them, and does not count itself before", () => {
+  it("sends entries before they are durable, but counts itself only afterwards", () => {
     const host = leader();
     const reply = { kind: "AppendEntriesReply", term: 1, success: true, hintIndex: 0, hintTerm: 0, round: 0 } as const;
     hear(host, 1, { ...reply, matchIndex: 1 });
@@ -184,7 +184,7 @@ describe("a leader", () => {
     expect(commitIndex()).toBe(2);
   });
 
-  it("finds a follower again that lost all that was under way to it, though the log begins after that", () => {
+  it("sends a snapshot to a follower whose lost entries were compacted", () => {
     const host = leader({ inflightMessagesMax: 1, entriesKept: 0 });
     const accepts = (from: number, matchIndex: number) => {
       const reply = { term: 1, success: true, matchIndex, hintIndex: 0, hintTerm: 0, round: 0 } as const;
@@ -208,7 +208,7 @@ describe("a leader", () => {
     );
   });
 
-  it("tells what is committed at once, or with the next heartbeat where that is to cost nothing", () => {
+  it("sends a new commit index at once, or with the next heartbeat if commitPatienceMs is null", () => {
     const toldWith = (commitPatienceMs: number | null) => {
       const host = leader({ commitPatienceMs });
       const reply = {
@@ -231,7 +231,7 @@ describe("a leader", () => {
     expect(toldWith(null)).toEqual({ atOnce: [], later: [1, 1] });
   });
 
-  it("that has nothing to send does not ask to be told when nothing more is at hand", () => {
+  it("requests no settled step if it has nothing to send", () => {
     const host = leader();
     const wantedBy = (act: () => void) => {
       const before = host.settledWanted;
@@ -247,7 +247,7 @@ describe("a leader", () => {
     expect(wantedBy(() => host.machine.request("propose", [1, "x"]))).toBe(1);
   });
 
-  it("steps down when it heard of no quorum for two checks (raft/R13)", () => {
+  it("steps down after two checks without a quorum (raft/R13)", () => {
     const roleWith = (rules: Partial<RaftRules>) => {
       const host = leader({ rules });
       for (let check = 0; check < 2; check++) host.machine.fire(host.machine.at("")!.timers.get("quorum")!);
@@ -257,7 +257,7 @@ describe("a leader", () => {
     expect(roleWith({ checksQuorum: () => false })).toBe("leader");
   });
 
-  it("whose disk is stuck names a successor, without waiting for that disk", () => {
+  it("with a stalled disk names a successor without waiting for that disk", () => {
     const host = leader();
     host.machine.request("propose", [1, "x"]);
     host.machine.settle();
@@ -292,7 +292,7 @@ describe("a leader whose disk is full", () => {
     expect(host.messages[0]?.to).toBe(2);
   });
 
-  it("leads on when all disks are full, says so once, and hands over as soon as one has space", () => {
+  it("keeps leading if all disks are full, reports that once, and hands over when one has space", () => {
     const host = full();
     for (const from of [1, 2, 1, 2]) expect(kinds(hear(host, from, space(false)))).toEqual([]);
     expect(answersOf(host, "refused")).toEqual([[7, "disk full", 0]]);
@@ -300,7 +300,7 @@ describe("a leader whose disk is full", () => {
     expect(kinds(hear(host, 1, space(true)))).toEqual(["TimeoutNow"]);
   });
 
-  it("takes a voter that does not know the question as the last resort", () => {
+  it("hands over to a voter that never replies only as a last resort", () => {
     const host = full();
     const beat = (): readonly string[] => {
       host.messages.length = 0;
@@ -314,7 +314,7 @@ describe("a leader whose disk is full", () => {
   });
 });
 
-describe("bugs that random runs seldom show, with the rule and without it", () => {
+describe("bugs that random runs seldom show, with and without the rule", () => {
   it("snapshot/S1: a snapshot older than what was applied takes the state back", () => {
     const restoredWith = (rules: Partial<RaftRules>) => {
       const host = server({ rules });
@@ -328,7 +328,7 @@ describe("bugs that random runs seldom show, with the rule and without it", () =
     expect(restoredWith({ installs: () => true })).toEqual([7]);
   });
 
-  it("reads/L8: the answer to a question of an earlier life is as old as the question", () => {
+  it("reads/L8: a read index for an earlier incarnation does not confirm a new read", () => {
     const readiesWith = (rules: Partial<RaftRules>) => {
       const host = server({ rules }, 1);
       hear(host, 1, append(1, 0, 0, [1, 1, 1], 1));
@@ -342,7 +342,7 @@ describe("bugs that random runs seldom show, with the rule and without it", () =
     expect(readiesWith({ isOwnRead: () => true })).toEqual([[9, 1]]);
   });
 
-  it("membership/M6: an entry that is cut takes its configuration with it", () => {
+  it("membership/M6: truncating an entry rolls back its configuration", () => {
     const votersWith = (rules: Partial<RaftRules>) => {
       const host = server({ rules });
       const configuration = { voters: [0], votersOutgoing: [], learners: [] };
@@ -355,7 +355,7 @@ describe("bugs that random runs seldom show, with the rule and without it", () =
     expect(votersWith({ rollsBackConfiguration: () => false })).toEqual([0]);
   });
 
-  it("raft/R20: an answer of an earlier term is about entries that may be gone", () => {
+  it("raft/R20: a reply from an earlier term does not advance the commit index", () => {
     const commitWith = (rules: Partial<RaftRules>) => {
       const host = server({ rules });
       hear(host, 1, append(4, 0, 0, [4]));
@@ -371,7 +371,7 @@ describe("bugs that random runs seldom show, with the rule and without it", () =
     expect(commitWith({ countsReply: () => true })).toBe(2);
   });
 
-  it("raft/R12: who follows a leader votes for nobody else, but for whom the leader sent", () => {
+  it("raft/R12: a follower with a leader votes only in an election that the leader requested", () => {
     const votesWith = (isTransfer: boolean, rules: Partial<RaftRules> = {}) => {
       const host = server({ rules });
       hear(host, 1, append(1, 0, 0, []));

@@ -21,19 +21,19 @@ describe("names of known bugs", () => {
     expect(names.filter((name) => !/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name ?? ""))).toEqual([]);
   });
 
-  it("stand for known bugs only", () => {
+  it("refer only to existing bugs", () => {
     const ids = new Set(mutants.map(({ id }) => id));
     expect(Object.keys(bugNames).filter((id) => !ids.has(id))).toEqual([]);
   });
 
-  it("are unique in a scenario", () => {
+  it("are unique within a scenario", () => {
     const listed = mutants.map(({ id, scenario }) => `${scenario} ${nameOf(id)}`);
     const own = changedRules.map(({ scenario, name }) => `${scenario} ${name}`);
     expect(new Set(listed).size).toBe(listed.length);
     expect(new Set(own).size).toBe(own.length);
   });
 
-  it("mean the same rule where a counterexample and a known bug share one", () => {
+  it("change the same rules if a counterexample and a known bug share a name", () => {
     const shared = changedRules.flatMap((counterexample) => {
       const bug = mutants.find(
         ({ id, scenario }) => scenario === counterexample.scenario && nameOf(id) === counterexample.name,

@@ -3,7 +3,7 @@ import { prepare, runOnce } from "../../simulate/index.ts";
 import { findScenario } from "../index.ts";
 import { bugsOf, knownBugs } from "./bugs.ts";
 
-/** A seed that shows a bug, or undefined. The one that did last time is tried first, since one run of Raft takes long. */
+/** A seed that reveals a bug, or undefined. The `known` seed is tried first, since runs of Raft are slow. */
 const seedThatShows = (id: string, bug: string, seedsMax: number, known: number): number | undefined => {
   const scenario = findScenario(id)!;
   const { rules, parameters = {}, model = {}, violates } = bugsOf(scenario).find(({ name }) => name === bug)!;
@@ -24,7 +24,7 @@ describe("known bugs of a scenario", () => {
     expect(seedThatShows(scenario, bug, 200, known)).toBeGreaterThan(0);
   });
 
-  it("have names that are unique in it, and the lines that they change", () => {
+  it("have unique names and at least one changed line", () => {
     const names = knownBugs().map(({ scenario, name }) => `${scenario} ${name}`);
     expect(new Set(names).size).toBe(names.length);
     expect(

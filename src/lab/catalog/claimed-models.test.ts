@@ -5,7 +5,7 @@ import { allModels, describeStep, isClaimed, isSameModel, modelsAround, oneStepB
 const text = ({ network, nodes, timing }: SystemModel): string => `${network} ${nodes} ${timing}`;
 
 describe("models around a claim", () => {
-  it("one step below is weaker in one dial: time has two middle positions side by side", () => {
+  it("one step below weakens exactly one dial, and synchronous timing has two such steps", () => {
     const strongest: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
     expect(oneStepBelow(strongest).map(text)).toEqual([
       "fair-loss crash-stop synchronous",
@@ -16,7 +16,7 @@ describe("models around a claim", () => {
     expect(oneStepBelow({ network: "arbitrary", nodes: "byzantine", timing: "asynchronous" })).toEqual([]);
   });
 
-  it("each model below a claim is weaker than it and no stronger in any dial", () => {
+  it("a model one step below is strictly weaker than the claim", () => {
     for (const claim of allModels) {
       for (const below of oneStepBelow(claim)) {
         expect(isAtMostAsWeakAs(claim, below)).toBe(true);
@@ -26,13 +26,13 @@ describe("models around a claim", () => {
     expect(allModels).toHaveLength(36);
   });
 
-  it("a step is named by the dials that it turns", () => {
+  it("a step is named after the dials that it changes", () => {
     const claim: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" };
     expect(describeStep(claim, claim)).toBe("claimed");
     expect(describeStep({ ...claim, nodes: "byzantine", network: "arbitrary" }, claim)).toBe("arbitrary × byzantine");
   });
 
-  it("the cells of a claim are its models and those one step below each, none of them twice", () => {
+  it("the matrix cells are the claimed models and those one step below, without duplicates", () => {
     const model: SystemModel = { network: "fair-loss", nodes: "crash-stop", timing: "eventually-synchronous" };
     const both = { model, alsoModels: [{ ...model, timing: "unknown-bound" as const }] };
     expect(modelsAround(both, false).map(text)).toEqual([
@@ -47,7 +47,7 @@ describe("models around a claim", () => {
     expect(modelsAround(both, true)).toHaveLength(allModels.length);
   });
 
-  it("a claim covers what is stronger, also where it is of two forms", () => {
+  it("a claim covers stronger models, also through alsoModels", () => {
     const model: SystemModel = { network: "fair-loss", nodes: "crash-stop", timing: "eventually-synchronous" };
     expect(isClaimed({ model }, { ...model, timing: "synchronous", network: "reliable" })).toBe(true);
     expect(isClaimed({ model }, { ...model, timing: "unknown-bound" })).toBe(false);

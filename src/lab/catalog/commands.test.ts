@@ -21,7 +21,7 @@ describe("the command of a counterexample", () => {
     }
   });
 
-  it("quotes what a shell would take apart", () => {
+  it("quotes arguments with spaces", () => {
     expect(counterexampleCommand("a/b", { parameters: { clock: "time of day" }, model: { nodes: "byzantine" } })).toBe(
       'run a/b --nodes byzantine --set "clock=time of day"',
     );

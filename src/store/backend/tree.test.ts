@@ -83,7 +83,7 @@ const wellFormed = (node: TreeNode, isRoot = true): number => {
 };
 
 describe("the persistent tree", () => {
-  it("is a sorted map, whatever is set and deleted", () => {
+  it("behaves like a sorted map under random sets and deletes", () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 600 }), key, key, fc.nat(1), (changes, from, end, edition) => {
         let root = emptyTree();
@@ -104,7 +104,7 @@ describe("the persistent tree", () => {
     );
   });
 
-  it("loses a range as if its keys were deleted one by one", () => {
+  it("deletes a range like its keys one by one", () => {
     fc.assert(
       fc.property(
         fc.array(change, { maxLength: 600 }),
@@ -125,7 +125,7 @@ describe("the persistent tree", () => {
     );
   });
 
-  it("leaves every older tree as it was", () => {
+  it("never changes an older tree", () => {
     let root = emptyTree();
     const views: { readonly root: TreeNode; readonly entries: [string, number][] }[] = [];
     for (let step = 0; step < 2_000; step++) {
@@ -136,7 +136,7 @@ describe("the persistent tree", () => {
     for (const view of views) expect(entriesOf(view.root)).toEqual(view.entries);
   });
 
-  it("leaves what older editions made as it was, and changes its own", () => {
+  it("changes only nodes of the current edition in place", () => {
     let root = emptyTree();
     let edition = 1;
     const views: { readonly root: TreeNode; readonly entries: [string, number][] }[] = [];
@@ -151,7 +151,7 @@ describe("the persistent tree", () => {
     for (const view of views) expect(entriesOf(view.root)).toEqual(view.entries);
   });
 
-  it("has leaves of few kilobytes, or of one key, however large values are", () => {
+  it("keeps leaves to a few kilobytes or one key, for values of any size", () => {
     let root = emptyTree();
     const sizes = new Map<string, number>();
     for (let step = 0; step < 600; step++) {
@@ -172,7 +172,7 @@ describe("the persistent tree", () => {
     });
   });
 
-  it("has full leaves when keys come in order, as from a snapshot", () => {
+  it("fills its leaves if keys arrive in order, as from a snapshot", () => {
     let root = emptyTree();
     for (let at = 0; at < 10_000; at++) root = treeSet(root, String(at).padStart(6, "0"), at);
     const leaves = (node: TreeNode): number =>
@@ -181,7 +181,7 @@ describe("the persistent tree", () => {
   });
 });
 
-describe("a store of slices", () => {
+describe("a store restored from chunks", () => {
   /** Lengths of values: none, a few bytes, about a leaf's fill, more than a leaf. */
   const length = fc.oneof(
     { weight: 2, arbitrary: fc.constant(0) },
@@ -242,7 +242,7 @@ describe("a store of slices", () => {
     expect(allOf(copy)).toEqual(allOf(state));
   };
 
-  it("is the store that they are of, and stays it whatever both are written", () => {
+  it("equals the original, and stays equal under the same writes", () => {
     const sizes = fc.array(fc.oneof(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 10, max: 120 })), {
       minLength: 1,
       maxLength: 5,
@@ -269,7 +269,7 @@ describe("a store of slices", () => {
     );
   });
 
-  it("has leaves that are about equally full, none of them thin where a slice is not", () => {
+  it("has evenly filled leaves, and no thin leaf unless its chunk is small", () => {
     const copy = fromTexts(storeOf(Array.from({ length: 330 }, (_, at) => [String(at + 1_000), 256, at])), [110, 3]);
     const widths: number[] = [];
     treeLeaves(copy.root, "", ({ keys }) => widths.push(keys.length) > 0);
@@ -277,7 +277,7 @@ describe("a store of slices", () => {
     expect(widths).toEqual([28, 28, 28, 29, 28, 28, 28, 29, 26, 26, 26, 26]);
   });
 
-  it("refuses a value that is no bytes", () => {
+  it("refuses a value that is not a byte string", () => {
     const entries = Array.from({ length: 10 }, (_, at) => [`k${at}`, at === 7 ? "\u0100" : "v", 2, 2, 1]).flat();
     expect(() => addTextSlice(emptyStore(), { revision: 2, entries })).toThrow("a value is bytes");
   });

@@ -47,7 +47,7 @@ const brokenIn = ({ wrong, violations }: Performance): readonly string[] => [
   ...violations.map(({ property, clause }) => `${property}: ${clause}`),
 ];
 
-const asSaid = ({ breaks }: Situation): string =>
+const successText = ({ breaks }: Situation): string =>
   breaks === undefined
     ? "All expectations of the script and Raft's safety properties hold."
     : `All expectations of the script hold. ${breaks.join(" and ")} break, as expected with this known bug.`;
@@ -64,16 +64,17 @@ export const play = (text: string | undefined, { diagram, trace: file, json }: P
   const situation = find(text);
   const { name, title, like } = situation;
   const performance = perform(situation, codeVersion());
-  const { text: told, trace, isAsSaid } = performance;
-  if (json === true) printJson({ name, title, like, text: told, isAsSaid, broken: brokenIn(performance) });
+  const { text: transcript, trace, passed } = performance;
+  if (json === true)
+    printJson({ name, title, like, text: transcript, isAsSaid: passed, broken: brokenIn(performance) });
   else {
     const head = `${paint(family + name, "bold")}\n${wrapText(title, width)}\n${paint(wrapText(like, width), "dim")}`;
-    const body = diagram === true ? drawDiagram(trace, drawingOf()) : told;
-    const end = isAsSaid ? asSaid(situation) : brokenIn(performance).join("\n");
-    print(`${head}\n\n${body.trimEnd()}\n\n${paint(wrapText(end, width), isAsSaid ? "green" : "red")}`);
+    const body = diagram === true ? drawDiagram(trace, drawingOf()) : transcript;
+    const end = passed ? successText(situation) : brokenIn(performance).join("\n");
+    print(`${head}\n\n${body.trimEnd()}\n\n${paint(wrapText(end, width), passed ? "green" : "red")}`);
   }
   if (file !== undefined) writeOutputFile(file, writeTrace(trace));
-  return isAsSaid ? exitHolds : exitViolated;
+  return passed ? exitHolds : exitViolated;
 };
 
 export const declarePlay = (command: Command, finish: Finish): void => {

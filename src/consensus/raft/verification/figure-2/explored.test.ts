@@ -12,9 +12,9 @@ const search = (bounds: Parameters<typeof prepare>[1], rules: object = {}) => {
   return { complete, held: judged("holds"), violated: judged("violated") };
 };
 
-// `npm run campaign` goes on with two terms and two entries.
+// `npm run campaign` also searches two terms and two entries.
 describe("figure 2 in every order of events, three servers", () => {
-  it("one term with an entry", () => {
+  it("is safe for one term with one entry", () => {
     expect(search({ terms: 1, entries: 1 })).toEqual({
       complete: true,
       held: ["ElectionSafety", "LeaderAppendOnly", "LogMatching", "StateMachineSafety", "CommittedOnQuorum", "OneVote"],
@@ -22,7 +22,7 @@ describe("figure 2 in every order of events, three servers", () => {
     });
   });
 
-  it("elections of two terms", () => {
+  it("is safe for the elections of two terms", () => {
     expect(search({ terms: 2, commands: 0 })).toEqual({
       complete: true,
       held: ["ElectionSafety", "OneVote"],

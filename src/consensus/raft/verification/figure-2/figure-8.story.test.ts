@@ -3,7 +3,7 @@ import { type TellingRun, tellRun } from "../../../../simulate/index.ts";
 import { figure2Scenario } from "../scenarios/figure-2.ts";
 import { figure8Story, splitVote, staleLeader } from "./figure-8.story.ts";
 
-/** Who was elected for which term, and who committed which entry of which term. */
+/** The elections and commits of a story, in order. */
 const indicated = (story: TellingRun): readonly string[] =>
   tellRun(figure2Scenario, story).trace.events.flatMap(({ kind, node, path, name, data }) => {
     if (kind !== "indication" || path !== "log") return [];
@@ -12,7 +12,7 @@ const indicated = (story: TellingRun): readonly string[] =>
     return name === "elected" ? `${server} leads in term ${first}` : `${server} commits ${first} of term ${term}`;
   });
 
-describe("telling runs of figure 2", () => {
+describe("the stories of figure 2", () => {
   it("the split vote: no server leads in term 1", () => {
     expect(indicated(splitVote)).toEqual(["s2 leads in term 2"]);
   });

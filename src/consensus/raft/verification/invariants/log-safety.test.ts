@@ -15,7 +15,7 @@ describe("invariants of Raft", () => {
     [...raftInvariants("raft"), ...membershipInvariants("raft"), indicationsAreCurrent("raft")].map(
       (invariant) => [invariant.id, invariant] as const,
     ),
-  )("%s remembers plain data, also of a process that crashed: the explorer keeps it in its states", (_, invariant) => {
+  )("%s has a state that the explorer can encode, also after a crash", (_, invariant) => {
     const { init, on } = invariant as Property<unknown>;
     const state = init(site as never);
     on?.(state, { kind: "crash", node: 0 } as never, { premise: () => undefined, violated: () => undefined } as never);

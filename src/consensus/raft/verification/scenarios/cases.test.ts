@@ -9,7 +9,7 @@ import { oneAtATime } from "../scripted/single-server.ts";
 
 const [s1, s2, s3, s4, s5] = [0, 1, 2, 3, 4] as const;
 
-/** Servers of which the first leads, with an entry of its term committed everywhere. */
+/** A cluster that s1 leads, with an entry of its term committed everywhere. */
 const ledByS1 = (n: number, options: RaftOptions<string>): RaftByHand => {
   const servers = new RaftByHand(n, options);
   const others = Array.from({ length: n - 1 }, (_, at) => at + 1);
@@ -19,7 +19,7 @@ const ledByS1 = (n: number, options: RaftOptions<string>): RaftByHand => {
   return servers;
 };
 
-describe("a deposed leader is asked for a read", () => {
+describe("a read at a deposed leader", () => {
   const readAtOldLeader = (rules: Partial<RaftRules>) => {
     const servers = ledByS1(3, { rules: { ...figure2Rules, ...rules } });
     servers.elect(s2, [s3]);
@@ -31,22 +31,22 @@ describe("a deposed leader is asked for a read", () => {
     return { newest, answers: servers.answers(s1, "readReady") };
   };
 
-  it("it asks the others, and answers nothing without them", () => {
+  it("gets no answer without a quorum", () => {
     expect(readAtOldLeader({}).answers).toEqual([]);
   });
 
-  it("answered from its own state the read is stale", () => {
+  it("is stale if the leader skips the quorum check", () => {
     const { newest, answers } = readAtOldLeader({ readsAskQuorum: () => false });
     expect(answers.map(([id]) => id)).toEqual([7]);
     expect(answers[0]![1]).toBeLessThan(newest);
   });
 });
 
-describe("single-server changes in their three forms, as plays", () => {
+describe("the three scripted variants of the single-server change bug", () => {
   const forms = ["add-and-remove", "two-adds", "two-removes"];
   const played = (name: string) => perform(raftSituations.find((one) => one.name === name)!);
 
-  it.each(forms)("%s: as published, what one majority committed another one overwrites", (form) => {
+  it.each(forms)("%s: as published, one majority overwrites what another has committed", (form) => {
     const { violations, wrong } = played(`single-server-${form}-as-published`);
     expect(violations.map(({ property }) => property)).toEqual([
       "ElectableIsComplete",
@@ -63,8 +63,8 @@ describe("single-server changes in their three forms, as plays", () => {
   });
 });
 
-describe("one added and one removed, message by message", () => {
-  /** S1 adds S5 in term 1, which reaches S5 only; S2 leads in term 2 of S2 to S4, and is to remove S1. */
+describe("adding one server and removing another, message by message", () => {
+  /** S1 adds S5 in term 1, which reaches only S5. Then S3 and S4 elect S2 for term 2, and S2 is asked to remove S1. */
   const addedAndRemoved = (rules: Partial<RaftRules>): RaftByHand => {
     const servers = ledByS1(5, { rules: { ...oneAtATime, ...rules }, voters: [s1, s2, s3, s4] });
     servers.request(s1, "changeMembers", 1, { voters: [s5] });
@@ -77,12 +77,12 @@ describe("one added and one removed, message by message", () => {
     return servers;
   };
 
-  it("a leader that committed nothing in its term refuses", () => {
+  it("is refused by a leader that has committed nothing in its term", () => {
     const servers = addedAndRemoved({});
     expect(servers.answers(s2, "refused")).toEqual([[2, "too early", s2]]);
   });
 
-  it("one that does not wait commits with two servers, and the other three overwrite it", () => {
+  it("overwrites a committed entry if the leader does not wait", () => {
     const servers = addedAndRemoved({ mayChangeMembers: () => true });
     servers.fire(s2, "heartbeat");
     servers.exchange([s2, s3]);
@@ -94,7 +94,7 @@ describe("one added and one removed, message by message", () => {
     expect(new Set(terms)).toEqual(new Set([1, 2]));
   });
 
-  it("by joint consensus two of the four old voters commit nothing", () => {
+  it("commits nothing with two of the four old voters under joint consensus", () => {
     const servers = addedAndRemoved({ goesJoint: () => true, mayChangeMembers: () => true });
     servers.fire(s2, "heartbeat");
     servers.exchange([s2, s3]);
@@ -103,7 +103,7 @@ describe("one added and one removed, message by message", () => {
   });
 });
 
-describe("a server that was cut off comes back", () => {
+describe("a partitioned server that rejoins", () => {
   const rejoin = (rules: Partial<RaftRules>) => {
     const servers = ledByS1(3, { rules });
     for (let round = 0; round < 5; round++) servers.elect(s3, []);
@@ -113,17 +113,20 @@ describe("a server that was cut off comes back", () => {
     return servers.answers(s1, "leadership").at(-1);
   };
 
-  it("with terms of its own: the leader steps down", () => {
+  it("deposes the leader without pre-votes", () => {
     expect(rejoin(figure2Rules)?.[0]).toBe("follower");
   });
 
-  it("having asked first whether it could win: nobody is disturbed", () => {
+  it("does not disturb the leader with pre-votes", () => {
     expect(rejoin({})).toEqual(["leader", 1, s1]);
   });
 });
 
 describe("membership/M5: old and new voters that share one server", () => {
-  /** S1 to S3 vote; S1 changes that to S3 to S5, who hear of it, while S2 and S3 elect S2. What is committed at index 3? */
+  /**
+   * S1 changes the voters from S1-S3 to S3-S5 and reaches only S4 and S5, while S3 elects S2. Returns the terms
+   * committed at index 3.
+   */
   const termsAtIndex3 = (rules: Partial<RaftRules>) => {
     const servers = ledByS1(5, { rules: { ...figure2Rules, ...rules }, voters: [s1, s2, s3] });
     servers.request(s1, "changeMembers", 1, { voters: [s4, s5], removed: [s1, s2] });
@@ -137,11 +140,11 @@ describe("membership/M5: old and new voters that share one server", () => {
     return new Set(servers.committed.filter(({ index }) => index === 3).map(({ term }) => term));
   };
 
-  it("both majorities must agree: only what the old voters hold is committed", () => {
+  it("commit only the old voters' entry if both majorities must agree", () => {
     expect(termsAtIndex3({})).toEqual(new Set([2]));
   });
 
-  it("where the new voters are enough, each side commits its own", () => {
+  it("commit two different entries if the new majority suffices", () => {
     const oneMajority: Partial<RaftRules> = {
       hasQuorum: (configuration, agrees) => hasQuorum({ ...configuration, votersOutgoing: [] }, agrees),
       heldByQuorum: ({ voters }, matchIndex) => majorityAmong(voters, matchIndex),

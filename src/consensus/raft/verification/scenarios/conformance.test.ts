@@ -2,5 +2,5 @@ import { conformance } from "../../../../../test/conformance/suite.ts";
 import { runsOf } from "../../../../../test/support/scale.ts";
 import { raftScenarios } from "./index.ts";
 
-// A run is dozens of times longer than elsewhere; `npx quorate run consensus/raft --runs 10000` goes on.
+// These runs are dozens of times longer than others. For more seeds: `npx quorate run consensus/raft --runs 10000`.
 conformance(raftScenarios, { lawSeeds: runsOf(2, 6) });

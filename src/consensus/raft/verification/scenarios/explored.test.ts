@@ -17,15 +17,15 @@ const judged = ({ verdicts, complete }: ExploreResult) => ({
 const elections = { terms: 2, entries: 2, commands: 0, replicates: false };
 const oneTerm = { terms: 1, entries: 1, commands: 0 };
 
-describe("Raft in every order", () => {
-  it("elections of three servers in two terms: nobody votes twice, and no term has two leaders", () => {
+describe("Raft in every order of events", () => {
+  it("has one vote per server and one leader per term, with three servers and two terms", () => {
     const found = search(elections, { reduction: true });
     expect(judged(found)).toEqual({ complete: true, held: ["ElectionSafety", "OneVote"], broken: [] });
     expect(found.standsFor!.distinct).toBeGreaterThan(found.distinct * 5);
     expect(found.bounds).toContain("each process: terms up to 2");
   });
 
-  it("one election and the replication of its entry: the same with and without symmetry and reduction", () => {
+  it("gets the same verdicts for one term with and without symmetry and reduction", () => {
     const all = search(oneTerm, { symmetry: false });
     expect(judged(all)).toEqual({
       complete: true,
@@ -41,12 +41,12 @@ describe("Raft in every order", () => {
     expect(both.distinct * 40).toBeLessThan(all.distinct);
   });
 
-  it("one crash and recovery, with writes that are durable later or never", () => {
+  it("is safe with one crash and delayed syncs", () => {
     const found = search({ ...oneTerm, replicates: false }, { crashesMax: 1, sync: "later", reduction: true });
     expect(judged(found)).toEqual({ complete: true, held: ["ElectionSafety", "OneVote"], broken: [] });
   });
 
-  it("a change of members through a joint configuration, whichever server is to stay alone", () => {
+  it("is safe when a joint configuration removes any two servers", () => {
     const joint = { terms: 1, entries: 3, commands: 0, changes: 1, removedAtOnce: 2 };
     const held = ["ElectionSafety", "LogMatching", "StateMachineSafety", "CommittedOnQuorum", "OneVote"];
     const found = judged(search(joint, { symmetry: false }));
@@ -55,7 +55,7 @@ describe("Raft in every order", () => {
     expect(found.held).toEqual(expect.arrayContaining(held));
   });
 
-  it("liveness is not asked of a search that ends where terms end", () => {
+  it("lists the timers that the search never fires", () => {
     expect(search(oneTerm, { statesMax: 10 }).bounds).toContain(
       "timers that never fire: log.quorum, log.disk, log.heartbeat",
     );

@@ -4,7 +4,7 @@ import { figure2Rules, type RaftRules, raftRules } from "../../raft-rules.ts";
 
 const endsOf = (terms: readonly number[]) => ({ index: terms.length, term: terms.at(-1) ?? 0 });
 
-describe("figure 7: who votes for the leader of term 8", () => {
+describe("figure 7: the leader of term 8", () => {
   const candidate = endsOf([1, 1, 1, 4, 4, 5, 5, 6, 6, 6]);
   const followers: { readonly [name: string]: readonly number[] } = {
     a: [1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -15,13 +15,13 @@ describe("figure 7: who votes for the leader of term 8", () => {
     f: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
   };
 
-  it("a, b, e and f; c has a longer log, d a later term", () => {
+  it("gets the votes of a, b, e and f, but not of c (longer log) or d (later term)", () => {
     const voters = Object.entries(followers).filter(([, log]) => raftRules.isUpToDate(candidate, endsOf(log)));
     expect(voters.map(([name]) => name)).toEqual(["a", "b", "e", "f"]);
   });
 });
 
-/** Figure 8, from an empty log: what is at index 2 in the end, by the terms of what was taken for committed there. */
+/** Runs figure 8 from empty logs. Returns the terms of all entries that were committed at index 2. */
 const figure8 = (rules: Partial<RaftRules>): ReadonlySet<number> => {
   const servers = new RaftByHand(5, { rules: { ...figure2Rules, ...rules }, entriesPerMessageMax: 1 });
   const [s1, s2, s3, s4, s5] = [0, 1, 2, 3, 4] as const;
@@ -34,7 +34,7 @@ const figure8 = (rules: Partial<RaftRules>): ReadonlySet<number> => {
   servers.elect(s1, [s2, s3, s4, s5]);
   servers.fire(s1, "heartbeat");
   servers.exchange([s1, s2], ["AppendEntries", "AppendEntriesReply"]);
-  // (b) S5 is elected for term 3 by S3, S4 and itself, and puts an entry at index 2 that reaches nobody.
+  // (b) S5 is elected for term 3 by S3, S4 and itself, and appends an entry at index 2 that reaches no other server.
   servers.restart(s1);
   servers.elect(s5, [s3, s4]);
   expect(servers.terms(s5)).toEqual([1, 3]);
@@ -48,7 +48,7 @@ const figure8 = (rules: Partial<RaftRules>): ReadonlySet<number> => {
     servers.exchange([s1, s3], ["AppendEntries", "AppendEntriesReply"], 1);
   servers.exchange([s1, s3], ["AppendEntriesReply"]);
   expect(servers.terms(s3)).toEqual([1, 2]);
-  // (d) S5 is elected by S2, S3 and S4, for its last term is later, and overwrites index 2 everywhere.
+  // (d) S5 is elected again, because its last term is later, and overwrites index 2 everywhere.
   servers.restart(s1);
   while (servers.terms(s5).length < 3) servers.elect(s5, [s3, s4]);
   servers.fire(s5, "heartbeat");
@@ -62,7 +62,7 @@ describe("figure 8: an entry of an earlier term on a majority", () => {
     expect([...figure8({})]).toEqual([3]);
   });
 
-  it("is committed and then overwritten where leaders commit by counting alone", () => {
+  it("is committed and then overwritten if leaders commit by counting alone", () => {
     expect(figure8({ mayCommit: () => true })).toEqual(new Set([2, 3]));
   });
 });

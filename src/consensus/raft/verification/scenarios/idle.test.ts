@@ -11,8 +11,8 @@ type Server = Raft<string, readonly string[]>;
 
 const refuses = new Proxy({}, { get: (_, name) => () => expect.unreachable(`it does ${String(name)}`) });
 
-/** A server that, whenever it says that it has nothing to send, is made to send: nothing may come of it. */
-const heldToItsWord = (commitPatienceMs: number | null, count: { idle: number }): Server => {
+/** A server that runs `settled` whenever it claims to be idle, and fails if that has any effect. */
+const checkingIdle = (commitPatienceMs: number | null, count: { idle: number }): Server => {
   const server: Server = raft<string, readonly string[]>({ ...hurried, commitPatienceMs });
   return {
     ...server,
@@ -30,11 +30,11 @@ const heldToItsWord = (commitPatienceMs: number | null, count: { idle: number })
   };
 };
 
-it.each([0, 5, null])("a server of Raft that says it has nothing to send has nothing (news after %s ms)", (news) => {
+it.each([0, 5, null])("an idle Raft server would do nothing in a settled step (commitPatienceMs: %s)", (news) => {
   const prepared = prepare(raftScenario);
   const count = { idle: 0 };
   const one = stack(registerOnLog({}), {
-    log: stack(heldToItsWord(news, count), {
+    log: stack(checkingIdle(news, count), {
       sessions: stack(sessionLink({ resendMs: 40, attemptsMax: 3 }), { fairLoss: network("raft") }),
     }),
     peers: network("register"),

@@ -1,42 +1,46 @@
 import { assert, type NodeId } from "../../../../model/index.ts";
 import type { MembershipChange } from "../../configuration.ts";
-import type { Form, Parts } from "./forms.ts";
-import type { Flight, Stage } from "./stage.ts";
-import { nameOf } from "./words.ts";
+import type { LinePattern, Placeholders } from "./line-patterns.ts";
+import type { Flight, ScriptedCluster } from "./scripted-cluster.ts";
+import { nameOf } from "./transcript-text.ts";
 
-type Act = (stage: Stage, parts: Parts) => void;
+type Action = (cluster: ScriptedCluster, parts: Placeholders) => void;
 
 const settleMax = 10_000;
 
-/** Delivers among these until nothing is under way among them, by messages of these kinds or any. */
-const settle = (stage: Stage, among: readonly NodeId[], kinds?: readonly string[]): void => {
-  const isHeard = ({ from, to, message }: Flight): boolean =>
+/** Delivers messages among these servers until none is in transit. `kinds` restricts which messages are delivered. */
+const settle = (cluster: ScriptedCluster, among: readonly NodeId[], kinds?: readonly string[]): void => {
+  const isSelected = ({ from, to, message }: Flight): boolean =>
     among.includes(from) && among.includes(to) && (kinds === undefined || kinds.includes(message.kind));
   for (let delivered = 0; delivered < settleMax; delivered++) {
-    const next = stage.flights.find(isHeard);
+    const next = cluster.flights.find(isSelected);
     if (next === undefined) return;
-    stage.deliver(next);
+    cluster.deliver(next);
   }
-  throw new Error("the servers never come to rest");
+  throw new Error("the servers never stop sending messages");
 };
 
-const everybody = (stage: Stage): readonly NodeId[] => stage.servers.map(({ id }) => id);
+const allServers = (cluster: ScriptedCluster): readonly NodeId[] => cluster.servers.map(({ id }) => id);
 
-/** What is under way now, and fits. A play that means messages of which there are none is wrong. */
-const underWay = (stage: Stage, fits: (flight: Flight) => boolean): readonly Flight[] => {
-  const found = stage.flights.filter(fits);
+/** The matching messages in transit. A script that refers to messages that don't exist is an error. */
+const inTransit = (cluster: ScriptedCluster, matches: (flight: Flight) => boolean): readonly Flight[] => {
+  const found = cluster.flights.filter(matches);
   assert(found.length > 0, "no such message is in transit");
   return found;
 };
 
-const each = (stage: Stage, fits: (flight: Flight) => boolean, does: (flight: Flight) => void): void => {
-  for (const flight of underWay(stage, fits)) does(flight);
+const forEachInTransit = (
+  cluster: ScriptedCluster,
+  matches: (flight: Flight) => boolean,
+  handler: (flight: Flight) => void,
+): void => {
+  for (const flight of inTransit(cluster, matches)) handler(flight);
 };
 
-/** Stands for election when the timeout is over: a server that learns of a leader misses it first. */
-const stand = (stage: Stage, node: NodeId): void => {
-  if (stage.servers[node]?.isArmed("silence") === true) stage.fire(node, "silence");
-  stage.fire(node, "election");
+/** Fires the election timeout. A server that still follows a leader must first time that leader out. */
+const startElection = (cluster: ScriptedCluster, node: NodeId): void => {
+  if (cluster.servers[node]?.isArmed("silence") === true) cluster.fire(node, "silence");
+  cluster.fire(node, "election");
 };
 
 const votes = ["RequestPreVote", "RequestPreVoteReply", "RequestVote", "RequestVoteReply"];
@@ -53,95 +57,95 @@ const changeOf = (words: readonly string[]): MembershipChange => {
   return change;
 };
 
-const form = (text: string, does: Act): Form<Act> => ({ form: text, does });
+const action = (text: string, handler: Action): LinePattern<Action> => ({ form: text, handler });
 
-/** What happens on a stage, line by line. */
-export const actions: readonly Form<Act>[] = [
-  form("S starts an election", (stage, { s }) => stand(stage, s)),
-  form("S is elected by LIST", (stage, { s, list }) => {
-    stand(stage, s);
-    settle(stage, [s, ...list], votes);
-    assert(stage.servers[s]!.state.role === "leader", `${nameOf(s)} is not elected`);
+/** The actions that a line of a script can name. */
+export const actions: readonly LinePattern<Action>[] = [
+  action("S starts an election", (cluster, { s }) => startElection(cluster, s)),
+  action("S is elected by LIST", (cluster, { s, list }) => {
+    startElection(cluster, s);
+    settle(cluster, [s, ...list], votes);
+    assert(cluster.servers[s]!.state.role === "leader", `${nameOf(s)} is not elected`);
   }),
-  form("S suspects its leader", (stage, { s }) => stage.fire(s, "silence")),
-  form("S sends heartbeats", (stage, { s }) => stage.fire(s, "heartbeat")),
-  form("S checks its quorum", (stage, { s }) => stage.fire(s, "quorum")),
-  form("S abandons its change", (stage, { s }) => stage.fire(s, "catchUp")),
-  form("S abandons its transfer", (stage, { s }) => stage.fire(s, "transfer")),
-  form("S proposes WORDS", (stage, { s, words }) =>
-    stage.request(
+  action("S suspects its leader", (cluster, { s }) => cluster.fire(s, "silence")),
+  action("S sends heartbeats", (cluster, { s }) => cluster.fire(s, "heartbeat")),
+  action("S checks its quorum", (cluster, { s }) => cluster.fire(s, "quorum")),
+  action("S abandons its change", (cluster, { s }) => cluster.fire(s, "catchUp")),
+  action("S abandons its transfer", (cluster, { s }) => cluster.fire(s, "transfer")),
+  action("S proposes WORDS", (cluster, { s, words }) =>
+    cluster.request(
       s,
       words.map((command) => ({ name: "propose", argument: command, label: command })),
     ),
   ),
-  form("S gets reads WORDS", (stage, { s, words }) =>
-    stage.request(
+  action("S gets reads WORDS", (cluster, { s, words }) =>
+    cluster.request(
       s,
       words.map((label) => ({ name: "read", argument: undefined, label })),
     ),
   ),
-  form("S starts the change WORDS", (stage, { s, words }) =>
-    stage.request(s, [{ name: "changeMembers", argument: changeOf(words), label: words.join(" ") }]),
+  action("S starts the change WORDS", (cluster, { s, words }) =>
+    cluster.request(s, [{ name: "changeMembers", argument: changeOf(words), label: words.join(" ") }]),
   ),
-  form("S transfers leadership to TO", (stage, { s, to }) =>
-    stage.request(s, [{ name: "transferLeadership", argument: to, label: `transfer to ${nameOf(to)}` }]),
+  action("S transfers leadership to TO", (cluster, { s, to }) =>
+    cluster.request(s, [{ name: "transferLeadership", argument: to, label: `transfer to ${nameOf(to)}` }]),
   ),
-  form("S saves a snapshot", (stage, { s }) => stage.saveSnapshot(s)),
-  form("S crashes", (stage, { s }) => stage.crash(s)),
-  form("S recovers", (stage, { s }) => stage.recover(s)),
-  form("the disks of LIST stall", (stage, { list }) => {
-    for (const node of list) stage.hold(node, true);
+  action("S saves a snapshot", (cluster, { s }) => cluster.saveSnapshot(s)),
+  action("S crashes", (cluster, { s }) => cluster.crash(s)),
+  action("S recovers", (cluster, { s }) => cluster.recover(s)),
+  action("the disks of LIST stall", (cluster, { list }) => {
+    for (const node of list) cluster.setStalled(node, true);
   }),
-  form("the disks of LIST resume", (stage, { list }) => {
-    for (const node of list) stage.hold(node, false);
+  action("the disks of LIST resume", (cluster, { list }) => {
+    for (const node of list) cluster.setStalled(node, false);
   }),
-  form("the disk of S writes once", (stage, { s }) => stage.syncOne(s)),
-  form("the session of S and TO ends", (stage, { s, to }) => stage.endSession(s, to)),
-  form("disconnect LIST", (stage, { list }) => stage.cut(list, everybody(stage))),
-  form("disconnect LIST from OTHERS", (stage, { list, others }) => stage.cut(list, others)),
-  form("reconnect all", (stage) => stage.mend()),
-  form("N ms pass", (stage, { n }) => {
-    stage.clockMs += n;
+  action("the disk of S writes once", (cluster, { s }) => cluster.syncOne(s)),
+  action("the session of S and TO ends", (cluster, { s, to }) => cluster.endSession(s, to)),
+  action("disconnect LIST", (cluster, { list }) => cluster.cut(list, allServers(cluster))),
+  action("disconnect LIST from OTHERS", (cluster, { list, others }) => cluster.cut(list, others)),
+  action("reconnect all", (cluster) => cluster.heal()),
+  action("N ms pass", (cluster, { n }) => {
+    cluster.clockMs += n;
   }),
-  form("settle", (stage) => settle(stage, everybody(stage))),
-  form("settle LIST", (stage, { list }) => settle(stage, list)),
-  form("deliver to LIST", (stage, { list }) =>
-    each(
-      stage,
+  action("settle", (cluster) => settle(cluster, allServers(cluster))),
+  action("settle LIST", (cluster, { list }) => settle(cluster, list)),
+  action("deliver to LIST", (cluster, { list }) =>
+    forEachInTransit(
+      cluster,
       ({ to }) => list.includes(to),
-      (flight) => stage.deliver(flight),
+      (flight) => cluster.deliver(flight),
     ),
   ),
-  form("deliver KIND to LIST", (stage, { list, kind }) =>
-    each(
-      stage,
+  action("deliver KIND to LIST", (cluster, { list, kind }) =>
+    forEachInTransit(
+      cluster,
       ({ to, message }) => list.includes(to) && message.kind === kind,
-      (flight) => stage.deliver(flight),
+      (flight) => cluster.deliver(flight),
     ),
   ),
-  form("deliver from LIST to OTHERS", (stage, { list, others }) =>
-    each(
-      stage,
+  action("deliver from LIST to OTHERS", (cluster, { list, others }) =>
+    forEachInTransit(
+      cluster,
       ({ from, to }) => list.includes(from) && others.includes(to),
-      (flight) => stage.deliver(flight),
+      (flight) => cluster.deliver(flight),
     ),
   ),
-  form("deliver the last message to S", (stage, { s }) => {
-    const last = underWay(stage, ({ to }) => to === s).at(-1)!;
-    stage.deliver(last);
+  action("deliver the last message to S", (cluster, { s }) => {
+    const last = inTransit(cluster, ({ to }) => to === s).at(-1)!;
+    cluster.deliver(last);
   }),
-  form("lose to LIST", (stage, { list }) =>
-    each(
-      stage,
+  action("lose to LIST", (cluster, { list }) =>
+    forEachInTransit(
+      cluster,
       ({ to }) => list.includes(to),
-      (flight) => stage.lose(flight),
+      (flight) => cluster.lose(flight),
     ),
   ),
-  form("lose the rest", (stage) =>
-    each(
-      stage,
+  action("lose the rest", (cluster) =>
+    forEachInTransit(
+      cluster,
       () => true,
-      (flight) => stage.lose(flight),
+      (flight) => cluster.lose(flight),
     ),
   ),
 ];

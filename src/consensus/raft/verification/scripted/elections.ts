@@ -1,6 +1,6 @@
 import type { Situation } from "./situation.ts";
 
-/** Who is elected, who is not, and who steps down. */
+/** Scripts on elections, pre-votes and leaders that step down. */
 export const elections: readonly Situation[] = [
   {
     name: "campaign",

@@ -10,7 +10,7 @@ import { storage } from "./storage.ts";
 export { type Performance, perform } from "./perform.ts";
 export type { Situation } from "./situation.ts";
 
-/** Every situation of Raft that is played by hand. */
+/** All scripted scenarios of Raft. */
 export const raftSituations: readonly Situation[] = [
   ...elections,
   ...replication,

@@ -6,7 +6,7 @@ import type { RaftState } from "../../raft-state.ts";
 import { raftProperties } from "../invariants/figure-3.ts";
 import { bareSessions } from "../scenarios/bare-sessions.ts";
 
-/** Logs of servers, as a lecture draws them: the terms of the entries of each, from index 1 on. */
+/** The logs of all servers, as lectures draw them: for each server, the terms of its entries from index 1 on. */
 export type LogPicture = readonly (readonly number[])[];
 
 type Look = Parameters<Goal["reached"]>[0];
@@ -17,8 +17,8 @@ const termsIn = (look: Look, node: number): readonly number[] =>
 const isPrefix = (part: readonly number[], whole: readonly number[]): boolean =>
   part.length <= whole.length && part.every((term, at) => term === whole[at]);
 
-/** States that only lead away from a picture: a log with an entry that is not in it, or a later term. */
-const away = (logs: LogPicture, term: number): NonNullable<Goal["avoids"]> => ({
+/** Prunes the states that cannot lead to these logs: a server has another entry, or a later term. */
+const contradictions = (logs: LogPicture, term: number): NonNullable<Goal["avoids"]> => ({
   text: `a log has an entry that is not in the picture, or a server a term after ${term}`,
   states: (look) =>
     logs.some(
@@ -26,10 +26,10 @@ const away = (logs: LogPicture, term: number): NonNullable<Goal["avoids"]> => ({
     ),
 });
 
-/** What the logs were when the leader of a term had put its first entry into its own, and what they came to in it. */
+/** Two goals for a term: its leader has appended its first entry, and the logs match the picture up to that term. */
 const goalsOfTerm = (picture: LogPicture, term: number): readonly Goal[] => {
   const logs = picture.map((log) => log.filter((each) => each <= term));
-  const avoids = away(logs, term);
+  const avoids = contradictions(logs, term);
   const begins = (look: Look, node: number): boolean => {
     const { role, currentTerm } = look.state(node, "") as RaftState;
     return role === "leader" && currentTerm === term && termsIn(look, node).at(-1) === term;
@@ -51,14 +51,13 @@ const goalsOfTerm = (picture: LogPicture, term: number): readonly Goal[] => {
 };
 
 /**
- * The pictures on the way to one of logs, in the order in which they come, for terms only grow: of each term first that it
- * begins, then what the logs are by its end. A search for one does not go on from states that lead away; entries that come
- * and are overwritten are not looked for.
+ * Splits the search for a picture into intermediate goals, two for each term, in ascending order. Each search prunes
+ * the states that contradict the picture. So it misses runs that need entries which are later overwritten.
  */
 export const goalsOfLogs = (picture: LogPicture): readonly Goal[] =>
   [...new Set(picture.flat())].sort((one, other) => one - other).flatMap((term) => goalsOfTerm(picture, term));
 
-/** Servers of Raft by the rules of figure 2, one command for the last of them, and the way to a picture of their logs. */
+/** A scenario whose goals lead to a picture. Its servers follow figure 2, and the last one receives one command. */
 export const logsScenario = (id: string, title: string, picture: LogPicture): AnyScenario => {
   const goals = goalsOfLogs(picture);
   const ids = goals.map((goal) => goal.id);

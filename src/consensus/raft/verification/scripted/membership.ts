@@ -1,6 +1,6 @@
 import type { Situation } from "./situation.ts";
 
-/** Who comes, who goes, and who leads meanwhile. */
+/** Scripts on membership changes. */
 export const membership: readonly Situation[] = [
   {
     name: "confchange-add-single",

@@ -2,23 +2,26 @@ import type { Trace } from "../../../../model/index.ts";
 import { isError } from "../../../../model/plain/realm.ts";
 import type { Violation } from "../../../../simulate/index.ts";
 import { actions } from "./actions.ts";
-import { claims } from "./claims.ts";
-import { readLine } from "./forms.ts";
+import { expectations } from "./expectations.ts";
+import { parseLine } from "./line-patterns.ts";
+import { ScriptedCluster } from "./scripted-cluster.ts";
 import type { Situation } from "./situation.ts";
-import { Stage } from "./stage.ts";
 
-/** How a play went. */
+/** The result of running a script. */
 export interface Performance {
-  /** Its lines, each with what came of it below. */
+  /** The transcript: each line of the script, followed by its effects. */
   readonly text: string;
-  /** Claims that do not hold: what the play says, and what is the case. */
+  /** The expectations that failed, each with the actual state. */
   readonly wrong: readonly string[];
+  /** The number of expectations in the script. */
   readonly claims: number;
-  /** Safety properties of Raft that broke. */
+  /** The violated safety properties of Raft. */
   readonly violations: readonly Violation[];
-  /** Whether all claims hold, and just those properties broke that the situation says. */
+  /** Whether all expectations hold, and exactly the properties in the script's `breaks` were violated. */
+  readonly passed: boolean;
+  /** @deprecated Use `passed`. */
   readonly isAsSaid: boolean;
-  /** How often the premise of each of them occurred. */
+  /** How often each safety property was checked. */
   readonly exercised: ReadonlyMap<string, number>;
   readonly trace: Trace;
 }
@@ -26,7 +29,7 @@ export interface Performance {
 const widthMax = 80;
 const indent = "    ";
 
-/** Breaks a line between words; what follows begins with `margin`. */
+/** Wraps a line between words. Continuation lines start with `margin`. */
 const wrapped = (line: string, margin: string): string => {
   const lines: string[] = [];
   let rest = line;
@@ -39,77 +42,77 @@ const wrapped = (line: string, margin: string): string => {
   return [...lines, rest].join("\n");
 };
 
-/** A play on its stage, with what is reported of it. */
-class Performer {
-  readonly stage: Stage;
-  readonly told: string[] = [];
+/** Runs the lines of a script on a cluster, and builds the transcript. */
+class ScriptRunner {
+  readonly cluster: ScriptedCluster;
+  readonly transcript: string[] = [];
   readonly wrong: string[] = [];
   claims = 0;
-  #violationsTold = 0;
+  #violationsReported = 0;
 
   constructor({ servers, options, fault }: Situation) {
-    this.stage = new Stage(servers, options ?? {}, fault);
-    this.stage.lines.length = 0;
+    this.cluster = new ScriptedCluster(servers, options ?? {}, fault);
+    this.cluster.lines.length = 0;
   }
 
-  /** A line: a remark, an aside of which only the words are reported, a claim, or something that happens. */
+  /** Runs one line: a comment (`#`), actions without output (in parentheses), an expectation (`then`), or an action. */
   line(line: string): void {
-    this.stage.moment++;
+    this.cluster.lineNumber++;
     if (line.startsWith("#")) {
-      this.told.push("", wrapped(line, "# "));
+      this.transcript.push("", wrapped(line, "# "));
       return;
     }
-    this.told.push(wrapped(line, " "));
+    this.transcript.push(wrapped(line, " "));
     if (line.startsWith("(")) {
       for (const part of line.slice(1, -1).split("; ")) this.#act(part);
-      this.stage.lines.length = 0;
-    } else if (line.startsWith("then ")) this.#claim(line.slice("then ".length));
+      this.cluster.lines.length = 0;
+    } else if (line.startsWith("then ")) this.#expect(line.slice("then ".length));
     else this.#act(line);
-    this.#tellAll();
+    this.#reportEffects();
   }
 
-  #tellAll(): void {
-    for (const told of this.stage.lines.splice(0)) this.told.push(wrapped(indent + told, indent + indent));
-    const { violations } = this.stage;
-    for (const { property, clause } of violations.slice(this.#violationsTold))
-      this.told.push(wrapped(`${indent}!! ${property}: ${clause}`, indent + indent));
-    this.#violationsTold = violations.length;
+  #reportEffects(): void {
+    for (const effect of this.cluster.lines.splice(0)) this.transcript.push(wrapped(indent + effect, indent + indent));
+    const { violations } = this.cluster;
+    for (const { property, clause } of violations.slice(this.#violationsReported))
+      this.transcript.push(wrapped(`${indent}!! ${property}: ${clause}`, indent + indent));
+    this.#violationsReported = violations.length;
   }
 
   #act(line: string): void {
-    const { does, parts } = readLine(line, actions);
-    does(this.stage, parts);
+    const { handler, parts } = parseLine(line, actions);
+    handler(this.cluster, parts);
   }
 
-  #claim(line: string): void {
+  #expect(line: string): void {
     this.claims++;
-    const { does, parts } = readLine(line, claims);
-    const isTrue = does(this.stage, parts);
-    if (isTrue === line) return;
-    this.told.push(`${indent}!! no: ${isTrue}`);
-    this.wrong.push(`"${line}", but ${isTrue}`);
+    const { handler, parts } = parseLine(line, expectations);
+    const actual = handler(this.cluster, parts);
+    if (actual === line) return;
+    this.transcript.push(`${indent}!! failed: ${actual}`);
+    this.wrong.push(`"${line}", but ${actual}`);
   }
 }
 
-/** Plays a situation. Throws where a line has no meaning, or asks for what cannot happen. */
+/** Runs a script. Throws if a line is invalid, or its action is impossible in the current state. */
 export const perform = (situation: Situation, code = "unknown"): Performance => {
-  const performer = new Performer(situation);
+  const runner = new ScriptRunner(situation);
   for (const line of situation.play.trim().split("\n")) {
     const words = line.trim();
     if (words === "") continue;
     try {
-      performer.line(words);
+      runner.line(words);
     } catch (thrown) {
       const why = isError(thrown) ? thrown.message : String(thrown);
       throw new Error(`${situation.name}, at "${words}": ${why}`, { cause: thrown });
     }
   }
-  const { stage, told, wrong, claims: count } = performer;
-  const { violations, exercised } = stage;
-  const trace = stage.trace(`raft/${situation.name}`, code);
+  const { cluster, transcript, wrong, claims: count } = runner;
+  const { violations, exercised } = cluster;
+  const trace = cluster.trace(`raft/${situation.name}`, code);
   const broken = new Set(violations.map(({ property }) => property));
   const { breaks = [] } = situation;
-  const isAsSaid = wrong.length === 0 && broken.size === breaks.length && breaks.every((one) => broken.has(one));
-  const text = `${told.join("\n").trim()}\n`;
-  return { text, wrong, claims: count, violations, isAsSaid, exercised, trace };
+  const passed = wrong.length === 0 && broken.size === breaks.length && breaks.every((one) => broken.has(one));
+  const text = `${transcript.join("\n").trim()}\n`;
+  return { text, wrong, claims: count, violations, passed, isAsSaid: passed, exercised, trace };
 };

@@ -1,6 +1,6 @@
 import type { Situation } from "./situation.ts";
 
-/** Reads: who may answer, and when. */
+/** Scripts on read indexes and leases. */
 export const reads: readonly Situation[] = [
   {
     name: "stale-read",

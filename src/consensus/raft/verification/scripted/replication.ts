@@ -1,7 +1,7 @@
 import { figure2Rules } from "../../raft-rules.ts";
 import type { Situation } from "./situation.ts";
 
-/** How a leader brings its followers up to date, and what it commits. */
+/** Scripts on log replication and the commit rule. */
 export const replication: readonly Situation[] = [
   {
     name: "probe-and-replicate",

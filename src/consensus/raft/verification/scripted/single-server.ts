@@ -6,32 +6,32 @@ const voterChanges = (before: Configuration, after: Configuration): number =>
   [...before.voters, ...after.voters].filter((node) => before.voters.includes(node) !== after.voters.includes(node))
     .length;
 
-/** One voter is added or removed at a time, and that without a joint configuration (Ongaro 2014, 4.1). */
+/** Single-server changes: one voter is added or removed at a time, without a joint configuration (Ongaro 2014, 4.1). */
 export const oneAtATime: Partial<RaftRules> = {
   ...figure2Rules,
   goesJoint: (before, after) => voterChanges(before, after) > 1,
 };
 
-/** As first published: a leader need not have committed anything in its term. */
+/** The rule as first published: a leader may change the members before it has committed an entry of its term. */
 const asPublished: Partial<RaftRules> = { ...oneAtATime, mayChangeMembers: () => true };
 
 const like = "Ongaro on raft-dev, 2015: bug in single-server membership changes";
 
-/** What goes wrong without the rule, and that with it nothing does: by what the leader of term 2 is asked. */
-const bothForms = (
+/** Two scripts for one variant of the bug: it loses a committed entry as published, and is safe with the fix. */
+const withoutAndWithFix = (
   name: string,
   title: string,
-  { servers, learners, asksS1, votersOfS2, asksS2, refused, helpers, votersOfS1, later }: Variant,
+  { servers, learners, changeOfS1, votersOfS2, changeOfS2, refused, quorumOfS2, votersOfS1, later }: Variant,
 ): readonly Situation[] => {
   const begin = `
       (s1 starts an election; settle)
-      # s1 ${asksS1.says}. That entry stays with it${asksS1.reaches === "" ? "" : ` and ${asksS1.reaches}`}.
-      s1 starts the change ${asksS1.wants}
-      ${asksS1.reaches === "" ? "" : `(settle s1 ${asksS1.reaches})`}
+      # s1 ${changeOfS1.summary}. That entry stays with it${changeOfS1.reaches === "" ? "" : ` and ${changeOfS1.reaches}`}.
+      s1 starts the change ${changeOfS1.request}
+      ${changeOfS1.reaches === "" ? "" : `(settle s1 ${changeOfS1.reaches})`}
       (lose the rest)
-      # s2 is elected for term 2 by the voters as they were before, and ${asksS2.says}.
+      # s2 is elected for term 2 by the voters as they were before, and ${changeOfS2.summary}.
       (s2 is elected by ${votersOfS2})
-      s2 starts the change ${asksS2.wants}`;
+      s2 starts the change ${changeOfS2.request}`;
   return [
     {
       name: `${name}-as-published`,
@@ -41,9 +41,9 @@ const bothForms = (
       options: { rules: asPublished, voters: [0, 1, 2, 3], learners },
       breaks: ["ElectableIsComplete", "LeaderCompleteness", "StateMachineSafety", "CommittedAgree"],
       play: `${begin}
-      settle s2 ${helpers}
+      settle s2 ${quorumOfS2}
       then s2 has committed 3
-      # The majority of ${helpers} and s2 is enough for that change, and another one for the change of s1.
+      # The majority of ${quorumOfS2} and s2 is enough for that change, and another one for the change of s1.
       (lose the rest; s1 crashes; s1 recovers; s1 starts an election; settle s1 ${votersOfS1}; s1 is elected by ${votersOfS1})
       settle s1 ${votersOfS1}
       then s1 has committed 3
@@ -59,7 +59,7 @@ const bothForms = (
       then s2 has refused ${refused}: too early
       settle s2 ${votersOfS2}
       then s2 has committed 2
-      s2 starts the change ${asksS2.wants}
+      s2 starts the change ${changeOfS2.request}
       ${later}
       # No server of the old majority votes for s1: its last entry is of an earlier term.
       (lose the rest; s1 crashes; s1 recovers; s1 starts an election; settle s1 ${votersOfS1}; s1 starts an election; settle s1 ${votersOfS1})
@@ -72,50 +72,50 @@ const bothForms = (
 interface Variant {
   readonly servers: number;
   readonly learners: readonly number[];
-  readonly asksS1: { readonly says: string; readonly wants: string; readonly reaches: string };
+  readonly changeOfS1: { readonly summary: string; readonly request: string; readonly reaches: string };
   readonly votersOfS2: string;
-  readonly asksS2: { readonly says: string; readonly wants: string };
+  readonly changeOfS2: { readonly summary: string; readonly request: string };
   readonly refused: string;
-  /** With whom s2 commits its change under the new voters. */
-  readonly helpers: string;
-  /** With whom s1 commits its own under its new voters. */
+  /** The servers with which s2 commits its change. */
+  readonly quorumOfS2: string;
+  /** The servers that elect s1 again and commit its change. */
   readonly votersOfS1: string;
-  /** How the change is committed in the safe form. */
+  /** The line that commits the change of s2 in the script with the fix. */
   readonly later: string;
 }
 
-/** All three forms of the bug, and the rule that mends it. */
+/** The three variants of the bug, each without and with the fix. */
 export const singleServer: readonly Situation[] = [
-  ...bothForms("single-server-add-and-remove", "One server is added and another one removed", {
+  ...withoutAndWithFix("single-server-add-and-remove", "One server is added and another one removed", {
     servers: 5,
     learners: [4],
-    asksS1: { says: "adds s5", wants: "voters s5", reaches: "s5" },
+    changeOfS1: { summary: "adds s5", request: "voters s5", reaches: "s5" },
     votersOfS2: "s3 s4",
-    asksS2: { says: "removes s1", wants: "without s1" },
+    changeOfS2: { summary: "removes s1", request: "without s1" },
     refused: "without s1",
-    helpers: "s3",
+    quorumOfS2: "s3",
     votersOfS1: "s4 s5",
     later: "settle s2 s3 s4",
   }),
-  ...bothForms("single-server-two-adds", "Two servers are added", {
+  ...withoutAndWithFix("single-server-two-adds", "Two servers are added", {
     servers: 6,
     learners: [4, 5],
-    asksS1: { says: "adds s5", wants: "voters s5", reaches: "s5" },
+    changeOfS1: { summary: "adds s5", request: "voters s5", reaches: "s5" },
     votersOfS2: "s3 s4",
-    asksS2: { says: "adds s6", wants: "voters s6" },
+    changeOfS2: { summary: "adds s6", request: "voters s6" },
     refused: "voters s6",
-    helpers: "s3 s6",
+    quorumOfS2: "s3 s6",
     votersOfS1: "s4 s5",
     later: "settle s2 s3 s4 s6",
   }),
-  ...bothForms("single-server-two-removes", "Two servers are removed", {
+  ...withoutAndWithFix("single-server-two-removes", "Two servers are removed", {
     servers: 4,
     learners: [],
-    asksS1: { says: "removes s4", wants: "without s4", reaches: "" },
+    changeOfS1: { summary: "removes s4", request: "without s4", reaches: "" },
     votersOfS2: "s3 s4",
-    asksS2: { says: "removes s3", wants: "without s3" },
+    changeOfS2: { summary: "removes s3", request: "without s3" },
     refused: "without s3",
-    helpers: "s4",
+    quorumOfS2: "s4",
     votersOfS1: "s3",
     later: "settle s2 s4",
   }),

@@ -1,20 +1,20 @@
 import type { RaftOptions } from "../../raft-options.ts";
 import type { Fault } from "../faulty-servers.ts";
 
-/** A situation of Raft, played by hand from its first line to its last. */
+/** A scripted scenario of Raft: a script determines every event of the run. */
 export interface Situation {
-  /** Names it for `quorate play`, and its file with the expected trace. */
+  /** The name for `quorate play`, and of the file with the expected transcript. */
   readonly name: string;
-  /** What is to be seen, in a sentence. */
+  /** What the script shows, in one sentence. */
   readonly title: string;
-  /** The situation that another project's tests or a paper have, and how this one differs where it does. */
+  /** The test or paper that the script follows, and how it differs from that source. */
   readonly like: string;
   readonly servers: number;
   readonly options?: RaftOptions<string>;
-  /** What its servers do wrong, beside the rules in its options. */
+  /** A known bug to inject into the servers, besides any rules in `options`. */
   readonly fault?: Fault;
-  /** Safety properties that break in it, where it has a rule that is wrong. */
+  /** The safety properties that the script is expected to violate. */
   readonly breaks?: readonly string[];
-  /** The play; `actions.ts` and `claims.ts` have what a line may say. */
+  /** The script. docs/reference/scripted-raft.md lists the lines that it may contain. */
   readonly play: string;
 }

@@ -3,15 +3,15 @@ import { describe, expect, it } from "vitest";
 import { leaseFromAnswer } from "../faulty-servers.ts";
 import { type RaftChanges, raftMutants } from "../known-bugs.ts";
 import { actions } from "./actions.ts";
-import { claims } from "./claims.ts";
 import { raftLessons } from "./course/index.ts";
+import { expectations } from "./expectations.ts";
 import { raftSituations } from "./index.ts";
 import { perform } from "./perform.ts";
 import type { Situation } from "./situation.ts";
 
 // The expected output of each script is in golden: `npx vitest run src/consensus/raft/verification/scripted -u` updates it.
 
-describe("a situation of Raft", () => {
+describe("a scripted scenario of Raft", () => {
   const exercised = new Map<string, number>();
 
   for (const situation of raftSituations)
@@ -19,6 +19,7 @@ describe("a situation of Raft", () => {
       const played = perform(situation);
       expect(played.wrong).toEqual([]);
       expect(played.violations.map(({ property }) => property)).toEqual(situation.breaks ?? []);
+      expect(played.passed).toBe(true);
       expect(played.isAsSaid).toBe(true);
       expect(played.claims).toBeGreaterThan(1);
       for (const line of played.text.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
@@ -26,19 +27,19 @@ describe("a situation of Raft", () => {
       await expect(played.text).toMatchFileSnapshot(`golden/${situation.name}.golden.txt`);
     });
 
-  it("all of them together put every property to the test", () => {
+  it("checks every safety property in at least one script", () => {
     expect([...exercised].filter(([, count]) => count === 0)).toEqual([]);
     expect([...exercised.keys()]).toContain("LeaderCompleteness");
   });
 
-  it("has a name of its own, and no trace lies there without its play", () => {
+  it("has a unique name, and every golden file has a script", () => {
     const names = raftSituations.map(({ name }) => `${name}.golden.txt`).sort();
     expect(new Set(names).size).toBe(names.length);
     expect(readdirSync(new URL("golden", import.meta.url)).sort()).toEqual(names);
   });
 });
 
-describe("a known bug is seen in a play", () => {
+describe("a script detects a known bug", () => {
   const seen: readonly (readonly [bug: string, play: string])[] = [
     ["raft/R1", "figure-8"],
     ["raft/R2", "campaign"],
@@ -67,11 +68,11 @@ describe("a known bug is seen in a play", () => {
     ["reads/lease-after-transfer", "lease-ends-with-the-hand-over"],
   ];
 
-  /** Whether a play with a changed rule says what is not the case, breaks a property, or cannot even be played. */
-  const isSeen = (situation: Situation, { fault, ...rules }: Partial<RaftChanges>): boolean => {
+  /** Whether a script with changed rules fails an expectation, violates a property, or cannot be run. */
+  const isDetected = (situation: Situation, { fault, ...rules }: Partial<RaftChanges>): boolean => {
     try {
       const options = { ...situation.options, rules: { ...situation.options?.rules, ...rules } };
-      return !perform({ ...situation, options, ...(fault === undefined ? {} : { fault }) }).isAsSaid;
+      return !perform({ ...situation, options, ...(fault === undefined ? {} : { fault }) }).passed;
     } catch {
       return true;
     }
@@ -79,64 +80,64 @@ describe("a known bug is seen in a play", () => {
 
   it.each(seen)("%s in %s", (bug, play) => {
     const situation = raftSituations.find(({ name }) => name === play)!;
-    expect(isSeen(situation, raftMutants.find(({ id }) => id === bug)!.rules)).toBe(true);
+    expect(isDetected(situation, raftMutants.find(({ id }) => id === bug)!.rules)).toBe(true);
   });
 
-  it("a lease that counts from the answers", () => {
+  it("a lease that counts from the replies", () => {
     const situation = raftSituations.find(({ name }) => name === "lease-counts-from-the-question")!;
-    expect(isSeen(situation, { fault: leaseFromAnswer })).toBe(true);
+    expect(isDetected(situation, { fault: leaseFromAnswer })).toBe(true);
   });
 
-  it("and a change that is none is seen in no play", () => {
+  it("but no script fails for an equivalent change", () => {
     const none = raftMutants.find(({ id }) => id === "raft/next-below-match")!;
-    expect(raftSituations.filter((one) => isSeen(one, none.rules)).map(({ name }) => name)).toEqual([]);
+    expect(raftSituations.filter((one) => isDetected(one, none.rules)).map(({ name }) => name)).toEqual([]);
   });
 });
 
 describe("docs/reference/scripted-raft.md", () => {
   const page = readFileSync(new URL("../../../../../docs/reference/scripted-raft.md", import.meta.url), "utf8");
 
-  it("has every situation, every lesson, and every form of a line", () => {
+  it("lists every script, every lesson and every line pattern", () => {
     const rows = [
       ...raftSituations.map(({ name, title, like }) => `| \`${name}\` | ${title} | ${like} |`),
       ...raftLessons.map(({ name, title }) => `| \`raft/course/${name}\` | ${title} |`),
-      ...[...actions, ...claims].map(({ form }) => `- \`${form}\``),
+      ...[...actions, ...expectations].map(({ form }) => `- \`${form}\``),
     ];
     expect(rows.filter((row) => !page.includes(`${row}\n`))).toEqual([]);
     expect(page.match(/^(\| `|- `)/gm)).toHaveLength(rows.length);
   });
 });
 
-describe("a play", () => {
+describe("perform", () => {
   const three: Situation = { name: "test", title: "", like: "", servers: 3, play: "" };
   const played = (play: string, more: Partial<Situation> = {}) => perform({ ...three, ...more, play });
 
-  it("says what is the case where a claim is wrong", () => {
+  it("reports the actual state for a failed expectation", () => {
     const { wrong, text } = played("(s1 starts an election; settle)\nthen s2 leads in term 1");
     expect(wrong).toEqual(['"s2 leads in term 1", but s2 follows s1 in term 1']);
-    expect(text).toContain("!! no: s2 follows s1 in term 1");
+    expect(text).toContain("!! failed: s2 follows s1 in term 1");
   });
 
   it.each([
-    ["s1 sings", 'at "s1 sings": no line of a script says'],
-    ["then s1 sings", 'at "then s1 sings": no line'],
+    ["s1 sings", 'at "s1 sings": "s1 sings" is not a valid line'],
+    ["then s1 sings", 'at "then s1 sings": "s1 sings" is not a valid line'],
     ["deliver to s2", "no such message is in transit"],
-    ["s1 sends heartbeats", "s1 waits for no heartbeat"],
-    ["s9 starts an election", "s9 is not there"],
+    ["s1 sends heartbeats", "the heartbeat timer of s1 is not running"],
+    ["s9 starts an election", "s9 is down or does not exist"],
     ["s1 recovers", "s1 is up"],
     ["s1 is elected by s2", "s1 is not elected"],
-  ])("that says %j is refused", (line, why) => {
+  ])("throws for the line %j", (line, why) => {
     expect(() => played(line, { servers: line.includes("elected") ? 5 : 3 })).toThrow(why);
   });
 
-  it("shows a safety property that breaks: leaders that commit by counting, in figure 8", () => {
+  it("reports a violated property: figure 8 with leaders that commit by counting", () => {
     const figure8 = raftSituations.find(({ name }) => name === "figure-8")!;
     const rules = { ...figure8.options!.rules, mayCommit: () => true };
     const { violations } = perform({ ...figure8, options: { ...figure8.options, rules } });
     expect(violations.map(({ property }) => property)).toContain("LeaderCompleteness");
   });
 
-  it("is a trace like that of any other host", () => {
+  it("records a trace in the common format", () => {
     const { trace } = played("(s1 starts an election; settle)");
     const kinds = new Set(trace.events.map(({ kind }) => kind));
     for (const kind of ["boot", "timer", "send", "deliver", "answer"]) expect(kinds).toContain(kind);

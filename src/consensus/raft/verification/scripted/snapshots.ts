@@ -1,6 +1,6 @@
 import type { Situation } from "./situation.ts";
 
-/** Followers that need what the leader's log does not have any more. */
+/** Scripts on followers that need entries which the leader has compacted. */
 export const snapshots: readonly Situation[] = [
   {
     name: "slow-follower-after-compaction",

@@ -6,7 +6,7 @@ import {
   refusalsAtMost,
   termStays,
 } from "./course-properties.ts";
-import { cut, type Lesson, others, readAt, writes } from "./lesson.ts";
+import { type Lesson, others, partition, readAt, writes } from "./lesson.ts";
 
 const all3 = others(3);
 const all5 = others(5);
@@ -34,7 +34,7 @@ export const agreementLessons: readonly Lesson[] = [
     name: "follower-failure",
     title: "With one of two followers the leader commits, with none it does not",
     servers: 3,
-    plan: [cut(3, [2], 300, 1_200), cut(3, [1], 700, 1_200)],
+    plan: [partition(3, [2], 300, 1_200), partition(3, [1], 700, 1_200)],
     windowMs: 1_200,
     workload: [writes(0, 350, 3), writes(1, 900, 1), readAt(2, 1_250)],
     properties: [nothingCommitted({ from: 760, to: 1_190 }), allCatchUp],
@@ -43,7 +43,7 @@ export const agreementLessons: readonly Lesson[] = [
     name: "leader-failure",
     title: "A leader that fails is replaced; if its successor fails too, there is no majority",
     servers: 3,
-    plan: [cut(3, [0], 300, 1_500), cut(3, [1], 1_000, 1_500)],
+    plan: [partition(3, [0], 300, 1_500), partition(3, [1], 1_000, 1_500)],
     windowMs: 1_500,
     workload: [writes(1, 550, 2), writes(2, 1_100, 1), readAt(0, 1_550)],
     properties: [oneLeaderAt([{ at: 990, among: [1, 2] }]), nothingCommitted({ from: 1_060, to: 1_490 }), allCatchUp],
@@ -52,7 +52,7 @@ export const agreementLessons: readonly Lesson[] = [
     name: "fail-agree",
     title: "A follower that was disconnected catches up",
     servers: 3,
-    plan: [cut(3, [2], 300, 800)],
+    plan: [partition(3, [2], 300, 800)],
     windowMs: 900,
     workload: [writes(0, 200, 15, 50), readAt(2, 850)],
     properties: [allCatchUp],
@@ -61,7 +61,7 @@ export const agreementLessons: readonly Lesson[] = [
     name: "fail-no-agree",
     title: "A leader with one follower of four commits nothing",
     servers: 5,
-    plan: [cut(5, [2], 300, 900), cut(5, [3], 300, 900), cut(5, [4], 300, 900)],
+    plan: [partition(5, [2], 300, 900), partition(5, [3], 300, 900), partition(5, [4], 300, 900)],
     windowMs: 900,
     workload: [writes(0, 250, 1), writes(1, 400, 1), readAt(4, 950)],
     properties: [nothingCommitted({ from: 360, to: 890 }), allCatchUp],
@@ -78,7 +78,7 @@ export const agreementLessons: readonly Lesson[] = [
     name: "rejoin",
     title: "Entries that only a former leader has are discarded",
     servers: 3,
-    plan: [cut(3, [0], 300, 1_000), cut(3, [1], 1_100, 1_800)],
+    plan: [partition(3, [0], 300, 1_000), partition(3, [1], 1_100, 1_800)],
     windowMs: 2_000,
     workload: [writes(0, 320, 2), writes(1, 550, 3), writes(2, 1_600, 2)],
     properties: [
@@ -95,10 +95,10 @@ export const agreementLessons: readonly Lesson[] = [
     name: "backup",
     title: "The leader finds where logs diverge in a few steps",
     servers: 5,
-    plan: [cut(5, [0, 1], 300, 900), cut(5, [2, 3], 900, 1_500)],
+    plan: [partition(5, [0, 1], 300, 900), partition(5, [2, 3], 900, 1_500)],
     windowMs: 1_600,
     workload: [writes(0, 305, 1), writes(2, 550, 30), writes(4, 1_200, 30)],
-    // The leader that is cut off goes on appending, every two milliseconds the same once more.
+    // The register retries every 2 ms, so the disconnected leader builds up a long divergent log.
     register: { retryMs: 2 },
     properties: [refusalsAtMost({ from: 0, to: 10_000 }, 8), allCatchUp],
     marks: ["cuts entries that conflict"],

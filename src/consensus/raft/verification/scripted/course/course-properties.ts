@@ -3,16 +3,16 @@ import type { NodeId } from "../../../../../model/index.ts";
 import type { RaftMessage } from "../../../messages.ts";
 import type { RaftState } from "../../../raft-state.ts";
 
-/** Where the servers of these lessons have their Raft. */
+/** The path of the Raft module in each server's stack. */
 const path = "log";
 
-/** An instant of a run, in virtual milliseconds, and who is asked about then. */
+/** A point in virtual time, in milliseconds, and the servers to check then. */
 export interface Instant {
   readonly at: number;
   readonly among: readonly NodeId[];
 }
 
-/** A time of a run, in virtual milliseconds. */
+/** An interval of virtual time, in milliseconds. */
 export interface Span {
   readonly from: number;
   readonly to: number;
@@ -21,19 +21,19 @@ export interface Span {
 const stateOf = (look: Inspection, node: NodeId): RaftState | undefined =>
   look.state(node, path) as RaftState | undefined;
 
-/** The leaders of the highest term among some servers that are up. */
+/** The leaders of the highest term among those of these servers that are up. */
 const leadersOf = (look: Inspection, among: readonly NodeId[]): readonly NodeId[] => {
   const states = among.map((node) => stateOf(look, node));
   const highest = Math.max(0, ...states.map((state) => state?.currentTerm ?? 0));
   return among.filter((_, at) => states[at]?.role === "leader" && states[at]?.currentTerm === highest);
 };
 
-/** Asks at the first step after each instant. */
+/** A property that runs its check at the first step after each instant. */
 const atInstants = (
   id: string,
   text: string,
   instants: readonly Instant[],
-  ask: (look: Inspection, instant: Instant) => string | null,
+  check: (look: Inspection, instant: Instant) => string | null,
 ): AnyProperty =>
   property<{ next: number }>({
     id,
@@ -45,12 +45,12 @@ const atInstants = (
       if (instant === undefined || look.at < instant.at) return;
       s.next++;
       report.premise();
-      const clause = ask(look, instant);
+      const clause = check(look, instant);
       if (clause !== null) report.violated(`after ${instant.at} ms ${clause}`, look.event);
     },
   });
 
-/** At each of these instants there is exactly one leader among those who reach each other. */
+/** At each instant, exactly one of its servers is the leader. */
 export const oneLeaderAt = (instants: readonly Instant[]): AnyProperty =>
   atInstants(
     "OneLeader",
@@ -62,14 +62,14 @@ export const oneLeaderAt = (instants: readonly Instant[]): AnyProperty =>
     },
   );
 
-/** At each of these instants none of these leads. */
+/** At each instant, none of its servers is the leader. */
 export const noLeaderAt = (instants: readonly Instant[]): AnyProperty =>
   atInstants("NoLeader", "Servers that reach no majority have no leader.", instants, (look, one) => {
     const leaders = leadersOf(look, one.among);
     return leaders.length === 0 ? null : `process ${leaders[0]} leads`;
   });
 
-/** From some time on the term stays: no server is disturbed where nothing fails. */
+/** The term does not increase after the time `from`. */
 export const termStays = (from: number): AnyProperty =>
   property<{ term: number }>({
     id: "TermStays",
@@ -86,26 +86,26 @@ export const termStays = (from: number): AnyProperty =>
     },
   });
 
-/** In this time no server learns of any commit that no server knew of before it. */
+/** During this interval, the highest commit index of all servers does not increase. */
 export const nothingCommitted = ({ from, to }: Span): AnyProperty =>
-  property<{ highest: number; asked: boolean }>({
+  property<{ highest: number; isChecked: boolean }>({
     id: "NothingCommitted",
     kind: "safety",
     text: "Without a majority nothing is committed.",
-    init: () => ({ highest: 0, asked: false }),
+    init: () => ({ highest: 0, isChecked: false }),
     inspect(s, look, report) {
       if (look.node === undefined || look.at > to) return;
       const commitIndex = stateOf(look, look.node)?.commitIndex ?? 0;
       if (commitIndex > s.highest && look.at >= from)
         report.violated(`process ${look.node} commits index ${commitIndex} without a majority`, look.event);
       s.highest = Math.max(s.highest, commitIndex);
-      if (look.at < from || s.asked) return;
-      s.asked = true;
+      if (look.at < from || s.isChecked) return;
+      s.isChecked = true;
       report.premise();
     },
   });
 
-/** In the end every server has committed what anybody has. */
+/** Every server eventually reaches the highest commit index of all servers. */
 export const allCatchUp: AnyProperty = property<{ readonly commits: Map<NodeId, number> }>({
   id: "CatchUp",
   kind: "liveness",
@@ -126,7 +126,7 @@ export const allCatchUp: AnyProperty = property<{ readonly commits: Map<NodeId, 
 
 type Message = RaftMessage<string, readonly string[]>;
 
-/** What arrives in a time is, added up, no more than so much. */
+/** The weights of the messages that arrive in an interval add up to at most `max`. */
 const atMost = (
   id: string,
   text: string,
@@ -146,15 +146,15 @@ const atMost = (
       if (weight === 0) return;
       report.premise();
       s.sum += weight;
-      if (s.sum > max) report.violated(`${s.sum} so far, and ${max} are enough`, event);
+      if (s.sum > max) report.violated(`the total of ${s.sum} exceeds the limit of ${max}`, event);
     },
   });
 
-/** Messages of servers to each other in a time. */
+/** Limits the number of messages between servers in an interval. */
 export const messagesAtMost = (id: string, span: Span, max: number): AnyProperty =>
   atMost(id, `At most ${max} messages arrive from ${span.from} ms to ${span.to} ms.`, span, max, () => 1);
 
-/** Characters of commands that arrive in all. */
+/** Limits the total length of the commands in all delivered messages. */
 export const bytesAtMost = (max: number): AnyProperty =>
   atMost(
     "ByteCount",
@@ -167,34 +167,36 @@ export const bytesAtMost = (max: number): AnyProperty =>
         : 0,
   );
 
-/** Refusals of AppendEntries in a time: how often a leader guesses wrong where logs part. */
+/**
+ * Limits the rejected AppendEntries in an interval, and so the probes that a leader needs to find where logs diverge.
+ */
 export const refusalsAtMost = (span: Span, max: number): AnyProperty =>
   atMost("RefusalCount", `At most ${max} messages of a leader do not match.`, span, max, (m) =>
     m.kind === "AppendEntriesReply" && !m.success ? 1 : 0,
   );
 
-/** A log that is cut behind snapshots stays short. */
+/** Limits the length of every log, which shows that snapshots compact it. */
 export const logAtMost = (max: number): AnyProperty =>
-  property<{ asked: boolean }>({
+  property<{ isChecked: boolean }>({
     id: "LogLength",
     kind: "safety",
     text: `No log has more than ${max} entries: the rest is in a snapshot.`,
-    init: () => ({ asked: false }),
+    init: () => ({ isChecked: false }),
     inspect(s, look, report) {
       const entries = look.node === undefined ? [] : (look.log(look.node, path, "entries")?.entries ?? []);
       if (entries.length > max) report.violated(`process ${look.node} has ${entries.length} entries`, look.event);
-      if (s.asked || entries.length < max / 2) return;
-      s.asked = true;
+      if (s.isChecked || entries.length < max / 2) return;
+      s.isChecked = true;
       report.premise();
     },
   });
 
-/** In the end these vote, in the configuration of every server. */
+/** Every server eventually has these voters in its configuration. */
 export const allVote = (voters: readonly NodeId[]): AnyProperty =>
   property<{ readonly lacks: Map<NodeId, boolean> }>({
     id: "AllVote",
     kind: "liveness",
-    text: "In the end those who were to become voters are.",
+    text: "Every requested server eventually becomes a voter.",
     init: ({ nodes }: RunSite) => ({ lacks: new Map(nodes.map((node) => [node, true])) }),
     inspect(s, look, report) {
       if (look.node === undefined) return;

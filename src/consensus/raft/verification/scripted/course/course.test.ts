@@ -16,11 +16,11 @@ import { lesson } from "./lesson.ts";
 
 const seeds = 3;
 
-describe("MIT 6.5840's list", () => {
+describe("the lessons of MIT 6.5840", () => {
   raftLessons.forEach(({ name, title, properties = [], marks = [] }, at) => {
     it(`${name}: ${title}`, () => {
       const found = runCampaign(prepare(raftCourse[at]!), { runs: seeds, cover: "outside", shrinkRunsMax: 0 });
-      // With one leader all along some of Raft's properties have nothing to say.
+      // With a single leader throughout, some of Raft's properties are never checked.
       const points = ["NNAR1", "LIN", ...properties.map(({ id }) => id)];
       const wrong = found.verdicts.filter(
         ({ property, verdict, exercised }) => verdict !== "holds" && (points.includes(property) || exercised > 0),
@@ -41,7 +41,7 @@ describe("MIT 6.5840's list", () => {
     ["rpc-bytes", bytesAtMost(90_000)],
     ["backup", refusalsAtMost({ from: 0, to: 10_000 }, 1)],
     ["snapshot-basic", logAtMost(3)],
-  ])("a point that does not hold is seen, in %s: $id", (name, point) => {
+  ])("a false property is reported as violated in %s: $id", (name, point) => {
     const given = raftLessons.find((one) => one.name === name)!;
     const found = runCampaign(prepare(lesson({ ...given, properties: [point] })), {
       runs: seeds,
@@ -51,7 +51,7 @@ describe("MIT 6.5840's list", () => {
     expect(found.verdicts.find(({ property }) => property === point.id)?.verdict).toBe("violated");
   });
 
-  it("followers that learn of no commit do not catch up, and that is seen", () => {
+  it("CatchUp is violated if followers never advance their commit index", () => {
     const given = raftLessons.find(({ name }) => name === "basic-agree")!;
     const rules = { followerCommit: () => 0 };
     const prepared = prepare(lesson({ ...given, properties: [allCatchUp] }), {}, {}, { rules });

@@ -1,5 +1,5 @@
 import { messagesAtMost, noLeaderAt, oneLeaderAt, termStays } from "./course-properties.ts";
-import { cut, type Lesson, others, readAt, writes } from "./lesson.ts";
+import { type Lesson, others, partition, readAt, writes } from "./lesson.ts";
 
 const all3 = others(3);
 const all7 = others(7);
@@ -24,7 +24,7 @@ export const electionLessons: readonly Lesson[] = [
     name: "re-election",
     title: "A leader that is cut off is replaced, by a majority",
     servers: 3,
-    plan: [cut(3, [0], 200, 900), cut(3, [0], 1_200, 1_900), cut(3, [1], 1_200, 1_900)],
+    plan: [partition(3, [0], 200, 900), partition(3, [0], 1_200, 1_900), partition(3, [1], 1_200, 1_900)],
     windowMs: 1_900,
     workload: [writes(1, 400, 1), writes(2, 1_400, 1), readAt(0, 1_000)],
     properties: [
@@ -40,10 +40,10 @@ export const electionLessons: readonly Lesson[] = [
     title: "Of seven servers any four are enough",
     servers: 7,
     plan: [
-      cut(7, [0, 1, 2], 200, 1_000),
-      cut(7, [3, 4, 5], 1_100, 1_900),
-      cut(7, [6, 0, 3], 2_000, 2_800),
-      cut(7, [1, 4, 6], 2_900, 3_700),
+      partition(7, [0, 1, 2], 200, 1_000),
+      partition(7, [3, 4, 5], 1_100, 1_900),
+      partition(7, [6, 0, 3], 2_000, 2_800),
+      partition(7, [1, 4, 6], 2_900, 3_700),
     ],
     windowMs: 3_800,
     workload: [writes(0, 300, 2, 400), readAt(6, 1_000)],
@@ -64,11 +64,12 @@ export const electionLessons: readonly Lesson[] = [
     windowMs: 2_000,
     workload: [writes(0, 300, 10), readAt(1, 700)],
     properties: [
-      // Two rounds of votes, the first entry, and what is reported of its commit: 16; the rest are heartbeats.
+      // Two rounds of votes, the first entry and its commit index take 16 messages. The rest are heartbeats.
       messagesAtMost("ElectionCount", { from: 0, to: 130 }, 30),
-      // An entry and its answer, the commit and its answer, at two followers: 80; the rest are heartbeats.
+      // Ten commands take 80 messages: entry, commit index and two replies, for each of two followers. The rest are
+      // heartbeats.
       messagesAtMost("CommandCount", { from: 300, to: 600 }, 140),
-      // A heartbeat every 25 ms and its answer, at two followers: 160.
+      // A heartbeat every 25 ms and its reply, for each of two followers, make 160 messages.
       messagesAtMost("IdleCount", { from: 900, to: 1_900 }, 168),
     ],
   },

@@ -1,10 +1,10 @@
 import { allCatchUp, allVote, logAtMost, oneLeaderAt } from "./course-properties.ts";
-import { crash, cut, type Lesson, others, readAt, wantsVoters, writes } from "./lesson.ts";
+import { addVoters, crash, type Lesson, others, partition, readAt, writes } from "./lesson.ts";
 
 const all3 = others(3);
 const all5 = others(5);
 
-/** Lessons on crashes, and on networks that lose, repeat and delay. */
+/** Lessons on crashes, and on networks that lose, duplicate and delay messages. */
 export const failureLessons: readonly Lesson[] = [
   {
     name: "persist-1",
@@ -37,7 +37,7 @@ export const failureLessons: readonly Lesson[] = [
     name: "persist-3",
     title: "The leader never recovers, and two followers continue",
     servers: 3,
-    plan: [cut(3, [2], 300, 700), crash(0, 500, 1_300), crash(1, 500, 600)],
+    plan: [partition(3, [2], 300, 700), crash(0, 500, 1_300), crash(1, 500, 600)],
     windowMs: 1_400,
     workload: [writes(0, 250, 3, 50), writes(2, 800, 3), readAt(1, 1_000)],
     properties: [oneLeaderAt([{ at: 1_290, among: [1, 2] }]), allCatchUp],
@@ -95,10 +95,10 @@ export const failureLessons: readonly Lesson[] = [
 const snapshots = { snapshotEvery: 5, chunkValues: 4 } as const;
 const short = { entriesKept: 0, entriesKeptInTransfer: 10 } as const;
 
-/** What three servers with short logs are asked for, a server that is away meanwhile. */
+/** Three servers that take snapshots often and keep no entries behind them. */
 const shortLogs = { servers: 3, register: snapshots, options: short, properties: [allCatchUp] } as const;
 
-/** A follower is away, and what it misses is in no log any more. */
+/** A lesson in which a follower is unavailable while the entries that it misses are compacted. */
 const missing = (from: number, until: number, count: number): Omit<Lesson, "name" | "title" | "plan"> => ({
   ...shortLogs,
   windowMs: until + 100,
@@ -106,10 +106,10 @@ const missing = (from: number, until: number, count: number): Omit<Lesson, "name
   marks: ["sends a snapshot", "installs a snapshot"],
 });
 
-const cutOff = (from: number, until: number) => [cut(3, [2], from, until)];
+const cutOff = (from: number, until: number) => [partition(3, [2], from, until)];
 const crashed = (from: number, until: number) => [crash(2, from, until)];
 
-/** Where messages get lost there is more time and less to do. */
+/** The variants with message loss get more time and fewer writes. */
 const installLessons: readonly Lesson[] = [
   {
     name: "snapshot-install",
@@ -169,7 +169,7 @@ export const snapshotLessons: readonly Lesson[] = [
   },
 ];
 
-/** A lesson that the course does not have: servers that are not there when they are made members. */
+/** A lesson that the course lacks: servers are added to the cluster before they have started. */
 export const memberLessons: readonly Lesson[] = [
   {
     name: "late-members",
@@ -177,8 +177,8 @@ export const memberLessons: readonly Lesson[] = [
     servers: 5,
     late: { 3: 500, 4: 700 },
     windowMs: 1_000,
-    // They are asked for before they are there; the operator goes on asking.
-    workload: [wantsVoters(1, 300, [3, 4]), writes(0, 250, 12, 60), readAt(3, 400)],
+    // The operator requests them before they start, and keeps retrying.
+    workload: [addVoters(1, 300, [3, 4]), writes(0, 250, 12, 60), readAt(3, 400)],
     options: { catchUpMs: 150 },
     register: snapshots,
     properties: [allVote([0, 1, 2, 3, 4]), allCatchUp],

@@ -4,7 +4,7 @@ import { electionLessons } from "./elections.ts";
 import { failureLessons, memberLessons, snapshotLessons } from "./failures.ts";
 import { type Lesson, lesson } from "./lesson.ts";
 
-/** What MIT's course 6.5840 asks of a Raft, lesson by lesson, and one more. */
+/** The Raft tests of MIT's course 6.5840 as lessons, and one on membership. */
 export const raftLessons: readonly Lesson[] = [
   ...electionLessons,
   ...agreementLessons,
@@ -13,5 +13,5 @@ export const raftLessons: readonly Lesson[] = [
   ...memberLessons,
 ];
 
-/** The same as scenarios. */
+/** The lessons as scenarios. */
 export const raftCourse: readonly AnyScenario[] = raftLessons.map(lesson);

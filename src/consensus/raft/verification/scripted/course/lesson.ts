@@ -13,36 +13,36 @@ import type { RaftChanges } from "../../known-bugs.ts";
 import { raftGuarantees, raftServer } from "../../scenarios/cluster.ts";
 import type { RegisterOnLogOptions } from "../../scenarios/register-on-log.ts";
 
-/** One lesson: what fails when, what is asked for meanwhile, and what must come of it. */
+/** A lesson: a schedule of faults, a workload, and the properties that must hold. */
 export interface Lesson {
   readonly name: string;
   readonly title: string;
   readonly servers: number;
   /** Faults at fixed times. */
   readonly plan?: readonly Fault[];
-  /** Faults that are drawn, besides. */
+  /** Random faults, in addition to `plan`. */
   readonly faults?: FaultBudget;
-  /** Virtual milliseconds until all faults are over. */
+  /** The length of the fault window, in virtual milliseconds. */
   readonly windowMs: number;
   readonly workload: readonly Script[];
-  /** The point of the lesson. */
+  /** The lesson's own properties, in addition to Raft's. */
   readonly properties?: readonly AnyProperty[];
-  /** Messages are lost, come twice and late. */
+  /** Whether messages are lost, duplicated and delayed. */
   readonly isUnreliable?: boolean;
   readonly options?: RaftOptions<string>;
-  /** Servers that are not members at first, and when they start: virtual milliseconds. */
+  /** Servers that are not members at first, with their start times in virtual milliseconds. */
   readonly late?: { readonly [node: number]: number };
   readonly register?: RegisterOnLogOptions;
-  /** Rare paths of Raft that the lesson is about: some run must take them. */
+  /** Coverage marks of Raft that at least one run must reach. */
   readonly marks?: readonly string[];
 }
 
-/** Every server but these. */
+/** All of the `n` servers except these. */
 export const others = (n: number, ...nodes: readonly NodeId[]): readonly NodeId[] =>
   Array.from({ length: n }, (_, node) => node).filter((node) => !nodes.includes(node));
 
-/** Cuts these off from all others for a time, but not from each other. */
-export const cut = (n: number, left: readonly NodeId[], at: number, until: number): Fault => ({
+/** Partitions these servers from all others for a while. */
+export const partition = (n: number, left: readonly NodeId[], at: number, until: number): Fault => ({
   kind: "partition",
   at,
   until,
@@ -51,10 +51,10 @@ export const cut = (n: number, left: readonly NodeId[], at: number, until: numbe
   right: others(n, ...left),
 });
 
-/** Stops a server for a time. */
+/** Crashes a server, and restarts it later. */
 export const crash = (node: NodeId, at: number, recoverAt: number): Fault => ({ kind: "crash", at, node, recoverAt });
 
-/** Writes at a server, one after the other, from a time on. */
+/** Sequential writes at a server, starting at the time `from`. */
 export const writes = (node: NodeId, from: number, count: number, everyMs = 0, value = "v"): Script => ({
   node,
   calls: Array.from({ length: count }, (_, at) =>
@@ -63,14 +63,14 @@ export const writes = (node: NodeId, from: number, count: number, everyMs = 0, v
   resumes: true,
 });
 
-/** An operator asks a server for other voters. */
-export const wantsVoters = (node: NodeId, from: number, voters: readonly NodeId[]): Script => ({
+/** An operator's request to a server to add these voters. */
+export const addVoters = (node: NodeId, from: number, voters: readonly NodeId[]): Script => ({
   node,
   calls: [{ request: "changeMembers", args: [{ voters }], afterMs: from }],
   resumes: true,
 });
 
-/** A read at a server at a time. */
+/** One read at a server, at the time `from`. */
 export const readAt = (node: NodeId, from: number): Script => ({ node, calls: [readCall(from)], resumes: true });
 
 const model: SystemModel = { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" };
@@ -80,10 +80,10 @@ const none: FaultBudget = { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, 
 const timely = { loss: 0, duplication: 0, gstMs: 0, chaosDelayMsMax: 0, delayMsMax: 3, syncMsMax: 2 } as const;
 const untimely = { loss: 0.1, duplication: 0.05, gstMs: 0, chaosDelayMsMax: 0, delayMsMax: 27, syncMsMax: 5 } as const;
 
-/** The first server stands before any other: who leads at first is known. */
+/** The first server has the shortest timeout, so it is always the first leader. */
 const electionTimeoutMs = (node: NodeId, unit: number): number => unit * (node === 0 ? 1 : 2.2);
 
-/** Makes a scenario of a lesson. */
+/** Builds the scenario of a lesson. */
 export const lesson = (given: Lesson): AnyScenario => {
   const { name, title, servers, plan = [], faults = {}, windowMs, workload, properties = [], isUnreliable } = given;
   const { late = {} } = given;

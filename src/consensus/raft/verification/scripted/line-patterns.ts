@@ -1,7 +1,7 @@
 import { assert, type NodeId } from "../../../../model/index.ts";
 
-/** What the words of a line stand for. What its form does not have is empty. */
-export interface Parts {
+/** The values of a line's placeholders. Placeholders that its pattern lacks are -1, 0 or empty. */
+export interface Placeholders {
   readonly s: NodeId;
   readonly to: NodeId;
   readonly list: readonly NodeId[];
@@ -11,10 +11,10 @@ export interface Parts {
   readonly kind: string;
 }
 
-/** What a line of a play may say: capitals stand for the parts. */
-export interface Form<T> {
+/** A pattern for a line of a script, and its handler. Words in capitals are placeholders. */
+export interface LinePattern<T> {
   readonly form: string;
-  readonly does: T;
+  readonly handler: T;
 }
 
 const server = "s\\d+";
@@ -42,9 +42,12 @@ const patternOf = (form: string): RegExp => {
 const nodeOf = (name: string | undefined): NodeId => (name === undefined ? -1 : Number(name.slice(1)) - 1);
 const nodesOf = (names: string | undefined): NodeId[] => (names === undefined ? [] : names.split(" ").map(nodeOf));
 
-/** The form that a line has, and its parts. Throws where it has none. */
-export const readLine = <T>(line: string, forms: readonly Form<T>[]): { readonly does: T; readonly parts: Parts } => {
-  for (const { form, does } of forms) {
+/** Finds the first pattern that matches a line, and parses the placeholders. Throws if none matches. */
+export const parseLine = <T>(
+  line: string,
+  forms: readonly LinePattern<T>[],
+): { readonly handler: T; readonly parts: Placeholders } => {
+  for (const { form, handler } of forms) {
     const groups = patternOf(form).exec(line)?.groups;
     if (groups === undefined && !patternOf(form).test(line)) continue;
     const { s, to, list, others, n, words, kind } = groups ?? {};
@@ -57,7 +60,7 @@ export const readLine = <T>(line: string, forms: readonly Form<T>[]): { readonly
       words: words?.split(" ") ?? [],
       kind: kind ?? "",
     };
-    return { does, parts };
+    return { handler, parts };
   }
-  assert(false, `no line of a script says "${line}"`);
+  assert(false, `"${line}" is not a valid line of a script`);
 };

@@ -17,37 +17,37 @@ import {
 } from "../../../../model/index.ts";
 import type { RaftState } from "../../raft-state.ts";
 
-/** A disk whose writes are durable when a play says so, or at once. */
-export class StagedDisk {
-  /** What the server sees: every write, durable or not. */
+/** An in-memory disk whose syncs the script controls. */
+export class ScriptedDisk {
+  /** The image that the server reads: all writes, durable or not. */
   seen: DiskImage = new Map();
-  /** Writes are durable only when the script says so. */
-  waits = false;
+  /** While the disk is stalled, writes become durable only when the script says so. */
+  isStalled = false;
   #durable: DiskImage = new Map();
   #pending: { readonly frame: Frame; readonly position: number }[] = [];
   #position = 0;
 
-  /** Position up to which everything survives. */
+  /** The position up to which all writes are durable. */
   get position(): number {
     return this.#position;
   }
 
-  /** What would be left after a crash now. */
+  /** The image that would survive a crash. */
   get durable(): DiskImage {
     return this.#durable;
   }
 
-  /** Frames that are written and not durable. */
+  /** The number of frames that are written and not yet durable. */
   get pending(): number {
     return this.#pending.length;
   }
 
-  /** All writes of a step. */
+  /** Queues the writes of one step. */
   write(frame: Frame, position: number): void {
     this.#pending.push({ frame, position });
   }
 
-  /** The oldest so many frames become durable. Returns the position that is reached. */
+  /** Makes the oldest `count` frames durable. Returns the new durable position. */
   sync(count: number = this.#pending.length): number {
     for (const { frame, position } of this.#pending.splice(0, count)) {
       applyFrame(this.#durable, frame);
@@ -56,35 +56,35 @@ export class StagedDisk {
     return this.#position;
   }
 
-  /** What was not durable is gone. */
+  /** Discards the writes that are not durable. */
   crash(): void {
     this.#pending = [];
     this.seen = copyImage(this.#durable);
   }
 }
 
-/** What a server asks of the stage. */
-export interface StageHost {
-  readonly leave: (server: StagedServer, output: Output) => void;
+/** The callbacks through which a server reaches its cluster. */
+export interface ClusterCallbacks {
+  readonly onOutput: (server: ScriptedServer, output: Output) => void;
   readonly observe: (
-    server: StagedServer,
+    server: ScriptedServer,
     kind: "request" | "indication",
     path: string,
     name: string,
     args: readonly unknown[],
   ) => void;
-  readonly note: (server: StagedServer, path: string, text: string, detail: readonly unknown[]) => void;
+  readonly note: (server: ScriptedServer, path: string, text: string, detail: readonly unknown[]) => void;
   readonly clockMs: () => number;
 }
 
-/** One server on the stage: the shipped protocol on the machinery, with a disk that a play can stop. */
-export class StagedServer {
+/** One server of a scripted cluster: the production Raft on the production runtime, with a scripted disk and timers. */
+export class ScriptedServer {
   readonly id: NodeId;
   readonly name: string;
-  readonly disk: StagedDisk = new StagedDisk();
-  /** Notices of what is durable, on their way back into the server. */
+  readonly disk: ScriptedDisk = new ScriptedDisk();
+  /** Durability notices that the server has not handled yet. */
   readonly notices: DurableNotice[] = [];
-  /** Timers without a delay: they go off as soon as the server has nothing else to do. */
+  /** Timers without delay. They fire as soon as the server has nothing else to do. */
   readonly dueAtOnce: Set<TimerBox> = new Set();
   machine: NodeMachine;
   gate: OutputGate;
@@ -93,16 +93,16 @@ export class StagedServer {
   incarnation = 0;
   readonly #program: Program;
   readonly #nodes: readonly NodeId[];
-  readonly #stage: StageHost;
+  readonly #cluster: ClusterCallbacks;
 
-  constructor(id: NodeId, program: Program, nodes: readonly NodeId[], stage: StageHost) {
+  constructor(id: NodeId, program: Program, nodes: readonly NodeId[], cluster: ClusterCallbacks) {
     this.id = id;
     this.name = `s${id + 1}`;
     this.#program = program;
     this.#nodes = nodes;
-    this.#stage = stage;
+    this.#cluster = cluster;
     this.gate = this.#newGate();
-    this.machine = this.#make();
+    this.machine = this.#newMachine();
   }
 
   /** Raft's volatile state. */
@@ -110,20 +110,20 @@ export class StagedServer {
     return this.machine.at("")!.state as RaftState;
   }
 
-  /** Raft's log, as the server sees it. */
+  /** Raft's log, including entries that are not durable yet. */
   get log(): LogImage {
     return this.disk.seen.get("")?.logs.get("entries") ?? { first: 1, entries: [] };
   }
 
-  /** A record on disk, as the server sees it. */
+  /** A record on disk, including a write that is not durable yet. */
   record(name: string): unknown {
     return this.disk.seen.get("")?.records.get(name);
   }
 
-  /** The timer of a name, which must be running. */
+  /** The timer with this name. Throws if it is not running. */
   timer(name: string): TimerBox {
     const box = this.machine.at("")!.timers.get(name);
-    assert(box?.armed === true, `${this.name} waits for no ${name}`);
+    assert(box?.armed === true, `the ${name} timer of ${this.name} is not running`);
     return box;
   }
 
@@ -132,7 +132,6 @@ export class StagedServer {
     return this.machine.at("")!.timers.get(name)?.armed === true;
   }
 
-  /** It stops, and what it had not made durable is gone. */
   crash(): void {
     this.up = false;
     this.disk.crash();
@@ -140,21 +139,21 @@ export class StagedServer {
     this.dueAtOnce.clear();
   }
 
-  /** A new life from what the disk kept. */
+  /** Starts a new incarnation from the durable state. */
   recover(): void {
     this.up = true;
     this.incarnation++;
     this.wantsSettled = false;
     this.gate = this.#newGate();
     this.gate.advance(this.disk.position);
-    this.machine = this.#make();
+    this.machine = this.#newMachine();
   }
 
   #newGate(): OutputGate {
-    return new OutputGate((output) => this.#stage.leave(this, output));
+    return new OutputGate((output) => this.#cluster.onOutput(this, output));
   }
 
-  #make(): NodeMachine {
+  #newMachine(): NodeMachine {
     return new NodeMachine(this.#program, this.#host(), {
       self: this.id,
       nodes: this.#nodes,
@@ -176,12 +175,12 @@ export class StagedServer {
       wantSettled: () => {
         this.wantsSettled = true;
       },
-      clock: () => this.#stage.clockMs(),
+      clock: () => this.#cluster.clockMs(),
       random: () => 0,
       sign: (body) => ({ signer: this.id, body }),
       verify: () => true,
-      note: (path, text, detail) => this.#stage.note(this, path, text, detail),
-      observe: (kind, path, name, args) => this.#stage.observe(this, kind, path, name, args),
+      note: (path, text, detail) => this.#cluster.note(this, path, text, detail),
+      observe: (kind, path, name, args) => this.#cluster.observe(this, kind, path, name, args),
     };
   }
 

@@ -3,16 +3,15 @@ import type { Configuration } from "../../configuration.ts";
 import type { Entry, RaftMessage } from "../../messages.ts";
 import type { RaftState } from "../../raft-state.ts";
 
-/** What servers of a play say to each other. */
+/** A message between scripted servers. */
 export type Message = RaftMessage<string, readonly string[]>;
 
-/** The name of a server. */
+/** The name of a server in scripts: `s1` for id 0. */
 export const nameOf = (node: NodeId): string => `s${node + 1}`;
 
-/** Names of servers, in order. */
 export const namesOf = (nodes: readonly NodeId[]): string => nodes.map(nameOf).join(" ");
 
-/** `s1 s2`, of a joint configuration `s1 s2, before s1 s3`, with learners `s1 s2, learners s4`. */
+/** Formats a configuration: `s1 s2`, or `s1 s2, before s1 s3` if it is joint, or `s1 s2, learners s4`. */
 export const membersText = ({ voters, votersOutgoing, learners }: Configuration): string =>
   [
     namesOf(voters),
@@ -66,10 +65,10 @@ const partsOf = (m: Message): string => {
   }
 };
 
-/** A message in one line: kind, term, what it says. Places in the log are written index/term. */
+/** Formats a message on one line: kind, term and content. Log positions are written as index/term. */
 export const messageText = (m: Message): string => `${m.kind} t${m.term} ${partsOf(m)}`;
 
-/** What a server is, in a sentence without its subject. */
+/** Formats a server's role as the predicate of a sentence, such as `leads in term 2`. */
 export const roleText = ({ role, currentTerm, leader }: Pick<RaftState, "role" | "currentTerm" | "leader">): string => {
   if (role === "leader") return `leads in term ${currentTerm}`;
   if (role !== "follower") return `is a ${role} in term ${currentTerm}`;

@@ -26,11 +26,11 @@ import { oneVote, raftProperties } from "../invariants/figure-3.ts";
 import { raftInvariants } from "../invariants/log-safety.ts";
 import { membershipInvariants } from "../invariants/membership.ts";
 import { changedRaft } from "../scenarios/cluster.ts";
-import { type SessionNotice, sessionsByHand } from "./sessions-by-hand.ts";
-import { StagedServer } from "./staged-server.ts";
-import { type Message, membersText, messageText, nameOf, roleText } from "./words.ts";
+import { ScriptedServer } from "./scripted-server.ts";
+import { type SessionNotice, scriptedSessions } from "./scripted-sessions.ts";
+import { type Message, membersText, messageText, nameOf, roleText } from "./transcript-text.ts";
 
-/** A message that has left its sender. */
+/** A message in transit. */
 export interface Flight {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -38,15 +38,15 @@ export interface Flight {
   readonly sent: EventId;
 }
 
-/** A request to a server, and what a play calls it. */
-export interface StagedRequest {
+/** A request to a server. `label` names it in the transcript. */
+export interface ScriptedRequest {
   readonly name: "propose" | "read" | "changeMembers" | "transferLeadership";
   readonly argument: unknown;
   readonly label: string;
 }
 
-/** What users of the log have seen: by server, from its last start on. */
-interface Seen {
+/** The indications that a server has emitted since its last start. */
+interface Indications {
   applied: string[];
   readonly refused: string[];
   readonly answered: string[];
@@ -54,9 +54,9 @@ interface Seen {
 
 const model: SystemModel = { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" };
 const channel = "raft";
-const goesOnMax = 10_000;
+const roundsMax = 10_000;
 
-/** What must hold in every play: the five properties of the paper, one vote a term, and all other invariants of Raft. */
+/** Checked in every script: the five properties of the paper, one vote per term, and Raft's other invariants. */
 const safety = (): readonly AnyProperty[] => [
   ...raftProperties(""),
   at("sessions", oneVote("")),
@@ -67,24 +67,24 @@ const safety = (): readonly AnyProperty[] => [
 const link = (from: NodeId, to: NodeId): string => `${from}>${to}`;
 
 /**
- * Servers of Raft moved by hand. A play says who starts an election, who reaches whom, whose disk waits and who crashes; nothing else
- * happens, but that a server finishes what it has at hand. Everything is reported in lines, kept as a trace, and watched by
- * Raft's safety properties.
+ * A cluster of production Raft servers that a script controls. The script chooses every timeout, delivery, loss, crash
+ * and disk stall. After each such event, the affected server runs until it is idle, and nothing else happens. Every
+ * step is described in `lines`, recorded in a trace, and checked against Raft's safety properties.
  */
-export class Stage {
-  readonly servers: readonly StagedServer[];
-  /** What happened, a line each, since the caller took them. */
+export class ScriptedCluster {
+  readonly servers: readonly ScriptedServer[];
+  /** One line for each effect since the caller last emptied this array. */
   readonly lines: string[] = [];
-  /** Messages under way, in the order in which they were sent. */
+  /** Messages in transit, oldest first. */
   readonly flights: Flight[] = [];
-  /** Counts the lines of the play. */
-  moment = 0;
-  /** What every server's clocks show. */
+  /** The number of the current line of the script. It serves as the time in the trace. */
+  lineNumber = 0;
+  /** The reading of every server's clocks. */
   clockMs = 0;
   readonly #recorder: Recorder;
   readonly #channels = new ChannelTable();
   readonly #cut = new Set<string>();
-  readonly #seen: Seen[] = [];
+  readonly #seen: Indications[] = [];
   readonly #labels = new Map<number, string>();
   #requests = 0;
   #sessions = 1_000;
@@ -96,13 +96,13 @@ export class Stage {
     this.#recorder = new Recorder(safety(), { nodes, model, parameters: {} }, { trace: true, cover: "outside", names });
     const changes = { ...options.rules, ...(fault === undefined ? {} : { fault }) };
     const one = stack(changedRaft<string, readonly string[]>(options, changes), {
-      sessions: stack(sessionsByHand<Message>(), { links: network(channel) }),
+      sessions: stack(scriptedSessions<Message>(), { links: network(channel) }),
     });
     const program = programOf(one, this.#channels);
     this.servers = nodes.map(
       (id) =>
-        new StagedServer(id, program, nodes, {
-          leave: (server, output) => this.#leave(server, output),
+        new ScriptedServer(id, program, nodes, {
+          onOutput: (server, output) => this.#onOutput(server, output),
           observe: (server, kind, path, name, args) => this.#observe(server, kind, path, name, args),
           note: (server, path, name, detail) => this.#record("note", server, { path, name, data: detail }),
           clockMs: () => this.clockMs,
@@ -114,22 +114,21 @@ export class Stage {
     }
   }
 
-  /** What was broken so far. */
+  /** The violations so far. */
   get violations(): readonly Violation[] {
     return this.#recorder.violations;
   }
 
-  /** How often each property had something to say. */
+  /** How often each property was checked. */
   get exercised(): ReadonlyMap<string, number> {
     return this.#recorder.exercised();
   }
 
-  /** What the user of a server's log has seen. */
-  seen(server: NodeId): Readonly<Seen> {
+  seen(server: NodeId): Readonly<Indications> {
     return this.#seen[server]!;
   }
 
-  /** The run so far, in the one trace format. */
+  /** The trace of the run so far. */
   trace(scenario: string, code: string): Trace {
     const nodes = this.servers.map(({ id, name }) => ({ id, name }));
     const header = {
@@ -145,23 +144,23 @@ export class Stage {
     return { header: header as TraceHeader, events: this.#recorder.trace! };
   }
 
-  /** Requests that reach a server together. */
-  request(node: NodeId, requests: readonly StagedRequest[]): void {
-    const server = this.#up(node);
+  /** Sends a server several requests as one batch. */
+  request(node: NodeId, requests: readonly ScriptedRequest[]): void {
+    const server = this.#running(node);
     for (const { name, argument, label } of requests) {
       const id = ++this.#requests;
       this.#labels.set(id, label);
       const args = argument === undefined ? [id] : [id, argument];
       const event = this.#record("call", server, { name, data: args });
-      this.#tellProperties(server, "request", event, "", name, args);
+      this.#notifyProperties(server, "request", event, "", name, args);
       this.#step(server, event, () => server.machine.request(name, args));
     }
-    this.#goOn(server);
+    this.#runUntilIdle(server);
   }
 
-  /** Saves a snapshot of what a server has applied, a command a chunk. */
+  /** Saves a snapshot of the commands that a server has applied, one in each chunk. */
   saveSnapshot(node: NodeId): void {
-    const server = this.#up(node);
+    const server = this.#running(node);
     const { applied } = this.#seen[node]!;
     const chunks = applied.length === 0 ? [[]] : applied.map((command) => [command]);
     for (const [number, chunk] of chunks.entries()) {
@@ -169,50 +168,49 @@ export class Stage {
       const event = this.#record("call", server, { name: "saveSnapshot", data: args });
       this.#step(server, event, () => server.machine.request("saveSnapshot", args));
     }
-    this.#goOn(server);
+    this.#runUntilIdle(server);
   }
 
-  /** A timer of a server goes off. */
+  /** Fires a running timer. */
   fire(node: NodeId, timer: string): void {
-    const server = this.#up(node);
+    const server = this.#running(node);
     const box = server.timer(timer);
     box.armed = false;
     server.dueAtOnce.delete(box);
     const event = this.#record("timer", server, { path: "", name: timer, cause: box.event });
     this.#step(server, event, () => server.machine.fire(box));
-    this.#goOn(server);
+    this.#runUntilIdle(server);
   }
 
-  /** A message arrives, or is lost if its receiver is down. */
+  /** Delivers a message, or loses it if its receiver is down. */
   deliver(flight: Flight): void {
     const server = this.servers[flight.to]!;
     if (!server.up) return this.lose(flight);
-    this.#takeOff(flight);
+    this.#removeFlight(flight);
     const { from, message, sent } = flight;
-    this.#tell(`${nameOf(from)} -> ${server.name}  ${messageText(message)}`);
+    this.#addLine(`${nameOf(from)} -> ${server.name}  ${messageText(message)}`);
     const event = this.#record("deliver", server, { peer: from, path: channel, data: message, cause: sent });
-    this.#step(server, event, () => server.machine.deliver(this.#carried(from, server.id, message)));
-    this.#goOn(server);
+    this.#step(server, event, () => server.machine.deliver(this.#envelope(from, server.id, message)));
+    this.#runUntilIdle(server);
   }
 
-  /** A message is lost. */
   lose(flight: Flight): void {
-    this.#takeOff(flight);
+    this.#removeFlight(flight);
     this.#lost(flight);
   }
 
-  /** What these say to those, and the other way round, is lost from now on; what is under way arrives. */
+  /** Loses all future messages between two groups, in both directions. Messages in transit can still be delivered. */
   cut(some: readonly NodeId[], others: readonly NodeId[]): void {
     for (const one of some)
       for (const other of others) if (one !== other) this.#cut.add(link(one, other)).add(link(other, one));
   }
 
-  /** No link is cut any more. */
-  mend(): void {
+  /** Heals all partitions. */
+  heal(): void {
     this.#cut.clear();
   }
 
-  /** The session of two servers ends, with what was under way in it, and another one opens, also where the link was cut. */
+  /** Closes the session between two servers, loses its messages, and opens a new one. This also heals their link. */
   endSession(one: NodeId, other: NodeId): void {
     for (const flight of this.flights.filter(({ from, to }) => [from, to].every((end) => end === one || end === other)))
       this.lose(flight);
@@ -225,15 +223,15 @@ export class Stage {
     this.#notify(other, one, { kind: "session opened", session: this.#sessions });
   }
 
-  /** A server stops, with what its disk had not finished. */
+  /** Crashes a server, which loses the writes that are not durable. */
   crash(node: NodeId): void {
-    const server = this.#up(node);
+    const server = this.#running(node);
     server.crash();
-    this.#life(server, "crash");
+    this.#recordLifecycle(server, "crash");
     this.#seen[node] = { applied: [], refused: [], answered: [] };
   }
 
-  /** A server starts again, from its disk. */
+  /** Restarts a server from its disk. */
   recover(node: NodeId): void {
     const server = this.servers[node]!;
     assert(!server.up, `${server.name} is up`);
@@ -241,35 +239,33 @@ export class Stage {
     this.#boot(server, "recover");
   }
 
-  /** The disk of a server waits with its writes from now on, or goes on. */
-  hold(node: NodeId, waits: boolean): void {
-    const server = this.#up(node);
-    server.disk.waits = waits;
-    this.#goOn(server);
+  /** Stalls or resumes a server's disk. */
+  setStalled(node: NodeId, isStalled: boolean): void {
+    const server = this.#running(node);
+    server.disk.isStalled = isStalled;
+    this.#runUntilIdle(server);
   }
 
-  /** The oldest write of a disk that waits is durable. */
+  /** Makes the oldest pending write of a stalled disk durable. */
   syncOne(node: NodeId): void {
-    const server = this.#up(node);
+    const server = this.#running(node);
     assert(server.disk.pending > 0, `the disk of ${server.name} has nothing to write`);
     this.#sync(server, 1);
-    this.#goOn(server);
+    this.#runUntilIdle(server);
   }
 
-  // --- inside ---
-
-  #up(node: NodeId): StagedServer {
+  #running(node: NodeId): ScriptedServer {
     const server = this.servers[node];
-    assert(server?.up === true, `${nameOf(node)} is not there, or down`);
+    assert(server?.up === true, `${nameOf(node)} is down or does not exist`);
     return server;
   }
 
-  #boot(server: StagedServer, kind: "boot" | "recover"): void {
-    this.#step(server, this.#life(server, kind), () => server.machine.boot());
-    this.#goOn(server);
+  #boot(server: ScriptedServer, kind: "boot" | "recover"): void {
+    this.#step(server, this.#recordLifecycle(server, kind), () => server.machine.boot());
+    this.#runUntilIdle(server);
   }
 
-  #step(server: StagedServer, cause: EventId, run: () => void): void {
+  #step(server: ScriptedServer, cause: EventId, run: () => void): void {
     this.#cause = cause;
     run();
     const seen = (node: NodeId) => (this.servers[node]!.up ? this.servers[node]! : undefined);
@@ -280,13 +276,16 @@ export class Stage {
       durableLog: (node, path, name) => this.servers[node]!.disk.durable.get(path)?.logs.get(name),
       node: server.id,
       event: cause,
-      at: this.moment,
+      at: this.lineNumber,
     });
   }
 
-  /** A server finishes what it has at hand: batches, writes unless its disk waits, notices, timers without a delay. */
-  #goOn(server: StagedServer): void {
-    for (let rounds = 0; rounds < goesOnMax; rounds++) {
+  /**
+   * Runs a server until it is idle: durability notices, batches, writes unless its disk is stalled, and timers without
+   * delay.
+   */
+  #runUntilIdle(server: ScriptedServer): void {
+    for (let rounds = 0; rounds < roundsMax; rounds++) {
       const [due] = server.dueAtOnce;
       const notice = server.notices.shift();
       if (notice !== undefined) {
@@ -295,26 +294,26 @@ export class Stage {
       } else if (server.wantsSettled) {
         server.wantsSettled = false;
         this.#step(server, this.#record("settled", server, { name: "" }), () => server.machine.settle());
-      } else if (!server.disk.waits && server.disk.pending > 0) this.#sync(server, server.disk.pending);
+      } else if (!server.disk.isStalled && server.disk.pending > 0) this.#sync(server, server.disk.pending);
       else if (due !== undefined) this.fire(server.id, due.name);
       else return;
     }
-    throw new Error(`${server.name} never comes to rest`);
+    throw new Error(`${server.name} never becomes idle`);
   }
 
-  #sync(server: StagedServer, count: number): void {
+  #sync(server: ScriptedServer, count: number): void {
     const position = server.disk.sync(count);
     this.#cause = this.#record("disk", server, { name: "sync", data: position });
     server.gate.advance(position);
   }
 
-  #leave(server: StagedServer, output: Output): void {
+  #onOutput(server: ScriptedServer, output: Output): void {
     if (output.kind === "durable") server.notices.push(output);
     else if (output.kind === "message") this.#send(server, output);
-    else this.#answer(server, output.name, output.args);
+    else this.#onIndication(server, output.name, output.args);
   }
 
-  #send(server: StagedServer, { to, body }: Carried): void {
+  #send(server: ScriptedServer, { to, body }: Carried): void {
     const message = body as Message;
     const sent = this.#record("send", server, { peer: to, path: channel, data: message, cause: this.#cause });
     const flight = { from: server.id, to, message, sent };
@@ -322,14 +321,14 @@ export class Stage {
     else this.flights.push(flight);
   }
 
-  #takeOff(flight: Flight): void {
+  #removeFlight(flight: Flight): void {
     const at = this.flights.indexOf(flight);
-    assert(at >= 0, "the message is not under way");
+    assert(at >= 0, "the message is not in transit");
     this.flights.splice(at, 1);
   }
 
   #lost({ from, to, message, sent }: Flight): void {
-    this.#tell(`${nameOf(from)} -x ${nameOf(to)}  ${messageText(message)}`);
+    this.#addLine(`${nameOf(from)} -x ${nameOf(to)}  ${messageText(message)}`);
     this.#record("drop", this.servers[to]!, { peer: from, path: channel, name: "lost", data: message, cause: sent });
   }
 
@@ -337,63 +336,69 @@ export class Stage {
     const server = this.servers[to]!;
     if (!server.up) return;
     const event = this.#record("fault", server, { name: notice.kind, peer: from, data: notice.session });
-    this.#step(server, event, () => server.machine.deliver(this.#carried(from, to, notice)));
-    this.#goOn(server);
+    this.#step(server, event, () => server.machine.deliver(this.#envelope(from, to, notice)));
+    this.#runUntilIdle(server);
   }
 
-  #carried(from: NodeId, to: NodeId, body: unknown): Carried {
+  #envelope(from: NodeId, to: NodeId, body: unknown): Carried {
     const number = this.#channels.numberOf(channel);
     return { kind: "message", from, to, channel: number, keys: null, body, due: 0, order: 0, event: 0 };
   }
 
-  /** What a server says to the user of its log. */
-  #answer(server: StagedServer, name: string, args: readonly unknown[]): void {
+  /** Records an indication of a server, and describes it in the transcript. */
+  #onIndication(server: ScriptedServer, name: string, args: readonly unknown[]): void {
     const event = this.#record("answer", server, { name, data: args, cause: this.#cause });
-    this.#tellProperties(server, "indication", event, "", name, args);
+    this.#notifyProperties(server, "indication", event, "", name, args);
     const [first, second, third] = args as readonly [number, number, unknown];
     const seen = this.#seen[server.id]!;
     const label = this.#labels.get(first) ?? "";
     if (name === "leadership") {
       const [role, currentTerm, leader] = args as readonly [Role, number, NodeId | null];
-      this.#tell(`${server.name}: ${roleText({ role, currentTerm, leader })}`);
+      this.#addLine(`${server.name}: ${roleText({ role, currentTerm, leader })}`);
     } else if (name === "membership")
-      this.#tell(`${server.name}: members ${membersText(args[0] as Configuration)}, by ${second}`);
+      this.#addLine(`${server.name}: members ${membersText(args[0] as Configuration)}, by ${second}`);
     else if (name === "committed") {
       if (third !== null) seen.applied.push(third as string);
-      this.#tellMore(`${server.name}: commits `, `${first}/${second} ${third === null ? "-" : String(third)}`);
-    } else if (name === "appended") this.#tellMore(`${server.name}: appends `, `${second}/${String(third)} ${label}`);
+      this.#extendLine(`${server.name}: commits `, `${first}/${second} ${third === null ? "-" : String(third)}`);
+    } else if (name === "appended") this.#extendLine(`${server.name}: appends `, `${second}/${String(third)} ${label}`);
     else if (name === "refused") {
       seen.refused.push(`${label}: ${String(second)}`);
-      this.#tell(`${server.name}: refuses ${label}: ${String(second)}`);
+      this.#addLine(`${server.name}: refuses ${label}: ${String(second)}`);
     } else if (name === "readReady") {
       seen.answered.push(label);
-      this.#tell(`${server.name}: answers ${label} at ${second}`);
+      this.#addLine(`${server.name}: answers ${label} at ${second}`);
     } else if (name === "restored") {
       if (second === 0) seen.applied = [];
       seen.applied.push(...(third as readonly string[]));
-      this.#tell(`${server.name}: restores chunk ${second + 1} of snapshot ${first}`);
-    } else if (name === "snapshotSaved") this.#tell(`${server.name}: has saved a snapshot of ${first}`);
-    else if (name === "membersChanged") this.#tell(`${server.name}: ${label}: done at ${second}`);
+      this.#addLine(`${server.name}: restores chunk ${second + 1} of snapshot ${first}`);
+    } else if (name === "snapshotSaved") this.#addLine(`${server.name}: has saved a snapshot of ${first}`);
+    else if (name === "membersChanged") this.#addLine(`${server.name}: ${label}: done at ${second}`);
   }
 
-  #observe(server: StagedServer, kind: "request" | "indication", path: string, name: string, args: readonly unknown[]) {
+  #observe(
+    server: ScriptedServer,
+    kind: "request" | "indication",
+    path: string,
+    name: string,
+    args: readonly unknown[],
+  ) {
     if (path === "") return;
     const event = this.#record(kind, server, { path, name, data: args, cause: this.#cause });
-    this.#tellProperties(server, kind, event, path, name, args);
+    this.#notifyProperties(server, kind, event, path, name, args);
   }
 
-  #life(server: StagedServer, kind: "boot" | "crash" | "recover"): EventId {
+  #recordLifecycle(server: ScriptedServer, kind: "boot" | "crash" | "recover"): EventId {
     const event = this.#record(kind, server, { name: server.name });
-    this.#tellProperties(server, kind, event, "", "", []);
+    this.#notifyProperties(server, kind, event, "", "", []);
     return event;
   }
 
-  #tell(line: string): void {
+  #addLine(line: string): void {
     this.lines.push(line);
   }
 
-  /** Goes on with the last line if that says the same of the same server. */
-  #tellMore(head: string, rest: string): void {
+  /** Adds a line, or extends the last one if it starts with the same `head`. */
+  #extendLine(head: string, rest: string): void {
     const last = this.lines.at(-1);
     if (last?.startsWith(head) === true) this.lines[this.lines.length - 1] = `${last}, ${rest}`;
     else this.lines.push(head + rest);
@@ -401,25 +406,25 @@ export class Stage {
 
   #record(
     kind: TraceKind,
-    { id: node, incarnation }: StagedServer,
+    { id: node, incarnation }: ScriptedServer,
     more: Pick<TraceEvent, "peer" | "path" | "name" | "data" | "cause">,
   ): EventId {
-    const at = this.moment;
+    const at = this.lineNumber;
     const id = this.#recorder.event(kind, node, at, more.peer ?? 0, more.name ?? "", more.data);
     const clocks = { at, monotonic: this.clockMs, wall: this.clockMs };
     this.#recorder.keep({ id, kind, node, incarnation, ...clocks, ...more });
     return id;
   }
 
-  #tellProperties(
-    { id: node, incarnation }: StagedServer,
+  #notifyProperties(
+    { id: node, incarnation }: ScriptedServer,
     kind: "request" | "indication" | "boot" | "crash" | "recover",
     event: EventId,
     path: string,
     name: string,
     args: readonly unknown[],
   ): void {
-    const clocks = { at: this.moment, monotonic: this.clockMs, wall: this.clockMs };
+    const clocks = { at: this.lineNumber, monotonic: this.clockMs, wall: this.clockMs };
     this.#recorder.observe({ kind, event, node, incarnation, ...clocks, path, name, args });
   }
 }

@@ -1,6 +1,6 @@
 import type { Links, Module, Sessions } from "../../../../model/index.ts";
 
-/** What a play tells a server of its session with the sender. */
+/** A message that the script injects to close or open the session with its sender. */
 export interface SessionNotice {
   readonly kind: "session ended" | "session opened";
   readonly session: number;
@@ -11,14 +11,14 @@ const isNotice = (message: unknown): message is SessionNotice => {
   return kind === "session ended" || kind === "session opened";
 };
 
-/** Sessions that end when a play says so, and never by themselves. They carry each message as it is. */
-export const sessionsByHand = <M>(): Module<{
+/** Sessions that only the script closes. They pass messages through unchanged. */
+export const scriptedSessions = <M>(): Module<{
   provides: Sessions<M>;
   uses: { links: Links<M | SessionNotice> };
   state: Record<never, never>;
 }> => ({
-  name: "sessions that end when a play says so",
-  source: "RFC 9293, TCP, section 3.6, of which they keep that both ends hear of the end",
+  name: "scripted sessions",
+  source: "RFC 9293, TCP, section 3.6: both ends learn that a connection has closed",
   init: () => ({}),
   start(_s, io) {
     for (const peer of io.nodes) if (peer !== io.self) io.up.opened(peer, io.incarnation + 1);
