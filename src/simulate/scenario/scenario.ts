@@ -195,7 +195,8 @@ export interface Setup {
 }
 
 /**
- * An adversary that orders the events of a consensus protocol so that no process decides (Fischer, Lynch, Paterson 1985).
+ * An adversary that orders the events of a consensus protocol so that no process decides (Fischer, Lynch and Paterson
+ * 1985).
  */
 export interface SchedulingAdversary {
   /** The indication of a decision. Its first argument is the value. */

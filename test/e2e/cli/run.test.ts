@@ -156,7 +156,7 @@ describe("quorate replay", () => {
     ["nonsense", /starts with "q1:"/],
     ["q1:", /damaged or truncated/],
     ["q1:AAAA", /damaged or truncated/],
-    ["q1:####", /none of them/],
+    ["q1:####", /but found "#"/],
     [violated.replay!.slice(0, 60), /damaged or truncated/],
   ])("refuses %s with one sentence", async (string, sentence) => {
     const finished = await quorateHere(["replay", string]);
@@ -174,7 +174,7 @@ describe("bad input", () => {
     [["run", "links/perfect", "--network", "carrier-pigeon"], /reliable, fair-loss, arbitrary/],
     [["run", "links/perfect", "--timing", "soon"], /synchronous, eventually-synchronous/],
     [["run", "links/perfect", "--set", "n=99"], /n must be from 2 to 10, not 99/],
-    [["run", "links/perfect", "--set", "n=two"], /n is a number, not "two"/],
+    [["run", "links/perfect", "--set", "n=two"], /n must be a number, not "two"/],
     [["run", "links/perfect", "--set", "m=1"], /no parameter "m"; it has n, messages, f, /],
     [["run", "links/perfect", "--set", "delayMsMin=20"], /delayMsMin \(20\) is above delayMsMax/],
     [["run", "links/perfect", "--set", "n"], /NAME=VALUE/],
