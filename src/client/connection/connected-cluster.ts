@@ -10,7 +10,8 @@ import { addressOf, addressText } from "../../wire/configuration-fields.ts";
 import { notOfferedByPbft } from "../../wire/pbft/limits.ts";
 import { ClientClosedError, OperatorError } from "../service-errors.ts";
 import { refusalText } from "./refusal-text.ts";
-import { type Dial, ServerConnections } from "./server-connections.ts";
+import type { Connector } from "./replica-link.ts";
+import { ServerConnections } from "./server-connections.ts";
 
 const operatorMs = 15_000;
 const statusMs = 3_000;
@@ -86,12 +87,12 @@ export class ConnectedCluster {
   /** Set when the client is closed. */
   #closed: ClientClosedError | null = null;
 
-  constructor({ cluster, members, consensus }: ClusterFile, dial: Dial, { onSession, onMessage }: ClusterListener) {
+  constructor({ members, consensus }: ClusterFile, connector: Connector, { onSession, onMessage }: ClusterListener) {
     // One of the replicas may lie about the others.
     this.#isFixed = consensus === "pbft";
     this.#own = new Map(members.map(({ id, client }) => [id, client]));
     this.members = [...this.#own.keys()].sort((one, other) => one - other);
-    this.connections = new ServerConnections(cluster, this.#addresses(this.members), dial, {
+    this.connections = new ServerConnections(this.#addresses(this.members), connector, {
       onSession: (news) => {
         onSession(news);
         if (news.kind === "opened") this.#refreshMembers(news.peer);

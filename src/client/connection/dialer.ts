@@ -1,12 +1,14 @@
 import type { Socket } from "node:net";
 import { connect as connectTls, type PeerCertificate, type TLSSocket } from "node:tls";
 import { onAbort } from "../../host/abort-actions.ts";
-import { CertificateError, nameIn, readClientCredentials, type Security } from "../../host/index.ts";
+import { type Address, CertificateError, nameIn, readClientCredentials, type Security } from "../../host/index.ts";
 import type { Credentials } from "../../host/tls/credentials.ts";
 import { connectMsMax, openSocket } from "../../host/transport/open-socket.ts";
 import type { NodeId } from "../../model/index.ts";
 import { tlsVersion } from "../../wire/tls-version.ts";
-import type { Dial } from "./server-connections.ts";
+
+/** Opens an authenticated connection to a replica. Rejects if that fails, or `signal` is aborted. */
+type Dial = (member: NodeId, address: Address, signal: AbortSignal, timeoutMs?: number) => Promise<Socket>;
 
 /** Verifies that the server is the intended member of this cluster, whatever its address is. */
 const identityError = (certificate: PeerCertificate, cluster: string, member: NodeId): Error | undefined => {

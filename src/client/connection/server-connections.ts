@@ -1,14 +1,11 @@
-import type { Socket } from "node:net";
 import type { Address, SessionNews } from "../../host/index.ts";
-import { featureNames, heartbeatsFeature } from "../../host/transport/features.ts";
+import { featureNames } from "../../host/transport/features.ts";
 import { handshakeFailureText } from "../../host/transport/handshake-failure.ts";
 import type { NodeId } from "../../model/index.ts";
-import { clientProtocol, type OperatorAnswer, type ReplicaHello } from "../../wire/client-protocol.ts";
+import type { OperatorAnswer } from "../../wire/client-protocol.ts";
 import { addressText } from "../../wire/configuration-fields.ts";
-import { FrameSocket, livenessCheckMs } from "../../wire/frame-socket.ts";
-
-/** Opens an authenticated connection to a replica. Rejects if that fails, or `signal` is aborted. */
-export type Dial = (member: NodeId, address: Address, signal: AbortSignal, timeoutMs?: number) => Promise<Socket>;
+import { livenessCheckMs } from "../../wire/frame-socket.ts";
+import type { Connector, LinkEvents, ReplicaLink } from "./replica-link.ts";
 
 /** Receives the events of the connections. */
 export interface ConnectionListener {
@@ -23,7 +20,7 @@ interface Server {
   addresses: readonly Address[];
   /** The current address. */
   address: Address;
-  socket: FrameSocket | null;
+  link: ReplicaLink | null;
   /** Whether the greetings were exchanged. */
   isOpen: boolean;
   /** The features in its latest greeting. */
@@ -37,7 +34,6 @@ interface Server {
   lastFailure: { readonly address: Address; readonly error: Error } | null;
 }
 
-const limits = { frameBytesMax: 64 * 1024 * 1024, queueBytesMax: 256 * 1024 * 1024 };
 const backOffMsMin = 20;
 /** Short, since the network may recover at any time. The actual delay is up to twice as long. */
 const backOffMsMax = 350;
@@ -50,8 +46,6 @@ const dialMsOfSeveral = 2_000;
  * reachable for clients.
  */
 const restartMs = 1_000;
-/** Time for a replica to greet a new connection. */
-const welcomeMsMax = 5_000;
 /** Time for the replica to close its side of a connection. */
 const closeMsMax = 300;
 
@@ -59,7 +53,7 @@ const serverAt = (member: NodeId, addresses: readonly Address[]): Server => ({
   member,
   addresses,
   address: addresses[0]!,
-  socket: null,
+  link: null,
   isOpen: false,
   features: [],
   session: 0,
@@ -71,9 +65,8 @@ const serverAt = (member: NodeId, addresses: readonly Address[]): Server => ({
 
 /** Keeps a connection to each reachable replica, and reconnects when one ends. */
 export class ServerConnections {
-  readonly #cluster: string;
   readonly #servers = new Map<NodeId, Server>();
-  readonly #dial: Dial;
+  readonly #connector: Connector;
   readonly #listener: ConnectionListener;
   /** Aborted when the connections are closed. */
   readonly #closing = new AbortController();
@@ -81,18 +74,12 @@ export class ServerConnections {
   #onEnded: () => void = () => undefined;
   readonly #livenessTimer: NodeJS.Timeout;
 
-  constructor(
-    cluster: string,
-    addresses: ReadonlyMap<NodeId, readonly Address[]>,
-    dial: Dial,
-    listener: ConnectionListener,
-  ) {
-    this.#cluster = cluster;
-    this.#dial = dial;
+  constructor(addresses: ReadonlyMap<NodeId, readonly Address[]>, connector: Connector, listener: ConnectionListener) {
+    this.#connector = connector;
     this.#listener = listener;
     for (const [member, candidates] of addresses) this.#servers.set(member, serverAt(member, candidates));
     this.#livenessTimer = setInterval(() => {
-      for (const { socket } of this.#servers.values()) socket?.checkLiveness();
+      for (const { link } of this.#servers.values()) link?.checkLiveness();
     }, livenessCheckMs).unref();
   }
 
@@ -103,11 +90,11 @@ export class ServerConnections {
 
   /** Updates the set of replicas. Connects to new ones, and disconnects from removed ones. */
   setMembers(addresses: ReadonlyMap<NodeId, readonly Address[]>): void {
-    for (const [member, { timer, socket }] of this.#servers) {
+    for (const [member, { timer, link }] of this.#servers) {
       if (addresses.has(member)) continue;
       clearTimeout(timer);
       this.#servers.delete(member);
-      socket?.close();
+      link?.close();
     }
     for (const [member, candidates] of addresses) {
       const known = this.#servers.get(member);
@@ -135,28 +122,28 @@ export class ServerConnections {
   send(member: NodeId, message: unknown): boolean {
     const server = this.#servers.get(member);
     if (server?.isOpen !== true) return false;
-    server.socket?.send(message);
+    server.link?.send(message);
     return true;
   }
 
   /** Stops reading from a replica, unless it runs release 0.1.0: that announces no features, and disconnects slow readers. */
   pause(member: NodeId): void {
-    if (this.featuresOf(member).length > 0) this.#servers.get(member)?.socket?.pause();
+    if (this.featuresOf(member).length > 0) this.#servers.get(member)?.link?.pause();
   }
 
   /** Continues reading from a replica. */
   resume(member: NodeId): void {
-    this.#servers.get(member)?.socket?.resume();
+    this.#servers.get(member)?.link?.resume();
   }
 
   /** Ends the connection to a replica, and opens a new one. */
   reconnect(member: NodeId): void {
-    this.#servers.get(member)?.socket?.destroy(new Error("reconnecting"));
+    this.#servers.get(member)?.link?.destroy(new Error("reconnecting"));
   }
 
   /** Sends buffered messages now, at the end of a turn. */
   flush(): void {
-    for (const { socket } of this.#servers.values()) socket?.flush();
+    for (const { link } of this.#servers.values()) link?.flush();
   }
 
   /** The connected replicas. */
@@ -193,17 +180,17 @@ export class ServerConnections {
   close(): Promise<void> {
     this.#closing.abort();
     clearInterval(this.#livenessTimer);
-    for (const { timer, socket } of this.#servers.values()) {
+    for (const { timer, link } of this.#servers.values()) {
       clearTimeout(timer);
-      socket?.close();
+      link?.close();
     }
     return new Promise((resolve) => {
       // A paused replica does not close its side.
       const late = setTimeout(() => {
-        for (const { socket } of this.#servers.values()) socket?.destroy();
+        for (const { link } of this.#servers.values()) link?.destroy();
       }, closeMsMax);
       this.#onEnded = () => {
-        if ([...this.#servers.values()].some(({ socket }) => socket !== null)) return;
+        if ([...this.#servers.values()].some(({ link }) => link !== null)) return;
         clearTimeout(late);
         resolve();
       };
@@ -217,8 +204,17 @@ export class ServerConnections {
 
   #connect(server: Server): void {
     const { member, address, addresses } = server;
-    this.#dial(member, address, this.#closing.signal, addresses.length > 1 ? dialMsOfSeveral : undefined).then(
-      (socket) => (this.#isOver(server) ? socket.destroy() : this.#greet(server, socket)),
+    const timeoutMs = addresses.length > 1 ? dialMsOfSeveral : undefined;
+    const events: LinkEvents = {
+      onOpen: (features) => this.#opened(server, features),
+      onMessage: (message) => this.#onMessage(server, message),
+      onEnd: (error) => this.#ended(server, error),
+    };
+    this.#connector({ member, address, signal: this.#closing.signal, timeoutMs }, events).then(
+      (link) => {
+        if (this.#isOver(server)) link.destroy();
+        else server.link = link;
+      },
       (error: Error) => this.#failed(server, error, backOffMsMax),
     );
   }
@@ -227,33 +223,9 @@ export class ServerConnections {
     return this.#closed || this.#servers.get(server.member) !== server;
   }
 
-  #greet(server: Server, socket: Socket): void {
-    const frames = new FrameSocket(
-      socket,
-      limits,
-      {
-        onValue: (value) =>
-          server.isOpen ? this.#onMessage(server, value) : this.#welcome(server, value as ReplicaHello),
-        onEnd: (error) => this.#ended(server, error),
-      },
-      true,
-    );
-    server.socket = frames;
-    frames.greet({ protocol: clientProtocol, cluster: this.#cluster });
-    // Heartbeats start after the greeting, so a network failure before it needs a timeout.
-    const late = setTimeout(() => {
-      if (!server.isOpen && server.socket === frames) frames.destroy(new Error("connected, but not greeted in time"));
-    }, welcomeMsMax);
-    socket.once("close", () => clearTimeout(late));
-  }
-
-  #welcome(server: Server, hello: ReplicaHello): void {
-    if (hello.kind === "refused") throw new Error(`refused: ${hello.why}`);
-    if (hello.member !== server.member)
-      throw new Error(`${addressText(server.address)} is replica ${hello.member}, not ${server.member}`);
+  #opened(server: Server, features: readonly string[]): void {
     server.isOpen = true;
-    server.features = hello.features ?? [];
-    if (server.features.includes(heartbeatsFeature)) server.socket?.startHeartbeats();
+    server.features = features;
     server.backOffMs = backOffMsMin;
     server.failingSinceMs = null;
     server.lastFailure = null;
@@ -268,7 +240,7 @@ export class ServerConnections {
   }
 
   #ended(server: Server, error: Error | null): void {
-    server.socket = null;
+    server.link = null;
     const wasOpen = server.isOpen;
     server.isOpen = false;
     if (wasOpen && !this.#closed)

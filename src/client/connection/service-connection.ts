@@ -36,8 +36,9 @@ import { CallTable } from "./call-table.ts";
 import { checkedCalls } from "./checked-calls.ts";
 import { ClientHost, sessionsOfClient } from "./client-host.ts";
 import { ConnectedCluster } from "./connected-cluster.ts";
-import { dialerOf } from "./dialer.ts";
+import { type Connector, connectorIn } from "./replica-link.ts";
 import { ResultStreams } from "./result-streams.ts";
+import { socketConnector } from "./socket-connector.ts";
 
 export { leaderIn } from "./connected-cluster.ts";
 
@@ -128,7 +129,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
 
   private constructor(
     file: ClusterFile,
-    dial: Awaited<ReturnType<typeof dialerOf>>,
+    connector: Connector,
     timeoutMs: number,
     { onMark, join }: Omit<ConnectMachineOptions<Result>, "cluster" | "timeoutMs">,
     pbft: PbftClientParts | null,
@@ -142,7 +143,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       isUpgraded: () => this.#cluster.connections.isUpgraded,
       stopped: this.#stopped.signal,
     });
-    this.#cluster = new ConnectedCluster(file, dial, {
+    this.#cluster = new ConnectedCluster(file, connector, {
       onSession: (news) => this.#host.sessionChanged(news),
       onMessage: (from, message) => this.#onMessage(from, message as ServiceMessage<Answer, Query, Result>),
     });
@@ -176,13 +177,13 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     checkConnectOptions("ServiceConnection.open", connect);
     const { cluster, timeoutMs = 10_000, signal, ...options } = connect;
     const file = typeof cluster === "string" ? readClusterFile(cluster) : cluster;
-    const dial = await dialerOf(file.security, file.cluster);
+    const connector = connectorIn(connect) ?? (await socketConnector(file.security, file.cluster));
     // Loaded on demand, since most clusters use Raft.
     const pbft =
       file.consensus === "pbft"
         ? await (await import("../pbft/client-stack.ts")).pbftClientParts(file, timeoutMs)
         : null;
-    const connection = new ServiceConnection<C, A, Q, R>(file, dial, timeoutMs, options, pbft);
+    const connection = new ServiceConnection<C, A, Q, R>(file, connector, timeoutMs, options, pbft);
     if (signal?.aborted === true) await connection.close();
     else if (signal !== undefined) connection.#forgetSignal = onAbort(signal, () => void connection.close());
     return connection;
