@@ -11,8 +11,9 @@ export {
   ReplicaServer,
   type ReplicaServerOptions,
   type ServedService,
+  type ServeOptions,
 } from "../server/index.ts";
-export { type ServeOptions, serve } from "../server/serve.ts";
+export { serve } from "../server/serve.ts";
 export type { ReplicaReport } from "../wire/index.ts";
 
 // The configuration of a replica, and clusters on one computer.

@@ -1,10 +1,11 @@
 export * from "./config/replica-configuration.ts";
 export * from "./config/replica-node-options.ts";
-export * from "./frontends/native/client-listener.ts";
 export * from "./local-cluster/cluster-lock.ts";
 export * from "./local-cluster/local-cluster.ts";
 export * from "./local-cluster/renew-certificates.ts";
 export { lyingBuild, wrongAnswersBuild } from "./pbft/lying-build.ts";
 export * from "./replica/event-text.ts";
+export type { ReplicaEvent } from "./replica/replica-event.ts";
+export type * from "./replica/replica-options.ts";
 export * from "./replica/replica-server.ts";
 export { waitingText } from "./replica/waiting-replica.ts";

@@ -4,19 +4,11 @@ import { onlyKnown } from "../model/arguments/unknown-options.ts";
 import type { NodeId } from "../model/index.ts";
 import { checkServe } from "./config/check-options.ts";
 import { serveOptions } from "./config/known-options.ts";
-import { type ReplicaConfiguration, readReplicaConfiguration } from "./config/replica-configuration.ts";
+import { readReplicaConfiguration } from "./config/replica-configuration.ts";
 import { eventText } from "./replica/event-text.ts";
-import {
-  type ReplicaEvent,
-  ReplicaServer,
-  type ReplicaServerOptions,
-  type ServedService,
-} from "./replica/replica-server.ts";
-
-/** Options of `serve`, with the configuration or its file. */
-export interface ServeOptions extends Omit<Partial<ReplicaServerOptions>, "configuration" | "service"> {
-  readonly config: string | ReplicaConfiguration;
-}
+import type { ReplicaEvent } from "./replica/replica-event.ts";
+import type { ServedService, ServeOptions } from "./replica/replica-options.ts";
+import { ReplicaServer } from "./replica/replica-server.ts";
 
 /** Time after which the timers that a replica sets at its start have fired. */
 const firstTimersMs = 2;

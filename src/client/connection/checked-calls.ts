@@ -16,8 +16,6 @@ export interface CheckedCalls<Command, Answer, Query, Result> {
   readonly stream: (query: Query, consistency: Consistency) => AsyncIterable<Result>;
   /** Sends an operator request to the leader; null on PBFT. @throws OperatorError. */
   readonly lead: ((request: LeaderRequest) => Promise<void>) | null;
-  /** Whether every connected replica has all features of this release. */
-  readonly isUpgraded: () => boolean;
   /** Aborted when the connection has closed. */
   readonly stopped: AbortSignal;
 }

@@ -1,5 +1,4 @@
 import type { Address, SessionNews } from "../../host/index.ts";
-import { featureNames } from "../../host/transport/features.ts";
 import { handshakeFailureText } from "../../host/transport/handshake-failure.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { OperatorAnswer } from "../../wire/client-protocol.ts";
@@ -157,11 +156,6 @@ export class ServerConnections {
    */
   featuresOf(member: NodeId): readonly string[] {
     return this.#servers.get(member)?.features ?? [];
-  }
-
-  /** Whether every connected replica has all features of this release. */
-  get isUpgraded(): boolean {
-    return this.open.every((member) => featureNames.every((name) => this.featuresOf(member).includes(name)));
   }
 
   /** Why replicas could not be reached, for the text of an error. */

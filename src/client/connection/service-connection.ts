@@ -140,7 +140,6 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       query: (query: Query, consistency, signal) => this.#query(query, consistency, signal),
       stream: (query: Query, consistency) => this.#stream(query, consistency),
       lead: pbft === null ? (request) => this.#cluster.lead(request) : null,
-      isUpgraded: () => this.#cluster.connections.isUpgraded,
       stopped: this.#stopped.signal,
     });
     this.#cluster = new ConnectedCluster(file, connector, {

@@ -1,7 +1,6 @@
 import { securityOptions, storageOptions } from "../../host/known-options.ts";
 import type { KnownOptions } from "../../model/arguments/unknown-options.ts";
-import type { ReplicaServerOptions } from "../replica/replica-server.ts";
-import type { ServeOptions } from "../serve.ts";
+import type { ReplicaServerOptions, ServeOptions } from "../replica/replica-options.ts";
 import type { ReplicaConfiguration } from "./replica-configuration.ts";
 
 const raft: KnownOptions<NonNullable<ReplicaServerOptions["raft"]>> = {

@@ -5,12 +5,18 @@ import { nameIn, readCredentials, type Security } from "../../host/index.ts";
 import { authoritiesIn } from "../../host/tls/authorities.ts";
 import type { NodeId } from "../../model/index.ts";
 import { tlsVersion } from "../../wire/tls-version.ts";
+import type { Identity } from "../requests/caller.ts";
 
-/** A server for clients, with its access control. */
+interface Refused {
+  readonly kind: "refused";
+  readonly why: string;
+}
+
+/** A server for clients, with its authentication. */
 export interface ClientSocketServer {
   readonly server: Server;
-  /** Why a client is not allowed to connect; null if it is. */
-  readonly whyNot: (socket: Socket) => string | null;
+  /** The identity of a connected client, or the reason why it may not connect. */
+  readonly identify: (socket: Socket) => Identity | Refused;
   /**
    * Reloads the certificate. Existing connections are not affected.
    *
@@ -23,13 +29,12 @@ export interface ClientSocketServer {
   readonly authorities?: () => readonly X509Certificate[];
 }
 
-const whyNotOf =
-  (cluster: string) =>
-  (socket: Socket): string | null => {
-    const name = nameIn((socket as TLSSocket).getPeerCertificate().subjectaltname);
-    if (name === null) return "its certificate does not name a client of any cluster";
-    return name.cluster === cluster ? null : `its certificate is for cluster ${name.cluster}, not ${cluster}`;
-  };
+const identify = (socket: TLSSocket, cluster: string): Identity | Refused => {
+  const name = nameIn(socket.getPeerCertificate().subjectaltname);
+  if (name === null) return { kind: "refused", why: "its certificate does not name a client of any cluster" };
+  if (name.cluster === cluster) return name;
+  return { kind: "refused", why: `its certificate is for cluster ${name.cluster}, not ${cluster}` };
+};
 
 /**
  * Creates a server that does not listen yet. With TLS, both sides present a certificate; clients and members of the
@@ -39,7 +44,12 @@ const whyNotOf =
  */
 export const openServer = async (security: Security, cluster: string, member: NodeId): Promise<ClientSocketServer> => {
   if (security.kind === "open")
-    return { server: createServer(), whyNot: () => null, reload: async () => {}, expiresAtMs: () => null };
+    return {
+      server: createServer(),
+      identify: () => ({ kind: "anonymous" }),
+      reload: async () => {},
+      expiresAtMs: () => null,
+    };
   const { expiresAtMs: firstExpiresAtMs, ...first } = await readCredentials(security, cluster, member);
   let expiresAtMs = firstExpiresAtMs;
   let authorities = authoritiesIn(first.ca);
@@ -52,7 +62,7 @@ export const openServer = async (security: Security, cluster: string, member: No
   });
   return {
     server,
-    whyNot: whyNotOf(cluster),
+    identify: (socket) => identify(socket as TLSSocket, cluster),
     reload: async () => {
       const { expiresAtMs: freshExpiresAtMs, ...fresh } = await readCredentials(security, cluster, member);
       server.setSecureContext({ ...fresh, ...tlsVersion });

@@ -1,10 +1,9 @@
 import type { X509Certificate } from "node:crypto";
-import type { Socket } from "node:net";
-import type { TLSSocket } from "node:tls";
 import type { ClientMessage } from "../../consensus/pbft/index.ts";
 import { nameIn } from "../../host/index.ts";
 import { chainOf } from "../../host/tls/authorities.ts";
 import type { NodeId, Signed } from "../../model/index.ts";
+import type { Identity } from "../requests/caller.ts";
 
 /** The extended key usage of TLS clients. */
 const clientAuth = "1.3.6.1.5.5.7.3.2";
@@ -36,9 +35,8 @@ export class ClientTrust {
   }
 
   /** TLS has accepted a connection. */
-  opened(connection: number, socket: Socket): void {
-    if (this.#namesClient((socket as TLSSocket).getPeerCertificate().subjectaltname))
-      this.#clients.set(connection, null);
+  opened(connection: number, identity: Identity): void {
+    if (this.#isClient(identity)) this.#clients.set(connection, null);
   }
 
   /** A well-formed message arrived on a connection. */
@@ -73,7 +71,7 @@ export class ClientTrust {
 
   /** Whether the client that signs with this certificate is trusted now. Reports a refusal. */
   trusts(client: NodeId, certificate: X509Certificate): boolean {
-    const isConnected = this.#connections.has(client) && this.#namesClient(certificate.subjectAltName);
+    const isConnected = this.#connections.has(client) && this.#isClient(nameIn(certificate.subjectAltName));
     const why = isConnected ? null : this.#whyNot(certificate);
     if (why !== null)
       this.#onRefused(
@@ -83,9 +81,8 @@ export class ClientTrust {
   }
 
   /** A member must not act as a client: one that lies could write what it likes. */
-  #namesClient(alternativeNames: string | undefined): boolean {
-    const name = nameIn(alternativeNames);
-    return name?.kind === "client" && name.cluster === this.#cluster;
+  #isClient(identity: Identity | null): boolean {
+    return identity?.kind === "client" && identity.cluster === this.#cluster;
   }
 
   #chainOf(certificate: X509Certificate): readonly X509Certificate[] | null {
@@ -97,7 +94,7 @@ export class ClientTrust {
   }
 
   #whyNot(certificate: X509Certificate): string | null {
-    if (!this.#namesClient(certificate.subjectAltName) || certificate.keyUsage?.includes(clientAuth) === false)
+    if (!this.#isClient(nameIn(certificate.subjectAltName)) || certificate.keyUsage?.includes(clientAuth) === false)
       return `is not for a client of ${this.#cluster}: with PBFT, requests need a client certificate`;
     const chain = this.#chainOf(certificate);
     if (chain === null) return "was not issued by an authority that this replica trusts: give the client a new one";

@@ -1,6 +1,6 @@
 import type { HostEvent } from "../../host/index.ts";
 import { isError } from "../../model/plain/realm.ts";
-import type { ReplicaEvent } from "./replica-server.ts";
+import type { ReplicaEvent } from "./replica-event.ts";
 import { waitingText } from "./waiting-replica.ts";
 
 /** The message of an error in the user's code, with its position. */

@@ -151,5 +151,5 @@ export class MemberRegistry {
   }
 }
 
-const membersIn = ({ voters, votersOutgoing, learners }: Configuration): ReadonlySet<NodeId> =>
+export const membersIn = ({ voters, votersOutgoing, learners }: Configuration): ReadonlySet<NodeId> =>
   new Set([...voters, ...votersOutgoing, ...learners]);

@@ -3,7 +3,7 @@ import { hostSessions, type NodeHostOptions } from "../../host/index.ts";
 import { type Bound, stack } from "../../model/index.ts";
 import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
-import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-server.ts";
+import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
 import type { DirectoryMarks } from "./restore-marker.ts";
 import type { ReplicaPort } from "./waiting-replica.ts";
 import { watchedMachine } from "./watched-machine.ts";

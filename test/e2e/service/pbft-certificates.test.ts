@@ -88,8 +88,7 @@ describe("a PBFT request", () => {
       return () => proofs.filter((proof) => authenticator.verify(proof)).length;
     };
     const greet = (connection: number, hello: Signed<unknown>): void => {
-      const socket = { getPeerCertificate: () => ({ subjectaltname: `URI:quorate://${cluster}/client/client` }) };
-      trust.opened(connection, socket as never);
+      trust.opened(connection, { kind: "client", cluster, client: "client" });
       trust.received(connection, { kind: "hello", hello });
       authenticator.verify(hello);
     };

@@ -1,12 +1,18 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
+import { type Connector, withConnector } from "../../../client/connection/replica-link.ts";
 import { KeyValueClient } from "../../../client/kv/key-value-client.ts";
 import { KeyValueError } from "../../../client/kv/store-errors.ts";
 import { errorText } from "../../../host/error-text.ts";
+import { uriOf } from "../../../host/tls/member-name.ts";
 import { keyValueLimits, keyValueMachine } from "../../../store/index.ts";
-import type { ClusterFile, ClusterMember } from "../../../wire/cluster-file.ts";
+import type { ClusterMember } from "../../../wire/cluster-file.ts";
 import { browserRefusalOf } from "../../admin/admin-listener.ts";
 import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
+import type { Caller, Identity } from "../../requests/caller.ts";
+import type { FrontEndHandler } from "../../requests/request-handler.ts";
+import { ClientPool, type PoolLimits } from "../in-process/client-pool.ts";
+import { handlerConnectors } from "../in-process/handler-connector.ts";
 import { headerRefusalOf } from "./header-refusal.ts";
 import { keyRequestOf, toOriginForm } from "./http-request.ts";
 import { getKey, listKeys, writeKey } from "./key-routes.ts";
@@ -19,8 +25,12 @@ const { keyBytesMax, valueBytesMax } = keyValueLimits;
 const requestsMax = 256;
 /** A connection that completes no request for this long is closed, whether it is idle or slow. */
 const idleMsMax = 30_000;
+/** A request uses one client, so the pool has room for all pending requests. */
+const poolLimits: PoolLimits = { clientsMax: requestsMax, idleMsMax: 5 * 60 * 1_000 };
 /** The longest key with every byte percent-encoded, and Node's usual room for headers. */
 const maxHeaderSize = 3 * keyBytesMax + 16_384;
+
+const overloaded = refusal(503, "overloaded", `${requestsMax} requests are pending: try again later`);
 
 const statusByRefusal: { readonly [why: string]: number } = {
   "key too large": 414,
@@ -59,6 +69,7 @@ const unparsable = (error: NodeJS.ErrnoException): Reply =>
     : malformed(`the request is incomplete or not valid HTTP/1.1 (${error.message})`);
 
 interface Connection {
+  readonly caller: Caller;
   readonly idle: NodeJS.Timeout;
   readonly order: RequestOrder;
   requests: number;
@@ -67,23 +78,37 @@ interface Connection {
 /** Lists have a separate client: it reconnects to stop a long result, which would make pending writes retry. */
 type Purpose = "keys" | "lists";
 
-/** Serves the key-value store over HTTP, on connections that a replica has accepted. It is a client of its own cluster. */
+export interface HttpGatewayOptions {
+  readonly configuration: ReplicaConfiguration;
+  readonly machineName: string;
+  readonly handler: FrontEndHandler;
+  /** The current members with their client addresses, this replica included. */
+  readonly members: () => readonly ClusterMember[];
+  /** False while a member is known to run an older release. */
+  readonly isUpgraded: () => boolean;
+}
+
+/**
+ * Serves the key-value store over HTTP, on connections that the client listener has authenticated. HTTP has no sessions
+ * and its callers do not look for the leader, so the gateway runs a client for each caller.
+ */
 export class HttpGateway {
   readonly #server = createServer({ maxHeaderSize, requireHostHeader: false });
   readonly #connections = new Map<Socket, Connection>();
-  readonly #configuration: ReplicaConfiguration;
+  readonly #options: HttpGatewayOptions;
   readonly #isStore: boolean;
-  readonly #members: () => readonly ClusterMember[];
+  readonly #connectorFor: (caller: Caller) => Connector;
   /** Null with TLS, where the certificate verifies the name. */
   readonly #hostNames: ReadonlySet<string> | null;
-  readonly #clients = new Map<Purpose, Promise<KeyValueClient>>();
+  readonly #clients = new ClientPool<KeyValueClient>(poolLimits);
   #requests = 0;
   #isClosed = false;
 
-  constructor(configuration: ReplicaConfiguration, machineName: string, members: () => readonly ClusterMember[]) {
-    this.#configuration = configuration;
+  constructor(options: HttpGatewayOptions) {
+    const { configuration, machineName, handler, members } = options;
+    this.#options = options;
     this.#isStore = machineName === keyValueMachine().name;
-    this.#members = members;
+    this.#connectorFor = handlerConnectors(handler, configuration);
     const names = ["localhost", ...members().map(({ client }) => client.host), ...(configuration.adminNames ?? [])];
     this.#hostNames = configuration.security.kind === "tls" ? null : new Set(names.map((name) => name.toLowerCase()));
     // By default Node drops headers beyond a count, and responses to a client that has closed its sending side.
@@ -94,9 +119,14 @@ export class HttpGateway {
   }
 
   /** Takes over a paused connection. */
-  accept(socket: Socket): void {
+  accept(socket: Socket, identity: Identity): void {
     if (this.#isClosed || socket.destroyed) return void socket.destroy();
-    const connection = { idle: setTimeout(() => socket.destroy(), idleMsMax), order: new RequestOrder(), requests: 0 };
+    const connection: Connection = {
+      caller: { identity, frontEnd: "http" },
+      idle: setTimeout(() => socket.destroy(), idleMsMax),
+      order: new RequestOrder(),
+      requests: 0,
+    };
     socket.allowHalfOpen = true;
     this.#connections.set(socket, connection);
     socket.once("close", () => {
@@ -112,7 +142,7 @@ export class HttpGateway {
   /** Fails pending requests, and closes the connections. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.allSettled([...this.#clients.values()].map(async (client) => (await client).close()));
+    await this.#clients.close();
     for (const socket of this.#connections.keys()) socket.destroy();
   }
 
@@ -124,14 +154,18 @@ export class HttpGateway {
       this.#connections.get(socket)?.idle.refresh();
     });
     const isWrite = method === "PUT" || method === "DELETE";
-    const turn = this.#connections.get(socket)?.order.add(request, response, isWrite);
+    const connection = this.#connections.get(socket);
+    const turn = connection?.order.add(request, response, isWrite);
     toOriginForm(request);
     // Refusals do not wait for their turn: unsent responses make Node stop reading, which bounds the queue.
     const refused = headerRefusalOf(request) ?? this.#refusalOf(request);
     if (refused !== null) return send(response, refused);
     await turn;
-    if (!socket.writable || this.#isClosed) return;
-    send(response, await this.#answer(request, response).catch((error) => failureOf(error, isWrite)));
+    if (connection === undefined || !socket.writable || this.#isClosed) return;
+    send(
+      response,
+      await this.#answer(connection.caller, request, response).catch((error) => failureOf(error, isWrite)),
+    );
   }
 
   /** Earlier requests are answered first, or the client would take the refusal for the response to a write that was applied. */
@@ -151,7 +185,7 @@ export class HttpGateway {
   #refusalOf(request: IncomingMessage): Reply | null {
     const fromBrowser = browserRefusalOf(request, this.#hostNames);
     if (fromBrowser !== null) return refusal(403, "forbidden", fromBrowser.trim());
-    if (this.#configuration.pbft !== undefined)
+    if (this.#options.configuration.pbft !== undefined)
       return refusal(
         501,
         "unsupported",
@@ -160,38 +194,39 @@ export class HttpGateway {
     if (!this.#isStore)
       return refusal(501, "unsupported", "this cluster runs a custom state machine: use quorate/client");
     if (this.#isClosed) return refusal(503, "unavailable", "this replica is stopping: ask another one");
-    if (this.#requests > requestsMax)
-      return refusal(503, "overloaded", `${requestsMax} requests are pending: try again later`);
+    if (this.#requests > requestsMax) return overloaded;
     return null;
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<Reply> {
+  async #answer(caller: Caller, request: IncomingMessage, response: ServerResponse): Promise<Reply> {
     const asked = keyRequestOf(request);
     if ("status" in asked) return asked;
-    const isList = asked.flags.has("prefix");
-    const client = await this.#connected(isList ? "lists" : "keys");
-    if (asked.method === "GET")
-      return conditionalRead(request.headers, await (isList ? listKeys : getKey)(client, asked));
-    if (asked.method === "DELETE") return writeKey(client, asked, null);
+    if (asked.method === "GET") {
+      const read = asked.flags.has("prefix")
+        ? this.#withClient(caller, "lists", (client) => listKeys(client, asked, this.#options.isUpgraded))
+        : this.#withClient(caller, "keys", (client) => getKey(client, asked));
+      return conditionalRead(request.headers, await read);
+    }
+    if (asked.method === "DELETE") return this.#withClient(caller, "keys", (client) => writeKey(client, asked, null));
     const value = await bodyOf(request, response);
     if (value === null) return refusal(413, "value too large", `a value has at most ${valueBytesMax} bytes: split it`);
-    return writeKey(client, asked, value);
+    return this.#withClient(caller, "keys", (client) => writeKey(client, asked, value));
   }
 
-  #cluster(): ClusterFile {
-    const { file, cluster, security } = this.#configuration;
-    return { file, cluster, security, members: this.#members() };
+  async #withClient(
+    caller: Caller,
+    purpose: Purpose,
+    work: (client: KeyValueClient) => Promise<Reply>,
+  ): Promise<Reply> {
+    const { identity } = caller;
+    const key = `${purpose} ${identity.kind === "anonymous" ? "" : uriOf(identity)}`;
+    return (await this.#clients.use(key, () => this.#openClient(caller), work)) ?? overloaded;
   }
 
-  #connected(purpose: Purpose): Promise<KeyValueClient> {
-    const client =
-      this.#clients.get(purpose) ??
-      KeyValueClient.open({ cluster: this.#cluster() }).catch((error: unknown) => {
-        // The certificate files may just be changing.
-        this.#clients.delete(purpose);
-        throw error;
-      });
-    this.#clients.set(purpose, client);
-    return client;
+  #openClient(caller: Caller): Promise<KeyValueClient> {
+    const { configuration, members } = this.#options;
+    const { file, cluster, security } = configuration;
+    const options = { cluster: { file, cluster, security, members: members() } };
+    return KeyValueClient.open(withConnector(options, this.#connectorFor(caller)));
   }
 }

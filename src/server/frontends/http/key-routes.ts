@@ -1,4 +1,3 @@
-import { checkedCalls } from "../../../client/connection/checked-calls.ts";
 import type { Entry } from "../../../client/kv/entries.ts";
 import { entryJson } from "../../../client/kv/entry-json.ts";
 import type { KeyValueClient } from "../../../client/kv/key-value-client.ts";
@@ -26,7 +25,11 @@ export const getKey = async (client: KeyValueClient, request: KeyRequest): Promi
 };
 
 /** `GET /kv/PREFIX?prefix`. It is streamed, since a thousand values may not fit into the memory of a replica. */
-export const listKeys = async (client: KeyValueClient, asked: KeyRequest): Promise<Reply> => {
+export const listKeys = async (
+  client: KeyValueClient,
+  asked: KeyRequest,
+  isUpgraded: () => boolean,
+): Promise<Reply> => {
   const keys = prefixKeys(bytesOf(asked.key));
   const after = asked.after === null ? "" : bytesOf(asked.after);
   // `after` itself is read and left out: its successor may be longer than a key can be.
@@ -34,8 +37,7 @@ export const listKeys = async (client: KeyValueClient, asked: KeyRequest): Promi
   const entries: Entry[] = [];
   let [bytes, revision] = [0, 0];
   const page = (hasMore: boolean): Reply => {
-    const isUpgraded = checkedCalls.get(client.connection)!.isUpgraded();
-    const next = hasMore ? cursorOf(entries.at(-1)!.key, isUpgraded) : null;
+    const next = hasMore ? cursorOf(entries.at(-1)!.key, isUpgraded()) : null;
     return { status: 200, body: { revision, entries: entries.map(entryJson), next } };
   };
   try {

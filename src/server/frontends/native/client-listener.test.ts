@@ -6,6 +6,7 @@ import { withoutStackTraces } from "../../../../test/support/without-stack-trace
 import { decode, encode, PlainDataError } from "../../../model/index.ts";
 import type { ToReplica } from "../../../replication/index.ts";
 import { clientProtocol, type OperatorRequest, requestShape } from "../../../wire/client-protocol.ts";
+import type { FrontEndHandler, ReplicaResponse } from "../../requests/request-handler.ts";
 import { ClientListener } from "./client-listener.ts";
 
 const mutations = 100_000;
@@ -13,7 +14,7 @@ const connections = 2_000;
 
 withoutStackTraces();
 
-/** A connection of which only this process knows. */
+/** A socket without a network behind it. */
 class FakeSocket extends EventEmitter {
   writableLength = 0;
   isDestroyed = false;
@@ -70,37 +71,44 @@ const listening = async () => {
   const seen = { messages: [] as (ToReplica<unknown> | OperatorRequest)[], left: 0, refused: [] as string[] };
   const pace: (readonly [client: number, keepsUp: boolean])[] = [];
   const server = createServer();
-  const listener = new ClientListener(
-    { server, whyNot: () => null, reload: async () => undefined, expiresAtMs: () => null },
-    { cluster: "bank", member: 0 },
-    {
-      onMessage: (_client, message) => seen.messages.push(message),
-      onOperator: (_client, message) => seen.messages.push(message),
-      onLeft: () => seen.left++,
-      onKeepsUp: (...told) => pace.push(told),
-      onRefused: ({ message }) => seen.refused.push(message),
+  const responders = new Map<number, (response: ReplicaResponse) => void>();
+  let lastId = 0;
+  const handler: FrontEndHandler = {
+    open: (caller, respond) => {
+      responders.set(++lastId, respond);
+      return { kind: "local", caller, id: lastId };
     },
+    handle: (_connection, request) => seen.messages.push(request),
+    setKeepsUp: ({ id }, keepsUp) => pace.push([id, keepsUp]),
+    close: ({ id }) => {
+      responders.delete(id);
+      seen.left++;
+    },
+  };
+  const listener = new ClientListener(
+    { server, identify: () => ({ kind: "anonymous" }), reload: async () => undefined, expiresAtMs: () => null },
+    { cluster: "bank", member: 0, handler, onRefused: ({ message }) => seen.refused.push(message) },
   );
   opened.push(listener);
   await listener.listen({ host: "127.0.0.1", port: 0 });
-  /** Somebody connects and says all this. */
+  /** Connects a client that sends these frames. */
   const say = (...frames: readonly Uint8Array[]): FakeSocket => {
     const socket = new FakeSocket();
     server.emit("connection", socket as unknown as Socket);
     for (const frame of frames) if (!socket.isDestroyed) socket.emit("data", Buffer.from(frame));
     return socket;
   };
-  return { listener, seen, pace, say, server };
+  return { responders, seen, pace, say, server };
 };
 
-describe("the clients' door", () => {
-  it("takes every request that a client sends", async () => {
+describe("ClientListener", () => {
+  it("passes every kind of request to the handler", async () => {
     const { seen, say } = await listening();
     expect(say(hello, joined(requests.map(framed))).isDestroyed).toBe(false);
     expect(seen).toEqual({ messages: requests, left: 0, refused: [] });
   });
 
-  it("takes what a newer client adds, except to what goes into the log", async () => {
+  it("ignores unknown fields of a newer client, except in values for the log", async () => {
     const { seen, say } = await listening();
     const newer = framed({
       protocol: clientProtocol + 1,
@@ -121,40 +129,40 @@ describe("the clients' door", () => {
     ["another cluster", { protocol: clientProtocol, cluster: "shop" }, /belongs to cluster bank, not to shop/],
     ["no hello", { kind: "status", id: 1 }, /not a client of quorate/],
     ["a long one", { protocol: clientProtocol, cluster: "x".repeat(2_000) }, /at most 1024/],
-  ])("refuses %s before anything else is heard", async (_what, first, why) => {
-    const { listener, seen, say } = await listening();
+  ])("refuses %s without handling later frames", async (_what, first, why) => {
+    const { responders, seen, say } = await listening();
     expect(say(framed(first), framed(requests[0])).isDestroyed).toBe(true);
     expect(seen.messages).toEqual([]);
     expect(seen.refused).toEqual([expect.stringMatching(why)]);
-    expect(listener.clients).toBe(0);
+    expect(responders.size).toBe(0);
   });
 
   it("ends a client that reads nothing for 10 minutes", async () => {
-    const { listener, seen, say } = await listening();
+    const { responders, seen, say } = await listening();
     vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
     try {
       const socket = say(hello);
       socket.writableLength = 2 ** 20;
-      listener.send(1, { kind: "redirect", leader: 1 });
+      responders.get(1)!({ kind: "redirect", leader: 1 });
       vi.advanceTimersByTime(10 * 60 * 1_000 - 1);
       expect(socket.isDestroyed).toBe(false);
       vi.advanceTimersByTime(1);
-      expect([socket.isDestroyed, seen.left, listener.clients]).toEqual([true, 1, 0]);
+      expect([socket.isDestroyed, seen.left, responders.size]).toEqual([true, 1, 0]);
       expect(seen.refused).toEqual(["it has not read its responses for 10 minutes"]);
     } finally {
       vi.useRealTimers();
     }
   });
 
-  it("tells when a client reads more slowly than it is answered, and when it has caught up", async () => {
-    const { listener, pace, say } = await listening();
+  it("reports back-pressure once when a client falls behind, and once when it catches up", async () => {
+    const { responders, pace, say } = await listening();
     const socket = say(hello);
     const answer = { kind: "redirect", leader: 1 } as const;
-    listener.send(1, answer);
+    responders.get(1)!(answer);
     expect(pace).toEqual([]);
     socket.writableLength = 2 ** 20;
-    listener.send(1, answer);
-    listener.send(1, answer);
+    responders.get(1)!(answer);
+    responders.get(1)!(answer);
     expect(pace).toEqual([[1, false]]);
     socket.writableLength = 0;
     socket.emit("drain");
@@ -166,7 +174,7 @@ describe("the clients' door", () => {
     expect(pace).toHaveLength(2);
   });
 
-  it(`of ${mutations} damaged requests each is one that a client could have sent, or is refused`, () => {
+  it(`decodes each of ${mutations} damaged requests to a valid request, or refuses it`, () => {
     const bodies = requests.map((request) => encode(request));
     const draw = drawing(6);
     const seen = { taken: 0, malformed: 0, undecodable: 0 };
@@ -189,8 +197,8 @@ describe("the clients' door", () => {
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(mutations / 200);
   });
 
-  it(`of ${connections} damaged streams hands on what is whole, or ends the connection`, async () => {
-    const { listener, seen, say } = await listening();
+  it(`passes on only valid requests from ${connections} damaged streams`, async () => {
+    const { responders, seen, say } = await listening();
     const frames = requests.map(framed);
     const draw = drawing(7);
     for (let round = 0; round < connections; round++) {
@@ -201,7 +209,7 @@ describe("the clients' door", () => {
     expect(seen.messages.filter(({ kind }) => !kinds.has(kind))).toEqual([]);
     expect(seen.messages.length).toBeGreaterThan(connections);
     expect(seen.refused.length).toBeGreaterThan(connections / 4);
-    expect(listener.clients).toBe(0);
+    expect(responders.size).toBe(0);
   });
 
   it("reports connections that the system closes for `connectionsMax`, but not each of them", async () => {

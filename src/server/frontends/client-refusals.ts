@@ -1,0 +1,19 @@
+import { RateLimiter } from "../../host/rate-limiter.ts";
+import { refusalsPerSecondMax } from "../../host/transport/refusal-log.ts";
+
+/** Counts all refused clients, and reports only as many as the log can take. */
+export class ClientRefusals {
+  count = 0;
+  readonly #limiter = new RateLimiter(refusalsPerSecondMax);
+  readonly #report: (error: Error) => void;
+
+  constructor(report: (error: Error) => void) {
+    this.#report = report;
+  }
+
+  /** Records `count` connections that were refused for one reason. */
+  readonly add = (error: Error, count = 1): void => {
+    this.count += count;
+    if (this.#limiter.allows()) this.#report(error);
+  };
+}

@@ -1,0 +1,75 @@
+import type { Socket } from "node:net";
+import { isClientMessage } from "../../consensus/pbft/index.ts";
+import type { Address } from "../../host/index.ts";
+import type { ReplicaReport } from "../../wire/client-protocol.ts";
+import type { ClusterMember } from "../../wire/cluster-file.ts";
+import { addressOf } from "../../wire/configuration-fields.ts";
+import { pbftMessageBytesMax } from "../../wire/pbft/limits.ts";
+import type { Identity } from "../requests/caller.ts";
+import type { ClientLimits } from "./client-limits.ts";
+import type { HttpGateway, HttpGatewayOptions } from "./http/http-gateway.ts";
+import { ClientListener } from "./native/client-listener.ts";
+import type { ClientSocketServer } from "./socket-server.ts";
+
+export interface FrontEndsOptions extends Omit<HttpGatewayOptions, "members"> {
+  readonly limits: Partial<ClientLimits> | undefined;
+  /** The client addresses of the current members. */
+  readonly endpoints: () => ReplicaReport["endpoints"];
+  readonly onRefused: (error: Error, count?: number) => void;
+}
+
+/** The front ends of a replica, which share its client address. The HTTP gateway is loaded with its first connection. */
+export class FrontEnds {
+  readonly #options: FrontEndsOptions;
+  readonly #listener: ClientListener;
+  #address!: Address;
+  #gateway: Promise<HttpGateway> | null = null;
+  #isClosed = false;
+
+  constructor(socketServer: ClientSocketServer, options: FrontEndsOptions) {
+    const { configuration, handler, limits, onRefused } = options;
+    const { cluster, member, pbft } = configuration;
+    this.#options = options;
+    this.#listener = new ClientListener(socketServer, {
+      cluster,
+      member,
+      messages: pbft && isClientMessage,
+      handler,
+      // A request of PBFT has a proof beside the commands.
+      limits: pbft === undefined ? limits : { messageBytesMax: pbftMessageBytesMax, ...limits },
+      onHttp: (socket, identity) => this.#serveHttp(socket, identity),
+      onRefused,
+    });
+  }
+
+  /** Returns the address with the actual port. @throws ListenError. */
+  async listen(address: Address): Promise<Address> {
+    this.#address = await this.#listener.listen(address);
+    return this.#address;
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.allSettled([this.#gateway?.then((gateway) => gateway.close()), this.#listener.close()]);
+  }
+
+  #serveHttp(socket: Socket, identity: Identity): void {
+    if (this.#isClosed) return void socket.destroy();
+    this.#gateway ??= import("./http/http-gateway.ts").then(
+      (http) => new http.HttpGateway({ ...this.#options, members: () => this.#members() }),
+    );
+    this.#gateway.then(
+      (gateway) => gateway.accept(socket, identity),
+      () => socket.destroy(),
+    );
+  }
+
+  #members(): readonly ClusterMember[] {
+    const { configuration, endpoints } = this.#options;
+    const others = endpoints().flatMap(({ id, client: text }) => {
+      const client = addressOf(text);
+      return id === configuration.member || client === undefined ? [] : [{ id, client }];
+    });
+    return [{ id: configuration.member, client: this.#address }, ...others];
+  }
+}

@@ -1,0 +1,65 @@
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { ClientPool } from "./client-pool.ts";
+
+const poolOfTwo = () => {
+  const events: string[] = [];
+  const pool = new ClientPool({ clientsMax: 2, idleMsMax: 1_000 });
+  onTestFinished(() => pool.close());
+  const open = async (key: string) => {
+    events.push(`open ${key}`);
+    return { close: async () => void events.push(`close ${key}`) };
+  };
+  const use = (key: string, work: Promise<string> = Promise.resolve("done")) =>
+    pool.use(
+      key,
+      () => open(key),
+      () => work,
+    );
+  return { pool, events, use };
+};
+
+const endless = new Promise<string>(() => undefined);
+
+describe("ClientPool", () => {
+  it("opens one client for concurrent and later uses of a key", async () => {
+    const { events, use } = poolOfTwo();
+    expect(await Promise.all([use("a"), use("a")])).toEqual(["done", "done"]);
+    await use("a");
+    expect(events).toEqual(["open a"]);
+  });
+
+  it("closes the least recently used client when it is full", async () => {
+    const { events, use } = poolOfTwo();
+    for (const key of ["a", "b", "a", "c"]) await use(key);
+    expect(events).toEqual(["open a", "open b", "open c", "close b"]);
+  });
+
+  it("evicts no client that is in use, and returns null if all are", async () => {
+    const { events, use } = poolOfTwo();
+    void use("a", endless);
+    await use("b");
+    void use("c", endless);
+    expect(await use("d")).toBeNull();
+    expect(await use("a")).toBe("done");
+    expect(events).toEqual(["open a", "open b", "open c", "close b"]);
+  });
+
+  it("closes a client after the idle time, counted from the end of its last use", async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { events, use } = poolOfTwo();
+    void use("a", new Promise((resolve) => setTimeout(resolve, 1_500, "done")));
+    await vi.advanceTimersByTimeAsync(2_499);
+    expect(events).toEqual(["open a"]);
+    await vi.advanceTimersByTimeAsync(1);
+    expect(events).toEqual(["open a", "close a"]);
+  });
+
+  it("closes every client, and opens none afterwards", async () => {
+    const { pool, events, use } = poolOfTwo();
+    void use("a", endless);
+    await pool.close();
+    await expect(use("b")).rejects.toMatchObject({ happened: "no" });
+    expect(events).toEqual(["open a", "close a"]);
+  });
+});

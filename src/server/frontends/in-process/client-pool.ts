@@ -1,0 +1,79 @@
+import { ClientClosedError } from "../../../client/service-errors.ts";
+
+export interface PoolLimits {
+  readonly clientsMax: number;
+  /** A client that was not used for this long is closed. */
+  readonly idleMsMax: number;
+}
+
+interface Closable {
+  close(): Promise<void>;
+}
+
+interface Entry<Client> {
+  readonly client: Promise<Client>;
+  readonly idleTimer: NodeJS.Timeout;
+  users: number;
+}
+
+/**
+ * Keeps clients by key, so that the requests of one caller share a session. When the pool is full, the least recently used
+ * idle client is closed. A client that is in use is never evicted, since its commands would end with an unknown outcome.
+ */
+export class ClientPool<Client extends Closable> {
+  readonly #limits: PoolLimits;
+  /** The least recently used first. */
+  readonly #entries = new Map<string, Entry<Client>>();
+  readonly #closing = new Set<Promise<unknown>>();
+  #isClosed = false;
+
+  constructor(limits: PoolLimits) {
+    this.#limits = limits;
+  }
+
+  /**
+   * Runs `work` with the client for `key`, and opens that client if necessary. Returns null if there is no room for it.
+   *
+   * @throws ClientClosedError if the pool is closed.
+   */
+  async use<T>(key: string, open: () => Promise<Client>, work: (client: Client) => Promise<T>): Promise<T | null> {
+    if (this.#isClosed) throw new ClientClosedError("no");
+    const entry = this.#entries.get(key) ?? this.#add(key, open);
+    if (entry === null) return null;
+    this.#entries.delete(key);
+    this.#entries.set(key, entry);
+    entry.users++;
+    try {
+      return await work(await entry.client);
+    } finally {
+      entry.users--;
+      if (!this.#isClosed) entry.idleTimer.refresh();
+    }
+  }
+
+  /** Closes all clients, which fails their pending calls. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const [key, entry] of this.#entries) this.#remove(key, entry);
+    await Promise.all(this.#closing);
+  }
+
+  #add(key: string, open: () => Promise<Client>): Entry<Client> | null {
+    if (this.#entries.size >= this.#limits.clientsMax) {
+      const idle = [...this.#entries].find(([, { users }]) => users === 0);
+      if (idle === undefined) return null;
+      this.#remove(...idle);
+    }
+    const idleTimer = setTimeout(() => entry.users === 0 && this.#remove(key, entry), this.#limits.idleMsMax).unref();
+    const entry: Entry<Client> = { client: open(), idleTimer, users: 0 };
+    return entry;
+  }
+
+  #remove(key: string, { client, idleTimer }: Entry<Client>): void {
+    clearTimeout(idleTimer);
+    this.#entries.delete(key);
+    const closed = Promise.allSettled([client.then((opened) => opened.close())]);
+    this.#closing.add(closed);
+    void closed.then(() => this.#closing.delete(closed));
+  }
+}

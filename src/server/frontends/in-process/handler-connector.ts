@@ -1,0 +1,43 @@
+import type { Connector, ReplicaLink } from "../../../client/connection/replica-link.ts";
+import { socketConnector } from "../../../client/connection/socket-connector.ts";
+import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
+import type { Caller } from "../../requests/caller.ts";
+import type { FrontEndHandler, RelayedConnection, ReplicaRequest } from "../../requests/request-handler.ts";
+import { LocalLink } from "./local-link.ts";
+
+/** Wraps a link to another replica, so that its requests pass this replica's handler first. */
+const relayedLink = (handler: FrontEndHandler, caller: Caller, link: ReplicaLink): ReplicaLink => {
+  const connection: RelayedConnection = { kind: "relayed", caller, relay: (request) => link.send(request) };
+  return {
+    send: (message) => handler.handle(connection, message as ReplicaRequest),
+    flush: () => link.flush(),
+    pause: () => link.pause(),
+    resume: () => link.resume(),
+    checkLiveness: () => link.checkLiveness(),
+    close: () => link.close(),
+    destroy: (error) => link.destroy(error),
+  };
+};
+
+/**
+ * Connectors for clients that a front end runs on behalf of its callers. Every request of such a client reaches this
+ * replica's handler in-process, with the caller. The client follows the leader and fails over like any other, so the
+ * handler relays the requests for other replicas. Forwarding between replicas cannot replace that: it stalls with this
+ * replica's disk, and a leader of release 0.1.0 does not support it.
+ */
+export const handlerConnectors = (
+  handler: FrontEndHandler,
+  { cluster, member, security }: ReplicaConfiguration,
+): ((caller: Caller) => Connector) => {
+  let network: Promise<Connector> | null = null;
+  return (caller) => async (target, events) => {
+    if (target.member === member) return new LocalLink(handler, caller, events);
+    network ??= socketConnector(security, cluster).catch((error: unknown) => {
+      // The certificate files may just be changing, so the next attempt reads them again.
+      network = null;
+      throw error;
+    });
+    const connect = await network;
+    return relayedLink(handler, caller, await connect(target, events));
+  };
+};

@@ -1,0 +1,230 @@
+import { type HostEvent, NodeHost } from "../../host/index.ts";
+import { featureNames } from "../../host/transport/features.ts";
+import type { NodeId } from "../../model/index.ts";
+import type { MemberAddress, ReplicaStatus, Restore } from "../../replication/index.ts";
+import type { ReplicaReport } from "../../wire/client-protocol.ts";
+import { packageVersion } from "../../wire/package-version.ts";
+import { type MemberRegistry, membersIn } from "./member-registry.ts";
+import type { ConsensusOptions } from "./raft-stack.ts";
+import type { ReplicaEvent } from "./replica-event.ts";
+import type { ReplicaServerOptions } from "./replica-options.ts";
+import { absentReplica, type ReplicaPort, waitingReplica } from "./waiting-replica.ts";
+
+/** Receives the indications that answer requests. */
+export interface ReplicaListener {
+  readonly onReply: ReplicaPort["indications"]["reply"];
+  /** A status has arrived, from which `report` is now made. */
+  readonly onStatus: () => void;
+  readonly onOperated: ReplicaPort["indications"]["operated"];
+}
+
+export interface ReplicaNodeEvents extends ReplicaListener {
+  readonly onEvent: (event: HostEvent | ReplicaEvent) => void;
+  readonly onFailure: (error: Error) => void;
+}
+
+/**
+ * The stack of a replica on its host. Connects the two: the stack learns about disk space and the features of peers, and
+ * the host learns the addresses that the log records.
+ */
+export class ReplicaNode {
+  readonly #options: ReplicaServerOptions;
+  readonly #members: MemberRegistry;
+  #host!: NodeHost<ReplicaPort>;
+  #events!: ReplicaNodeEvents;
+  /** The latest addresses from the log, until the matching configuration is known. */
+  #newAddresses: ReadonlyMap<NodeId, MemberAddress> | null = null;
+  /** The peers whose latest greeting lacked a feature of this release. */
+  readonly #olderPeers = new Set<NodeId>();
+  #status: ReplicaStatus | null = null;
+  #isSpaceLow = false;
+  #isDetached = false;
+  #firstStatus: { readonly resolve: () => void; readonly reject: (error: Error) => void } | null = null;
+
+  readonly #indications = {
+    reply: (client, message) => this.#events.onReply(client, message),
+    status: (status) => this.#onStatus(status),
+    operated: (operation, refusal, leader) => this.#events.onOperated(operation, refusal, leader),
+    addresses: (addresses) => this.#onAddresses(addresses),
+    diverged: (index, peer) => this.#events.onEvent({ kind: "diverged", index, peer }),
+  } satisfies Partial<ReplicaPort["indications"]>;
+  readonly #waiting: ReplicaPort["requests"];
+
+  constructor(options: ReplicaServerOptions, members: MemberRegistry) {
+    this.#options = options;
+    this.#members = members;
+    this.#waiting = waitingReplica(options.configuration.voters, this.#indications);
+  }
+
+  /** Available once `start` has resolved. */
+  get host(): NodeHost<ReplicaPort> {
+    return this.#host;
+  }
+
+  /** The stack, or a stand-in: clients may send messages while it stops, and the disk reports events before it starts. */
+  get requests(): ReplicaPort["requests"] {
+    if (this.#isDetached || this.#host === undefined) return absentReplica;
+    return this.#host.waitsFor === null ? this.#host.requests : this.#waiting;
+  }
+
+  get acceptsOperations(): boolean {
+    return this.#options.configuration.pbft === undefined;
+  }
+
+  get isSpaceLow(): boolean {
+    return this.#isSpaceLow;
+  }
+
+  /** The member that reported this replica's removal; null if it is a member. */
+  get removedBy(): NodeId | null {
+    return this.#members.removedBy;
+  }
+
+  /** Whether no member is known to run an older release. */
+  get isUpgraded(): boolean {
+    return ![...membersIn(this.#status!.configuration)].some((member) => this.#olderPeers.has(member));
+  }
+
+  /** The client addresses of the members. */
+  get endpoints(): ReplicaReport["endpoints"] {
+    return [...membersIn(this.#status!.configuration)].flatMap((id) => {
+      const client = this.#members.clientOf(id);
+      return client === undefined ? [] : [{ id, client }];
+    });
+  }
+
+  /** @throws what `NodeHost.start` throws. */
+  async start(consensus: ConsensusOptions, events: ReplicaNodeEvents): Promise<void> {
+    const { configuration, storage, onMark, holdsTimers } = this.#options;
+    const { cluster, member, directory, security } = configuration;
+    this.#events = events;
+    this.#host = await NodeHost.start({
+      ...(storage === undefined ? {} : { storage }),
+      ...consensus,
+      cluster,
+      self: member,
+      ...this.#members.peers,
+      directory,
+      security,
+      holdsTimers,
+      // The conformance suite verifies that these modules never modify what they have sent. Answers of the state
+      // machine are copied.
+      copies: false,
+      on: this.#indications,
+      onBoot: (late) => this.#onBoot(late),
+      onEvent: (event) => this.#onHostEvent(event),
+      onFailure: (error) => {
+        this.detach();
+        this.#firstStatus?.reject(error);
+        events.onFailure(error);
+      },
+      ...(onMark === undefined ? {} : { onMark }),
+    });
+  }
+
+  /**
+   * Declares the restore that the directory is marked with, if any, and waits for the first status. Like all output, that
+   * status waits until the first writes are durable. Rejects if the host fails in the meantime.
+   */
+  async becomeReady(restore: Restore | null): Promise<void> {
+    if (restore !== null) this.requests.operate(0, { kind: "restore", restore });
+    if (this.#host.waitsFor !== null) return this.requests.askStatus();
+    await new Promise<void>((resolve, reject) => {
+      this.#firstStatus = { resolve, reject };
+      this.#host.requests.askStatus();
+    });
+  }
+
+  /** The current status. While the disk is busy, the status as of the last durable write. */
+  status(): ReplicaStatus {
+    if (this.#host.waitsFor === null) this.#host.requests.askStatus();
+    else this.requests.askStatus();
+    return this.#status!;
+  }
+
+  repeatStatus(): void {
+    this.#onStatus(this.#status!);
+  }
+
+  /** The last known status, with the state of the process. */
+  report(): ReplicaReport {
+    const { configuration, start = "" } = this.#options;
+    const { waitsFor, refusals } = this.#host;
+    return {
+      ...this.#status!,
+      spaceLow: this.#isSpaceLow,
+      member: configuration.member,
+      pid: process.pid,
+      version: packageVersion,
+      syncPendingMs: Math.round(this.#host.metrics().syncPendingMs),
+      start,
+      endpoints: this.endpoints,
+      unlinked: [...refusals].map(([id, why]) => ({ id, why })),
+      ...(waitsFor === null ? {} : { waitsFor }),
+    };
+  }
+
+  /** Ignores all further `requests`. */
+  detach(): void {
+    this.#isDetached = true;
+  }
+
+  /** Waits for pending writes, and unlocks the directory. */
+  async close(): Promise<void> {
+    await this.#host.close();
+    await this.#members.saved();
+  }
+
+  #onHostEvent(event: HostEvent): void {
+    if (event.kind === "removed") this.#members.removedBy = event.peer;
+    else if (event.kind === "space low" || event.kind === "space back") {
+      this.#isSpaceLow = event.kind === "space low";
+      this.requests.takeCommands(!this.#isSpaceLow);
+    } else if (event.kind === "session opened") {
+      const { peer, features } = event;
+      this.#members.removedBy = null;
+      if (featureNames.every((name) => features.includes(name))) this.#olderPeers.delete(peer);
+      else this.#olderPeers.add(peer);
+      this.requests.learnFeatures(peer, features);
+    }
+    this.#events.onEvent(event);
+  }
+
+  /** Catches the stack up if it boots after `start`, which happens when the cluster is founded only then. */
+  #onBoot(late: readonly NodeId[]): void {
+    if (this.#host === undefined) return;
+    // The stand-in dropped what the voters announced meanwhile. A late one has no data, so it can run this release.
+    for (const peer of this.#options.configuration.voters) {
+      const features = late.includes(peer) ? featureNames : this.#host.featuresOf(peer);
+      if (features.length > 0) this.requests.learnFeatures(peer, features);
+    }
+    this.requests.takeCommands(!this.#isSpaceLow);
+    this.requests.askStatus();
+  }
+
+  #onStatus(status: ReplicaStatus): void {
+    this.#status = status;
+    this.#firstStatus?.resolve();
+    this.#firstStatus = null;
+    this.#updateMembers(status);
+    this.#events.onStatus();
+  }
+
+  /**
+   * A committed entry changed the addresses. They are applied together with the configuration, which the next status
+   * contains.
+   */
+  #onAddresses(addresses: ReadonlyMap<NodeId, MemberAddress>): void {
+    this.#newAddresses = addresses;
+    this.requests.askStatus();
+  }
+
+  #updateMembers({ configuration, leader }: ReplicaStatus): void {
+    if (this.#newAddresses !== null) {
+      this.#members.learn(this.#newAddresses, configuration, leader !== null);
+      if (leader !== null) this.#newAddresses = null;
+    } else if (!this.#members.readmit(configuration)) return;
+    const { addresses, ...options } = this.#members.peers;
+    this.#host.setAddresses(addresses, options);
+  }
+}

@@ -1,0 +1,23 @@
+import { expect, it, vi } from "vitest";
+import { leaderIn } from "../../src/client/index.ts";
+import { MixedCluster } from "./mixed-cluster.ts";
+import { releases } from "./release.ts";
+
+it.each(releases)(
+  "a follower serves HTTP while a replica of %s leads, with cursors that it can read",
+  async (release) => {
+    await using cluster = await MixedCluster.of(release, "key-value");
+    await Promise.all([cluster.start(0, "current"), cluster.start(1, "released"), cluster.start(2, "released")]);
+    await using client = await cluster.client("current");
+    const { connection } = client;
+    await vi.waitUntil(async () => leaderIn([...(await connection.status()).values()]), 60_000);
+    if (leaderIn([...(await connection.status()).values()])?.member === 0) await connection.transferLeadership(1);
+
+    const { host, port } = connection.endpoints.get(0)!;
+    const ask = (method: string, path: string) => fetch(`http://${host}:${port}/kv/http/${path}`, { method });
+    for (const key of ["a%20", "b"]) expect((await ask("PUT", key)).status).toBe(200);
+    const page = await (await ask("GET", "?prefix&limit=1")).json();
+    expect(page).toMatchObject({ entries: [{ key: "http/a " }], next: "http/a%20" });
+    expect(await client.list("http/")).toMatchObject([{ version: 1 }, { version: 1 }]);
+  },
+);
