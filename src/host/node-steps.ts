@@ -15,6 +15,7 @@ import {
 } from "../model/index.ts";
 import type { NodeHostOptions } from "./node-host-options.ts";
 import { TimerQueue } from "./timers/timer-queue.ts";
+import { timerSourceOf } from "./timers/timer-source-option.ts";
 import { authenticatorOf } from "./tls/signatures.ts";
 import { TraceRing } from "./trace-ring.ts";
 import { listenerOf } from "./typed-port.ts";
@@ -87,7 +88,7 @@ export class NodeSteps {
     this.gate = new OutputGate((output) => this.#release(output));
     this.#timers = new TimerQueue(
       (box) => this.#event("timer", -1, box.instance.path, box.name, () => this.machine.fire(box)),
-      options.holdsTimers,
+      timerSourceOf(options),
     );
     this.#nodes = [...(nodes ?? addresses.keys())].sort((one, other) => one - other);
     const program = programOf(stack);

@@ -8,6 +8,7 @@ import { readReplicaConfiguration } from "./config/replica-configuration.ts";
 import { eventText } from "./replica/event-text.ts";
 import type { ReplicaEvent } from "./replica/replica-event.ts";
 import type { ServedService, ServeOptions } from "./replica/replica-options.ts";
+import { overridesIn, withOverrides } from "./replica/replica-overrides.ts";
 import { ReplicaServer } from "./replica/replica-server.ts";
 
 /** Time after which the timers that a replica sets at its start have fired. */
@@ -40,7 +41,7 @@ export const serve = async (service: ServedService, options: ServeOptions): Prom
   let failure: Error | null = null;
   const server = await ReplicaServer.start({
     onEvent: reportTo(process.stderr, configuration.member),
-    ...onlyKnown(more, serveOptions),
+    ...withOverrides(onlyKnown(more, serveOptions), overridesIn(options)),
     configuration,
     service,
     onFailure: (error) => {

@@ -2,3 +2,4 @@
 export * from "../client/index.ts";
 export * from "../server/index.ts";
 export * from "../wire/index.ts";
+export * from "./lying-replica.ts";

@@ -1,6 +1,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { MemoryFiles } from "../host/files/memory-files.ts";
-import { eventText, type ReplicaConfiguration, type ReplicaServer, type ServedService } from "../server/index.ts";
+import { pausableTimers } from "../host/timers/timer-source.ts";
+import {
+  eventText,
+  type ReplicaConfiguration,
+  type ReplicaServer,
+  type ServedService,
+  type ServeOptions,
+  withOverrides,
+} from "../server/index.ts";
 import { serve } from "../server/serve.ts";
 
 /** Small, since each replica fills a segment with zeros before its first write. */
@@ -61,12 +69,11 @@ export class TestReplica {
 
   #serve(service: ServedService): Promise<ReplicaServer> {
     const { member } = this.#configuration;
-    return serve(service, {
+    const options: ServeOptions = {
       config: this.#configuration,
       // The first replica starts the first election at once.
       raft: { heartbeatMs, startStepMs: member === 0 ? 1 : heartbeatMs },
       storage: { files: this.#files, segmentBytes },
-      holdsTimers: () => this.isPaused,
       onEvent: (event) => {
         if (event.kind === "machine failed") process.stderr.write(`replica ${member}: ${eventText(event)}\n`);
         if (event.kind === "diverged") this.#onFailure(new Error(`replica ${member}: ${eventText(event)}`));
@@ -78,7 +85,8 @@ export class TestReplica {
         this.#server = null;
         this.#onFailure(new Error(`replica ${member} failed: ${cause.message}`, { cause }));
       },
-    });
+    };
+    return serve(service, withOverrides(options, { timers: pausableTimers(() => this.isPaused) }));
   }
 
   async #awaitDisk(): Promise<void> {

@@ -7,6 +7,7 @@ import type { Authenticator } from "../../src/host/index.ts";
 import { decode, encode, type Message, type NodeId } from "../../src/model/index.ts";
 import type { ReplicaStatus } from "../../src/replication/index.ts";
 import { makeLocalCluster, readReplicaConfiguration } from "../../src/server/index.ts";
+import { pbftStack } from "../../src/server/pbft/pbft-stack.ts";
 import { pbftHostOptions } from "../../src/server/pbft/replica-stack.ts";
 import { type KeyValueAnswer, keyValueMachine } from "../../src/store/index.ts";
 import { readClusterFile } from "../../src/wire/index.ts";
@@ -56,7 +57,9 @@ export class PbftGroup {
       } as const;
       const { replicaFiles, clusterFile } = await makeLocalCluster(cluster);
       const made = [...replicaFiles.values()].map((file) =>
-        pbftHostOptions(readReplicaConfiguration(file), keyValueMachine() as never, { checkpointEvery: 8 }),
+        pbftHostOptions(readReplicaConfiguration(file), keyValueMachine() as never, undefined, (options, links) =>
+          pbftStack({ ...options, checkpointEvery: 8 }, links),
+        ),
       );
       const authenticators = made.map(({ signing }) => signing as Authenticator);
       const hosts = made.map(({ stack }, self) =>

@@ -1,36 +1,31 @@
 import type { Delay, TimerBox } from "../../model/index.ts";
-import { timerMs } from "./timer-limit.ts";
+import { systemTimers, type TimerSource } from "./timer-source.ts";
 
 interface Entry {
   readonly dueMs: number;
   readonly box: TimerBox;
 }
 
-/** Interval at which timers that are held check whether they may fire. */
-const heldPollMs = 5;
-
 const millisecondsOf = (delay: Delay): number =>
   typeof delay === "number" ? delay : delay.from + Math.random() * (delay.to - delay.from);
 
 /**
- * The timers of a node in a heap, driven by one Node timer. Timers that are already due use `setImmediate`: a Node
- * timer takes at least a millisecond, and restoring a snapshot of a gigabyte takes 10,000 steps. Postponing a timer,
- * which elections do at every message, does not touch the heap: an entry that comes up too early is put back.
+ * The timers of a node in a heap, driven by one timer of its source. Postponing a timer, which elections do at every
+ * message, does not touch the heap: an entry that comes up too early is put back.
  */
 export class TimerQueue {
   readonly #fire: (box: TimerBox) => void;
-  readonly #isHeld: (() => boolean) | undefined;
+  readonly #source: TimerSource;
   readonly #heap: Entry[] = [];
   /** When the heap entry of a box comes up; absent if it has none. */
   readonly #entries = new Map<TimerBox, number>();
-  #timer: NodeJS.Timeout | null = null;
-  #turn: NodeJS.Immediate | null = null;
+  #cancelWake: (() => void) | null = null;
   #wakesAt = Number.POSITIVE_INFINITY;
   #stopped = false;
 
-  constructor(fire: (box: TimerBox) => void, isHeld?: () => boolean) {
+  constructor(fire: (box: TimerBox) => void, source: TimerSource = systemTimers) {
     this.#fire = fire;
-    this.#isHeld = isHeld;
+    this.#source = source;
   }
 
   /** Sets a timer, to a random delay if `delay` is a range. Replaces its earlier setting. */
@@ -52,34 +47,19 @@ export class TimerQueue {
   /** Cancels all timers. */
   stop(): void {
     this.#stopped = true;
-    this.#sleep();
-  }
-
-  #sleep(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    if (this.#turn !== null) clearImmediate(this.#turn);
-    this.#timer = null;
-    this.#turn = null;
+    this.#cancelWake?.();
   }
 
   #wake(): void {
     const first = this.#heap[0];
     if (first === undefined || first.dueMs >= this.#wakesAt || this.#stopped) return;
-    this.#sleep();
+    this.#cancelWake?.();
     this.#wakesAt = first.dueMs;
-    const delayMs = first.dueMs - performance.now();
-    // An immediate that is set within an immediate runs after sockets were read.
-    if (delayMs <= 0) this.#turn = setImmediate(() => this.#due());
-    else this.#timer = setTimeout(() => this.#due(), timerMs(delayMs));
+    this.#cancelWake = this.#source(() => this.#due(), first.dueMs - performance.now());
   }
 
   #due(): void {
-    this.#timer = null;
-    this.#turn = null;
-    if (this.#isHeld?.() === true) {
-      this.#timer = setTimeout(() => this.#due(), heldPollMs);
-      return;
-    }
+    this.#cancelWake = null;
     this.#wakesAt = Number.POSITIVE_INFINITY;
     // Timers that are set to 0 in the meantime wait for the next turn, so that input is handled in between.
     const now = performance.now();

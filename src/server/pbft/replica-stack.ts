@@ -1,4 +1,3 @@
-import { pbftReplica, type ReplicaMessage } from "../../consensus/pbft/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { keyValueMachine } from "../../store/index.ts";
 import { ConfigurationError } from "../../wire/configuration-error.ts";
@@ -7,7 +6,7 @@ import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 import type { ConsensusOptions } from "../replica/raft-stack.ts";
 import { type StoreMachine, storeApplication } from "./application.ts";
 import type { ClientTrust } from "./client-trust.ts";
-import type { PbftBuild } from "./lying-build.ts";
+import { type PbftStackFactory, pbftStack } from "./pbft-stack.ts";
 import { pbftAdapter } from "./replica-adapter.ts";
 import { ReplicaAuthenticator } from "./replica-authenticator.ts";
 
@@ -35,18 +34,18 @@ const frameBytesMax = 128 * 1024 * 1024;
 export const pbftHostOptions = (
   configuration: ReplicaConfiguration,
   machine: StoreMachine,
-  build?: PbftBuild,
-  trust?: ClientTrust,
+  trust: ClientTrust | undefined,
+  buildStack: PbftStackFactory = pbftStack,
 ): ConsensusOptions => {
   if (machine.name !== keyValueMachine().name)
     throw new ConfigurationError(`a cluster on PBFT runs the key-value store, not "${machine.name}".`);
   const replicas = configuration.members.map(({ id }) => id).sort((one, other) => one - other);
   const signing = new ReplicaAuthenticator(configuration, trust);
-  const replica = pbftReplica({
+  const options: Parameters<PbftStackFactory>[0] = {
     application: storeApplication(machine),
     replicas,
     requestTimeoutMs,
-    checkpointEvery: build?.checkpointEvery ?? checkpointEvery,
+    checkpointEvery,
     pipelineMax,
     gatherMs,
     clientsMax,
@@ -55,11 +54,9 @@ export const pbftHostOptions = (
     isKept: (result) => result.length <= resultBytesMax,
     digestOf,
     isTransferable: (request) => signing.isTransferable(request),
-  });
-  const links = network<ReplicaMessage<Uint8Array>>("pbft");
-  const honest = stack(replica, { replicas: build?.peers?.(links) ?? links });
+  };
   return {
-    stack: stack(pbftAdapter(machine, replicas), { replica: build?.replica?.(honest) ?? honest }),
+    stack: stack(pbftAdapter(machine, replicas), { replica: buildStack(options, network("pbft")) }),
     signing,
     limits: { frameBytesMax },
     admitsForgetful: true,

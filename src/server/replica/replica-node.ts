@@ -1,4 +1,6 @@
 import { type HostEvent, NodeHost } from "../../host/index.ts";
+import type { TimerSource } from "../../host/timers/timer-source.ts";
+import { withTimerSource } from "../../host/timers/timer-source-option.ts";
 import { featureNames } from "../../host/transport/features.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { MemberAddress, ReplicaStatus, Restore } from "../../replication/index.ts";
@@ -94,19 +96,18 @@ export class ReplicaNode {
   }
 
   /** @throws what `NodeHost.start` throws. */
-  async start(consensus: ConsensusOptions, events: ReplicaNodeEvents): Promise<void> {
-    const { configuration, storage, onMark, holdsTimers } = this.#options;
+  async start(consensus: ConsensusOptions, timers: TimerSource, events: ReplicaNodeEvents): Promise<void> {
+    const { configuration, storage, onMark } = this.#options;
     const { cluster, member, directory, security } = configuration;
     this.#events = events;
     this.#host = await NodeHost.start({
       ...(storage === undefined ? {} : { storage }),
-      ...consensus,
+      ...withTimerSource(consensus, timers),
       cluster,
       self: member,
       ...this.#members.peers,
       directory,
       security,
-      holdsTimers,
       // The conformance suite verifies that these modules never modify what they have sent. Answers of the state
       // machine are copied.
       copies: false,

@@ -3,7 +3,7 @@ import type { HostEvent, NodeHostOptions } from "../../host/index.ts";
 import type { ReplicatedService } from "../../replication/index.ts";
 import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 import type { ClientLimits } from "../frontends/client-limits.ts";
-import type { PbftBuild } from "../pbft/lying-build.ts";
+import type { PbftBuild } from "./deprecated-options.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
 
 /** A service of any types. */
@@ -18,11 +18,19 @@ export interface ReplicaServerOptions {
   readonly configuration: ReplicaConfiguration;
   readonly service: ServedService;
   readonly raft?: Omit<RaftOptions<unknown>, "voters" | "learners">;
-  /** A replica that lies to the others or to clients; for tests. */
+  /**
+   * Changes the stack of a PBFT replica.
+   *
+   * @deprecated To test PBFT with a faulty replica, use the simulator.
+   */
   readonly pbft?: PbftBuild;
   readonly clientLimits?: Partial<ClientLimits>;
   readonly storage?: NodeHostOptions["storage"];
-  /** While this returns true, timers of modules do not fire; for tests that pause a replica. */
+  /**
+   * While this returns true, timers of modules do not fire.
+   *
+   * @deprecated To pause a replica in a test, use `testCluster` from `quorate/testing`.
+   */
   readonly holdsTimers?: (() => boolean) | undefined;
   /**
    * Founds a new cluster while voters are missing. Each of those may join once, with a new data directory. Use it on

@@ -1,5 +1,6 @@
 import { onAbort } from "../../host/abort-actions.ts";
 import type { Address, HostEvent } from "../../host/index.ts";
+import { systemTimers } from "../../host/timers/timer-source.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import type { AdminListener } from "../admin/admin-listener.ts";
@@ -12,11 +13,13 @@ import { type ClientSocketServer, openServer } from "../frontends/socket-server.
 import { ClientTrust } from "../pbft/client-trust.ts";
 import { pbftHostOptions } from "../pbft/replica-stack.ts";
 import { RequestHandler } from "../requests/request-handler.ts";
+import { deprecatedOverrides } from "./deprecated-options.ts";
 import { MemberRegistry } from "./member-registry.ts";
 import { raftHostOptions } from "./raft-stack.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
 import { ReplicaNode } from "./replica-node.ts";
 import type { ReplicaServerOptions } from "./replica-options.ts";
+import { overridesIn } from "./replica-overrides.ts";
 import { type DirectoryMarks, readMarks } from "./restore-marker.ts";
 
 /**
@@ -123,13 +126,17 @@ export class ReplicaServer implements AsyncDisposable {
   }
 
   async #start(marks: DirectoryMarks): Promise<void> {
-    const { configuration, service, pbft, onFailure } = this.#options;
+    const { configuration, service, onFailure } = this.#options;
+    const { timers = systemTimers, pbftStack } = {
+      ...deprecatedOverrides(this.#options),
+      ...overridesIn(this.#options),
+    };
     const { member, members, admin } = configuration;
     const consensus =
       configuration.pbft === undefined
         ? raftHostOptions(this.#options, marks)
-        : pbftHostOptions(configuration, service.machine, pbft, this.#trust);
-    await this.#node.start(consensus, {
+        : pbftHostOptions(configuration, service.machine, this.#trust, pbftStack);
+    await this.#node.start(consensus, timers, {
       ...this.#handler.replicaListener,
       onEvent: (event) => {
         this.#emit(event);

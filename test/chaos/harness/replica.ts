@@ -5,18 +5,21 @@ import { replicatedService } from "quorate/machines";
 import { DirectoryRefusedError, type HostEvent, holdingFiles, nodeFiles } from "quorate/node";
 import {
   type AnyService,
-  lyingBuild,
+  lyingStack,
+  pbftStack,
   type ReplicaEvent,
   ReplicaServer,
+  type ReplicaServerOptions,
   readReplicaConfiguration,
-  wrongAnswersBuild,
+  withOverrides,
+  wrongAnswersStack,
 } from "#internals";
 import { storeOf } from "./broken-stores.ts";
 import { fillingFiles, type Space } from "./filling-files.ts";
 import { exitRefused, type ReplicaCommand, type ReplicaOrders, type ReplicaReportLine } from "./orders.ts";
 import { followRoutes, setRoutes } from "./routes.ts";
 
-const builds = { "to all": lyingBuild, "to clients": wrongAnswersBuild } as const;
+const lyingStacks = { "to all": lyingStack, "to clients": wrongAnswersStack } as const;
 const exitFault = 70;
 const standingMs = 50;
 
@@ -54,7 +57,7 @@ const main = async (orders: ReplicaOrders): Promise<void> => {
     space = command.space;
     if (isServing) disk.setSpace(space);
   });
-  const server = await ReplicaServer.start({
+  const options: ReplicaServerOptions = {
     configuration: readReplicaConfiguration(file),
     service: replicatedService(storeOf(broken), { hashEvery: 64, replica: { snapshotEvery } }) as AnyService,
     raft: {
@@ -62,7 +65,6 @@ const main = async (orders: ReplicaOrders): Promise<void> => {
       // It answers reads without asking whether it still leads, and never looks whether a quorum follows it.
       ...(broken === "stale-reads" ? { rules: { readsAskQuorum: () => false, checksQuorum: () => false } } : {}),
     },
-    pbft: { ...(lies === null ? {} : builds[lies]), checkpointEvery: snapshotEvery },
     storage: {
       files: holdingFiles(disk.files, { syncMs, parts, lies: broken === "no-sync" }),
       segmentBytes: 256 * 1024,
@@ -70,7 +72,13 @@ const main = async (orders: ReplicaOrders): Promise<void> => {
     onMark: (_module, name) => tell({ kind: "mark", name }),
     onEvent: (event) => tell(lineOf(event)),
     onFailure: end,
-  });
+  };
+  const buildStack = lies === null ? pbftStack : lyingStacks[lies];
+  const server = await ReplicaServer.start(
+    withOverrides(options, {
+      pbftStack: (pbft, links) => buildStack({ ...pbft, checkpointEvery: snapshotEvery }, links),
+    }),
+  );
   isServing = true;
   disk.setSpace(space);
   tell({ kind: "serving" });

@@ -1,8 +1,15 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { KeyValueClient } from "../../../src/client/index.ts";
 import { replicatedService } from "../../../src/replication/index.ts";
-import { type AnyService, lyingBuild, ReplicaServer, readReplicaConfiguration } from "../../../src/server/index.ts";
+import {
+  type AnyService,
+  ReplicaServer,
+  type ReplicaServerOptions,
+  readReplicaConfiguration,
+  withOverrides,
+} from "../../../src/server/index.ts";
 import { keyValueMachine } from "../../../src/store/index.ts";
+import { lyingStack } from "../../../src/testing/lying-replica.ts";
 import { expectNoCoordination } from "../service/without-coordination.ts";
 import { ReplicaProcesses, reportsAtOneIndex } from "./replica-processes.ts";
 
@@ -22,12 +29,12 @@ const termsOf = async (client: KeyValueClient): Promise<readonly number[]> =>
 
 describe("four replicas on PBFT, as processes", () => {
   it("change no answer if one of them lies, and replace it as the primary", async () => {
-    await using _liar = await ReplicaServer.start({
+    const options: ReplicaServerOptions = {
       configuration: readReplicaConfiguration(processes.fileOf(0)),
       service: replicatedService(keyValueMachine()) as AnyService,
-      pbft: lyingBuild,
       onFailure: (error) => expect.unreachable(error.message),
-    });
+    };
+    await using _liar = await ReplicaServer.start(withOverrides(options, { pbftStack: lyingStack }));
     await using client = await processes.client();
     // The client is ready before it has reached the last replica.
     await expect.poll(() => termsOf(client), { timeout: 30_000 }).toEqual([0, 0, 0, 0]);

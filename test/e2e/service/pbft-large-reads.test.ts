@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { storeClient } from "../../../src/client/pbft/store-client.ts";
 import type { Invocations } from "../../../src/consensus/pbft/index.ts";
 import { type Module, stack } from "../../../src/model/index.ts";
-import { defaultClientLimits } from "../../../src/server/frontends/native/client-listener.ts";
+import { defaultClientLimits } from "../../../src/server/frontends/client-limits.ts";
 import { storeApplication } from "../../../src/server/pbft/application.ts";
 import { keyValueMachine } from "../../../src/store/index.ts";
 import { bytesOfOperation, resultIn } from "../../../src/wire/pbft/operation.ts";
