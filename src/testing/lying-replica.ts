@@ -1,5 +1,5 @@
 import type { Outcome, ReplicaMessage, Reply } from "../consensus/pbft/index.ts";
-import { inventedCertificates, lyingLinks, twoBatches } from "../consensus/pbft/lying-links.ts";
+import { inventedCertificates, lyingLinks, twoBatches } from "../consensus/pbft/verification/lying-links.ts";
 import { type Bound, type Module, stack } from "../model/index.ts";
 import { type PbftLinks, type PbftService, type PbftStackFactory, pbftStack } from "../server/pbft/pbft-stack.ts";
 import type { KeyValueResult } from "../store/index.ts";

@@ -4,11 +4,11 @@ import { among, hashPlain53, type NodeId, network, stack, toHex53 } from "../../
 import { type AnyScenario, choice, type Draw, integer, type Script, scenario } from "../../../simulate/index.ts";
 import { operationTermination } from "../../../textbook/registers/properties.ts";
 import { clientLinks } from "../client-links.ts";
-import { inventedCertificates, type Lie, lyingLinks, twoBatches, wrongResults } from "../lying-links.ts";
 import type { ClientMessage, ReplicaMessage } from "../messages.ts";
 import type { PbftBug } from "../options.ts";
 import type { Application } from "../state.ts";
 import { pbftClient, pbftReplica } from "./bug-option.ts";
+import { inventedCertificates, type Lie, lyingLinks, twoBatches, wrongResults } from "./lying-links.ts";
 import { sameStateAtSequence } from "./properties.ts";
 import { twins } from "./twins.ts";
 import { twoBatchesStory } from "./two-batches.story.ts";

@@ -1,5 +1,5 @@
-import type { Links, Module, NodeId, Signed } from "../../model/index.ts";
-import type { ClientMessage, Order, ReplicaMessage, Reply, ViewChange } from "./messages.ts";
+import type { Links, Module, NodeId, Signed } from "../../../model/index.ts";
+import type { ClientMessage, Order, ReplicaMessage, Reply, ViewChange } from "../messages.ts";
 
 type Sign = <T>(body: T) => Signed<T>;
 
