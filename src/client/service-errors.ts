@@ -35,8 +35,8 @@ export class CommandError extends Error {
 
   constructor(why: CommandFailure, happened: Happened, detail = "") {
     // The command was applied, but only the author of the state machine knows how much it did before it failed.
-    const told = why === "machine failed" ? "See the log of the replicas for the error." : happenedTexts[happened];
-    super(`${commandTexts[why] ?? why}. ${told}${detail}`);
+    const advice = why === "machine failed" ? "See the log of the replicas for the error." : happenedTexts[happened];
+    super(`${commandTexts[why] ?? why}. ${advice}${detail}`);
     this.why = why;
     this.happened = happened;
   }

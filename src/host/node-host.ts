@@ -276,10 +276,10 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
     });
   }
 
-  #reportSession(news: SessionNews): void {
-    if (news.kind === "ended") this.#gate.ended(news.peer);
+  #reportSession(change: SessionNews): void {
+    if (change.kind === "ended") this.#gate.ended(change.peer);
     if (this.#state !== "running" || !this.#isBooted) return;
-    for (const channel of this.#sessionChannels) this.#steps.deliver(this.#options.self, channel, null, news);
+    for (const channel of this.#sessionChannels) this.#steps.deliver(this.#options.self, channel, null, change);
   }
 
   #checkCertificates(): void {

@@ -50,7 +50,7 @@ interface Pending {
 
 /** Receives the events of the replicas. */
 export interface ClusterListener {
-  readonly onSession: (news: SessionNews) => void;
+  readonly onSession: (change: SessionNews) => void;
   readonly onMessage: (from: NodeId, message: unknown) => void;
 }
 
@@ -93,9 +93,9 @@ export class ConnectedCluster {
     this.#own = new Map(members.map(({ id, client }) => [id, client]));
     this.members = [...this.#own.keys()].sort((one, other) => one - other);
     this.connections = new ServerConnections(this.#addresses(this.members), connector, {
-      onSession: (news) => {
-        onSession(news);
-        if (news.kind === "opened") this.#refreshMembers(news.peer);
+      onSession: (change) => {
+        onSession(change);
+        if (change.kind === "opened") this.#refreshMembers(change.peer);
       },
       onMessage: (from, message) => {
         onMessage(from, message);

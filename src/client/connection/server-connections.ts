@@ -8,7 +8,7 @@ import type { Connector, LinkEvents, ReplicaLink } from "./replica-link.ts";
 
 /** Receives the events of the connections. */
 export interface ConnectionListener {
-  readonly onSession: (news: SessionNews) => void;
+  readonly onSession: (change: SessionNews) => void;
   readonly onMessage: (from: NodeId, message: unknown) => void;
   readonly onOperatorAnswer: (from: NodeId, answer: OperatorAnswer) => void;
 }

@@ -43,7 +43,7 @@ import { socketConnector } from "./socket-connector.ts";
 export { leaderIn } from "./connected-cluster.ts";
 
 /** Wraps a user's callback, so that an exception in it does not crash the client. */
-const outside =
+const guarded =
   <A extends readonly unknown[]>(call: (...args: A) => void) =>
   (...args: A): void => {
     try {
@@ -143,7 +143,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       stopped: this.#stopped.signal,
     });
     this.#cluster = new ConnectedCluster(file, connector, {
-      onSession: (news) => this.#host.sessionChanged(news),
+      onSession: (change) => this.#host.sessionChanged(change),
       onMessage: (from, message) => this.#onMessage(from, message as ServiceMessage<Answer, Query, Result>),
     });
     const { members, connections } = this.#cluster;
@@ -162,7 +162,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
         result: (id, outcome, moreFrom) => this.#onResult(id, outcome, moreFrom),
       },
       onFailure: (error) => this.#fail(error as Error),
-      onMark: onMark && outside(onMark),
+      onMark: onMark && guarded(onMark),
     });
     connections.start();
   }
@@ -345,7 +345,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     if (moreFrom !== undefined && outcome.kind === "answer") return this.#streams.add(id, outcome.result, moreFrom);
     const pending = this.#queries.take(id);
     if (outcome.kind === "failed") pending?.reject(new QueryError(outcome.why, this.#unreachable(outcome.why)));
-    else if (outcome.result instanceof Parts) this.#joined(outcome.result.parts as readonly Result[], pending);
+    else if (outcome.result instanceof Parts) this.#resolveJoined(outcome.result.parts as readonly Result[], pending);
     else pending?.resolve(outcome.result);
   }
 
@@ -354,7 +354,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     return new CommandError(why, happened, this.#unreachable(why));
   }
 
-  #joined(parts: readonly Result[], pending: Pending<Result> | undefined): void {
+  #resolveJoined(parts: readonly Result[], pending: Pending<Result> | undefined): void {
     try {
       if (this.#join !== undefined) pending?.resolve(this.#join(parts));
       else if (parts.length === 1) pending?.resolve(parts[0]!);

@@ -9,7 +9,7 @@ import { ClientHost, sessionsOfClient } from "../connection/client-host.ts";
 import type { StoreCalls } from "../kv/store-calls.ts";
 import { errorOf } from "../kv/store-errors.ts";
 import { ClientClosedError, CommandError } from "../service-errors.ts";
-import { throughOutages } from "./outages.ts";
+import { retryDuringOutages } from "./outages.ts";
 
 type Request = { readonly call: number } & (
   | { readonly kind: "execute"; readonly command: StoreCommand }
@@ -108,7 +108,7 @@ export class CoordinatorHost {
 
   /** Waits through outages until the store is ready for a waiting call, or the signal is aborted. @throws UnsupportedError. */
   ready(signal: AbortSignal | undefined): Promise<void> {
-    return throughOutages(
+    return retryDuringOutages(
       () => this.store.enabled(signal),
       ({ message }) => {
         // A wrong address or certificate looks like an outage, and must not make a program hang in silence.

@@ -10,7 +10,7 @@ import { ClientClosedError } from "../service-errors.ts";
 import type { CoordinatorHost } from "./coordinator-host.ts";
 import { type LeaseOptions, leaseSettings } from "./lease.ts";
 import { headOfQueue, type Lock, queuePrefix } from "./lock.ts";
-import { throughOutages } from "./outages.ts";
+import { retryDuringOutages } from "./outages.ts";
 import { startWatch } from "./watch.ts";
 
 /** This client leads an election: it holds a lock with a value that others can read. */
@@ -67,7 +67,7 @@ export async function* observeLeader(
   for (;;) {
     try {
       await host.ready(signal);
-      const { leader, revision } = await throughOutages(() => readLeader(host.store, name, signal));
+      const { leader, revision } = await retryDuringOutages(() => readLeader(host.store, name, signal));
       if (!isDeepStrictEqual(leader, last)) yield leader;
       last = leader;
       for await (const _change of startWatch(host, keys, { ...(signal && { signal }), fromRevision: revision + 1 }))

@@ -3,7 +3,7 @@ import { isError } from "../../model/plain/realm.ts";
 import type { Grant, LockRequest } from "../../store/coordinator/coordinator-port.ts";
 import { ClientClosedError } from "../service-errors.ts";
 import type { CoordinatorHost, End } from "./coordinator-host.ts";
-import { throughOutages } from "./outages.ts";
+import { retryDuringOutages } from "./outages.ts";
 
 /** A lease, with or without a lock, that this client has acquired. */
 export interface Holding {
@@ -14,7 +14,7 @@ export interface Holding {
 }
 
 /** What to acquire. */
-interface Wanted {
+interface AcquireOptions {
   readonly ttlMs: number;
   readonly lock: LockRequest | null;
   /** Cancels the wait. */
@@ -24,7 +24,10 @@ interface Wanted {
 
 const lostText = "it was revoked, or not renewed in time";
 
-const tryToAcquire = (host: CoordinatorHost, { ttlMs, lock, signal, lostError }: Wanted): Promise<Holding | End> =>
+const tryToAcquire = (
+  host: CoordinatorHost,
+  { ttlMs, lock, signal, lostError }: AcquireOptions,
+): Promise<Holding | End> =>
   new Promise((resolve) => {
     const lost = new AbortController();
     let isAcquired = false;
@@ -73,21 +76,21 @@ const tryToAcquire = (host: CoordinatorHost, { ttlMs, lock, signal, lostError }:
 const attemptsMax = 3;
 
 /** Acquires a lease or lock; null if the lock is taken. A waiter that loses its place in an outage queues up again. */
-export const acquire = async (host: CoordinatorHost, wanted: Wanted): Promise<Holding | null> => {
-  const { signal, lock } = wanted;
+export const acquire = async (host: CoordinatorHost, options: AcquireOptions): Promise<Holding | null> => {
+  const { signal, lock } = options;
   const waits = lock?.waits === true;
   const once = async (): Promise<Holding | Exclude<End, Error>> => {
     await (waits ? host.ready(signal) : host.store.enabled(signal));
     if (signal?.aborted === true) return "released";
-    const end = await tryToAcquire(host, wanted);
+    const end = await tryToAcquire(host, options);
     if (isError(end)) throw end;
     return end;
   };
   for (let attempt = 0; waits || attempt < attemptsMax; attempt++) {
-    const end = await (waits ? throughOutages(once) : once());
+    const end = await (waits ? retryDuringOutages(once) : once());
     if (end === "taken") return null;
     if (typeof end !== "string") return end;
     signal?.throwIfAborted();
   }
-  throw wanted.lostError("the cluster responds too slowly for this ttlMs");
+  throw options.lostError("the cluster responds too slowly for this ttlMs");
 };

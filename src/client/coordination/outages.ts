@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { CommandError, OperatorError, QueryError } from "../service-errors.ts";
 
-const passingCauses: ReadonlySet<string> = new Set([
+const transientCauses: ReadonlySet<string> = new Set([
   "timeout",
   "overloaded",
   "session expired",
@@ -19,13 +19,13 @@ const retryMs = 100;
 /** Whether a call failed for a reason that passes when the cluster is available again. */
 const isOutage = (error: unknown): error is Error =>
   (error instanceof CommandError || error instanceof QueryError || error instanceof OperatorError) &&
-  passingCauses.has(error.why);
+  transientCauses.has(error.why);
 
 /**
  * Retries a call for as long as the cluster is unavailable. The call must be safe to repeat, and must end differently once its
  * signal is aborted or its client is closed: only that limits the attempts.
  */
-export const throughOutages = async <T>(call: () => Promise<T>, onOutage?: (error: Error) => void): Promise<T> => {
+export const retryDuringOutages = async <T>(call: () => Promise<T>, onOutage?: (error: Error) => void): Promise<T> => {
   for (;;) {
     try {
       return await call();

@@ -8,7 +8,7 @@ import { arrayOf } from "../kv/latin1-bytes.ts";
 import { CompactedError, KeyValueError, replyOf } from "../kv/store-errors.ts";
 import { ClientClosedError, CommandError } from "../service-errors.ts";
 import type { CoordinatorHost } from "./coordinator-host.ts";
-import { throughOutages } from "./outages.ts";
+import { retryDuringOutages } from "./outages.ts";
 
 /** Options of a watch. */
 export interface WatchOptions {
@@ -154,7 +154,7 @@ class BufferedWatch implements Watch {
   async #start(request: Omit<ChangesRequest, "after">, fromRevision: number | undefined): Promise<number> {
     const { signal } = this.#closed;
     const [revision] = await Promise.all([
-      throughOutages(() => this.#revision(request.keys, fromRevision === undefined)),
+      retryDuringOutages(() => this.#revision(request.keys, fromRevision === undefined)),
       this.#host.ready(signal),
     ]);
     const first = fromRevision ?? revision + 1;

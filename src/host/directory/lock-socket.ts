@@ -36,7 +36,7 @@ const greetingAt = async (path: string): Promise<string | null> => {
 
 /** `isGone`: no listener. `isGoing`: a listener is closing, which resets the connections in its queue. */
 const isGone = (error: unknown): boolean => isCode(error, "ECONNREFUSED", "ENOENT");
-const isGoing = (error: unknown): boolean => isCode(error, "ECONNRESET", "EPIPE");
+const isDisconnect = (error: unknown): boolean => isCode(error, "ECONNRESET", "EPIPE");
 
 /** The process that listens on a socket; null if there is none. */
 export const holderAt = async (path: string): Promise<LockHolder | null> => {
@@ -53,7 +53,7 @@ export const holderAt = async (path: string): Promise<LockHolder | null> => {
       };
     } catch (error) {
       if (isGone(error)) return null;
-      if (!isGoing(error)) break;
+      if (!isDisconnect(error)) break;
     }
   }
   return { processId: null, isTrying: false };

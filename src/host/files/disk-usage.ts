@@ -6,7 +6,7 @@ export class DiskUsage {
   freeBytes = 0;
   sizeBytes = 0;
   readonly #directory: string;
-  #isAsking = false;
+  #isUpdating = false;
 
   constructor(directory: string) {
     this.#directory = directory;
@@ -14,8 +14,8 @@ export class DiskUsage {
 
   /** Queries the file system. If the disk hangs, only one query is pending at a time. */
   async update(): Promise<void> {
-    if (this.#isAsking) return;
-    this.#isAsking = true;
+    if (this.#isUpdating) return;
+    this.#isUpdating = true;
     try {
       const { bavail, blocks, bsize } = await statfs(this.#directory);
       this.freeBytes = bavail * bsize;
@@ -23,6 +23,6 @@ export class DiskUsage {
     } catch {
       // Only a metric: a broken disk is noticed when the log is written.
     }
-    this.#isAsking = false;
+    this.#isUpdating = false;
   }
 }

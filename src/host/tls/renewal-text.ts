@@ -10,8 +10,8 @@ export const authorityKeyName = "authority.key";
 export const renewalText = (certificateFile: string, name: CertificateName): string => {
   const folder = dirname(certificateFile);
   const hasAuthority = existsSync(join(folder, authorityKeyName));
-  const bearer = name.kind === "member" ? `--members ${name.member}` : `--clients ${shellWord(name.client)}`;
-  const command = `npx quorate certs ${hasAuthority ? shellWord(folder) : "DIR"} --cluster ${shellWord(name.cluster)} ${bearer}`;
+  const subject = name.kind === "member" ? `--members ${name.member}` : `--clients ${shellWord(name.client)}`;
+  const command = `npx quorate certs ${hasAuthority ? shellWord(folder) : "DIR"} --cluster ${shellWord(name.cluster)} ${subject}`;
   return hasAuthority
     ? `renew it with \`${command}\``
     : `renew it with \`${command}\`, where DIR is the folder with ${authorityKeyName}, and replace the old pair with the new one`;

@@ -1,5 +1,5 @@
 import { prototypeOf } from "./realm.ts";
-import { located, stumbled } from "./refusal.ts";
+import { located, unlocatedError } from "./refusal.ts";
 
 /** Whether this part can't simply be shared: it must be copied or rejected. */
 const isMore = (part: unknown): boolean =>
@@ -37,7 +37,7 @@ const copySet = (value: ReadonlySet<unknown>): Set<unknown> => {
 };
 
 const copy = (value: unknown): unknown => {
-  if (typeof value === "function" || typeof value === "symbol") throw stumbled;
+  if (typeof value === "function" || typeof value === "symbol") throw unlocatedError;
   if (typeof value !== "object" || value === null) return value;
   const prototype = prototypeOf(value);
   if (prototype === Array.prototype) return copyArray(value as readonly unknown[]);
@@ -45,7 +45,7 @@ const copy = (value: unknown): unknown => {
   if (prototype === Map.prototype) return copyMap(value as ReadonlyMap<unknown, unknown>);
   if (prototype === Set.prototype) return copySet(value as ReadonlySet<unknown>);
   if (prototype === Uint8Array.prototype) return (value as Uint8Array).slice();
-  throw stumbled;
+  throw unlocatedError;
 };
 
 /**

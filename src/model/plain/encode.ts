@@ -2,7 +2,7 @@ import { PlainDataError } from "./error.ts";
 import * as tag from "./format.ts";
 import { writeLatin1 } from "./latin1.ts";
 import { prototypeOf } from "./realm.ts";
-import { BIGINT_MAGNITUDE_END, DEPTH_MAX, keyRefusal, located, numberRefusal, stumbled } from "./refusal.ts";
+import { BIGINT_MAGNITUDE_END, DEPTH_MAX, keyRefusal, located, numberRefusal, unlocatedError } from "./refusal.ts";
 import { Shapes } from "./shapes.ts";
 import { utf8Length, writeAscii, writeUtf8 } from "./utf8.ts";
 
@@ -59,7 +59,7 @@ const putCount = (count: number, short: number, shortEnd: number, long: number):
 };
 
 const putFloat = (value: number): void => {
-  if (numberRefusal(value) !== undefined) throw stumbled;
+  if (numberRefusal(value) !== undefined) throw unlocatedError;
   putByte(tag.FLOAT);
   reserve(8);
   float.setFloat64(0, value, true);
@@ -82,7 +82,7 @@ const putNumber = (value: number): void => {
 
 const putBigint = (value: bigint): void => {
   const magnitude = value < 0n ? -1n - value : value;
-  if (value >= BIGINT_MAGNITUDE_END || value <= -BIGINT_MAGNITUDE_END) throw stumbled;
+  if (value >= BIGINT_MAGNITUDE_END || value <= -BIGINT_MAGNITUDE_END) throw unlocatedError;
   const digits = magnitude === 0n ? "" : magnitude.toString(16);
   const even = digits.length % 2 === 0 ? digits : `0${digits}`;
   putByte(value < 0n ? tag.BIG_NEGATIVE : tag.BIG);
@@ -131,12 +131,12 @@ const putText = (text: string, short: number, shortEnd: number, long: number): v
 /** Accessors are user code, and other functions don't see properties that aren't enumerable. */
 const checkProperty = (object: object, key: string): void => {
   const descriptor = Object.getOwnPropertyDescriptor(object, key);
-  if (descriptor === undefined || descriptor.get !== undefined || descriptor.set !== undefined) throw stumbled;
-  if (!descriptor.enumerable) throw stumbled;
+  if (descriptor === undefined || descriptor.get !== undefined || descriptor.set !== undefined) throw unlocatedError;
+  if (!descriptor.enumerable) throw unlocatedError;
 };
 
 const putKey = (key: string): void => {
-  if (keyRefusal(key) !== undefined) throw stumbled;
+  if (keyRefusal(key) !== undefined) throw unlocatedError;
   const before = at;
   putVarint(key.length);
   reserve(key.length);
@@ -178,7 +178,7 @@ const putArray = (value: readonly unknown[], depth: number): void => {
   putCount(length, tag.SHORT_ARRAY, tag.SHORT_END, tag.ARRAY);
   for (let index = 0; index < length; index++) {
     const item = value[index];
-    if (item === undefined && !(index in value)) throw stumbled;
+    if (item === undefined && !(index in value)) throw unlocatedError;
     put(item, depth);
   }
 };
@@ -209,12 +209,12 @@ const putBytes = (value: Uint8Array): void => {
 const putContainer = (value: object, depth: number): void => {
   const prototype = prototypeOf(value);
   if (prototype === Uint8Array.prototype) putBytes(value as Uint8Array);
-  else if (depth > DEPTH_MAX) throw stumbled;
+  else if (depth > DEPTH_MAX) throw unlocatedError;
   else if (prototype === Array.prototype && Array.isArray(value)) putArray(value, depth);
   else if (prototype === Object.prototype) putObject(value, depth);
   else if (prototype === Map.prototype) putMap(value as ReadonlyMap<unknown, unknown>, depth);
   else if (prototype === Set.prototype) putSet(value as ReadonlySet<unknown>, depth);
-  else throw stumbled;
+  else throw unlocatedError;
 };
 
 const put = (value: unknown, depth: number): void => {
@@ -227,7 +227,7 @@ const put = (value: unknown, depth: number): void => {
   else if (typeof value === "boolean") putByte(value === true ? tag.TRUE : tag.FALSE);
   else if (value === undefined) putByte(tag.UNDEFINED);
   else if (typeof value === "bigint") putBigint(value);
-  else throw stumbled;
+  else throw unlocatedError;
 };
 
 const putWhole = (value: unknown): void => {

@@ -1,5 +1,5 @@
 import { prototypeOf } from "./realm.ts";
-import { located, stumbled } from "./refusal.ts";
+import { located, unlocatedError } from "./refusal.ts";
 
 /*
  * Every part of a value is mixed in as 32-bit words by a step based on MurmurHash3 (Appleby, 2011): for a given hash,
@@ -149,7 +149,7 @@ const hashContainer = (hash: number, value: object): number => {
   if (prototype === Map.prototype) return hashMap(hash, value as ReadonlyMap<unknown, unknown>);
   if (prototype === Set.prototype) return hashSet(hash, value as ReadonlySet<unknown>);
   if (prototype === Uint8Array.prototype) return hashBytes(hash, value as Uint8Array);
-  throw stumbled;
+  throw unlocatedError;
 };
 
 const hashPart = (hash: number, value: unknown): number => {
@@ -167,7 +167,7 @@ const hashPart = (hash: number, value: unknown): number => {
     case "bigint":
       return hashText(hash ^ BIGINT, value.toString(16));
     default:
-      throw stumbled;
+      throw unlocatedError;
   }
 };
 

@@ -156,14 +156,14 @@ export const refusalOf = (value: unknown, path: string, depth = 0): string | und
 };
 
 /** Thrown by a traversal that finds invalid data. `located` converts it to the message with the path. */
-export const stumbled: PlainDataError = new PlainDataError("the value contains something that is not plain data");
+export const unlocatedError: PlainDataError = new PlainDataError("the value contains something that is not plain data");
 
 /**
  * Converts an error of a fast traversal over `value` to the error for the caller. A RangeError is a stack overflow: a
  * cycle, or a value that is too deep. Any other error is an internal error, and is passed on unchanged.
  */
 export const located = (error: unknown, value: unknown, name: string): unknown => {
-  if (error !== stumbled && !isRangeError(error)) return error;
+  if (error !== unlocatedError && !isRangeError(error)) return error;
   const found = refusalOf(value, name);
   return found === undefined ? error : new PlainDataError(found);
 };

@@ -60,7 +60,7 @@ const describeDelay = (delay: Delay): string =>
  * The arguments of a timer, at most five. They are separate parameters, so that a call without arguments allocates no
  * array.
  */
-const untilLast = (args: unknown[]): readonly unknown[] => {
+const trimArguments = (args: unknown[]): readonly unknown[] => {
   while (args[args.length - 1] === undefined) args.pop();
   return args;
 };
@@ -73,7 +73,7 @@ export const makeTimers = (machine: MachineContext, instance: Instance): object 
       let only: TimerBox | null = null;
       const boxOf = (a: unknown, b: unknown, c: unknown, d: unknown, e: unknown): TimerBox => {
         if (a !== undefined || b !== undefined || c !== undefined || d !== undefined || e !== undefined)
-          return timerBox(instance, name, untilLast([a, b, c, d, e]));
+          return timerBox(instance, name, trimArguments([a, b, c, d, e]));
         only ??= timerBox(instance, name, []);
         return only;
       };

@@ -22,11 +22,11 @@ export interface NodeOptions {
 /** Protects a message, an answer or a written value against later changes. */
 export type Keep = <T>(value: T) => T;
 
-const asItIs: Keep = (value) => value;
+const unchanged: Keep = (value) => value;
 
 /** Freezes, copies or trusts values, depending on the node's options. */
 export const keepOf = ({ freeze: freezes, copy = false }: NodeOptions): Keep =>
-  freezes ? freeze : copy ? clone : asItIs;
+  freezes ? freeze : copy ? clone : unchanged;
 
 /** A write whose value is protected against later changes. */
 export const kept = <W extends Write>(write: W, keep: Keep): W => {

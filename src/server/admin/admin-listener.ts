@@ -44,7 +44,7 @@ export const browserRefusalOf = ({ headers }: IncomingMessage, names: ReadonlySe
   return 'unknown host name: add it to "adminNames" in the configuration file of the replica, or use an IP address\n';
 };
 
-const say = (response: ServerResponse, status: number, type: string, text: string): void => {
+const respond = (response: ServerResponse, status: number, type: string, text: string): void => {
   response.writeHead(status, {
     "content-type": `${type}; charset=utf-8`,
     "content-length": Buffer.byteLength(text),
@@ -61,29 +61,29 @@ const answer = (
   names: ReadonlySet<string>,
 ): void => {
   if (request.method !== "GET" && request.method !== "HEAD")
-    return say(response, 405, "text/plain", "only GET is supported\n");
+    return respond(response, 405, "text/plain", "only GET is supported\n");
   // Health checks use arbitrary host names, and their result is not secret.
   const refusal = request.url?.startsWith("/health/") === true ? null : browserRefusalOf(request, names);
-  if (refusal !== null) return say(response, 403, "text/plain", refusal);
+  if (refusal !== null) return respond(response, 403, "text/plain", refusal);
   switch (request.url) {
     // Live means that this process works, whatever the state of the others: restarting it would not help them.
     case "/health/live":
-      return say(response, 200, "text/plain", "live\n");
+      return respond(response, 200, "text/plain", "live\n");
     case "/health/ready":
       return pages.ready()
-        ? say(response, 200, "text/plain", ["ready", ...pages.warnings(), ""].join("\n"))
-        : say(response, 503, "text/plain", `${["not ready", pages.whyNotReady()].filter(Boolean).join(": ")}\n`);
+        ? respond(response, 200, "text/plain", ["ready", ...pages.warnings(), ""].join("\n"))
+        : respond(response, 503, "text/plain", `${["not ready", pages.whyNotReady()].filter(Boolean).join(": ")}\n`);
     case "/metrics":
-      return say(response, 200, "text/plain; version=0.0.4", pages.metrics());
+      return respond(response, 200, "text/plain; version=0.0.4", pages.metrics());
     case "/metrics?maxima=reset": {
       const text = pages.metrics();
       pages.resetMaxima();
-      return say(response, 200, "text/plain; version=0.0.4", text);
+      return respond(response, 200, "text/plain; version=0.0.4", text);
     }
     case "/trace":
-      return say(response, 200, "application/jsonl", pages.trace());
+      return respond(response, 200, "application/jsonl", pages.trace());
     default:
-      return say(response, 404, "text/plain", "not found: use /health/live, /health/ready, /metrics or /trace\n");
+      return respond(response, 404, "text/plain", "not found: use /health/live, /health/ready, /metrics or /trace\n");
   }
 };
 

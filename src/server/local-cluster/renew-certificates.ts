@@ -10,7 +10,7 @@ import { type LocalCluster, readLocalCluster } from "./local-cluster.ts";
 /** Certificates with less validity than this are renewed. Replicas also start to warn at this point. */
 const renewalMs = 30 * 24 * 60 * 60 * 1_000;
 
-const endsSoon = (file: string): boolean =>
+const expiresSoon = (file: string): boolean =>
   Date.parse(new X509Certificate(readFileSync(file)).validTo) - Date.now() < renewalMs;
 
 /**
@@ -22,17 +22,17 @@ const endsSoon = (file: string): boolean =>
 export const renewLocalCertificates = async (cluster: LocalCluster): Promise<boolean> => {
   const directory = join(cluster.directory, certificatesFolder);
   if (!existsSync(join(directory, authorityKeyName))) return false;
-  const isOwn = (security: Security, bearer: string): boolean =>
-    security.kind === "tls" && security.certificateFile === join(directory, `${bearer}.crt`);
+  const isOwn = (security: Security, subject: string): boolean =>
+    security.kind === "tls" && security.certificateFile === join(directory, `${subject}.crt`);
   const { file } = readLocalCluster(cluster.directory);
   const members = [...cluster.replicaFiles]
     .filter(([id, path]) => isOwn(readReplicaConfiguration(path).security, `member-${id}`))
     .map(([id]) => id);
   const clients = isOwn(file.security, `client-${clientName}`) ? [clientName] : [];
-  const bearers = [...members.map((id) => `member-${id}`), ...clients.map((name) => `client-${name}`)];
-  if (!bearers.some((bearer) => endsSoon(join(directory, `${bearer}.crt`)))) return false;
+  const subjects = [...members.map((id) => `member-${id}`), ...clients.map((name) => `client-${name}`)];
+  if (!subjects.some((subject) => expiresSoon(join(directory, `${subject}.crt`)))) return false;
   // A certificate cannot outlive the CA that issued it.
-  if (endsSoon(join(directory, "authority.crt"))) return false;
+  if (expiresSoon(join(directory, "authority.crt"))) return false;
   await issueCertificates({ directory, cluster: file.cluster, members, clients });
   return true;
 };

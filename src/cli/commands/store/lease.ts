@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
-import { throughOutages } from "../../../client/coordination/outages.ts";
+import { retryDuringOutages } from "../../../client/coordination/outages.ts";
 import { KeyValueError } from "../../../client/index.ts";
 import { bytesJson } from "../../../client/kv/entry-json.ts";
 import { counted } from "../../../model/text/numbers.ts";
@@ -44,7 +44,7 @@ export const renew = (lease: number, flags: KeyValueFlags & { readonly keep?: bo
   untilStopped(flags, async ({ leases }, signal) => {
     const once = () => onLease(lease, leases.renew(lease, { signal }));
     // A lease does not age while the cluster has no leader.
-    const keep = () => throughOutages(once, ({ message }) => complain(`quorate: retrying the renewal: ${message}`));
+    const keep = () => retryDuringOutages(once, ({ message }) => complain(`quorate: retrying the renewal: ${message}`));
     const ttlMs = await (flags.keep === true ? keep() : once());
     done(flags, { lease, ttlMs }, `renewed for ${ttlMs / 1_000} s`);
     while (flags.keep === true) {
