@@ -92,7 +92,9 @@ describe.concurrent("the command under a lock", () => {
   it("is stopped by a watchdog that never received its process id", async () => {
     const marker = `QUORATE_RUN_${randomUUID().replaceAll("-", "")}`;
     const child = spawn("sleep", ["60"], { env: { ...process.env, [marker]: "1" } });
-    spawn(process.execPath, [join(dirname(command), "store", "watchdog.js"), marker], { stdio: "ignore" });
+    spawn(process.execPath, [join(dirname(command), "commands", "store", "lock", "watchdog.js"), marker], {
+      stdio: "ignore",
+    });
     expect(await once(child, "exit")).toEqual([null, "SIGTERM"]);
   });
 
