@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { type Scenario, tellRun } from "../simulate/index.ts";
+import { runStory, type Scenario } from "../simulate/index.ts";
 import { countedEvents } from "../trace/index.ts";
 import { scenarios } from "./index.ts";
 
 const told = scenarios.flatMap((scenario) => {
   const { id, tellingRun } = scenario as unknown as Scenario;
-  return tellingRun === undefined ? [] : [{ id, run: tellRun(scenario, tellingRun) }];
+  return tellingRun === undefined ? [] : [{ id, run: runStory(scenario, tellingRun) }];
 });
 
 /** What the processes tell their users, by the name of the process. */

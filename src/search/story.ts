@@ -1,9 +1,9 @@
 import {
   type AnyScenario,
+  type NumberedScene,
+  runStory,
   type Scenario,
   type TellingRun,
-  type ToldScene,
-  tellRun,
   UsageError,
 } from "../simulate/index.ts";
 import { drawDiagram } from "../trace/index.ts";
@@ -15,7 +15,7 @@ const rowsMax = 60;
 /** The telling run of a scenario with its diagram. */
 export interface Story {
   readonly title: string;
-  readonly scenes: readonly ToldScene[];
+  readonly scenes: readonly NumberedScene[];
   readonly diagram: string;
 }
 
@@ -37,7 +37,7 @@ export const storyNamed = (scenario: Scenario, name: string): TellingRun => {
 export const tellStory = (scenario: Scenario, drawing: Drawing, code: string, name?: string): Story | undefined => {
   const story = name === undefined ? storiesOf(scenario)[0] : storyNamed(scenario, name);
   if (story === undefined) return undefined;
-  const { title, scenes, trace } = tellRun(scenario as unknown as AnyScenario, story, code);
+  const { title, scenes, trace } = runStory(scenario as unknown as AnyScenario, story, code);
   // The whole trace is drawn: a message that never arrives belongs to the story.
   return { title, scenes, diagram: drawDiagram(trace, { ...drawing, rowsMax, rowsLast: rowsMax / 2 }) };
 };

@@ -29,6 +29,6 @@ export { StepError } from "./replay/scripted-agenda.ts";
 export * from "./scenario/prepare.ts";
 export * from "./scenario/scenario.ts";
 export * from "./scenario/settings.ts";
-export type { Scene, TellingRun } from "./scenario/story.ts";
+export type { Scene, Story as TellingRun } from "./scenario/story.ts";
 export { UsageError } from "./scenario/usage-error.ts";
 export * from "./scenario/with-faults.ts";

@@ -1,5 +1,5 @@
 import type { Trace } from "../../src/model/index.ts";
-import { type AnyScenario, type TellingRun, tellRun } from "../../src/simulate/index.ts";
+import { type AnyScenario, runStory, type TellingRun } from "../../src/simulate/index.ts";
 
 /** The indications of one name that leave the processes, as `client 1 ["a1"]`. */
 export const answersIn = ({ events, header }: Trace, indication: string): readonly string[] =>
@@ -12,4 +12,4 @@ export const answersOfStory = (
   scenario: AnyScenario,
   indication: string,
   story: TellingRun = scenario.tellingRun!,
-): readonly string[] => answersIn(tellRun(scenario, story).trace, indication);
+): readonly string[] => answersIn(runStory(scenario, story).trace, indication);

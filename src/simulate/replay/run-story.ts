@@ -2,20 +2,20 @@ import type { Trace } from "../../model/index.ts";
 import { countedAs, countedEvents } from "../../trace/index.ts";
 import { prepare } from "../scenario/prepare.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
-import type { Scene, TellingRun } from "../scenario/story.ts";
+import type { Scene, Story } from "../scenario/story.ts";
 import type { SavedStep } from "./saved-step.ts";
 import { runSteps } from "./scripted-run.ts";
 
 /** A scene's caption and its range of rows in the diagram; `rows` is null if none of its steps has a row. */
-export interface ToldScene {
+export interface NumberedScene {
   readonly caption: string;
   readonly rows: { readonly first: number; readonly last: number } | null;
 }
 
 /** The result of running a story. */
-export interface ToldRun {
+export interface StoryResult {
   readonly title: string;
-  readonly scenes: readonly ToldScene[];
+  readonly scenes: readonly NumberedScene[];
   readonly trace: Trace;
   /** The properties that it violates. */
   readonly violated: readonly string[];
@@ -38,7 +38,7 @@ const rowsOfSteps = ({ events }: Trace): readonly number[] => {
   });
 };
 
-const numbered = (scenes: readonly Scene[], trace: Trace): readonly ToldScene[] => {
+const numbered = (scenes: readonly Scene[], trace: Trace): readonly NumberedScene[] => {
   const rows = rowsOfSteps(trace);
   const end = countedEvents(trace.events) + 1;
   let taken = 0;
@@ -51,11 +51,11 @@ const numbered = (scenes: readonly Scene[], trace: Trace): readonly ToldScene[] 
 };
 
 /** Runs a story. Throws StepError if one of its steps is no longer possible. */
-export const tellRun = (
+export const runStory = (
   scenario: AnyScenario,
-  { title, model, parameters, scenes, decisions = [] }: TellingRun,
+  { title, model, parameters, scenes, decisions = [] }: Story,
   code = "unknown",
-): ToldRun => {
+): StoryResult => {
   const steps = scenes.flatMap((scene) => scene.steps);
   const prepared = prepare(scenario, parameters, model);
   // A story may demonstrate a violation, so the run must not stop there.

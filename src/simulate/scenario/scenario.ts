@@ -1,7 +1,7 @@
 import type { AnyProperty, Inspection, Parameters } from "../../check/index.ts";
 import type { AnyBound, NodeId, SystemModel } from "../../model/index.ts";
 import type { Fault, FaultBudget } from "../faults/fault.ts";
-import type { TellingRun } from "./story.ts";
+import type { Story } from "./story.ts";
 
 /** A parameter that a user may set by `--set name=value`. */
 export type ParameterDefinition =
@@ -288,9 +288,9 @@ export interface ScenarioDefinition<D extends ParameterDefinitions = ParameterDe
   /** State-space searches for known bugs, if they need other parameters or bounds than the scenario's. */
   readonly stateSearches?: readonly StateSearch[];
   /** A story: a short scripted run that illustrates the protocol. `quorate run --story` shows it. */
-  readonly tellingRun?: TellingRun;
+  readonly tellingRun?: Story;
   /** Further stories, each with a name. */
-  readonly moreTellingRuns?: readonly TellingRun[];
+  readonly moreTellingRuns?: readonly Story[];
   /** Changes to the model, parameters or rules that must violate a property. */
   readonly counterexamples?: readonly ExpectedCounterexample<NoInfer<R>>[];
 }

@@ -12,7 +12,7 @@ export interface Scene {
  * A story: a short scripted run that illustrates a scenario. Its steps have the format that `quorate run
  * --save-test` writes. A message that no step receives is lost.
  */
-export interface TellingRun {
+export interface Story {
   /** Its name on the command line, if the scenario has several stories: `split-vote`. */
   readonly name?: string;
   readonly title: string;

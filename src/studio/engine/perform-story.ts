@@ -1,10 +1,10 @@
 import {
   type AnyScenario,
   prepare,
+  runStory,
   type Scenario,
+  type StoryResult,
   type TellingRun,
-  type ToldRun,
-  tellRun,
 } from "../../simulate/index.ts";
 import { runSteps } from "../../simulate/replay/scripted-run.ts";
 import { countedAs } from "../../trace/index.ts";
@@ -20,7 +20,7 @@ export const storiesOf = (scenario: AnyScenario): readonly TellingRun[] => {
 };
 
 /** A caption lasts until the event before the first row of the next one. */
-const captionsOf = ({ scenes, trace: { events } }: ToldRun): NonNullable<PerformedRun["captions"]> => {
+const captionsOf = ({ scenes, trace: { events } }: StoryResult): NonNullable<PerformedRun["captions"]> => {
   const counted = events.filter((event) => countedAs(event) !== undefined);
   let told = 0;
   return scenes.map(({ caption, rows }) => {
@@ -51,6 +51,6 @@ export const performStory = (scenario: AnyScenario, number: number, code: string
     },
     isTimed: false,
     listen: (afterStep) => void runSteps(prepared, script, false, { afterStep, stopAtViolation: false }),
-    captions: captionsOf(tellRun(scenario, story, code)),
+    captions: captionsOf(runStory(scenario, story, code)),
   };
 };

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { runsOf } from "../../../test/support/campaigns.ts";
 import { runsOf as seeds } from "../../../test/support/scale.ts";
-import { tellRun } from "../../simulate/index.ts";
+import { runStory } from "../../simulate/index.ts";
 import { consistentBroadcastScenario } from "./consistent-broadcast.scenario.ts";
 import { equivocation } from "./equivocation.story.ts";
 
@@ -11,6 +11,6 @@ it("signed echoes make a certificate although a traitor first echoes another mes
 });
 
 it("in the telling run, the process that got the other message delivers nothing", () => {
-  const { events } = tellRun(consistentBroadcastScenario, equivocation).trace;
+  const { events } = runStory(consistentBroadcastScenario, equivocation).trace;
   expect(events.filter(({ kind }) => kind === "answer")).toMatchObject([{ node: 1, data: [0, "attack"] }]);
 });

@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { type ToldRun, tellRun } from "../../simulate/index.ts";
+import { runStory, type StoryResult } from "../../simulate/index.ts";
 import { hexagonRuns } from "./hexagon.story.ts";
 import { oralMessagesScenario } from "./oral-messages.scenario.ts";
 
 /** All that a general sees of a run. */
-const viewOf = ({ trace }: ToldRun, general: number): readonly unknown[] =>
+const viewOf = ({ trace }: StoryResult, general: number): readonly unknown[] =>
   trace.events.flatMap(({ kind, node, peer, data }) => (kind === "deliver" && node === general ? [[peer, data]] : []));
 
 describe("the hexagon argument", () => {
-  const [first, second, third] = hexagonRuns.map((run) => tellRun(oralMessagesScenario, run)) as [
-    ToldRun,
-    ToldRun,
-    ToldRun,
+  const [first, second, third] = hexagonRuns.map((run) => runStory(oralMessagesScenario, run)) as [
+    StoryResult,
+    StoryResult,
+    StoryResult,
   ];
 
   it("g2 can't tell run 1 from run 3, nor g3 run 2 from run 3", () => {

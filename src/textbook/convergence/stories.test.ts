@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { tellRun } from "../../simulate/index.ts";
+import { runStory } from "../../simulate/index.ts";
 import { merkleScenario } from "./repair.scenario.ts";
 import { resurrection } from "./repair.story.ts";
 import { convergenceScenarios } from "./scenarios.ts";
@@ -16,12 +16,12 @@ it.each([
   ["writes-follow-reads", ["Lunch?", { counter: 2 }]],
 ])("the telling run of %s ends as its captions say", (name, last) => {
   const scenario = convergenceScenarios.find(({ id }) => id === `convergence/${name}`)!;
-  const { trace, violated } = tellRun(scenario, scenario.tellingRun!);
+  const { trace, violated } = runStory(scenario, scenario.tellingRun!);
   const shown = trace.events.flatMap(({ kind, data }) => (kind === "answer" ? [(data as unknown[])[0]] : []));
   expect(shown.slice(-last.length)).toMatchObject(last);
   expect(violated).toEqual([]);
 });
 
 it("B6: once its tombstone has expired, a deleted key comes back", () => {
-  expect(tellRun(merkleScenario, resurrection).violated).toEqual(["AE2"]);
+  expect(runStory(merkleScenario, resurrection).violated).toEqual(["AE2"]);
 });

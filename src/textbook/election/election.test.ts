@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { toldAnswers } from "../../../test/support/told-answers.ts";
-import { tellRun } from "../../simulate/index.ts";
+import { runStory } from "../../simulate/index.ts";
 import { bullyScenario, changRobertsScenario } from "./election.scenario.ts";
 import { coordinatorCrashes } from "./election.story.ts";
 
 it("B41 bully: 7 dies, 4 starts, 5 and 6 answer, 6 wins", () => {
-  const { events } = tellRun(bullyScenario, coordinatorCrashes).trace;
+  const { events } = runStory(bullyScenario, coordinatorCrashes).trace;
   const toFour = events.filter(({ kind, peer }) => kind === "send" && peer === 4);
   expect(toFour.map(({ node, data }) => [node, data])).toEqual([
     [5, { kind: "ok" }],

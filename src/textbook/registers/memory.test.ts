@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { runsOf } from "../../../test/support/campaigns.ts";
 import { runsOf as seeds } from "../../../test/support/scale.ts";
-import { tellRun } from "../../simulate/index.ts";
+import { runStory } from "../../simulate/index.ts";
 import { sequentialMemoryScenario } from "./memory.scenario.ts";
 import { dekkerFails, staleButSequential } from "./memory.story.ts";
 
 describe("shared memory by broadcast", () => {
   it("B45: a stale read violates linearizability, and no weaker model", () => {
     const story = { ...staleButSequential, parameters: { claim: "linearizable" } };
-    expect(tellRun(sequentialMemoryScenario, story).violated).toEqual(["LIN"]);
+    expect(runStory(sequentialMemoryScenario, story).violated).toEqual(["LIN"]);
   });
 
   it("B45: two missed flags violate sequential consistency, and no weaker model", () => {
-    expect(tellRun(sequentialMemoryScenario, dekkerFails).violated).toEqual(["DSM2"]);
+    expect(runStory(sequentialMemoryScenario, dekkerFails).violated).toEqual(["DSM2"]);
   });
 
   it.each([

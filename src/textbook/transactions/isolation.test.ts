@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { answersOfStory } from "../../../test/support/answers.ts";
 import { runsOf } from "../../../test/support/scale.ts";
-import { type Prepared, prepare, runCampaign, tellRun } from "../../simulate/index.ts";
+import { type Prepared, prepare, runCampaign, runStory } from "../../simulate/index.ts";
 import { snapshotIsolationScenario, twoPhaseLockingScenario } from "./isolation.scenario.ts";
 import { writeSkew } from "./isolation.story.ts";
 
@@ -11,8 +11,8 @@ const isolationOf = (prepared: Prepared): string | undefined =>
   )?.verdict;
 
 it("write skew violates serializability, but not snapshot isolation", () => {
-  expect(tellRun(snapshotIsolationScenario, writeSkew).violated).toEqual(["TX1"]);
-  expect(tellRun(snapshotIsolationScenario, { ...writeSkew, parameters: { clients: 2 } }).violated).toEqual([]);
+  expect(runStory(snapshotIsolationScenario, writeSkew).violated).toEqual(["TX1"]);
+  expect(runStory(snapshotIsolationScenario, { ...writeSkew, parameters: { clients: 2 } }).violated).toEqual([]);
 });
 
 it("with locks, the younger of the same two transactions aborts", () => {

@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { tellRun } from "../../../src/simulate/index.ts";
+import { runStory } from "../../../src/simulate/index.ts";
 import { causalHistoryScenario } from "../../../src/textbook/snapshots/causal-history.scenario.ts";
 import { writeTrace } from "../../../src/trace/index.ts";
 import { quorateHere, scratchFolder } from "./command.ts";
@@ -9,7 +9,7 @@ import { quorateHere, scratchFolder } from "./command.ts";
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const { trace } = tellRun(causalHistoryScenario, causalHistoryScenario.tellingRun!);
+const { trace } = runStory(causalHistoryScenario, causalHistoryScenario.tellingRun!);
 const file = join(folder, "figure.jsonl");
 writeFileSync(file, writeTrace(trace));
 const figure = {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
 import { answersIn, failuresIn } from "../../../../test/support/outcomes.ts";
 import { runsOf } from "../../../../test/support/scale.ts";
-import { prepare, tellRun } from "../../../simulate/index.ts";
+import { prepare, runStory } from "../../../simulate/index.ts";
 import { runSteps } from "../../../simulate/replay/scripted-run.ts";
 import { proposes, receives, type Steps, syncs, timesOut } from "../../consensus/story-steps.setup.ts";
 import { hotStuffScenario } from "./hotstuff.scenario.ts";
@@ -13,7 +13,7 @@ mutantsAreFound(hotStuffMutants, [hotStuffScenario]);
 
 it("commits a block with the third certificate, and not before", () => {
   const after = (views: number) =>
-    answersIn(tellRun(hotStuffScenario, { ...threeChain, scenes: threeChain.scenes.slice(0, views) }).trace);
+    answersIn(runStory(hotStuffScenario, { ...threeChain, scenes: threeChain.scenes.slice(0, views) }).trace);
   expect(after(2)).toEqual([]);
   expect(after(3)).toEqual(["p3: 1 a", "p1: 1 a", "p2: 1 a"]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
 import { answersIn, failuresIn } from "../../../../test/support/outcomes.ts";
 import { runsOf } from "../../../../test/support/scale.ts";
-import { prepare, tellRun } from "../../../simulate/index.ts";
+import { prepare, runStory } from "../../../simulate/index.ts";
 import { ledPaxosScenario } from "../led-paxos.scenario.ts";
 import { consensusScenarios } from "../scenarios.ts";
 import { proposes, receives, scenes } from "../story-steps.setup.ts";
@@ -19,7 +19,7 @@ mutantsAreFound(failStopMutants, consensusScenarios);
 
 describe("B27: the proposals are z, x and y", () => {
   it("flooding decides the smallest", () => {
-    expect(answersIn(tellRun(floodingScenario, smallestWins).trace)).toEqual(["p0: x", "p1: x", "p2: x"]);
+    expect(answersIn(runStory(floodingScenario, smallestWins).trace)).toEqual(["p0: x", "p1: x", "p2: x"]);
   });
 
   it("hierarchical consensus decides the first", () => {
@@ -30,12 +30,12 @@ describe("B27: the proposals are z, x and y", () => {
       receives(1, "decided", 0),
       receives(2, "decided", 0, 1),
     ];
-    const { trace } = tellRun(hierarchicalScenario, { title: "", scenes: scenes(["", ...steps]) });
+    const { trace } = runStory(hierarchicalScenario, { title: "", scenes: scenes(["", ...steps]) });
     expect(answersIn(trace)).toEqual(["p0: z", "p1: z", "p2: z"]);
   });
 
   it("a process that decides alone and crashes breaks uniform agreement only", () => {
-    const { trace, violated } = tellRun(hierarchicalScenario, decidesAlone);
+    const { trace, violated } = runStory(hierarchicalScenario, decidesAlone);
     expect(answersIn(trace)).toEqual(["p0: z", "p1: x", "p2: x"]);
     expect(violated).toEqual(["UC4"]);
   });
@@ -47,7 +47,7 @@ it("B28: consensus on an eventually perfect detector is uniform", () => {
 });
 
 it("regular flooding disagrees if one crash loses the messages of two rounds", () => {
-  expect(tellRun(floodingScenario, overlappingRounds).violated).toEqual(["C4"]);
+  expect(runStory(floodingScenario, overlappingRounds).violated).toEqual(["C4"]);
 });
 
 it("the other three algorithms tolerate four crashes among five processes", () => {

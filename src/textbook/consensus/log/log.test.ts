@@ -3,7 +3,7 @@ import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
 import { answersIn, failuresIn } from "../../../../test/support/outcomes.ts";
 import { runsOf } from "../../../../test/support/scale.ts";
 import type { Trace } from "../../../model/index.ts";
-import { prepare, runOnce, tellRun } from "../../../simulate/index.ts";
+import { prepare, runOnce, runStory } from "../../../simulate/index.ts";
 import { consensusScenarios } from "../scenarios.ts";
 import { proposes, receives, scenes, syncs } from "../story-steps.setup.ts";
 import { logMutants } from "./known-bugs.ts";
@@ -21,7 +21,7 @@ const sent = ({ events }: Trace, kind: string) =>
 
 describe("Multi-Paxos", () => {
   it("fills a hole with a no-op, and keeps the command behind it", () => {
-    expect(answersIn(tellRun(multiPaxosScenario, holeInTheLog).trace)).toEqual(["p2: 1 null", "p2: 2 b"]);
+    expect(answersIn(runStory(multiPaxosScenario, holeInTheLog).trace)).toEqual(["p2: 1 null", "p2: 2 b"]);
   });
 
   it("Paxos exam: a stable leader needs no further prepare, however many commands follow", () => {
@@ -31,7 +31,7 @@ describe("Multi-Paxos", () => {
   });
 
   it("Paxos exam: after three of five accepted X, a straggler accepts Y, which is not chosen", () => {
-    const { trace } = tellRun(multiPaxosScenario, {
+    const { trace } = runStory(multiPaxosScenario, {
       title: "",
       parameters: { n: 5 },
       scenes: scenes(
@@ -62,7 +62,7 @@ describe("Flexible Paxos", () => {
 
 describe("Viewstamped Replication", () => {
   it("gives a restarted primary its log back", () => {
-    expect(answersIn(tellRun(viewstampedScenario, primaryRecovers).trace)).toEqual(["p0: 1 a", "p1: 1 a", "p0: 1 a"]);
+    expect(answersIn(runStory(viewstampedScenario, primaryRecovers).trace)).toEqual(["p0: 1 a", "p1: 1 a", "p0: 1 a"]);
   });
 
   it("writes nothing to disk while the primary stays", () => {
@@ -70,7 +70,7 @@ describe("Viewstamped Replication", () => {
   });
 
   it("loses a command if a replica forgets its view change", () => {
-    expect(tellRun(viewstampedScenario, forgottenViewChange).violated).toEqual(["LOG1"]);
+    expect(runStory(viewstampedScenario, forgottenViewChange).violated).toEqual(["LOG1"]);
   });
 
   it("does not acknowledge that command if the view is on disk", () => {
@@ -78,6 +78,6 @@ describe("Viewstamped Replication", () => {
       at === 1 ? scene.steps.toSpliced(1, 0, ...syncs(2)) : scene.steps,
     );
     const durable = scenes(["p2 stores the view before it restarts", steps]);
-    expect(() => tellRun(viewstampedScenario, { title: "", scenes: durable })).toThrow(/PrepareOk/);
+    expect(() => runStory(viewstampedScenario, { title: "", scenes: durable })).toThrow(/PrepareOk/);
   });
 });

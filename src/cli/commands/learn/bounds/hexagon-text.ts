@@ -1,7 +1,7 @@
 import type { NodeId } from "../../../../model/index.ts";
 import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
 import { markOf } from "../../../../search/text/verdict-text.ts";
-import { type ToldRun, tellRun } from "../../../../simulate/index.ts";
+import { runStory, type StoryResult } from "../../../../simulate/index.ts";
 import { hexagonRuns } from "../../../../textbook/byzantine/hexagon.story.ts";
 import { oralMessagesScenario } from "../../../../textbook/byzantine/oral-messages.scenario.ts";
 
@@ -16,7 +16,7 @@ interface Run {
 /** `attack` is drawn as A. */
 const letterOf = (order: unknown): string => String(order).charAt(0).toUpperCase();
 
-const runOf = ({ trace, violated }: ToldRun): Run => {
+const runOf = ({ trace, violated }: StoryResult): Run => {
   const traitor = trace.events.find(({ kind }) => kind === "fault")?.node ?? -1;
   const messages = trace.events.flatMap(({ kind, peer, node, data }) =>
     kind === "deliver"
@@ -63,7 +63,7 @@ const resultOf = ({ obeyed, isBroken }: Run, at: number, terminal: Terminal): st
 /** The three runs of the hexagon argument side by side, run with the lab's own protocol. */
 export const hexagonText = (terminal: Terminal): string => {
   const { ascii, paint, width } = terminal;
-  const runs = hexagonRuns.map((run) => runOf(tellRun(oralMessagesScenario, run)));
+  const runs = hexagonRuns.map((run) => runOf(runStory(oralMessagesScenario, run)));
   const side = (textOf: (run: Run, at: number) => string): string =>
     `  ${runs.map((run, at) => textOf(run, at).padEnd(columnWidth)).join("")}`.trimEnd();
   const broken = runs.flatMap(({ isBroken }, at) => (isBroken ? [at + 1] : []));

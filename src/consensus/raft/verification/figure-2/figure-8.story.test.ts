@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { type TellingRun, tellRun } from "../../../../simulate/index.ts";
+import { runStory, type TellingRun } from "../../../../simulate/index.ts";
 import { figure2Scenario } from "../scenarios/figure-2.ts";
 import { figure8Story, splitVote, staleLeader } from "./figure-8.story.ts";
 
 /** The elections and commits of a story, in order. */
 const indicated = (story: TellingRun): readonly string[] =>
-  tellRun(figure2Scenario, story).trace.events.flatMap(({ kind, node, path, name, data }) => {
+  runStory(figure2Scenario, story).trace.events.flatMap(({ kind, node, path, name, data }) => {
     if (kind !== "indication" || path !== "log") return [];
     const [first, term] = data as readonly number[];
     const server = `s${node! + 1}`;
