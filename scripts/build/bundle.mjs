@@ -35,29 +35,6 @@ const inputOf = (names, folder, ending) =>
     }),
   );
 
-/** The line on which a text begins, from 1. A rule stands in an interface as well, as `readonly`. */
-const lineOf = (file, text) => {
-  const lines = readFileSync(join(root, file), "utf8").split("\n");
-  const [first] = text.split("\n");
-  return lines.findIndex((line) => line.includes(first) && !/^\s*readonly /.test(line)) + 1;
-};
-
-/** Says where the rules stand that known bugs change. An edit above them moves them, so the sources do not keep the lines. */
-const lineNumbers = {
-  name: "line-numbers",
-  transform: {
-    filter: { id: /src.lab.catalog.changed-rules\.json$/ },
-    handler: (json) => ({
-      code: JSON.stringify(JSON.parse(json), (_key, value) =>
-        typeof value?.file === "string"
-          ? { file: value.file, line: lineOf(value.file, value.anchor ?? value.text), text: value.text }
-          : value,
-      ),
-      map: { mappings: "" },
-    }),
-  },
-};
-
 /** Preact is bundled into the page. Its files are not in the package, so no source map may point to them. */
 const unmappedPackages = {
   name: "unmapped-packages",
@@ -71,7 +48,7 @@ async function bundleCode(input, platform, options) {
     platform,
     external,
     transform: { target: "es2023" },
-    plugins: [lineNumbers, unmappedPackages],
+    plugins: [unmappedPackages],
     // As package.json says of the whole package.
     treeshake: { moduleSideEffects: false },
   });

@@ -13,10 +13,14 @@ const stamp = join(dist, ".stamp");
 /** Where the compiler writes a declaration for each source, and what says which of them are bundled in dist/. */
 const types = join(root, ".cache", "types");
 const typesStamp = join(types, ".bundled");
+const changedRules = join(root, "src", "lab", "catalog", "changed-rules.json");
+const changedRulesStamp = join(root, ".cache", "changed-rules.stamp");
 const nodeMinimum = [20, 19];
 
 /** What decides, beside the sources, how they are bundled. */
-const bundlers = ["scripts/build/bundle.mjs", "scripts/build/entries.mjs"];
+const bundlers = ["bundle.mjs", "entries.mjs", "changed-modules.ts", "changed-rules.ts", "write-changed-rules.ts"].map(
+  (name) => `scripts/build/${name}`,
+);
 
 /** Ends the process with one sentence and a code: 64 bad usage, 69 something missing on the machine. */
 export function refuse(code, sentence) {
@@ -86,6 +90,7 @@ function sources() {
     .filter(
       (path) =>
         /\.(tsx?|json|html|css)$/.test(path) &&
+        path !== changedRules &&
         !/\.test(-d)?\.ts$|[\\/]test-support[\\/]/.test(relative(join(root, "src"), path)),
     )
     .sort();
@@ -143,7 +148,8 @@ function alone(work) {
 export function build() {
   const paths = sources();
   const wanted = fingerprint(paths);
-  return isMade(stamp, wanted) || alone(() => isMade(stamp, wanted) || buildNow(paths, wanted));
+  const isCurrent = () => isMade(stamp, wanted) && existsSync(changedRules);
+  return isCurrent() || alone(() => isCurrent() || buildNow(paths, wanted));
 }
 
 /** A stamp says what was made of what. Output that someone deleted is made again. */
@@ -160,8 +166,24 @@ function writeStamp(stampFile, source, isOutput) {
 
 function buildNow(paths, wanted) {
   rmSync(stamp, { force: true });
-  if (!declare(paths) || !bundle()) return false;
+  // The lab imports this file, and generating it loads the lab. So it begins empty.
+  if (!existsSync(changedRules)) {
+    rmSync(changedRulesStamp, { force: true });
+    writeFileSync(changedRules, "{}");
+  }
+  if (!declare(paths) || !writeChangedRules(paths) || !bundle()) return false;
   writeStamp(stamp, wanted, () => true);
+  return true;
+}
+
+/** Extracts the lines that known bugs change. That takes seconds, so it waits for a change of a protocol. */
+function writeChangedRules(paths) {
+  const isProtocol = (path) => /^src.(textbook|consensus|replication|store|lab)\b/.test(relative(root, path));
+  const wanted = fingerprint(paths.filter(isProtocol));
+  if (isMade(changedRulesStamp, wanted)) return true;
+  const args = ["--import", "tsx", join(root, "scripts", "build", "write-changed-rules.ts")];
+  if (spawnSync(process.execPath, args, { cwd: root, stdio: ["ignore", 2, 2] }).status !== 0) return false;
+  writeFileSync(changedRulesStamp, wanted);
   return true;
 }
 

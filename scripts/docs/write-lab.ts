@@ -1,12 +1,10 @@
 // `npm run docs:lab` writes what repeats the lab. Tests compare:
 // - docs/guides/course.md, from src/lab/course;
 // - docs/reference/scenarios.md, from what `quorate lab --json` prints;
-// - docs/reference/known-bugs.md, from the known bugs;
-// - src/lab/catalog/changed-rules.json, from the sources.
+// - docs/reference/known-bugs.md, from the known bugs.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { changedRulesFile, findChangedRules } from "./changed-rules.ts";
 import { coursePage } from "./course-page.ts";
 import { knownBugsPage } from "./known-bugs-page.ts";
 import { lab, scenariosPage } from "./lab-pages.ts";
@@ -16,6 +14,4 @@ const scenarios = lab();
 writeFileSync(join(root, "docs", "guides", "course.md"), coursePage());
 writeFileSync(join(root, "docs", "reference", "scenarios.md"), scenariosPage(scenarios));
 writeFileSync(join(root, "docs", "reference", "known-bugs.md"), knownBugsPage());
-const bugs = findChangedRules();
-writeFileSync(join(root, "src", "lab", "catalog", "changed-rules.json"), changedRulesFile(bugs));
-console.log(`docs:lab: ${scenarios.length} scenarios, ${Object.keys(bugs).length} known bugs`);
+console.log(`docs:lab: ${scenarios.length} scenarios`);

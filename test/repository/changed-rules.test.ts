@@ -2,25 +2,19 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { changedRulesFile, findChangedRules } from "../../scripts/docs/changed-rules.ts";
-import type { SourceText } from "../../src/lab/catalog/bugs.ts";
-
-// What `quorate run --bug` shows of the sources must stand there: `npm run docs:lab` writes it again.
+import { changedRulesOf } from "../../scripts/build/changed-rules.ts";
+import { knownBugs, type SourceText } from "../../src/lab/catalog/bugs.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
 describe("the changed lines of known bugs", () => {
-  const bugs = findChangedRules();
+  const bugs = Object.fromEntries(knownBugs().map((bug) => [bug.id, changedRulesOf(bug)]));
   const places = Object.entries(bugs).flatMap(([bug, changes]) =>
     changes.flatMap(({ correct, asked }) =>
       [correct, ...(asked === undefined ? [] : [asked])].map((place) => ({ bug, ...place })),
     ),
   );
-
-  it("are those of the sources", () => {
-    expect(read("src/lab/catalog/changed-rules.json")).toBe(changedRulesFile(bugs));
-  });
 
   it("are known for every bug, and differ from the correct ones", () => {
     expect(Object.entries(bugs).filter(([, changes]) => changes.length === 0)).toEqual([]);

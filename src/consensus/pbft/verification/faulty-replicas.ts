@@ -1,5 +1,5 @@
 // Replicas with one known bug each. They run the correct module and undo one of its checks from outside.
-// scripts/docs/changed-modules.ts names the line of the protocol that each of them undoes.
+// scripts/build/changed-modules.ts names the line of the protocol that each of them undoes.
 import type { NodeId, Signed } from "../../../model/index.ts";
 import { becomeStable } from "../checkpoints.ts";
 import { isReplicaMessage, type ReplicaMessage } from "../messages.ts";

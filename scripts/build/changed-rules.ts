@@ -1,10 +1,10 @@
 // Finds in the sources what each known bug changes: the correct rule, the wrong one, and where the protocol asks for it.
-// `npm run docs:lab` writes src/lab/catalog/changed-rules.json from it; test/repository/changed-rules.test.ts compares them.
+// `quorate run --bug` shows these lines.
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
-import { type ChangedRule, type KnownBug, knownBugs, type SourceText } from "../../src/lab/catalog/bugs.ts";
+import type { ChangedRule, KnownBug, SourceText } from "../../src/lab/catalog/bugs.ts";
 import { changedModules } from "./changed-modules.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -13,6 +13,7 @@ const linesMax = 12;
 interface Source {
   readonly file: string;
   readonly tree: ts.SourceFile;
+  readonly nodes: readonly ts.Node[];
 }
 
 const filesIn = (folder: string): readonly string[] =>
@@ -29,17 +30,18 @@ const readSources = (): readonly Source[] =>
     .flatMap((files) =>
       files.map((file) => {
         const text = readFileSync(join(root, file), "utf8");
-        return { file, tree: ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true) };
+        const tree = ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true);
+        return { file, tree, nodes: nodesIn(tree) };
       }),
     );
-
-const sources = readSources();
 
 const nodesIn = (node: ts.Node, all: ts.Node[] = []): readonly ts.Node[] => {
   all.push(node);
   ts.forEachChild(node, (child) => void nodesIn(child, all));
   return all;
 };
+
+const sources = readSources();
 
 const fileOf = (node: ts.Node): string => node.getSourceFile().fileName;
 
@@ -69,18 +71,19 @@ const findMember = (within: ts.Node, name: string): Member | undefined => {
   return undefined;
 };
 
-const declarationsOf = (name: string): readonly { readonly file: string; readonly node: ts.VariableDeclaration }[] =>
-  sources.flatMap(({ file, tree }) =>
-    tree.statements
-      .filter(ts.isVariableStatement)
-      .flatMap(({ declarationList }) => declarationList.declarations)
-      .filter((declaration) => declaration.name.getText() === name)
-      .map((node) => ({ file, node })),
-  );
+const declarations = new Map<string, { readonly file: string; readonly node: ts.VariableDeclaration }[]>();
+for (const { file, tree } of sources)
+  for (const statement of tree.statements.filter(ts.isVariableStatement))
+    for (const node of statement.declarationList.declarations) {
+      const name = node.name.getText();
+      declarations.set(name, [...(declarations.get(name) ?? []), { file, node }]);
+    }
+
+const declarationsOf = (name: string) => declarations.get(name) ?? [];
 
 const statements = new Map<string, ts.Node>();
-for (const { tree } of sources)
-  for (const node of nodesIn(tree)) if (ts.isStringLiteralLike(node)) statements.set(node.text, node.parent);
+for (const { nodes } of sources)
+  for (const node of nodes) if (ts.isStringLiteralLike(node)) statements.set(node.text, node.parent);
 
 /** The call or the object that states a bug: around the text that only this bug has. */
 const statementOf = ({ id, change }: KnownBug): ts.Node => {
@@ -114,10 +117,10 @@ interface Table {
 }
 
 /** The tables of correct rules. */
-const tables: readonly Table[] = sources.flatMap(({ file, tree }) =>
+const tables: readonly Table[] = sources.flatMap(({ file, nodes }) =>
   /known-bugs/.test(file)
     ? []
-    : nodesIn(tree).flatMap((node) => {
+    : nodes.flatMap((node) => {
         if (!ts.isVariableDeclaration(node) || node.initializer === undefined || node.type === undefined) return [];
         const type = node.type.getText();
         return /^\w+Rules$/.test(type) && /Rules$|^re/.test(node.name.getText())
@@ -129,10 +132,12 @@ const tables: readonly Table[] = sources.flatMap(({ file, tree }) =>
 /** Of several tables the one whose type is named where the bug is stated, or where its scenario stands. */
 const correctRule = (bug: KnownBug, rule: string): Table => {
   const statement = statementOf(bug);
-  const scenario = sources.find(({ tree }) => tree.text.includes(`id: "${bug.scenario}"`));
-  const texts = [statement.getText(), statement.getSourceFile().text, scenario?.tree.text ?? ""];
+  const texts = () => {
+    const scenario = sources.find(({ tree }) => tree.text.includes(`id: "${bug.scenario}"`));
+    return [statement.getText(), statement.getSourceFile().text, scenario?.tree.text ?? ""];
+  };
   let having = tables.filter(({ rules }) => memberOf(rules, rule) !== undefined);
-  for (const text of having.length > 1 ? texts : []) {
+  for (const text of having.length > 1 ? texts() : []) {
     const named = having.filter(({ type }) => new RegExp(`\\b${type}\\b`).test(text));
     if (named.length > 0) having = named;
   }
@@ -158,17 +163,14 @@ const placeOf = ({ file, rules }: Table, rule: string): SourceText => {
   return found === undefined ? { file, text: textOf(member) } : { file: found.file, text: textOf(found.node) };
 };
 
+const interfaces = sources.flatMap(({ tree }) => tree.statements.filter(ts.isInterfaceDeclaration));
+
 /** What the comment at the rule says, as one line. */
 const aboutOf = ({ type }: Table, rule: string): string | undefined => {
-  for (const { tree } of sources) {
-    const declared = tree.statements.find((one) => ts.isInterfaceDeclaration(one) && one.name.text === type);
-    if (declared === undefined) continue;
-    const member = (declared as ts.InterfaceDeclaration).members.find((one) => one.name?.getText() === rule);
-    const [comment] = member === undefined ? [] : ts.getJSDocCommentsAndTags(member);
-    const text = comment === undefined ? undefined : ts.getTextOfJSDocComment(comment.comment as string | undefined);
-    return text?.replaceAll(/\s+/g, " ");
-  }
-  return undefined;
+  const member = interfaces.find(({ name }) => name.text === type)?.members.find((one) => one.name?.getText() === rule);
+  const [comment] = member === undefined ? [] : ts.getJSDocCommentsAndTags(member);
+  const text = comment === undefined ? undefined : ts.getTextOfJSDocComment(comment.comment as string | undefined);
+  return text?.replaceAll(/\s+/g, " ");
 };
 
 const isYesOrNo = (text: string): boolean => /(^|: |=> )(true|false),?$/.test(text);
@@ -176,7 +178,8 @@ const isYesOrNo = (text: string): boolean => /(^|: |=> )(true|false),?$/.test(te
 /** The first line of the protocol that asks for a rule. */
 const askedAt = ({ file }: Table, rule: string): SourceText | undefined => {
   const asks = new RegExp(`^(?!\\s*(?:[*/]|readonly |\\w+\\(.*\\): )).*(?:\\b${rule}\\(|\\(!?${rule}\\b).*$`, "m");
-  const near = sources.filter((one) => dirname(one.file) === dirname(file) && !/scenario|known-bugs/.test(one.file));
+  const folder = dirname(file);
+  const near = sources.filter((one) => dirname(one.file) === folder && !/scenario|known-bugs/.test(one.file));
   for (const source of near.toSorted((a, b) => Number(b.file === file) - Number(a.file === file))) {
     const line = asks.exec(source.tree.text)?.[0];
     if (line !== undefined) return { file: source.file, text: line.trim() };
@@ -208,8 +211,8 @@ const isStatement = (node: ts.Node): boolean =>
 
 /** The code around the name of a bug, once without the bug and once with it. */
 const inlineChange = ({ id }: KnownBug, name: string): ChangedRule => {
-  for (const { file, tree } of sources) {
-    const named = /known-bugs/.test(file) ? undefined : nodesIn(tree).find(isNamed(name));
+  for (const { file, tree, nodes } of sources) {
+    const named = /known-bugs/.test(file) || !tree.text.includes(`"${name}"`) ? undefined : nodes.find(isNamed(name));
     if (named === undefined) continue;
     const { parent } = named;
     const place = { file, anchor: named.getText() };
@@ -227,7 +230,7 @@ const inlineChange = ({ id }: KnownBug, name: string): ChangedRule => {
     return { correct: { ...place, text: withText(parent.whenFalse) }, wrong: withText(parent.whenTrue) };
   }
   throw new Error(
-    `${id}: the changed line is neither a condition nor a choice by "${name}": state it in scripts/docs/changed-modules.ts`,
+    `${id}: the changed line is neither a condition nor a choice by "${name}": state it in scripts/build/changed-modules.ts`,
   );
 };
 
@@ -237,10 +240,4 @@ const changesOf = (bug: KnownBug): readonly ChangedRule[] => {
   return Object.keys(bug.rules).map((rule) => changeOf(bug, rule));
 };
 
-/** What each known bug changes, by the id of the bug. */
-export const findChangedRules = (): { readonly [bug: string]: readonly ChangedRule[] } =>
-  Object.fromEntries(knownBugs().map((bug) => [bug.id, changedModules[bug.id] ?? changesOf(bug)]));
-
-/** The text of src/lab/catalog/changed-rules.json. */
-export const changedRulesFile = (bugs: ReturnType<typeof findChangedRules>): string =>
-  `${JSON.stringify(bugs, null, 2)}\n`;
+export const changedRulesOf = (bug: KnownBug): readonly ChangedRule[] => changedModules[bug.id] ?? changesOf(bug);

@@ -1,0 +1,32 @@
+// A step of the build: writes src/lab/catalog/changed-rules.json, with the line of each piece of source code.
+import { readFileSync, writeFileSync } from "node:fs";
+import { type ChangedRule, type KnownBug, knownBugs, type SourceText } from "../../src/lab/catalog/bugs.ts";
+import { changedRulesOf } from "./changed-rules.ts";
+
+const root = new URL("../../", import.meta.url);
+
+/** A rule's name also appears in its interface, as a `readonly` member. */
+const withLine = ({ file, text, anchor = text }: SourceText): SourceText => {
+  const lines = readFileSync(new URL(file, root), "utf8").split("\n");
+  const [first = ""] = anchor.split("\n");
+  return { file, line: lines.findIndex((line) => line.includes(first) && !/^\s*readonly /.test(line)) + 1, text };
+};
+
+const located = (change: ChangedRule): ChangedRule => ({
+  ...change,
+  correct: withLine(change.correct),
+  ...(change.asked === undefined ? {} : { asked: withLine(change.asked) }),
+});
+
+/** An experiment with a protocol may remove a rule. That must not break the build; a test still fails. */
+const changesOf = (bug: KnownBug): readonly ChangedRule[] => {
+  try {
+    return changedRulesOf(bug).map(located);
+  } catch (error) {
+    console.error(`quorate: --bug ${bug.name} will not show its changed line: ${(error as Error).message}`);
+    return [];
+  }
+};
+
+const changes = Object.fromEntries(knownBugs().map((bug) => [bug.id, changesOf(bug)]));
+writeFileSync(new URL("src/lab/catalog/changed-rules.json", root), JSON.stringify(changes));
