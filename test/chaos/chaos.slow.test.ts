@@ -2,14 +2,14 @@ import { describe, expect, it } from "vitest";
 import { exitCodeOf } from "./harness/exit-code.ts";
 import { chaos, resultOf, run, script } from "./run-chaos.ts";
 
-describe("faults on real processes", () => {
-  it("are called as the command says", () => {
+describe("the chaos run", () => {
+  it("exits with 0 for --help and with 64 for invalid options", () => {
     expect(run(script, ["--help"])).toMatchObject({ status: 0, stderr: "" });
     expect(chaos("--sceonds", "5")).toMatchObject({ status: 64, stdout: "" });
     expect(chaos("--replicas", "4")).toMatchObject({ status: 64, stdout: "" });
   });
 
-  it("are all injected once, and what clients saw is linearizable", () => {
+  it("injects every fault and finds the history linearizable", () => {
     const { status, stdout, stderr } = chaos("--seconds", "3", "--seed", "1", "--json");
     const result = resultOf(stdout === "" ? `{"violations": [${JSON.stringify(stderr)}]}` : stdout);
     expect(result.violations).toEqual([]);
@@ -19,7 +19,7 @@ describe("faults on real processes", () => {
     expect(status).toBe(0);
   });
 
-  it("can be left out: load alone causes no election", () => {
+  it("causes no election with --calm, which injects no faults", () => {
     const { status, stdout } = chaos("--calm", "--seconds", "1", "--outstanding", "16", "--rate", "500", "--json");
     const result = JSON.parse(stdout) as { readonly puts: number; readonly violations: readonly string[] };
     expect(result.violations).toEqual([]);
@@ -28,7 +28,7 @@ describe("faults on real processes", () => {
     expect(chaos("--calm", "--broken", "no-sync")).toMatchObject({ status: 64, stdout: "" });
   });
 
-  it("fail when a fault never struck, and decide nothing when the history could not be decided", () => {
+  it("exits with 1 after a violation or a fault that never occurred, and with 2 if a check is undecided", () => {
     const result = { violations: [], neverHappened: [], unknowns: [] };
     expect(exitCodeOf(result)).toBe(0);
     expect(exitCodeOf({ ...result, neverHappened: ["full disks"] })).toBe(1);

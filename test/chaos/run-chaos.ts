@@ -2,12 +2,11 @@ import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
 const pathOf = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-/** The script that compiles and starts a run. */
+/** The script behind `npm run chaos`. It compiles the harness and runs it. */
 export const script: string = pathOf("scripts/chaos.mjs");
-/** What the script compiles, and runs. */
 const compiled = pathOf(".cache/chaos/main.js");
 
-/** What a run prints as JSON. */
+/** The fields of the `--json` output that the tests use. */
 export interface Result {
   readonly operations: number;
   readonly counts: { readonly [name: string]: number };
@@ -16,14 +15,13 @@ export interface Result {
   readonly unknowns: readonly string[];
 }
 
-/** How a run ended. */
 export interface Finished {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** Runs a script with arguments, to its end. */
+/** Runs a Node script and waits for it to exit. */
 export const run = (path: string, args: readonly string[]): Finished => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [path, ...args], {
     encoding: "utf8",
@@ -31,8 +29,7 @@ export const run = (path: string, args: readonly string[]): Finished => {
   });
   return { status, stdout, stderr };
 };
-/** Starts what the script compiled, which saves the time to compile. */
+/** Runs the harness without compiling it. `script` must have run before. */
 export const chaos = (...args: readonly string[]): Finished => run(compiled, args);
 
-/** The result that a run printed. */
 export const resultOf = (text: string): Result => JSON.parse(text) as Result;

@@ -8,7 +8,7 @@ const isFenced = (command: KeyValueOperation): boolean =>
   command.compare[0]?.key.startsWith("_locks/") === true &&
   command.success.some((operation) => operation.kind === "put" && !operation.key.startsWith("_"));
 
-/** Of every tenth revision, only the first event is left. */
+/** Drops all events but the first of every tenth revision. */
 const withEventsLost = <Result extends object>(result: Result): Result => {
   const { events } = result as { readonly events?: readonly { readonly revision: number }[] };
   if (events === undefined) return result;
@@ -38,7 +38,7 @@ const bugs: { readonly [K in Broken]?: (store: Store) => Partial<Store> } = {
   }),
 };
 
-/** The key-value store of a build. */
+/** The key-value store, with the bug of the given broken build if that bug is in the store. */
 export const storeOf = (broken: Broken | null): Store => {
   const store = keyValueMachine();
   return broken === null ? store : { ...store, ...bugs[broken]?.(store) };

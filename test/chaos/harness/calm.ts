@@ -16,25 +16,25 @@ import {
 import type { ChaosOptions } from "./options.ts";
 import { StartError } from "./run.ts";
 
-/** The result of a run without faults. */
+/** The result of `--calm`, a run without faults. */
 export interface CalmResult {
   readonly replicas: number;
   readonly seconds: number;
   readonly outstanding: number;
-  /** Puts a second that the load is held to; null where it is as fast as it is answered. */
+  /** The rate limit in puts per second, or null for none. */
   readonly rate: number | null;
   readonly puts: number;
   readonly failed: { readonly [why: string]: number };
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly longestMs: number;
-  /** Times that the client asked another replica: with one leader that is up, never. */
+  /** How often the client retried on another replica. It should be 0 with a stable leader. */
   readonly othersAsked: number;
   readonly termAtFirst: number;
   readonly termAtLast: number;
   readonly leaderAtFirst: number;
   readonly leaderAtLast: number | null;
-  /** How long the event loop of each replica was held at most. */
+  /** The longest event loop delay of each replica. */
   readonly loopHeldMs: { readonly [replica: string]: number };
   readonly violations: readonly string[];
 }
@@ -42,14 +42,14 @@ export interface CalmResult {
 const command = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
 const valueBytes = 256;
 const keyCount = 10_000;
-const lookMs = 1_000;
+const pollMs = 1_000;
 const startMsMax = 30_000;
 const timeoutMs = 30_000;
 const warmUpMs = 2_000;
 
 const keyOf = (count: number): string => `key/${String((count * 7_919) % keyCount).padStart(8, "0")}`;
 
-const page = (address: Address, path: string): Promise<string> =>
+const fetchText = (address: Address, path: string): Promise<string> =>
   new Promise((resolve, reject) => {
     get(`http://${addressText(address)}${path}`, (response) => {
       let text = "";
@@ -63,7 +63,7 @@ const page = (address: Address, path: string): Promise<string> =>
 
 const gauge = (text: string, name: string): number => Number(new RegExp(`^${name} (.*)$`, "m").exec(text)?.[1]);
 
-const end = (child: ChildProcess): Promise<void> =>
+const terminate = (child: ChildProcess): Promise<void> =>
   new Promise((resolve) => {
     if (child.exitCode !== null || child.signalCode !== null) return resolve();
     child.once("exit", () => resolve());
@@ -71,12 +71,12 @@ const end = (child: ChildProcess): Promise<void> =>
     setTimeout(() => child.kill("SIGKILL"), 5_000).unref();
   });
 
-/** Counts what was asked and answered. */
+/** Sends puts and records their latencies and failures. */
 class CalmLoad {
-  readonly took = createHistogram();
+  readonly latencies = createHistogram();
   readonly failed = new Map<string, number>();
   puts = 0;
-  #asked = 0;
+  #sent = 0;
   #stopping = false;
   readonly #client: KeyValueClient;
   readonly #value = Buffer.alloc(valueBytes, "x");
@@ -92,10 +92,10 @@ class CalmLoad {
     this.#stopping = true;
   }
 
-  /** One of those that are open at a time. */
+  /** Keeps one put outstanding until the load is stopped. */
   async run(): Promise<void> {
     while (!this.#stopping) {
-      const turn = this.#asked++;
+      const turn = this.#sent++;
       if (this.#rate !== null) {
         const due = this.#started + (turn * 1_000) / this.#rate;
         const early = due - performance.now();
@@ -105,7 +105,7 @@ class CalmLoad {
       try {
         await this.#client.put(keyOf(turn), this.#value);
         this.puts++;
-        this.took.record(Math.max(1, Math.round((performance.now() - from) * 1_000)));
+        this.latencies.record(Math.max(1, Math.round((performance.now() - from) * 1_000)));
       } catch (error) {
         const why = error instanceof CommandError ? error.why : String(error);
         this.failed.set(why, (this.failed.get(why) ?? 0) + 1);
@@ -114,36 +114,41 @@ class CalmLoad {
   }
 }
 
-interface Lead {
+interface Leadership {
   readonly leader: number | null;
   readonly term: number;
 }
 
-/** The latest term that any replica knows, and who leads in it. */
-const leadNow = async (client: KeyValueClient): Promise<Lead> => {
+/** The highest term that any replica reports, and the leader of that term. */
+const currentLeadership = async (client: KeyValueClient): Promise<Leadership> => {
   const reports = [...(await client.connection.status()).values()];
   const term = Math.max(...reports.map((report) => report?.term ?? 0));
   const leader = leaderIn(reports);
   return { leader: leader?.term === term ? leader.member : null, term };
 };
 
-const awaitLeader = async (client: KeyValueClient): Promise<Lead> => {
+const awaitLeader = async (client: KeyValueClient): Promise<Leadership> => {
   const until = performance.now() + startMsMax;
   for (;;) {
-    const lead = await leadNow(client).catch(() => null);
+    const lead = await currentLeadership(client).catch(() => null);
     if (lead !== null && lead.leader !== null) return lead;
-    if (performance.now() > until) throw new StartError("no replica leads");
+    if (performance.now() > until) throw new StartError("no leader was elected");
     await sleep(50);
   }
 };
 
-/** Looks each second, so that an election in between is told with its time. */
-const watchTerms = async (client: KeyValueClient, first: Lead, until: number, changes: string[]): Promise<Lead> => {
+/** Polls the replicas every second, and appends each change of term or leader to `changes`. */
+const watchTerms = async (
+  client: KeyValueClient,
+  first: Leadership,
+  until: number,
+  changes: string[],
+): Promise<Leadership> => {
   let last = first;
   const started = performance.now();
   while (performance.now() < until) {
-    await sleep(Math.min(lookMs, Math.max(1, until - performance.now())));
-    const now = await leadNow(client).catch(() => last);
+    await sleep(Math.min(pollMs, Math.max(1, until - performance.now())));
+    const now = await currentLeadership(client).catch(() => last);
     if (now.term !== last.term || (now.leader !== last.leader && now.leader !== null))
       changes.push(
         `after ${Math.round((performance.now() - started) / 1_000)} s the term went from ${last.term} to ${now.term}, the leader from ${last.leader} to ${now.leader}`,
@@ -153,7 +158,10 @@ const watchTerms = async (client: KeyValueClient, first: Lead, until: number, ch
   return last;
 };
 
-/** Puts load on replicas as `quorate serve` runs them, without faults. A busy leader must not be taken for dead. */
+/**
+ * Puts load on unmodified `quorate serve` processes and injects no faults. The run fails if there is an election,
+ * because followers must not mistake a busy leader for a crashed one.
+ */
 export const runCalm = async (
   directory: string,
   { seconds, replicas, outstanding, rate }: ChaosOptions,
@@ -167,7 +175,7 @@ export const runCalm = async (
       stdio: ["ignore", "ignore", "inherit"],
     });
     child.once("exit", (code, signal) => {
-      if (!isOver) violations.push(`replica ${id} ended by itself: ${signal ?? `code ${code}`}`);
+      if (!isOver) violations.push(`replica ${id} exited unexpectedly: ${signal ?? `code ${code}`}`);
     });
     return child;
   });
@@ -185,7 +193,7 @@ export const runCalm = async (
     });
     await awaitLeader(client);
     await client.put("first", "1");
-    // The first leader is elected, and everybody connected, before anything is counted.
+    // Let the first election finish and all connections open before the measurement starts.
     await sleep(warmUpMs);
     const first = await awaitLeader(client);
     othersAsked = 0;
@@ -198,12 +206,12 @@ export const runCalm = async (
     for (const { id, admin } of file.members)
       if (admin !== undefined)
         loopHeldMs[id] = Math.round(
-          gauge(await page(admin, "/metrics").catch(() => ""), "quorate_event_loop_delay_ms_max"),
+          gauge(await fetchText(admin, "/metrics").catch(() => ""), "quorate_event_loop_delay_ms_max"),
         );
     if (last.term !== first.term)
-      violations.push(`the term was ${first.term} and is ${last.term}: there were elections`);
+      violations.push(`the term rose from ${first.term} to ${last.term}: there were elections`);
     for (const [why, count] of load.failed) violations.push(`${count} puts failed: ${why}`);
-    const { took } = load;
+    const { latencies } = load;
     return {
       replicas,
       seconds,
@@ -211,9 +219,9 @@ export const runCalm = async (
       rate,
       puts: load.puts,
       failed: Object.fromEntries(load.failed),
-      p50Ms: took.percentile(50) / 1_000,
-      p99Ms: took.percentile(99) / 1_000,
-      longestMs: took.max / 1_000,
+      p50Ms: latencies.percentile(50) / 1_000,
+      p99Ms: latencies.percentile(99) / 1_000,
+      longestMs: latencies.max / 1_000,
       othersAsked,
       termAtFirst: first.term,
       termAtLast: last.term,
@@ -224,6 +232,6 @@ export const runCalm = async (
     };
   } finally {
     isOver = true;
-    await Promise.all(children.map(end));
+    await Promise.all(children.map(terminate));
   }
 };

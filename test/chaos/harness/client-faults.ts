@@ -5,16 +5,15 @@ import type { Counted } from "./tally.ts";
 
 const beginMsMax = 10_000;
 const servedMsMax = 15_000;
-/** Operations that must be answered while the client can't reach the leader. */
+/** The number of operations that must complete while the client can't reach the leader. */
 const operationsServed = 5;
 
-/** A cluster as a client reaches it through a proxy before each replica. */
+/** A cluster file that routes one client through a proxy in front of each replica. */
 interface Route extends Disposable {
   readonly cluster: ClusterFile;
   readonly proxies: ReadonlyMap<number, CuttingProxy>;
 }
 
-/** Opens the proxies for one client. */
 export const throughProxies = async (clusterFile: string): Promise<Route> => {
   const file = readClusterFile(clusterFile);
   const proxies = new Map<number, CuttingProxy>();
@@ -29,7 +28,7 @@ export const throughProxies = async (clusterFile: string): Promise<Route> => {
   };
 };
 
-/** A client whose connection to the leader alone is cut: a follower must forward its commands. */
+/** Cuts one client's connection to the leader only. A follower must then forward the client's commands. */
 const cutClient = async (context: FaultContext, name: Counted, kinds: readonly CutKind[]): Promise<void> => {
   const { cluster, load, random, tally } = context;
   using route = await throughProxies(cluster.clusterFile);

@@ -4,27 +4,23 @@ import { promisify } from "node:util";
 import type { CutKind } from "./cutting-proxy.ts";
 import type { Space } from "./filling-files.ts";
 import { type Member, MemberFiles } from "./member-files.ts";
-import { type Network, type NetworkKind, openNetwork } from "./network.ts";
+import { Namespaces } from "./namespaces.ts";
+import type { Network, NetworkKind } from "./network.ts";
 import type { Consensus, ReplicaCommand, ReplicaOrders, ReplicaReportLine, Standing } from "./orders.ts";
+import { Proxies } from "./proxies.ts";
 import { Sessions } from "./sessions.ts";
-import type { Tally } from "./tally.ts";
+import type { ExitStatus, Tally } from "./tally.ts";
 
-/** What replicas are started with, apart from their file and their routes. */
+/** The settings that all replicas of a run share. */
 export type ReplicaSettings = Omit<ReplicaOrders, "file" | "routes" | "lies"> & {
   readonly consensus: Consensus;
-  /** The lies of the first replicas. */
+  /** How each Byzantine replica lies, indexed by replica id. */
   readonly liars: readonly ReplicaOrders["lies"][];
 };
 
-/** How a process ended. */
-export interface End {
-  readonly code: number | null;
-  readonly signal: string | null;
-}
-
 interface Process {
   readonly child: ChildProcess;
-  readonly ended: Promise<End>;
+  readonly ended: Promise<ExitStatus>;
   readonly serving: Promise<void>;
   isPaused: boolean;
 }
@@ -32,15 +28,14 @@ interface Process {
 const quorate = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
 const replica = fileURLToPath(new URL("replica.js", import.meta.url));
 
-/** Replicas as processes, on a network between them that can be cut. */
+/** Starts, kills and pauses replica processes, and partitions the network between them. */
 export class Cluster {
-  /** Which replicas have a session with each other. */
   readonly sessions: Sessions = new Sessions();
   readonly #files: MemberFiles;
   readonly #settings: ReplicaSettings;
   readonly #tally: Tally;
   readonly #processes = new Map<number, Process>();
-  readonly #standings = new Map<number, Standing>();
+  readonly #statuses = new Map<number, Standing>();
   readonly #network: Network;
   #members: readonly number[];
 
@@ -50,13 +45,13 @@ export class Cluster {
     this.#settings = settings;
     this.#network = network;
     this.#tally = tally;
-    // A paused replica would outlive a run that is interrupted.
+    // A paused replica would otherwise outlive an interrupted run.
     process.once("exit", () => {
       for (const { child } of this.#processes.values()) child.kill("SIGKILL");
     });
   }
 
-  /** Makes the files of a cluster. No replica runs yet. */
+  /** Creates the cluster's files and network without starting a replica. */
   static async make(
     directory: string,
     replicas: number,
@@ -82,21 +77,21 @@ export class Cluster {
     return this.#members;
   }
 
-  /** The replicas that run, paused ones too. */
+  /** The ids of the live processes, including paused ones. */
   get running(): readonly number[] {
     return [...this.#processes.keys()];
   }
 
-  /** The latest report of each running replica. */
-  get standings(): ReadonlyMap<number, Standing> {
-    return this.#standings;
+  /** The latest status that each running replica reported. */
+  get statuses(): ReadonlyMap<number, Standing> {
+    return this.#statuses;
   }
 
-  /** The leader, as far as is known: the one of the latest term. */
+  /** Of the replicas that report being leader, the one with the highest term. */
   get leader(): number | null {
     let leader: number | null = null;
     let latest = -1;
-    for (const [id, { role, term }] of this.#standings) {
+    for (const [id, { role, term }] of this.#statuses) {
       if (role !== "leader" || term <= latest) continue;
       leader = id;
       latest = term;
@@ -108,7 +103,7 @@ export class Cluster {
     return this.#processes.has(id);
   }
 
-  /** Starts a replica, and waits until it serves or has ended. One that left the cluster or lost its disk is not started. */
+  /** Starts a replica and waits until it serves or exits. Does nothing if it was removed or lost its disk. */
   async startOne(id: number): Promise<void> {
     const isMember = this.#files.members.some((member) => member.id === id);
     if (!isMember || this.#processes.has(id)) return;
@@ -116,7 +111,7 @@ export class Cluster {
     await Promise.race([serving, ended]);
   }
 
-  /** The disk of a replica is lost: it leaves the members, and only `startEmpty` starts it again. */
+  /** Kills a replica and deletes its data directory. Afterwards only `startEmpty` can start it. */
   async loseDirectory(id: number): Promise<void> {
     this.#members = this.#members.filter((member) => member !== id);
     this.#files.remove(id);
@@ -128,19 +123,19 @@ export class Cluster {
     return this.#files.directoryOf(id);
   }
 
-  /** Runs a command of an operator on a stopped replica. */
+  /** Runs an operator command on a stopped replica. */
   async operate(id: number, command: "recover" | "mark-restored"): Promise<void> {
     const [file, ...args] = [...this.#network.prefixOf(id), process.execPath];
     await promisify(execFile)(file!, [...args, quorate, command, "--config", this.#files.pathOf(id)]);
   }
 
-  /** Whether a replica can reach the others by its file alone. Without its data it knows no members that came later. */
+  /** Whether a replica's config file lists a current member. After a disk loss it knows no other addresses. */
   canReachOthers(id: number): boolean {
     return this.#files.namesOthers(id);
   }
 
-  /** Starts a replica whose disk was lost, with its old file. Gives how it ended; null if it did not end in time. */
-  async startEmpty(id: number, timeoutMs: number): Promise<End | null> {
+  /** Restarts a replica that lost its disk. Returns its exit status, or null if it had to be killed at the timeout. */
+  async startEmpty(id: number, timeoutMs: number): Promise<ExitStatus | null> {
     this.#tally.expectRefusal(id);
     const { ended } = this.#spawn(id);
     const late = new Promise<null>((resolve) => setTimeout(resolve, timeoutMs, null));
@@ -149,7 +144,7 @@ export class Cluster {
     return end;
   }
 
-  /** SIGKILL: what was not synced is lost. */
+  /** Sends SIGKILL. The replica loses its unsynced writes. */
   async kill(id: number): Promise<void> {
     const process = this.#processes.get(id);
     if (process === undefined) return;
@@ -172,12 +167,12 @@ export class Cluster {
     process.child.kill("SIGCONT");
   }
 
-  /** Fills the disk of a replica, or frees it. A replica that is started again has space. */
+  /** Fills or frees a replica's disk. A restart also frees it. */
   setSpace(id: number, space: Space): void {
-    this.#tell(id, { kind: "space", space });
+    this.#send(id, { kind: "space", space });
   }
 
-  /** Cuts two replicas off from each other. `requests lost`: what `one` sends does not arrive. */
+  /** Partitions two replicas. With `requests lost`, only the traffic from `one` to `other` is blocked. */
   async cut(one: number, other: number, kind: CutKind): Promise<void> {
     await this.#network.cut(one, other, kind);
     this.sessions.disturb(one, other);
@@ -188,34 +183,33 @@ export class Cluster {
     this.sessions.disturb(one, other);
   }
 
-  /** The files of one more replica, with a new id and its own addresses. */
+  /** Creates the id, addresses and config file of a new replica. */
   async prepareMember(): Promise<Member> {
     const member = await this.#files.add();
-    for (const id of this.running) this.#tell(id, { kind: "routes", routes: this.#network.routesOf(id) });
+    for (const id of this.running) this.#send(id, { kind: "routes", routes: this.#network.routesOf(id) });
     return member;
   }
 
-  /** From now on faults may affect this replica too. */
+  /** Makes a new replica a target for faults. */
   admit(id: number): void {
     this.#members = [...this.#members, id];
   }
 
-  /** A replica was removed from the cluster. */
+  /** Kills a replica that was removed from the cluster, and prevents its restart. */
   async retire(id: number): Promise<void> {
     this.#files.remove(id);
     await this.kill(id);
   }
 
-  /** Ends everything. */
   async stop(): Promise<void> {
     for (const id of this.running) this.resume(id);
     await Promise.all(this.running.map((id) => this.kill(id)));
     this.#network.close();
   }
 
-  #tell(id: number, command: ReplicaCommand): void {
+  #send(id: number, command: ReplicaCommand): void {
     const { child } = this.#processes.get(id) ?? {};
-    // It may have ended a moment ago.
+    // The process may just have exited, so send errors are ignored.
     if (child?.connected === true) child.send(command, () => undefined);
   }
 
@@ -238,14 +232,14 @@ export class Cluster {
     });
     child.on("message", (line: ReplicaReportLine) => {
       if (line.kind === "serving") serves();
-      else this.#hear(id, line);
+      else this.#onReport(id, line);
     });
-    const ended = new Promise<End>((resolve) => {
+    const ended = new Promise<ExitStatus>((resolve) => {
       child.once("exit", (code, signal) => {
         this.#processes.delete(id);
-        this.#standings.delete(id);
+        this.#statuses.delete(id);
         this.sessions.forget(id);
-        this.#tally.ended(id, { code, signal });
+        this.#tally.recordExit(id, { code, signal });
         resolve({ code, signal });
       });
     });
@@ -254,12 +248,16 @@ export class Cluster {
     return started;
   }
 
-  #hear(id: number, line: ReplicaReportLine): void {
-    if (line.kind === "session") return this.sessions.hear(id, line.peer, line.isOpen);
+  #onReport(id: number, line: ReplicaReportLine): void {
+    if (line.kind === "session") return this.sessions.update(id, line.peer, line.isOpen);
     if (line.kind !== "standing") return this.#tally.report(id, line);
-    // Reports may arrive after the end of the process.
+    // A report can arrive after the process has exited.
     if (!this.#processes.has(id)) return;
-    this.#standings.set(id, line.standing);
-    if (line.standing.role === "leader") this.#tally.leads(id, line.standing.term);
+    this.#statuses.set(id, line.standing);
+    if (line.standing.role === "leader") this.#tally.recordLeader(id, line.standing.term);
   }
 }
+
+/** @throws if the kernel doesn't permit namespaces. */
+export const openNetwork = async (kind: NetworkKind): Promise<Network> =>
+  kind === "proxies" ? new Proxies() : Namespaces.open();

@@ -4,29 +4,29 @@ import { CommandError, KeyValueClient, LockLostError, QueryError } from "#intern
 import type { Random } from "./random.ts";
 import type { Tally } from "./tally.ts";
 
-/** One turn of a client, repeated until the run ends. */
-export type Turn = (client: KeyValueClient, load: CoordinationLoad) => Promise<void>;
+/** One iteration of a client's workload. It is repeated until the load stops. */
+export type Workload = (client: KeyValueClient, load: CoordinationLoad) => Promise<void>;
 
-/** All keys that these clients write begin with it. */
-export const folder = "co/";
+/** The prefix of the keys that these workloads write. */
+export const keyPrefix = "co/";
 
 const timeoutMs = 3_000;
 const pauseMsMax = 200;
 
-/** Null for the errors that faults may cause. Any other error is a violation. */
-export const unlessOutage = (error: unknown): null => {
+/** Returns null for an error that an injected fault can cause, and rethrows any other. */
+export const ignoreOutage = (error: unknown): null => {
   if (error instanceof CommandError || error instanceof QueryError || error instanceof LockLostError) return null;
   throw error;
 };
 
-/** Clients that use watches, leases and locks, and what they observed. */
+/** Runs the clients that use watches, leases and locks, and records what they observe. */
 export class CoordinationLoad {
   readonly records: CoordinationRecord[] = [];
-  /** The greatest token that has written, by the name of the lock. */
+  /** For each lock name, the highest fencing token with a successful write. */
   readonly tokens = new Map<string, number>();
   readonly tally: Tally;
   readonly random: Random;
-  /** Stops the clients once the cluster is healed, and returns the number of revisions that they caused. */
+  /** Stops the clients and returns the number of revisions that they created. Heal the cluster first. */
   finish: () => Promise<number> = async () => 0;
   #stopping = new AbortController();
   readonly #callers: Promise<void>[] = [];
@@ -42,37 +42,37 @@ export class CoordinationLoad {
     return this.#stopping.signal;
   }
 
-  /** Terms with a leader so far. */
+  /** The number of terms that have had a leader. */
   get elections(): number {
     return this.tally.counts.get("elections") ?? 0;
   }
 
-  /** A value or name that is used once. */
+  /** Returns a string that is unique within the run. */
   unique(): string {
     return `u${++this.#names}`;
   }
 
-  /** Starts a client for each of these. */
-  start(cluster: string, turns: readonly Turn[]): void {
+  /** Starts one client per workload. */
+  start(cluster: string, workloads: readonly Workload[]): void {
     this.#stopping = new AbortController();
-    for (const turn of turns) this.#callers.push(this.#repeat(cluster, turn));
+    for (const workload of workloads) this.#callers.push(this.#repeat(cluster, workload));
   }
 
-  /** Lets pending turns end, and closes the clients. */
+  /** Waits for the current iterations to finish, and closes the clients. */
   async stop(): Promise<void> {
     this.#stopping.abort();
     await Promise.all(this.#callers);
   }
 
-  async #repeat(cluster: string, turn: Turn): Promise<void> {
+  async #repeat(cluster: string, workload: Workload): Promise<void> {
     await using client = await KeyValueClient.open({ cluster, timeoutMs });
     try {
       while (!this.signal.aborted) {
-        await turn(client, this).catch(unlessOutage);
+        await workload(client, this).catch(ignoreOutage);
         await sleep(this.random.between(0, pauseMsMax));
       }
     } catch (error) {
-      if (error !== this.signal.reason) this.tally.wrongs.push(`a client failed: ${(error as Error).stack}`);
+      if (error !== this.signal.reason) this.tally.violations.push(`a client failed: ${(error as Error).stack}`);
     }
   }
 }

@@ -7,20 +7,20 @@ import { Watchers } from "./watch-load.ts";
 
 const timeoutMs = 30_000;
 
-/** Starts the clients of watches, leases and locks, until `load.finish`. */
+/** Starts the watch, lease and lock workloads. They run until `load.finish` is called. */
 export const startCoordination = async (load: CoordinationLoad, cluster: string): Promise<void> => {
-  const { wrongs } = load.tally;
+  const { violations } = load.tally;
   const client = await KeyValueClient.open({ cluster, timeoutMs });
   const revisionNow = async (): Promise<number> => (await client.range("first")).revision;
-  // Enables the feature, which needs every member, before the first fault.
+  // The first lease request enables the feature, which needs every member. Send it before any fault.
   await client.leases.list();
   const watchers = new Watchers(load, await revisionNow());
   let isWatching = true;
   watchers.watchAll(client).catch((error: Error) => {
     isWatching = false;
-    wrongs.push(`the watch of all keys failed: ${error.message}`);
+    violations.push(`the watch of all keys failed: ${error.message}`);
   });
-  load.start(cluster, [...watchers.turns, useLease, useLease, useLock, useLock, useElection, useElection]);
+  load.start(cluster, [...watchers.workloads, useLease, useLease, useLock, useLock, useElection, useElection]);
   load.finish = async () => {
     load.finish = async () => 0;
     await load.stop();
@@ -29,13 +29,15 @@ export const startCoordination = async (load: CoordinationLoad, cluster: string)
       const last = await revisionNow();
       if (await waitUntil(() => watchers.revision >= last || !isWatching, timeoutMs)) {
         if (isWatching) return watchers.ownRevisions;
-      } else wrongs.push(`healed, the watch of all keys stays at revision ${watchers.revision} of ${last}`);
+      } else
+        violations.push(`after healing, the watch of all keys is stuck at revision ${watchers.revision} of ${last}`);
     } catch (error) {
-      wrongs.push(`healed, the cluster does not serve leases: ${(error as Error).message}`);
+      violations.push(`after healing, lease requests fail: ${(error as Error).message}`);
     } finally {
       await client.close();
     }
-    // The run has failed, and the number is unknown.
+    // The revision count is unknown. Infinity avoids a false report of duplicated writes in a run that has already
+    // failed.
     return Number.POSITIVE_INFINITY;
   };
 };

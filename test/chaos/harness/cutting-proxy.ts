@@ -6,18 +6,18 @@ export type CutKind =
   | "reset"
   /** No byte arrives in either direction, and no error is reported. */
   | "silent"
-  /** Bytes of the end that opened the connection are lost; those of the other end arrive. */
+  /** Only the traffic from the connecting side is blocked. */
   | "requests lost"
-  /** Bytes of the end that accepted the connection are lost; those of the other end arrive. */
+  /** Only the traffic from the accepting side is blocked. */
   | "replies lost";
 
-/** A connection from a client of the proxy, and the one to its target. */
+/** A proxied connection: `inner` is the accepted socket, `outer` the socket to the target. */
 interface Pair {
   readonly inner: Socket;
   readonly outer: Socket;
 }
 
-/** Forwards the connections to one port, until it is told to cut them. */
+/** A TCP proxy to one port that can reset its connections or block either direction. */
 export class CuttingProxy {
   readonly #server: Server;
   readonly #pairs = new Set<Pair>();
@@ -29,7 +29,7 @@ export class CuttingProxy {
     this.port = port;
   }
 
-  /** Listens on a free port of this machine, and forwards to a port of `host`. */
+  /** Listens on a free loopback port and forwards to port `target` of `host`. */
   static open(target: number, host = "127.0.0.1"): Promise<CuttingProxy> {
     return new Promise((resolve, reject) => {
       const server = createServer({ pauseOnConnect: true });
@@ -87,7 +87,7 @@ export class CuttingProxy {
     this.#flow(pair);
   }
 
-  /** Reads what may pass, and leaves the rest where it is. */
+  /** Pauses or resumes each direction. Blocked bytes stay in the socket buffers and arrive after healing. */
   #flow({ inner, outer }: Pair): void {
     const cut = this.#cut;
     if (cut === "silent" || cut === "requests lost" || outer.writableNeedDrain) inner.pause();

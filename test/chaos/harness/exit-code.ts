@@ -1,6 +1,6 @@
 import type { ChaosResult } from "./run.ts";
 
-/** 0: nothing was wrong; 1: something was, or a fault never occurred; 2: undecided. */
+/** 0: passed. 1: a check failed or a fault never occurred. 2: undecided. */
 export const exitCodeOf = ({
   violations,
   neverHappened,

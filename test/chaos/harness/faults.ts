@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { clientFaults } from "./client-faults.ts";
 import type { CutKind } from "./cutting-proxy.ts";
-import { aFollower, awaitLeader, type Fault, type FaultContext, outage, waitUntil } from "./fault-context.ts";
+import { awaitLeader, type Fault, type FaultContext, outage, pickFollower, waitUntil } from "./fault-context.ts";
 import { cutLockHolder } from "./lock-load.ts";
 import { memberFaults, moveLeadership } from "./member-faults.ts";
 import { restoreFaults } from "./restore-faults.ts";
 
-/** Milliseconds for an election: without a reset the others wait for their timeout first. */
+/** Extra time that a partition lasts to allow an election. Without a reset, followers must first time out. */
 const electionMs: { readonly [kind in CutKind]: number } = {
   reset: 300,
   silent: 2_000,
@@ -14,11 +14,11 @@ const electionMs: { readonly [kind in CutKind]: number } = {
   "replies lost": 2_000,
 };
 const silentKinds: readonly CutKind[] = ["silent", "requests lost", "replies lost"];
-const awayMsMax = 8_000;
-/** Entries that come while a snapshot is written. */
+const downMsMax = 8_000;
+/** An allowance for the entries that are appended while a snapshot is being written. */
 const compactionEntries = 30;
 const sessionMsMax = 10_000;
-/** Both ends notice a dead connection within 8 s. The rest is for other faults and for a busy machine. */
+/** Both ends should detect a dead connection within 8 s. The margin allows for other faults and a busy machine. */
 const noticeMsMax = 20_000;
 const handOverMsMax = 10_000;
 
@@ -35,25 +35,25 @@ const killLeader: Fault = async (context) => {
 };
 
 const killFollower: Fault = async (context) => {
-  const id = await aFollower(context);
+  const id = await pickFollower(context);
   context.tally.add("kills of followers");
   await killAndRestart(context, id);
 };
 
-/** Away for so long that the leader no longer has what it lacks: it must be sent a snapshot. */
+/** Keeps a follower down until the leader has compacted the entries it lacks, so that it needs a snapshot. */
 const killUntilCompacted: Fault = async (context) => {
   const { cluster, tally, snapshotEvery, entriesKept } = context;
-  const id = await aFollower(context);
-  const commitNow = (): number => Math.max(0, ...[...cluster.standings.values()].map(({ commit }) => commit));
+  const id = await pickFollower(context);
+  const commitNow = (): number => Math.max(0, ...[...cluster.statuses.values()].map(({ commit }) => commit));
   tally.add("kills of followers");
   await cluster.kill(id);
   const enough = commitNow() + snapshotEvery + entriesKept + compactionEntries;
-  const until = performance.now() + awayMsMax;
+  const until = performance.now() + downMsMax;
   while (commitNow() < enough && performance.now() < until) await sleep(50);
   await cluster.startOne(id);
 };
 
-/** As when the power fails: what no disk has is gone. */
+/** Simulates a power failure: all replicas lose their unsynced writes at once. */
 const killAll: Fault = async (context) => {
   const { cluster, tally } = context;
   tally.add("kills of all at once");
@@ -76,7 +76,7 @@ const pauseLeader: Fault = async (context) => {
 };
 
 const pauseFollower: Fault = async (context) => {
-  const id = await aFollower(context);
+  const id = await pickFollower(context);
   context.tally.add("pauses of followers");
   await pause(context, id);
 };
@@ -96,39 +96,41 @@ const cutLeaderOff = async (context: FaultContext, kind: CutKind): Promise<void>
   await cutFrom(context, leader, others, kind);
 };
 
-/** Its sessions end: another replica leads at once, and the old leader does not know it. */
+/** Resets the leader's connections. The others elect a new leader at once, without the old one's knowledge. */
 const cutLeader: Fault = (context) => cutLeaderOff(context, "reset");
 
-/** Its messages are lost, or those to it, or both: another replica leads after an election timeout. */
+/** Blocks the leader's traffic in one or both directions. The others elect a new leader after a timeout. */
 const silenceLeader: Fault = (context) => cutLeaderOff(context, context.random.pick(silentKinds));
 
-/** From all others, or from one of them only: then a replica still sees both. */
+/** Partitions a follower from all other replicas or from just one (a partial partition). */
 const cutFollower: Fault = async (context) => {
   const { cluster, random, tally } = context;
-  const id = await aFollower(context);
+  const id = await pickFollower(context);
   const others = cluster.members.filter((other) => other !== id);
   tally.add("cuts of followers");
   const kind = random.pick<CutKind>(["reset", ...silentKinds]);
   await cutFrom(context, id, random.below(2) === 0 ? others : [random.pick(others)], kind);
 };
 
-/** A connection that carries bytes in one direction only. Both ends must notice and end it. */
-const halveConnection: Fault = async (context) => {
+/** Blocks one direction of a connection. Both ends must detect this and close it. */
+const blockOneDirection: Fault = async (context) => {
   const { cluster, random, tally } = context;
   const { sessions } = cluster;
   const leader = await awaitLeader(context);
-  const follower = await aFollower(context);
+  const follower = await pickFollower(context);
   if (!(await waitUntil(() => sessions.isOpen(leader, follower), sessionMsMax))) return;
   await cluster.cut(leader, follower, random.pick(["requests lost", "replies lost"]));
   tally.add("half-open connections between replicas");
   const state = sessions.watch(leader, follower);
   if (!(await waitUntil(() => state() !== "open", noticeMsMax)))
-    tally.wrongs.push(`replicas ${leader} and ${follower} keep a half-open connection for ${noticeMsMax / 1_000} s`);
+    tally.violations.push(
+      `replicas ${leader} and ${follower} keep a half-open connection for ${noticeMsMax / 1_000} s`,
+    );
   else if (state() === "ended") tally.add("half-open connections that both ends noticed");
   await cluster.heal(leader, follower);
 };
 
-/** Its disk is full for a while, at once or after the reserved space is used up. The replica must run on. */
+/** Fills a replica's disk for a while, sometimes leaving its reserved space at first. The replica must keep running. */
 const fillDisk = async (context: FaultContext, id: number, during: () => Promise<void>): Promise<void> => {
   const { cluster, random, tally } = context;
   tally.add("full disks");
@@ -142,7 +144,7 @@ const fillDisk = async (context: FaultContext, id: number, during: () => Promise
   cluster.setSpace(id, "enough");
 };
 
-/** A follower with space must take over. */
+/** The leader must hand over to a follower that has space. */
 const fillDiskOfLeader: Fault = async (context) => {
   const { cluster, tally } = context;
   const leader = await awaitLeader(context);
@@ -153,15 +155,16 @@ const fillDiskOfLeader: Fault = async (context) => {
   });
 };
 
-const fillDiskOfFollower: Fault = async (context) => fillDisk(context, await aFollower(context), async () => undefined);
+const fillDiskOfFollower: Fault = async (context) =>
+  fillDisk(context, await pickFollower(context), async () => undefined);
 
-/** No replica has space: writes fail or wait until there is some. */
+/** Writes fail or wait until space is freed. */
 const fillAllDisks: Fault = async (context) => {
   const { members } = context.cluster;
   await Promise.all(members.map((id) => fillDisk(context, id, async () => undefined)));
 };
 
-/** Those that replicas of every protocol must survive. */
+/** The faults that apply to both Raft and PBFT. */
 export const crashesAndCuts: readonly Fault[] = [
   killLeader,
   killFollower,
@@ -173,7 +176,7 @@ export const crashesAndCuts: readonly Fault[] = [
   cutFollower,
 ];
 
-/** All of them. A round injects each once, in an order that is drawn. */
+/** All faults of a Raft run. A round injects each one once, in random order. */
 export const faults: readonly Fault[] = [
   killLeader,
   killFollower,
@@ -184,7 +187,7 @@ export const faults: readonly Fault[] = [
   cutLeader,
   silenceLeader,
   cutFollower,
-  halveConnection,
+  blockOneDirection,
   fillDiskOfLeader,
   fillDiskOfFollower,
   fillAllDisks,
@@ -194,7 +197,7 @@ export const faults: readonly Fault[] = [
   ...restoreFaults,
 ];
 
-/** Those that may be injected during another one. */
+/** The faults that may be injected while another one is active. */
 export const overlapping: readonly Fault[] = [
   killLeader,
   killFollower,

@@ -1,19 +1,18 @@
 import { DiskFullError, type Files, type LogFile } from "quorate/node";
 
-/** What a disk has left: enough, only what is already reserved, or nothing. */
+/** The free space on a disk: enough, only what files have already reserved, or none. */
 export type Space = "enough" | "reserved" | "none";
 
-/** A file system whose disk can be filled. A write to a full disk arrives in part, as where some bytes are left. */
+/** A file system that can simulate a full disk. A log write to a full disk is torn: half of it is written. */
 export interface FillingFiles {
   readonly files: Files;
   readonly setSpace: (space: Space) => void;
 }
 
-/** Puts a disk that can be filled above another file system. */
 export const fillingFiles = (files: Files): FillingFiles => {
   let space: Space = "enough";
   const needs = (isThere: boolean): void => {
-    if (!isThere) throw new DiskFullError("the disk was filled by the run");
+    if (!isThere) throw new DiskFullError("injected fault: the disk is full");
   };
   const fillable = (file: LogFile): LogFile => ({
     writeDurably: async (bytes, offset) => {

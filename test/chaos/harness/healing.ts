@@ -3,8 +3,8 @@ import type { Cluster } from "./cluster.ts";
 
 const agreeMsMax = 30_000;
 
-/** Lets every replica run, write, and reach the others again. */
-export const mend = async (cluster: Cluster): Promise<void> => {
+/** Undoes all faults: resumes and restarts replicas, frees their disks and heals all partitions. */
+export const healAll = async (cluster: Cluster): Promise<void> => {
   for (const one of cluster.members) {
     cluster.resume(one);
     cluster.setSpace(one, "enough");
@@ -13,21 +13,21 @@ export const mend = async (cluster: Cluster): Promise<void> => {
   await Promise.all(cluster.members.map((id) => cluster.startOne(id)));
 };
 
-/** Waits until all replicas stand at one index with one state; else says how they stand. */
-export const agree = async (cluster: Cluster): Promise<string | null> => {
+/** Waits until all replicas have applied the same index, then compares their states. Returns a violation or null. */
+export const awaitConvergence = async (cluster: Cluster): Promise<string | null> => {
   const until = performance.now() + agreeMsMax;
   for (;;) {
-    const standings = cluster.members.map((id) => cluster.standings.get(id));
-    const first = standings[0];
-    const isSame = standings.every(
+    const statuses = cluster.members.map((id) => cluster.statuses.get(id));
+    const first = statuses[0];
+    const isSame = statuses.every(
       (one) => one !== undefined && one.hashedAt === first?.hashedAt && one.commit === one.hashedAt,
     );
     if (isSame) {
-      if (new Set(standings.map((one) => one!.stateHash)).size === 1) return null;
-      return `at entry ${first!.hashedAt} the replicas have different states: ${standings.map((one) => one!.stateHash).join(", ")}`;
+      if (new Set(statuses.map((one) => one!.stateHash)).size === 1) return null;
+      return `at entry ${first!.hashedAt} the replicas have different states: ${statuses.map((one) => one!.stateHash).join(", ")}`;
     }
     if (performance.now() > until)
-      return `healed for ${agreeMsMax / 1_000} s, the replicas do not come together: ${JSON.stringify(standings)}`;
+      return `the replicas have not converged ${agreeMsMax / 1_000} s after healing: ${JSON.stringify(statuses)}`;
     await sleep(50);
   }
 };

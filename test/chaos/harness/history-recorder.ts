@@ -1,17 +1,15 @@
 import { type History, HistoryBuilder, type specifications } from "quorate/check";
 
-/** What clients ask, in the terms of the specification. */
 export type Input = specifications.KeyValueInput<string>;
-/** What they are answered. */
 export type Output = specifications.KeyValueOutput<string>;
 
-/** What became of an operation: an answer, certainly nothing, or unknown. */
+/** An operation either completed, certainly had no effect, or has an unknown outcome. */
 export type Outcome =
   | { readonly kind: "answer"; readonly output: Output | undefined }
   | { readonly kind: "did not happen" }
   | { readonly kind: "unknown" };
 
-/** Records what clients ask and hear, in the order in which it happens. */
+/** Records invocations and responses in real-time order, for the linearizability check. */
 export class HistoryRecorder {
   readonly #builder = new HistoryBuilder<Input, Output>();
   readonly #free: number[] = [];
@@ -19,7 +17,7 @@ export class HistoryRecorder {
   operations = 0;
   indeterminate = 0;
 
-  /** Runs one operation; each open one is a process of its own. */
+  /** Runs and records one operation. Concurrent operations get different process ids. */
   async record(input: Input, run: () => Promise<Outcome>): Promise<Outcome> {
     const process = this.#free.pop() ?? this.#processes++;
     this.#builder.invoke(process, input, performance.now());
@@ -36,7 +34,7 @@ export class HistoryRecorder {
     return outcome;
   }
 
-  /** Reads of many keys at once: each is an operation of its own. */
+  /** Records one read of many keys as concurrent gets, one per key. */
   async recordReads(keys: readonly string[], read: () => Promise<ReadonlyMap<string, string>>): Promise<void> {
     const first = this.#processes;
     this.#processes += keys.length;

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type KeyValueClient, KeyValueError } from "#internals";
-import { type CoordinationLoad, folder, type Turn, unlessOutage } from "./coordination-load.ts";
+import { type CoordinationLoad, ignoreOutage, keyPrefix, type Workload } from "./coordination-load.ts";
 
 const ttlMsMin = 500;
 const ttlMsMax = 3_000;
 const renewalsMax = 6;
-const lookMs = 100;
-/** In a healthy cluster, a lease that is alive this long after its last renewal is overdue. */
+const pollMs = 100;
+/** In a healthy cluster, a lease must have expired this long after its last renewal. */
 const overdueMs = 10 * ttlMsMax;
 
 const grant = async (client: KeyValueClient, { records }: CoordinationLoad, ttlMs: number): Promise<number> => {
@@ -28,7 +28,7 @@ const isAlive = async (
   return alive;
 };
 
-/** Runs a call on a lease. A refusal shows that the lease has ended. */
+/** Runs a request that uses a lease. If it fails with "lease ended", records the lease as seen dead. */
 const withLease = async (
   { records }: CoordinationLoad,
   lease: number,
@@ -38,13 +38,13 @@ const withLease = async (
   try {
     await call(startMs);
   } catch (error) {
-    if (!(error instanceof KeyValueError && error.why === "lease ended")) return void unlessOutage(error);
+    if (!(error instanceof KeyValueError && error.why === "lease ended")) return void ignoreOutage(error);
     records.push({ kind: "lease seen", lease, alive: false, startMs, endMs: performance.now() });
   }
 };
 
-/** Takes a lease with a key, renews it a few times, then revokes or abandons it and waits for its end. */
-export const useLease: Turn = async (client, load) => {
+/** Attaches a key to a new lease, renews the lease a few times, revokes or abandons it, and waits until it ends. */
+export const useLease: Workload = async (client, load) => {
   const { random, records, tally, signal } = load;
   const ttlMs = Math.round(random.between(ttlMsMin, ttlMsMax));
   const lease = await grant(client, load, ttlMs);
@@ -55,7 +55,7 @@ export const useLease: Turn = async (client, load) => {
     if (load.elections > elections) tally.add("leases renewed under a new leader");
     ({ elections } = load);
   };
-  const key = `${folder}lease/${lease}`;
+  const key = `${keyPrefix}lease/${lease}`;
   await withLease(load, lease, async () => {
     const revision = await client.put(key, "", { lease });
     records.push({ kind: "write", revision, changes: [{ key, value: "" }] });
@@ -69,19 +69,19 @@ export const useLease: Turn = async (client, load) => {
     records.push({ kind: "lease revoked", lease, startMs: performance.now() });
     await withLease(load, lease, () => client.leases.revoke(lease));
   }
-  while ((await isAlive(client, load, lease).catch(unlessOutage)) !== false) {
+  while ((await isAlive(client, load, lease).catch(ignoreOutage)) !== false) {
     signal.throwIfAborted();
-    await sleep(lookMs);
+    await sleep(pollMs);
   }
   if (!revokes) tally.add("leases that expired");
   await withLease(load, lease, renew);
-  if ((await client.get(key)) !== null) tally.wrongs.push(`the key ${key} outlived its lease`);
+  if ((await client.get(key)) !== null) tally.violations.push(`the key ${key} outlived its lease`);
 };
 
-/** After the faults, with no holder left, every lease must end. */
+/** Waits for all leases to expire once their holders have stopped. Records those that remain as overdue. */
 export const awaitExpiry = async (client: KeyValueClient, load: CoordinationLoad): Promise<void> => {
   const abandoned = new Set([await grant(client, load, ttlMsMin), ...(await client.leases.list())]);
   const untilMs = performance.now() + overdueMs;
-  while ((await client.leases.list()).length > 0 && performance.now() < untilMs) await sleep(lookMs);
+  while ((await client.leases.list()).length > 0 && performance.now() < untilMs) await sleep(pollMs);
   for (const lease of abandoned) await isAlive(client, load, lease, true);
 };

@@ -1,4 +1,4 @@
-// `npm run chaos`: injects faults into replicas that run as processes under load, and checks what clients saw. See
+// `npm run chaos`: injects faults into replica processes under load, and checks the clients' history. See
 // docs/internals/chaos.md.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { type CalmResult, runCalm } from "./calm.ts";
 import { exitCodeOf } from "./exit-code.ts";
 import { enterOwnNetwork } from "./namespaces.ts";
-import { type ChaosOptions, optionsOf, UsageError, usageText } from "./options.ts";
+import { type ChaosOptions, parseOptions, UsageError, usageText } from "./options.ts";
 import { type ChaosResult, runChaos, StartError } from "./run.ts";
 
 const exitUsage = 64;
@@ -19,7 +19,7 @@ const textOf = (result: ChaosResult): string => {
   const held = result.guarantees
     .filter(({ kind }) => kind === "holds")
     .map(({ title, checked }) => `${String(checked).padStart(8)}  ${title}\n`);
-  const what = broken === null ? "" : `, the broken build ${broken}`;
+  const what = broken === null ? "" : `, broken build ${broken}`;
   return [
     `${replicas} replicas ${consensus === "pbft" ? "on PBFT " : ""}over ${network}${what}, seed ${seed}, ${seconds} s: ${operations} operations answered, ${indeterminate} with unknown outcome\n\n`,
     ...counts,
@@ -29,27 +29,27 @@ const textOf = (result: ChaosResult): string => {
     ...result.violations.map((text) => `VIOLATED: ${text}\n`),
     ...result.unknowns.map((text) => `UNKNOWN: ${text}\n`),
     exitCodeOf(result) === 0
-      ? "The history is linearizable, no acknowledged write was lost or doubled, and the replicas have one state.\n"
-      : `Ask for the same plan again with --seed ${seed}; what the machine does beside it differs from run to run.\n`,
+      ? "The history is linearizable, no acknowledged write was lost or duplicated, and the replicas have the same state.\n"
+      : `Use --seed ${seed} to repeat the fault schedule. Timing differs from run to run.\n`,
   ].join("");
 };
 
 const calmTextOf = (result: CalmResult): string => {
   const { replicas, seconds, outstanding, rate, puts, p50Ms, p99Ms, longestMs, othersAsked, loopHeldMs } = result;
-  const pace = rate === null ? "as fast as they were answered" : `${rate} a second at most`;
+  const pace = rate === null ? "no rate limit" : `at most ${rate} per second`;
   const held = Object.entries(loopHeldMs).map(([id, ms]) => `replica ${id} ${ms} ms`);
   return [
-    `${replicas} replicas, ${seconds} s, ${outstanding} puts open at a time, ${pace}: ${puts} answered\n`,
-    `a put took ${p50Ms} ms in the middle, ${p99Ms} ms at the 99th percentile, ${longestMs} ms at most\n`,
-    `another replica was asked ${othersAsked} times; event loops were held at most: ${held.join(", ")}\n`,
+    `${replicas} replicas, ${seconds} s, ${outstanding} outstanding puts, ${pace}: ${puts} completed\n`,
+    `put latency: median ${p50Ms} ms, p99 ${p99Ms} ms, maximum ${longestMs} ms\n`,
+    `${othersAsked} retries on another replica; longest event loop delay: ${held.join(", ")}\n`,
     ...result.violations.map((text) => `VIOLATED: ${text}\n`),
     result.violations.length === 0
-      ? `Replica ${result.leaderAtFirst} led in term ${result.termAtFirst} from first to last; no put failed.\n`
+      ? `Replica ${result.leaderAtFirst} stayed leader in term ${result.termAtFirst}; no put failed.\n`
       : "",
   ].join("");
 };
 
-const runWithout = async (directory: string, options: ChaosOptions): Promise<number> => {
+const runCalmAndReport = async (directory: string, options: ChaosOptions): Promise<number> => {
   const result = await runCalm(join(directory, "data"), options);
   const exitCode = result.violations.length === 0 ? 0 : 1;
   rmSync(directory, { recursive: true, force: true });
@@ -64,10 +64,10 @@ const run = async (options: ChaosOptions): Promise<number> => {
       rmSync(directory, { recursive: true, force: true });
       process.exit(exitInterrupted);
     });
-  if (options.calm) return await runWithout(directory, options);
+  if (options.calm) return await runCalmAndReport(directory, options);
   const result = await runChaos(join(directory, "data"), options);
   const exitCode = exitCodeOf(result);
-  // The logs of a run that went wrong are evidence.
+  // Keep the data of an unexpected failure for debugging.
   if (exitCode === 0 || options.broken !== null) rmSync(directory, { recursive: true, force: true });
   else process.stderr.write(`The data of the replicas is kept in ${directory}.\n`);
   process.stdout.write(options.json ? `${JSON.stringify({ ...result, exitCode }, null, 2)}\n` : textOf(result));
@@ -77,7 +77,7 @@ const run = async (options: ChaosOptions): Promise<number> => {
 const main = async (): Promise<number> => {
   let options: ChaosOptions;
   try {
-    options = optionsOf(process.argv.slice(2));
+    options = parseOptions(process.argv.slice(2));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     process.stderr.write(`quorate: ${error.message}.\n\n${usageText}`);
@@ -96,7 +96,7 @@ const main = async (): Promise<number> => {
       const exitCode = await enterOwnNetwork();
       if (exitCode !== null) return exitCode;
     } catch (error) {
-      process.stderr.write(`quorate: no network namespaces here: ${(error as Error).message}.\n`);
+      process.stderr.write(`quorate: network namespaces are unavailable: ${(error as Error).message}.\n`);
       return exitMissing;
     }
   }

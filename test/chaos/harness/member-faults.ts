@@ -1,29 +1,29 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { KeyValueClient, OperatorError, setClusterMember } from "#internals";
-import { aFollower, awaitLeader, type Fault, type FaultContext, waitUntil } from "./fault-context.ts";
+import { awaitLeader, type Fault, type FaultContext, pickFollower, waitUntil } from "./fault-context.ts";
 import type { Member } from "./member-files.ts";
 import { exitRefused } from "./orders.ts";
 
 type Connection = KeyValueClient["connection"];
 
 const movesMax = 4;
-/** Milliseconds until a replica's reports show a change. */
+/** How long a change may take to appear in a replica's status reports. */
 const shownMsMax = 1_000;
 /**
- * Milliseconds for a change of the members during other faults, and then without new ones. Only the latter is promised:
- * while one of three voters is lost, every other fault takes the quorum away.
+ * A membership change first competes with other faults for `disturbedMsMax`. Those are then suspended, and it must
+ * finish within `changeMsMax`. While one of three voters is lost, any further fault breaks the quorum.
  */
 const disturbedMsMax = 20_000;
 const changeMsMax = 60_000;
-/** Milliseconds for a replica without its data to learn from another one that it had some. */
+/** How long a wiped replica may take to learn from a peer that it once had data. */
 const refusalMsMax = 60_000;
 const waitMsMax = 5_000;
 
-/** Asks the leader for something until it has confirmed it. A request may fail during other faults; repeating it does no harm. */
-const insist = async (
+/** Retries an idempotent operator request until it succeeds. A timeout is a violation. */
+const retryUntilDone = async (
   { cluster, tally, overlap }: FaultContext,
   what: string,
-  ask: (connection: Connection) => Promise<void>,
+  request: (connection: Connection) => Promise<void>,
 ): Promise<void> => {
   await using client = await KeyValueClient.open({ cluster: cluster.clusterFile });
   const until = performance.now() + disturbedMsMax + changeMsMax;
@@ -38,22 +38,24 @@ const insist = async (
   };
   for (;;) {
     try {
-      return await ask(client.connection);
+      return await request(client.connection);
     } catch (error) {
       if (!(error instanceof OperatorError)) throw error;
       if (performance.now() > until)
-        return void tally.wrongs.push(`operators could not ${what} within ${changeMsMax / 1_000} s: ${error.message}`);
+        return void tally.violations.push(
+          `operators could not ${what} within ${changeMsMax / 1_000} s: ${error.message}`,
+        );
     }
     await sleep(100);
   }
 };
 
-/** An election or another fault may interfere. Then another follower is asked to lead. */
+/** Transfers leadership to a follower. Retries a few times, because an election or another fault can interfere. */
 export const moveLeadership: Fault = async (context) => {
   const { cluster, tally } = context;
   await using client = await KeyValueClient.open({ cluster: cluster.clusterFile });
   for (let attempt = 0; attempt < movesMax; attempt++) {
-    const to = await aFollower(context);
+    const to = await pickFollower(context);
     await client.connection.transferLeadership(to).catch((error: unknown) => {
       if (!(error instanceof OperatorError)) throw error;
     });
@@ -61,12 +63,12 @@ export const moveLeadership: Fault = async (context) => {
   }
 };
 
-/** Adds a replica as docs/guides/operations.md says: it learns, then it votes. */
+/** Adds a replica as a learner and then promotes it, as docs/guides/operations.md describes. */
 export const addMember = async (context: FaultContext): Promise<Member> => {
   const { cluster, tally } = context;
   const member = await cluster.prepareMember();
   const { id, peer, client } = member;
-  await insist(context, `add replica ${id}`, async (to) => {
+  await retryUntilDone(context, `add replica ${id}`, async (to) => {
     await to.setAddress(id, { peer, client });
     await to.changeMembers({ learners: [id] });
   });
@@ -78,14 +80,14 @@ export const addMember = async (context: FaultContext): Promise<Member> => {
 };
 
 const promote = async (context: FaultContext, id: number): Promise<void> => {
-  await insist(context, `promote replica ${id}`, (to) => to.changeMembers({ voters: [id] }));
+  await retryUntilDone(context, `promote replica ${id}`, (to) => to.changeMembers({ voters: [id] }));
   context.tally.add("members promoted");
 };
 
 const removeMember = async (context: FaultContext, id: number): Promise<void> => {
   const { cluster, tally } = context;
-  await insist(context, `remove replica ${id}`, (to) => to.changeMembers({ removed: [id] }));
-  await insist(context, `forget the address of replica ${id}`, (to) => to.setAddress(id, null));
+  await retryUntilDone(context, `remove replica ${id}`, (to) => to.changeMembers({ removed: [id] }));
+  await retryUntilDone(context, `forget the address of replica ${id}`, (to) => to.setAddress(id, null));
   setClusterMember(cluster.clusterFile, id, null);
   await cluster.retire(id);
   tally.add("members removed");
@@ -97,33 +99,32 @@ const addAndRemove: Fault = async (context) => {
   await removeMember(context, id);
 };
 
-/** A voter becomes a learner, and votes again. */
 const demoteAndPromote: Fault = async (context) => {
   const { tally, random } = context;
-  const id = await aFollower(context);
-  await insist(context, `demote replica ${id}`, (to) => to.changeMembers({ learners: [id] }));
+  const id = await pickFollower(context);
+  await retryUntilDone(context, `demote replica ${id}`, (to) => to.changeMembers({ learners: [id] }));
   tally.add("members demoted");
   await sleep(random.between(100, 600));
   await promote(context, id);
 };
 
-/** A replica loses its disk. It must refuse to start with an empty one; a new member takes its place. */
+/** Wipes a replica's disk. The replica must refuse to start empty, and a new member replaces it. */
 const loseDirectory: Fault = async (context) => {
   const { cluster, tally, random } = context;
-  const lost = random.below(2) === 0 ? await awaitLeader(context) : await aFollower(context);
+  const lost = random.below(2) === 0 ? await awaitLeader(context) : await pickFollower(context);
   await cluster.loseDirectory(lost);
   tally.add("lost directories");
-  // One that reaches no other waits, and must not found a cluster meanwhile.
+  // A replica that can't reach any peer keeps waiting. It must not bootstrap a new cluster.
   const canReachOthers = cluster.canReachOthers(lost);
   const end = await cluster.startEmpty(lost, canReachOthers ? refusalMsMax : waitMsMax);
   if (end?.code === exitRefused) tally.add("refused to start with an empty directory");
   else if (end === null && canReachOthers)
-    tally.wrongs.push(`replica ${lost} runs on with an empty directory, though it had data`);
+    tally.violations.push(`replica ${lost} keeps running although its data directory was wiped`);
   const { id } = await addMember(context);
   await removeMember(context, lost);
   cluster.admit(id);
   tally.add("lost replicas replaced");
 };
 
-/** Changes of the leader and of the members. */
+/** Leadership transfers and membership changes. */
 export const memberFaults: readonly Fault[] = [moveLeadership, addAndRemove, demoteAndPromote, loseDirectory];

@@ -7,7 +7,7 @@ import type { Consensus } from "./orders.ts";
 
 const clusterName = "chaos";
 
-/** Where a replica is reached. */
+/** A replica's id and addresses. */
 export interface Member {
   readonly id: number;
   readonly peer: string;
@@ -21,7 +21,7 @@ interface ReplicaFile {
 
 export const portOf = (address: string): number => Number(address.slice(address.lastIndexOf(":") + 1));
 
-/** The files of the replicas, with which they are started, and that of the clients. */
+/** Maintains the replicas' config files and the clients' cluster file. */
 export class MemberFiles {
   readonly clusterFile: string;
   readonly #directory: string;
@@ -35,7 +35,6 @@ export class MemberFiles {
     this.#network = network;
   }
 
-  /** The files of a new cluster. */
   static async make(directory: string, replicas: number, consensus: Consensus, network: Network): Promise<MemberFiles> {
     const { clusterFile, replicaFiles } = await makeLocalCluster({
       directory,
@@ -48,14 +47,14 @@ export class MemberFiles {
     for (const { id, peer, client } of first.members) await files.#attach(id, portOf(peer), portOf(client));
     for (const { id, client } of files.members) {
       const file = files.#read(id);
-      // With its public keys, if it has some.
+      // Replace only the addresses, so that members keep their public keys.
       files.#write(id, { ...file, members: file.members.map((one) => ({ ...one, ...files.#members.get(one.id) })) });
       setClusterMember(clusterFile, id, client);
     }
     return files;
   }
 
-  /** Those that are in the cluster now. */
+  /** The current members. */
   get members(): readonly Member[] {
     return [...this.#members.values()];
   }
@@ -68,12 +67,12 @@ export class MemberFiles {
     return join(this.#directory, `replica-${id}`);
   }
 
-  /** Whether the file of a replica still names another one that is in the cluster. */
+  /** Whether a replica's config file lists another current member. */
   namesOthers(id: number): boolean {
     return this.#read(id).members.some((member) => member.id !== id && this.#members.has(member.id));
   }
 
-  /** The files of a replica that joins the cluster: with a new id, a certificate and its own addresses. */
+  /** Creates the id, certificate, addresses and config file of a joining replica. */
   async add(): Promise<Member> {
     const template = this.#read(this.members[0]!.id);
     const [peer, client] = await freePorts(2);
@@ -98,12 +97,10 @@ export class MemberFiles {
     return own;
   }
 
-  /** A replica was removed from the cluster. */
   remove(id: number): void {
     this.#members.delete(id);
   }
 
-  /** A disk is lost, and with it the data directory of a replica. */
   loseDirectory(id: number): void {
     rmSync(this.directoryOf(id), { recursive: true, force: true });
   }

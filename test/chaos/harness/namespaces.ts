@@ -7,12 +7,12 @@ import type { Routes } from "./routes.ts";
 
 const run = promisify(execFile);
 
-/** Says that this process already has the network of a run to itself. */
+/** This environment variable is set in the child process that runs inside the private namespace. */
 const insideVariable = "QUORATE_CHAOS_NAMESPACE";
 const hub = "hub";
 const membersPerOctet = 250;
 
-/** Ids of new replicas grow without end in a long run; addresses are a row of /16. */
+/** Member ids keep growing in a long run, so addresses come from a /16 network. */
 const addressOfMember = (id: number): string =>
   `10.77.${1 + Math.floor(id / membersPerOctet)}.${1 + (id % membersPerOctet)}`;
 
@@ -24,10 +24,10 @@ const tools: readonly (readonly string[])[] = [
 ];
 const own = ["--user", "--map-root-user", "--net"] as const;
 
-/** Why no namespaces can be had here, or null. */
-const whyNot = (): string | null => {
+/** Returns the reason why namespaces are unavailable, or null if they work. */
+const unavailableReason = (): string | null => {
   for (const [tool, ...args] of tools)
-    if (spawnSync(tool!, args).status !== 0) return `there is no ${tool}: install util-linux and iproute2`;
+    if (spawnSync(tool!, args).status !== 0) return `${tool} was not found: install util-linux and iproute2`;
   const { status, stderr } = spawnSync("unshare", [...own, "ip", "link", "add", hub, "type", "bridge"], {
     encoding: "utf8",
   });
@@ -35,14 +35,14 @@ const whyNot = (): string | null => {
 };
 
 /**
- * Runs this command once more, in a network of its own: what it makes there nobody else sees, nothing of the machine's
- * network is touched, and all of it is gone when it ends. Null where it is there already.
+ * Re-executes this command in a private network namespace, which leaves the host's network untouched and disappears on
+ * exit. Returns the child's exit code, or null if this process is that child.
  *
- * @throws Error saying why the kernel does not permit it.
+ * @throws Error if namespaces are unavailable.
  */
 export const enterOwnNetwork = async (): Promise<number | null> => {
   if (process.env[insideVariable] !== undefined) return null;
-  const why = whyNot();
+  const why = unavailableReason();
   if (why !== null) throw new Error(why);
   const child = spawn("unshare", [...own, process.execPath, ...process.argv.slice(1)], {
     stdio: "inherit",
@@ -54,11 +54,11 @@ export const enterOwnNetwork = async (): Promise<number | null> => {
 };
 
 /**
- * Each replica has its own network namespace, linked to one bridge. A cut is a blackhole route in one or both namespaces.
- * For a reset the kernel also ends the connections.
+ * Gives each replica its own network namespace, linked to one bridge. A partition is a blackhole route in one or both
+ * namespaces. A reset also kills the existing connections with `ss -K`.
  */
 export class Namespaces implements Network {
-  /** Processes that do nothing: a namespace lives as long as somebody is in it, and replicas come and go. */
+  /** One idle process per namespace keeps it alive while its replica is down. */
   readonly #holders = new Map<number, ChildProcess>();
 
   private constructor() {}
@@ -72,7 +72,7 @@ export class Namespaces implements Network {
   }
 
   async attach(id: number): Promise<void> {
-    // It ends when its input does, with this process.
+    // `cat` exits when its stdin closes, so it can't outlive this process.
     const holder = spawn("unshare", ["--net", "sh", "-c", "echo up; exec cat"], { stdio: ["pipe", "pipe", "inherit"] });
     this.#holders.set(id, holder);
     await once(holder.stdout!, "data");
@@ -97,7 +97,7 @@ export class Namespaces implements Network {
   }
 
   async cut(one: number, other: number, kind: CutKind): Promise<void> {
-    // A route that leads nowhere loses what is sent, not what arrives.
+    // A blackhole route drops only outgoing packets, so it goes on the sending side.
     const ends = [
       ...(kind === "replies lost" ? [] : [[one, other] as const]),
       ...(kind === "requests lost" ? [] : [[other, one] as const]),
@@ -108,7 +108,7 @@ export class Namespaces implements Network {
   }
 
   async heal(one: number, other: number): Promise<void> {
-    // Another fault may have healed it already.
+    // An overlapping fault may already have deleted the route.
     await this.#inside(one, ["ip", "route", "del", "blackhole", routeTo(other)]).catch(() => undefined);
     await this.#inside(other, ["ip", "route", "del", "blackhole", routeTo(one)]).catch(() => undefined);
   }

@@ -1,7 +1,6 @@
 import type { NetworkKind } from "./network.ts";
 import { type Broken, brokenBuilds, type Consensus } from "./orders.ts";
 
-/** What a run is asked for. */
 export interface ChaosOptions {
   readonly seconds: number;
   readonly seed: number;
@@ -9,28 +8,26 @@ export interface ChaosOptions {
   readonly replicas: number;
   readonly broken: Broken | null;
   readonly network: NetworkKind;
-  /** No faults: load alone, which must not cause an election. */
+  /** Inject no faults, and fail if the load alone causes an election. */
   readonly calm: boolean;
-  /** Puts that are open at a time in a calm run. */
+  /** The number of concurrent puts in a calm run. */
   readonly outstanding: number;
-  /** Reads and writes a second that the load is held to; null: as fast as they are answered. */
+  /** The approximate limit in operations per second, or null for none. */
   readonly rate: number | null;
   readonly json: boolean;
   readonly help: boolean;
 }
 
-/** The options are not what they can be. */
 export class UsageError extends Error {}
 
-/** How it is called. */
 export const usageText = `npm run chaos -- [options]
 
-  --seconds N       how long faults are injected, 1 to 86400 (60); at least each once
-  --seed N          what the plan of faults and the load are drawn from (drawn, and printed)
+  --seconds N       how long faults are injected, 1 to 86400 (60); each occurs at least once
+  --seed N          seed of the fault schedule and the load (random, and printed)
   --consensus raft|pbft
                     how the replicas agree (raft); with pbft the first one lies all the time
   --replicas N      how many replicas: 3 or 5 (3); with pbft 4 or 7 (4)
-  --broken NAME     run a build that is wrong; it must be found
+  --broken NAME     run a build with a deliberate bug, which must be detected
                       no-sync       acknowledges before it syncs
                       stale-reads   a deposed leader answers reads
                       lost-events   watches miss some events
@@ -38,12 +35,12 @@ export const usageText = `npm run chaos -- [options]
                       no-fencing    accepts writes of former lock holders
                       two-liars     with pbft: two of four replicas lie
   --network proxies|namespaces
-                    what is cut: a proxy between each two replicas (the default), or the
+                    how to partition: a proxy per pair of replicas (the default), or the
                     network of the kernel, with a namespace for each replica (Linux)
   --calm            inject no faults: load alone, on replicas as \`quorate serve\` runs
-                    them; an election or a put that fails makes the run fail
-  --outstanding N   puts that are open at a time in a calm run (256)
-  --rate N          reads and writes a second, about (as fast as they are answered)
+                    them; an election or a failed put fails the run
+  --outstanding N   concurrent puts in a calm run (256)
+  --rate N          approximate limit in operations per second (no limit)
   --json            print JSON
   --help            print this
 
@@ -67,22 +64,23 @@ const oneOf = <const T extends string>(name: string, text: string | undefined, o
 
 const replicasOf: { readonly [K in Consensus]: readonly number[] } = { raft: [3, 5], pbft: [4, 7] };
 
-/** Checks what depends on the protocol, and how many replicas there are by default. */
+/** Validates the options that depend on the consensus protocol, and fills in the default replica count. */
 const withConsensus = (options: ChaosOptions): ChaosOptions => {
   const { consensus, broken, calm } = options;
   const [usual] = replicasOf[consensus];
   const replicas = options.replicas === 0 ? usual! : options.replicas;
   if (!replicasOf[consensus].includes(replicas))
     throw new UsageError(`--replicas must be one of ${replicasOf[consensus].join(", ")} with ${consensus}`);
-  if (calm && consensus === "pbft") throw new UsageError("--calm measures Raft: leave --consensus out");
+  if (calm && consensus === "pbft") throw new UsageError("--calm supports only Raft: omit --consensus");
   if (broken !== null && (broken === "two-liars") !== (consensus === "pbft"))
-    throw new UsageError(`there is no build ${broken} with ${consensus}`);
-  if (broken !== null && replicas === 7) throw new UsageError("7 replicas tolerate two liars: leave --replicas out");
+    throw new UsageError(`--broken ${broken} is not available with ${consensus}`);
+  if (broken !== null && replicas === 7)
+    throw new UsageError("7 replicas tolerate two Byzantine replicas: omit --replicas");
   return { ...options, replicas };
 };
 
-/** Reads the arguments of the command. @throws UsageError. */
-export const optionsOf = (args: readonly string[]): ChaosOptions => {
+/** @throws UsageError for invalid arguments. */
+export const parseOptions = (args: readonly string[]): ChaosOptions => {
   let options: ChaosOptions = {
     seconds: 60,
     seed: Math.floor(Math.random() * 2 ** 32),
@@ -114,9 +112,9 @@ export const optionsOf = (args: readonly string[]): ChaosOptions => {
     else if (name === "--rate") options = { ...options, rate: numberOf("rate", rest.shift(), 1, 1_000_000) };
     else if (name === "--json") options = { ...options, json: true };
     else if (name === "--help") options = { ...options, help: true };
-    else throw new UsageError(`there is no option ${name}`);
+    else throw new UsageError(`unknown option ${name}`);
   }
-  if (options.calm && options.broken !== null) throw new UsageError("--calm finds no broken build: leave --broken out");
-  if (options.calm && options.network !== "proxies") throw new UsageError("--calm cuts nothing: leave --network out");
+  if (options.calm && options.broken !== null) throw new UsageError("--calm can't be combined with --broken");
+  if (options.calm && options.network !== "proxies") throw new UsageError("--calm can't be combined with --network");
   return withConsensus(options);
 };

@@ -1,7 +1,7 @@
 import type { Space } from "./filling-files.ts";
 import type { Routes } from "./routes.ts";
 
-/** Builds that are wrong on purpose: a run must find the fault. */
+/** Builds with a deliberate bug, which show that the checks can fail. */
 export const brokenBuilds = [
   "no-sync",
   "stale-reads",
@@ -11,35 +11,33 @@ export const brokenBuilds = [
   "two-liars",
 ] as const;
 
-/** One of the broken builds. */
 export type Broken = (typeof brokenBuilds)[number];
 
-/** How the replicas agree. */
 export type Consensus = "raft" | "pbft";
 
-/** What a replica process is started with. */
+/** The startup argument of a replica process. */
 export interface ReplicaOrders {
-  /** The file of the replica. */
+  /** The path of the replica's config file. */
   readonly file: string;
   readonly broken: Broken | null;
-  /** A replica on PBFT that lies: to the others and to clients, or to clients only. */
+  /** PBFT only: whether the replica lies to peers and clients, to clients only, or not at all. */
   readonly lies: "to all" | "to clients" | null;
-  /** Milliseconds for which the storage keeps a batch back before it is on disk. */
+  /** How long the storage delays a batch before writing it. A kill in this window loses the batch. */
   readonly syncMs: number;
-  /** In how many parts a batch then reaches the disk. */
+  /** The number of pieces in which a batch is written. A kill between two pieces tears the write. */
   readonly parts: number;
-  /** Entries from one snapshot to the next, and those that stay in the log behind it. */
+  /** The number of log entries between snapshots. `entriesKept` entries survive each compaction. */
   readonly snapshotEvery: number;
   readonly entriesKept: number;
   readonly routes: Routes;
 }
 
-/** What the run tells a replica process. */
+/** An IPC message from the harness to a replica process. */
 export type ReplicaCommand =
   | { readonly kind: "space"; readonly space: Space }
   | { readonly kind: "routes"; readonly routes: Routes };
 
-/** The state of a replica, as far as the run needs it. */
+/** The consensus status that a replica reports periodically. */
 export interface Standing {
   readonly role: string;
   readonly term: number;
@@ -51,7 +49,7 @@ export interface Standing {
   readonly learners: readonly number[];
 }
 
-/** What a replica process tells the run. */
+/** An IPC message from a replica process to the harness. */
 export type ReplicaReportLine =
   | { readonly kind: "serving" }
   | { readonly kind: "standing"; readonly standing: Standing }
@@ -61,5 +59,5 @@ export type ReplicaReportLine =
   | { readonly kind: "diverged"; readonly index: number }
   | { readonly kind: "failed"; readonly code: string; readonly message: string };
 
-/** Exit code of a replica that does not accept its data directory, as `quorate serve` has it. */
+/** The exit code of a replica that refuses its data directory, as in `quorate serve`. */
 export const exitRefused = 64;

@@ -1,23 +1,23 @@
+import { bootstrapSlowly } from "./bootstrap.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Fault } from "./fault-context.ts";
 import { crashesAndCuts, faults, overlapping } from "./faults.ts";
-import { foundSlowly } from "./founding.ts";
 import type { Consensus, ReplicaOrders } from "./orders.ts";
 import type { Random } from "./random.ts";
 import { type Counted, raftCounted, type Tally } from "./tally.ts";
 
-/** What a run does to replicas of a protocol, and what has to happen in it. */
+/** The fault plan for one consensus protocol, and the events that a run must cover. */
 export interface Protocol {
   readonly faults: readonly Fault[];
-  /** Those that may be injected during another one; none: one at a time. */
+  /** The faults that may be injected while another one is active. */
   readonly overlapping: readonly Fault[];
-  /** Milliseconds between two faults, at least and at most. */
+  /** The minimum and maximum pause between two faults. */
   readonly gapMs: readonly [number, number];
   readonly counted: readonly Counted[];
-  /** The lies of the first replicas. */
+  /** How each Byzantine replica lies, indexed by replica id. */
   readonly liars: readonly ReplicaOrders["lies"][];
   /** Starts the replicas of a new cluster. */
-  readonly found: (cluster: Cluster, random: Random, tally: Tally) => Promise<void>;
+  readonly bootstrap: (cluster: Cluster, random: Random, tally: Tally) => Promise<void>;
 }
 
 const pbftCounted: readonly Counted[] = [
@@ -34,16 +34,16 @@ const pbftCounted: readonly Counted[] = [
   "wrong answers to clients",
 ];
 
-/** The protocols by which replicas agree. */
 export const protocols: { readonly [K in Consensus]: Protocol } = {
-  raft: { faults, overlapping, gapMs: [50, 400], counted: raftCounted, liars: [], found: foundSlowly },
+  raft: { faults, overlapping, gapMs: [50, 400], counted: raftCounted, liars: [], bootstrap: bootstrapSlowly },
   pbft: {
     faults: crashesAndCuts,
-    // With one liar among four replicas, every fault of another one stops the cluster until a view change after it.
+    // The Byzantine replica uses up the one tolerated failure, so each further fault stalls the cluster until a later
+    // view change. Faults therefore don't overlap.
     overlapping: [],
     gapMs: [1_500, 4_000],
     counted: pbftCounted,
     liars: ["to all"],
-    found: async (cluster) => void (await Promise.all(cluster.members.map((id) => cluster.startOne(id)))),
+    bootstrap: async (cluster) => void (await Promise.all(cluster.members.map((id) => cluster.startOne(id)))),
   },
 };

@@ -1,4 +1,4 @@
-/** Draws from a seed (mulberry32): the plan of faults and the load come from it, so that a run can be asked for again. */
+/** A seeded random generator (mulberry32). It makes the fault schedule repeatable. */
 export class Random {
   #state: number;
 
@@ -6,7 +6,7 @@ export class Random {
     this.#state = seed >>> 0;
   }
 
-  /** From 0 to 1, without 1. */
+  /** Returns a number in [0, 1). */
   fraction(): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = this.#state;

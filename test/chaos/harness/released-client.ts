@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { KeyValueClient } from "#internals";
 
-/** Opens a client of a release. Its errors are not instances of today's classes. */
+/** Opens a client from an archived release. Its errors are not instances of the current error classes. */
 export const openReleased =
   (release: "0.1.0" | "0.2.0"): typeof KeyValueClient.open =>
   async (options) => {

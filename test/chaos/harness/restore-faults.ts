@@ -2,18 +2,19 @@ import { cpSync, renameSync, rmSync } from "node:fs";
 import { KeyValueClient, setClusterMember } from "#internals";
 import type { Cluster } from "./cluster.ts";
 import { startCoordination } from "./coordination.ts";
-import { aFollower, type Fault, type FaultContext } from "./fault-context.ts";
-import { agree, mend } from "./healing.ts";
+import { type Fault, type FaultContext, pickFollower } from "./fault-context.ts";
+import { awaitConvergence, healAll } from "./healing.ts";
 import { addMember } from "./member-faults.ts";
 import { checkEnded, checkIds, openWitnesses } from "./restore-witness.ts";
 import type { Counted } from "./tally.ts";
 
 /*
- * A restore loses writes by design, which no linearizable history allows. So the recorded clients pause from the copy to
- * the restore, and their history spans it. Further clients use the part of the log that is lost.
+ * A restore discards writes by design, which would violate linearizability. The recorded clients therefore pause from
+ * the backup until the restore, and their history must be linearizable across that gap. Separate clients (witnesses)
+ * write the part of the log that the restore discards.
  */
 
-/** Saves the state of the cluster. The result sets the log back to it. */
+/** Backs the cluster up, and returns a function that restores the backup. */
 type Backup = (context: FaultContext) => Promise<() => Promise<void>>;
 
 const killAll = (cluster: Cluster): Promise<unknown> => Promise.all(cluster.running.map((id) => cluster.kill(id)));
@@ -25,7 +26,7 @@ const copyOfAll =
     await killAll(cluster);
     for (const path of directories)
       cpSync(path, `${path}.copy`, { recursive: true, filter: (name) => !name.endsWith(".socket") });
-    await mend(cluster);
+    await healAll(cluster);
     return async () => {
       await killAll(cluster);
       for (const path of directories) {
@@ -33,7 +34,7 @@ const copyOfAll =
         renameSync(`${path}.copy`, path);
       }
       if (isMarked) await Promise.all(cluster.members.map((id) => cluster.operate(id, "mark-restored")));
-      // One machine is late.
+      // Leave one replica down, so that it joins the restored cluster late.
       await Promise.all(
         random
           .shuffled(cluster.members)
@@ -45,9 +46,9 @@ const copyOfAll =
 
 const laggingSurvivor: Backup = async (context) => {
   const { cluster, tally } = context;
-  const disagreement = await agree(cluster);
-  if (disagreement !== null) tally.wrongs.push(disagreement);
-  const survivor = await aFollower(context);
+  const disagreement = await awaitConvergence(cluster);
+  if (disagreement !== null) tally.violations.push(disagreement);
+  const survivor = await pickFollower(context);
   await cluster.kill(survivor);
   return async () => {
     for (const id of cluster.members.filter((member) => member !== survivor)) {
@@ -64,7 +65,7 @@ const revisionOf = async ({ clusterFile }: Cluster): Promise<number> => {
   return (await client.range("first")).revision;
 };
 
-const setBack = async (context: FaultContext, backup: Backup, isMarked: boolean): Promise<void> => {
+const backUpAndRestore = async (context: FaultContext, backup: Backup, isMarked: boolean): Promise<void> => {
   const { cluster, tally } = context;
   const saved = await openWitnesses(cluster.clusterFile, "saved");
   const restore = await backup(context);
@@ -72,16 +73,16 @@ const setBack = async (context: FaultContext, backup: Backup, isMarked: boolean)
   await restore();
   const fresh = await openWitnesses(cluster.clusterFile, "new");
   const all = [...saved, ...lost, ...fresh];
-  const wrongs = [...(await checkIds(all))];
+  const violations = [...(await checkIds(all))];
   for (const witness of isMarked ? [...saved, ...lost] : []) {
-    wrongs.push(...(await checkEnded(witness, fresh[0]!.lock.token)));
+    violations.push(...(await checkEnded(witness, fresh[0]!.lock.token)));
     tally.add("locks and watches that a restore ended");
   }
-  tally.wrongs.push(...wrongs.map((wrong) => `after a restore, ${wrong}`));
-  // A late replica that was marked too must not restore the cluster once more.
-  await mend(cluster);
-  await agree(cluster);
-  if (!fresh.every(({ lock }) => lock.isHeld)) tally.wrongs.push("a lock that was taken after a restore is lost");
+  tally.violations.push(...violations.map((violation) => `after a restore, ${violation}`));
+  // The late replica may also be marked as restored. Starting it must not trigger a second restore.
+  await healAll(cluster);
+  await awaitConvergence(cluster);
+  if (!fresh.every(({ lock }) => lock.isHeld)) tally.violations.push("a lock acquired after a restore was lost");
   for (const { lock, client } of all) await lock.release().then(() => client.close());
 };
 
@@ -92,15 +93,15 @@ const restoreFault =
     const { length: replicas } = cluster.members;
     overlap.isSuspended = true;
     await overlap.current;
-    await mend(cluster);
+    await healAll(cluster);
     load.otherRevisions += await coordination.finish();
     {
-      using _held = await load.hold();
+      using _held = await load.pause();
       const before = await revisionOf(cluster);
-      await setBack(context, backup, isMarked);
+      await backUpAndRestore(context, backup, isMarked);
       load.otherRevisions += (await revisionOf(cluster)) - before;
     }
-    // Other faults need a follower, so the changes of members must not resume them.
+    // Overlapping faults need a follower and must stay suspended. `addMember` resumes them, so it gets a copy.
     const undisturbed = { ...context, overlap: { ...overlap } };
     while (cluster.members.length < replicas) cluster.admit((await addMember(undisturbed)).id);
     await startCoordination(coordination, cluster.clusterFile);
@@ -108,7 +109,7 @@ const restoreFault =
     tally.add(counted);
   };
 
-/** The log is set back. */
+/** Faults that roll the log back to an earlier state. */
 export const restoreFaults: readonly Fault[] = [
   restoreFault("restores of all directories", copyOfAll(true), true),
   restoreFault("restores without mark-restored", copyOfAll(false), false),

@@ -1,13 +1,13 @@
 import { Socket } from "node:net";
 
-/** Ports of this machine on which other replicas listen, and the ports of the proxies that stand before them. */
+/** Maps the port of each peer to the port of the proxy in front of it. */
 export type Routes = { readonly [port: number]: number };
 
 let routes: Routes = {};
 
 /**
- * Leads this process's connections through proxies from now on. A replica has one address for all others, so the address
- * can't name a proxy that cuts off a single one of them.
+ * Sets the proxies for this process's future connections. All peers know a replica by the same address, so a separate
+ * proxy for each pair can't be configured in the cluster file.
  */
 export const setRoutes = (next: Routes): void => {
   routes = next;
@@ -21,11 +21,11 @@ const routed = (target: unknown): unknown => {
   return port === undefined || routes[port] === undefined ? target : { ...(target as object), port: routes[port] };
 };
 
-/** Has every connection that this process opens follow the routes. */
+/** Patches `Socket.prototype.connect` to apply the routes. */
 export const followRoutes = (): void => {
   const connect = Socket.prototype.connect as Connect;
   const follow: Connect = function (first, ...rest) {
-    // `net.connect` hands its arguments on as one list.
+    // `net.connect` passes its normalized arguments as one array.
     if (Array.isArray(first)) first[0] = routed(first[0]);
     return connect.call(this, Array.isArray(first) ? first : routed(first), ...rest);
   };

@@ -6,19 +6,18 @@ import { Cluster } from "./cluster.ts";
 import { startCoordination } from "./coordination.ts";
 import { CoordinationLoad } from "./coordination-load.ts";
 import type { FaultContext } from "./fault-context.ts";
-import { agree, mend } from "./healing.ts";
+import { awaitConvergence, healAll } from "./healing.ts";
 import { HistoryRecorder } from "./history-recorder.ts";
-import { Load } from "./load.ts";
 import type { NetworkKind } from "./network.ts";
+import { OnlineChecker } from "./online-checker.ts";
 import type { ChaosOptions } from "./options.ts";
 import type { Consensus } from "./orders.ts";
 import { type Protocol, protocols } from "./protocols.ts";
 import { Random } from "./random.ts";
+import { Load } from "./register-load.ts";
 import { type Counted, Tally } from "./tally.ts";
-import { type Final, type Findings, guaranteeTexts, verdictOf } from "./verdict.ts";
-import { Watch } from "./watch.ts";
+import { type FinalState, type Findings, guaranteeTexts, verdictOf } from "./verdict.ts";
 
-/** What a run came to. */
 export interface ChaosResult {
   readonly seed: number;
   readonly consensus: Consensus;
@@ -29,9 +28,9 @@ export interface ChaosResult {
   readonly operations: number;
   readonly indeterminate: number;
   readonly counts: { readonly [name in Counted]?: number };
-  /** What never happened, so that the run says nothing of it. */
+  /** The expected faults and code paths that the run didn't cover. */
   readonly neverHappened: readonly Counted[];
-  /** Of watches, leases and locks; none with PBFT. */
+  /** The verdicts on watches, leases and locks. Empty with PBFT. */
   readonly guarantees: readonly CoordinationVerdict[];
   readonly violations: readonly string[];
   readonly unknowns: readonly string[];
@@ -41,18 +40,18 @@ export interface ChaosResult {
 export class StartError extends Error {}
 
 const storage = { syncMs: 4, parts: 4, snapshotEvery: 100, entriesKept: 50 } as const;
-/** Outages: long enough for elections and full queues; in a short run shorter, so that every fault has its turn. */
+/** Long enough for elections and for queues to fill. Short runs scale outages down to fit in every fault. */
 const outageMsMax = 2_500;
 const outagesPerRun = 10;
-/** Operations that are answered before the first fault: it should have something to take away. */
+/** The first fault waits for this many completed operations, so that there is data to lose. */
 const operationsFirst = 300;
-/** Some paths need luck, such as a kill in the middle of a write. A run goes on until all were taken, for so many rounds. */
+/** Some paths depend on timing, such as a kill in the middle of a write. Extra rounds try to cover them. */
 const extraRoundsMax = 3;
 
 const decoder = new TextDecoder();
 
-/** Injects every fault once a round, in a new order each time. Ends with a round, after its time. */
-const injectInTurn = async (
+/** Injects every fault once per round, in random order. The round that passes `until` is the last. */
+const injectRounds = async (
   context: FaultContext,
   { faults, gapMs }: Protocol,
   until: number,
@@ -70,8 +69,8 @@ const injectInTurn = async (
   } while (performance.now() < until);
 };
 
-/** A second sequence, after the first round: faults that overlap. */
-const injectBeside = async (
+/** The second fault sequence. It starts after the first round and overlaps with the main sequence. */
+const injectOverlapping = async (
   context: FaultContext,
   { overlapping, gapMs }: Protocol,
   isOver: () => boolean,
@@ -83,7 +82,7 @@ const injectBeside = async (
   }
 };
 
-/** Both sequences of faults. */
+/** Runs both fault sequences, and then extra rounds while an expected event is missing. */
 const inject = async (
   context: Omit<FaultContext, "random">,
   protocol: Protocol,
@@ -92,27 +91,27 @@ const inject = async (
   isDone: () => boolean,
 ): Promise<void> => {
   let isOver = false;
-  let beside: Promise<void> | null = null;
+  let secondSequence: Promise<void> | null = null;
   const until = performance.now() + seconds * 1_000;
-  await injectInTurn({ ...context, random: new Random(seed) }, protocol, until, isDone, () => {
-    beside ??= injectBeside({ ...context, random: new Random(seed + 1) }, protocol, () => isOver);
+  await injectRounds({ ...context, random: new Random(seed) }, protocol, until, isDone, () => {
+    secondSequence ??= injectOverlapping({ ...context, random: new Random(seed + 1) }, protocol, () => isOver);
   });
   isOver = true;
-  await beside;
+  await secondSequence;
   const extra = { ...context, random: new Random(seed + 2) };
-  const isComplete = (): boolean => isDone() || context.tally.zeros.length === 0;
+  const isComplete = (): boolean => isDone() || context.tally.uncovered.length === 0;
   for (let round = 0; round < extraRoundsMax && !isComplete(); round++)
-    await injectInTurn(extra, protocol, until, isComplete, () => undefined);
+    await injectRounds(extra, protocol, until, isComplete, () => undefined);
 };
 
-/** Reads the whole store, as one read of each key of the history. */
-const readAll = async (client: KeyValueClient, load: Load, recorder: HistoryRecorder): Promise<Final> => {
+/** Reads the whole store, and records a final get of each key in the history. */
+const readAll = async (client: KeyValueClient, load: Load, recorder: HistoryRecorder): Promise<FinalState> => {
   const values = new Map<string, string>();
   const versions = new Map<string, number>();
   let revision = 0;
   await recorder.recordReads([...load.keys], async () => {
     const result = await client.connection.query({ key: "\0", end: "\0" });
-    if (result.kind === "refused") throw new Error(`the store refused to be read: ${result.why}`);
+    if (result.kind === "refused") throw new Error(`the store refused the final read: ${result.why}`);
     revision = result.revision;
     for (const { key, value, version } of result.response.entries) {
       const name = decoder.decode(Buffer.from(key, "latin1"));
@@ -129,18 +128,22 @@ const firstWrite = async (cluster: Cluster): Promise<number> => {
   return await client.put("first", bytesOf(new Uint8Array()));
 };
 
-/** Reads what is there at the end, and judges; a cluster that is healed must answer. */
-const look = async (cluster: Cluster, load: Load, recorder: HistoryRecorder): Promise<Findings> => {
+/** Reads the final state and runs the checks. A healed cluster that doesn't answer is a violation. */
+const checkFinalState = async (cluster: Cluster, load: Load, recorder: HistoryRecorder): Promise<Findings> => {
   await using client = await KeyValueClient.open({ cluster: cluster.clusterFile, timeoutMs: 30_000 });
   try {
     return verdictOf(recorder, load, await readAll(client, load, recorder));
   } catch (error) {
     if (!(error instanceof QueryError)) throw error;
-    return { violations: [`healed, the cluster does not answer: ${error.message}`], unknowns: [] };
+    return { violations: [`after healing, the cluster does not answer: ${error.message}`], unknowns: [] };
   }
 };
 
-/** Runs it: a cluster, a load, faults; then it heals and looks. */
+/**
+ * Runs one Jepsen-style test. It starts a cluster, records the history of concurrent clients, and injects faults in
+ * rounds. Then it heals everything, waits for the replicas to converge, and checks the history and the final state.
+ * Faults and rare code paths are counted, so a run that misses one fails instead of passing vacuously.
+ */
 export const runChaos = async (
   directory: string,
   { seconds, seed, consensus, replicas, broken, network, rate }: ChaosOptions,
@@ -156,14 +159,14 @@ export const runChaos = async (
   const disagreements: string[] = [];
   let findings: Findings;
   try {
-    await protocol.found(cluster, new Random(seed ^ 0xf0), tally);
-    if (tally.wrongs.length > 0) throw new StartError(tally.wrongs.join("; "));
+    await protocol.bootstrap(cluster, new Random(seed ^ 0xf0), tally);
+    if (tally.violations.length > 0) throw new StartError(tally.violations.join("; "));
     load.otherRevisions = await firstWrite(cluster);
     if (consensus === "raft") await startCoordination(coordination, cluster.clusterFile);
     await load.start(cluster.clusterFile, tally, consensus);
-    while (recorder.operations < operationsFirst && tally.wrongs.length === 0) await sleep(20);
-    const watch = new Watch(recorder, coordination.records);
-    const isDone = (): boolean => tally.wrongs.length > 0 || watch.hasFound;
+    while (recorder.operations < operationsFirst && tally.violations.length === 0) await sleep(20);
+    const checker = new OnlineChecker(recorder, coordination.records);
+    const isDone = (): boolean => tally.violations.length > 0 || checker.hasViolation;
     const context = {
       cluster,
       load,
@@ -174,13 +177,13 @@ export const runChaos = async (
       outageMsMax: Math.min(outageMsMax, (seconds * 1_000) / outagesPerRun),
     };
     await inject(context, protocol, seed, seconds, isDone);
-    watch.stop();
-    await mend(cluster);
+    checker.stop();
+    await healAll(cluster);
     await load.stop();
     load.otherRevisions += await coordination.finish();
-    const disagreement = await agree(cluster);
+    const disagreement = await awaitConvergence(cluster);
     if (disagreement !== null) disagreements.push(disagreement);
-    findings = await look(cluster, load, recorder);
+    findings = await checkFinalState(cluster, load, recorder);
   } finally {
     await cluster.stop();
   }
@@ -195,9 +198,14 @@ export const runChaos = async (
     operations: recorder.operations,
     indeterminate: recorder.indeterminate,
     counts: Object.fromEntries(tally.counts),
-    neverHappened: tally.zeros,
+    neverHappened: tally.uncovered,
     guarantees,
-    violations: [...tally.wrongs, ...disagreements, ...findings.violations, ...guaranteeTexts(guarantees, "violated")],
+    violations: [
+      ...tally.violations,
+      ...disagreements,
+      ...findings.violations,
+      ...guaranteeTexts(guarantees, "violated"),
+    ],
     unknowns: [...findings.unknowns, ...guaranteeTexts(guarantees, "unknown")],
   };
 };

@@ -1,38 +1,38 @@
 /** A session as one of its ends sees it. */
 interface Side {
   isOpen: boolean;
-  /** How many sessions with the other end have ended. */
+  /** The number of sessions with this peer that have closed. */
   endings: number;
 }
 
-/** The sessions between replicas, as both ends report them. */
+/** Tracks the transport sessions between replicas, as reported by both ends. */
 export class Sessions {
   readonly #sides = new Map<string, Side>();
 
-  hear(id: number, peer: number, isOpen: boolean): void {
+  update(id: number, peer: number, isOpen: boolean): void {
     const side = this.#sideOf(`${id} ${peer}`);
     side.isOpen = isOpen;
     if (!isOpen) side.endings++;
   }
 
-  /** The process of a replica ended. */
+  /** Drops the state of a replica whose process has exited. */
   forget(id: number): void {
     for (const key of this.#sides.keys()) if (key.startsWith(`${id} `)) this.#sides.delete(key);
   }
 
-  /** Whether both ends have the session. */
+  /** Whether both ends report an open session. */
   isOpen(one: number, other: number): boolean {
     return this.#sideOf(`${one} ${other}`).isOpen && this.#sideOf(`${other} ${one}`).isOpen;
   }
 
-  /** The network between two replicas was cut or healed. */
+  /** Records that the link was cut or healed. Replacing the objects makes `watch` report `disturbed`. */
   disturb(one: number, other: number): void {
     for (const key of [`${one} ${other}`, `${other} ${one}`]) this.#sides.set(key, { ...this.#sideOf(key) });
   }
 
   /**
-   * Watches a session: the result tells whether both ends have ended it since. `disturbed`: a replica was restarted, or the
-   * network changed.
+   * Returns a function that tells whether both ends have closed the session since this call. It returns `disturbed` if
+   * a replica exited or the link changed in the meantime.
    */
   watch(one: number, other: number): () => "open" | "ended" | "disturbed" {
     const keys = [`${one} ${other}`, `${other} ${one}`];

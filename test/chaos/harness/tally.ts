@@ -1,7 +1,6 @@
-import type { End } from "./cluster.ts";
 import { exitRefused, type ReplicaReportLine } from "./orders.ts";
 
-/** What has to happen in every run. What never happened was not tested. */
+/** The faults and code paths that a run must cover. These names are keys of the JSON result. */
 const counted = [
   "foundings that waited for slow replicas",
   "kills of the leader",
@@ -50,10 +49,8 @@ const counted = [
 ] as const;
 
 const onlyPbft: readonly string[] = ["lies to other replicas", "wrong answers to clients"];
-/** What has to happen in a run with Raft. */
 export const raftCounted: readonly Counted[] = counted.filter((name) => !onlyPbft.includes(name));
 
-/** A fault that was injected, or a path that was taken. */
 export type Counted = (typeof counted)[number];
 
 const countedMarks: { readonly [mark: string]: Counted } = {
@@ -64,11 +61,11 @@ const countedMarks: { readonly [mark: string]: Counted } = {
   "a command comes again": "commands that came again and were not applied again",
 };
 
-/** Counts faults and the paths taken, and keeps what should not have happened. */
+/** Counts injected faults and covered code paths, and collects violations. */
 export class Tally {
   readonly counts: Map<Counted, number>;
-  /** What no replica may do, such as end by itself or report that another one has another state. */
-  readonly wrongs: string[] = [];
+  /** Violations seen during the run, such as an unexpected exit or diverged states. */
+  readonly violations: string[] = [];
   readonly #killed = new Set<number>();
   readonly #refusing = new Set<number>();
   readonly #terms = new Set<number>();
@@ -81,30 +78,31 @@ export class Tally {
     this.counts.set(name, (this.counts.get(name) ?? 0) + count);
   }
 
-  get zeros(): readonly Counted[] {
+  get uncovered(): readonly Counted[] {
     return [...this.counts].flatMap(([name, count]) => (count === 0 ? name : []));
   }
 
-  /** A replica leads in a term. */
-  leads(id: number, term: number): void {
-    if (this.#refusing.has(id)) this.wrongs.push(`replica ${id} leads with an empty directory, though it had data`);
+  /** Records that a replica is the leader of a term. */
+  recordLeader(id: number, term: number): void {
+    if (this.#refusing.has(id))
+      this.violations.push(`replica ${id} became leader although its data directory was wiped`);
     if (this.#terms.has(term)) return;
     this.#terms.add(term);
     this.add("elections");
   }
 
-  /** A rare path of a client. */
+  /** Counts a client's coverage mark. */
   clientMark(name: string): void {
     if (name === "another server is asked") this.add("requests sent again");
     if (name === "a follower is asked to forward") this.add("commands forwarded by followers");
   }
 
-  /** A replica is about to be killed. */
+  /** Call this before killing a replica, so that its exit isn't a violation. */
   expectKill(id: number): void {
     this.#killed.add(id);
   }
 
-  /** A replica is started with an empty directory, and must not accept it. */
+  /** Call this before starting a wiped replica, which must refuse its directory. */
   expectRefusal(id: number): void {
     this.#refusing.add(id);
   }
@@ -116,15 +114,20 @@ export class Tally {
     } else if (line.kind === "event") {
       if (line.name === "torn tail cut") this.add("torn tails cut");
     } else if (line.kind === "diverged")
-      this.wrongs.push(`replica ${id}: after entry ${line.index} another replica has another state`);
+      this.violations.push(`replica ${id}: its state after entry ${line.index} differs from another replica's`);
     else if (line.kind === "failed" && !(this.#refusing.has(id) && line.code === "DIRECTORY_REFUSED"))
-      this.wrongs.push(`replica ${id} failed: ${line.code}: ${line.message}`);
+      this.violations.push(`replica ${id} failed: ${line.code}: ${line.message}`);
   }
 
-  ended(id: number, { code, signal }: End): void {
+  recordExit(id: number, { code, signal }: ExitStatus): void {
     const wasKilled = this.#killed.delete(id);
     const mayRefuse = this.#refusing.delete(id);
     if ((wasKilled && signal === "SIGKILL") || (mayRefuse && code === exitRefused)) return;
-    this.wrongs.push(`replica ${id} ended by itself: ${signal === null ? `code ${code}` : signal}`);
+    this.violations.push(`replica ${id} exited unexpectedly: ${signal === null ? `code ${code}` : signal}`);
   }
+}
+
+export interface ExitStatus {
+  readonly code: number | null;
+  readonly signal: string | null;
 }

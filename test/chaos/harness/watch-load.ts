@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { CompactedError, type KeyValueClient, op, type WatchBatch } from "#internals";
-import { type CoordinationLoad, folder, type Turn } from "./coordination-load.ts";
+import { type CoordinationLoad, keyPrefix, type Workload } from "./coordination-load.ts";
 
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 
@@ -13,9 +13,9 @@ const recordBatch = ({ records }: CoordinationLoad, watch: string, { events, rev
   records.push({ kind: "events", watch, events: changes, revision });
 };
 
-/** Changes three keys at one revision, which no watch may split. */
-const writeSeveral: Turn = async (client, load) => {
-  const [one, other, gone] = load.random.shuffled(["a/1", "a/2", "a/3", "b/1", "b/2"]).map((key) => folder + key);
+/** Changes three keys in one transaction. A watch must deliver these events together. */
+const writeSeveral: Workload = async (client, load) => {
+  const [one, other, gone] = load.random.shuffled(["a/1", "a/2", "a/3", "b/1", "b/2"]).map((key) => keyPrefix + key);
   const value = load.unique();
   const { revision, results } = await client
     .transaction()
@@ -25,18 +25,18 @@ const writeSeveral: Turn = async (client, load) => {
   load.records.push({ kind: "write", revision, changes: [{ key: one!, value }, { key: other!, value }, ...deleted] });
 };
 
-/** Revisions that a compaction keeps. Watches start up to twice as far back, so that some start too early. */
+/** The number of revisions that a compaction keeps. Watches start up to twice as far back, so some must be refused. */
 const revisionsKept = 150;
 const compactionMs = 2_000;
 const watchMsMax = 6_000;
 
-/** One watch of all keys for the whole run, short ones that start in the past, and compactions behind them. */
+/** The watch workload: one watch of all keys for the whole run, short watches from past revisions, and compactions. */
 export class Watchers {
-  /** The watch of all keys has seen everything up to here. */
+  /** The last revision that the watch of all keys has received. */
   revision: number;
-  /** Revisions that changed keys of locks, leases and watched writes, and not those of the linearizability check. */
+  /** The number of revisions that the lock, lease and watch workloads created. */
   ownRevisions = 0;
-  readonly turns: readonly Turn[] = [
+  readonly workloads: readonly Workload[] = [
     writeSeveral,
     (client) => this.#compact(client),
     (client) => this.#watchBriefly(client),
@@ -44,7 +44,7 @@ export class Watchers {
   ];
   readonly #load: CoordinationLoad;
   readonly #first: number;
-  /** The greatest revision that a compaction was asked for. */
+  /** The highest revision for which a compaction was requested. */
   #compacted = 0;
 
   constructor(load: CoordinationLoad, revision: number) {
@@ -53,11 +53,11 @@ export class Watchers {
     this.#first = revision + 1;
   }
 
-  /** Every revision changes a key, so this watch must see each of them. Ends when the client is closed. */
+  /** Watches all keys until the client is closed. Every revision changes a key, so a gap is a violation. */
   async watchAll(client: KeyValueClient): Promise<void> {
     const load = this.#load;
     const watch = `all from ${this.#first}`;
-    load.records.push({ kind: "watch", watch, prefix: folder, fromRevision: this.#first });
+    load.records.push({ kind: "watch", watch, prefix: keyPrefix, fromRevision: this.#first });
     let { elections } = load;
     for await (const { events, revision } of client.watch({ prefix: "" }, { fromRevision: this.#first }).batches()) {
       for (const event of events) {
@@ -65,9 +65,9 @@ export class Watchers {
         if (event.revision !== this.revision + 1)
           throw new Error(`revision ${event.revision} followed ${this.revision}`);
         this.revision = event.revision;
-        if ([folder, "_"].some((prefix) => textOf(event.key).startsWith(prefix))) this.ownRevisions++;
+        if ([keyPrefix, "_"].some((prefix) => textOf(event.key).startsWith(prefix))) this.ownRevisions++;
       }
-      const own = events.filter(({ key }) => textOf(key).startsWith(folder));
+      const own = events.filter(({ key }) => textOf(key).startsWith(keyPrefix));
       if (own.length > 0) recordBatch(load, watch, { events: own, revision });
       if (load.elections > elections) load.tally.add("watches that went on under a new leader");
       ({ elections } = load);
@@ -77,7 +77,7 @@ export class Watchers {
   async #watchBriefly(client: KeyValueClient): Promise<void> {
     const { random, records } = this.#load;
     const name = this.#load.unique();
-    const prefix = folder + random.pick(["", "a/", "b/"]);
+    const prefix = keyPrefix + random.pick(["", "a/", "b/"]);
     const fromRevision = Math.max(this.#first, this.revision - random.below(2 * revisionsKept));
     const signal = AbortSignal.timeout(random.below(watchMsMax));
     records.push({ kind: "watch", watch: name, prefix, fromRevision });

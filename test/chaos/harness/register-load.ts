@@ -10,13 +10,13 @@ import type { Tally } from "./tally.ts";
 const connectionCount = 5;
 const callersPerConnection = 2;
 /**
- * Connections of which one caller only reads, and the other one nearly so. A write leads a client to the leader, and as long
- * as reads are answered it stays there: so these are with a leader that was deposed and does not know it, for longer than
- * those that write.
+ * The number of connections that rarely write. A write redirects a client to the current leader, but a client stays
+ * with a replica that answers its reads. These connections therefore remain on a deposed leader longer, where they can
+ * expose stale reads.
  */
 const readingConnections = 2;
 const turnsPerJournalWrite = { writing: 10, reading: 40, never: Number.POSITIVE_INFINITY } as const;
-/** Keys in use at a time, and operations after which others take their place: short histories are quick to decide. */
+/** The workload moves to a fresh set of keys regularly, because short per-key histories are fast to check. */
 const keysInUse = 4;
 const operationsPerKeys = 320;
 type CallerKind = keyof typeof turnsPerJournalWrite;
@@ -30,22 +30,24 @@ const pauseMsMax = 8;
 const encoder = new TextEncoder();
 const toBytes = (text: string): string => bytesOf(encoder.encode(text));
 
-/** Writes of one caller to a key of its own, counted by the caller and, in the version of the key, by the store. */
+/**
+ * A key that only one caller writes. Comparing these counts with the key's version reveals lost or duplicated writes.
+ */
 export interface Journal {
   readonly key: string;
   acknowledged: number;
   unknown: number;
 }
 
-/** A caller that can leave before the others. */
+/** A caller that can be stopped independently of the others. */
 export interface Caller {
-  /** Operations that were answered. */
+  /** The number of completed operations. */
   answered: number;
-  /** Lets the pending operation end, and closes the client. */
+  /** Waits for the pending operation, and closes the client. */
   readonly stop: () => Promise<void>;
 }
 
-/** The code of an error of a client: classes of the released build are not ours. */
+/** Identifies a client error by its code. `instanceof` fails for errors thrown by a released client. */
 export const codeOf = (error: unknown): unknown => (error as { readonly code?: unknown }).code;
 
 interface Progress {
@@ -53,17 +55,20 @@ interface Progress {
   readonly isOver: () => boolean;
 }
 
-/** Clients that put, get, compare-and-set and delete, with values that are written once. */
+/**
+ * The register workload: concurrent clients get, put, compare-and-set and delete a few keys. Every written value is
+ * unique, so each read identifies the write that it saw. The history goes to the linearizability checker.
+ */
 export class Load {
   readonly timeoutMs = 3_000;
   readonly keys = new Set<string>();
   readonly journals: Journal[] = [];
-  /** The revision of every write that was acknowledged: each has one of its own. */
+  /** The number of acknowledged writes per revision. More than one is a violation. */
   readonly revisions = new Map<number, number>();
   unknownWrites = 0;
-  /** Revisions of the store that these clients did not cause. */
+  /** The number of revisions that other workloads created. */
   otherRevisions = 0;
-  /** Keys that had a value when a read said that they have none. */
+  /** Journal keys that were read as absent after an acknowledged write. */
   readonly emptyReads: string[] = [];
   readonly #recorder: HistoryRecorder;
   readonly #random: Random;
@@ -73,7 +78,7 @@ export class Load {
   #operations = 0;
   #values = 0;
   #stopping = false;
-  #isHeld = false;
+  #isPaused = false;
   #pending = 0;
 
   constructor(recorder: HistoryRecorder, random: Random, rate: number | null) {
@@ -84,7 +89,7 @@ export class Load {
 
   async start(cluster: string, tally: Tally, consensus: Consensus): Promise<void> {
     const { timeoutMs } = this;
-    // The first release has no PBFT.
+    // Release 0.1.0 doesn't support PBFT.
     const oldest = openReleased(consensus === "raft" ? "0.1.0" : "0.2.0");
     const onMark = (_module: string, name: string): void => tally.clientMark(name);
     for (let connection = 0; connection < connectionCount; connection++) {
@@ -96,25 +101,25 @@ export class Load {
         this.#callers.push(this.#call(client, kindOf(at, caller), { answered: 0, isOver: () => this.#stopping }));
   }
 
-  /** Lets pending operations end, and closes the clients. */
+  /** Waits for pending operations, and closes the clients. */
   async stop(): Promise<void> {
     this.#stopping = true;
     await Promise.all(this.#callers);
     await Promise.all(this.#clients.map((client) => client.close()));
   }
 
-  /** Lets pending operations end, and starts none until the result is disposed. The clients keep their sessions. */
-  async hold(): Promise<Disposable> {
-    this.#isHeld = true;
+  /** Drains pending operations and pauses the load until the result is disposed. Sessions stay open. */
+  async pause(): Promise<Disposable> {
+    this.#isPaused = true;
     while (this.#pending > 0) await sleep(pauseMsMax);
     return {
       [Symbol.dispose]: () => {
-        this.#isHeld = false;
+        this.#isPaused = false;
       },
     };
   }
 
-  /** One more caller, with its own client. */
+  /** Adds a caller that uses the given client. */
   join(client: KeyValueClient): Caller {
     let isOver = false;
     const progress = { answered: 0, isOver: () => isOver };
@@ -135,19 +140,19 @@ export class Load {
     const every = turnsPerJournalWrite[kind];
     const known = new Map<string, string | null>();
     for (let turn = 1; !progress.isOver(); turn++) {
-      while (this.#isHeld) await sleep(pauseMsMax);
+      while (this.#isPaused) await sleep(pauseMsMax);
       this.#pending++;
       const answered =
         turn % every === 0
-          ? await this.#keepJournal(client, journal, turn)
-          : await this.#operate(client, this.#draw(known, kind), known);
+          ? await this.#writeJournal(client, journal, turn)
+          : await this.#operate(client, this.#nextInput(known, kind), known);
       this.#pending--;
       if (answered) progress.answered++;
       await sleep(this.#random.between(0, this.#pauseMsMax));
     }
   }
 
-  #draw(known: ReadonlyMap<string, string | null>, kind: CallerKind): Input {
+  #nextInput(known: ReadonlyMap<string, string | null>, kind: CallerKind): Input {
     const generation = Math.floor(this.#operations++ / operationsPerKeys);
     const key = `${generation}/${this.#random.below(keysInUse)}`;
     this.keys.add(key);
@@ -155,14 +160,14 @@ export class Load {
     const draw = kind === "writing" ? this.#random.fraction() : 0;
     if (draw < 0.4) return { kind: "get", key };
     if (draw < 0.75) return { kind: "put", key, value };
-    // A deletion makes a value come back that was there before, the absent one; few of them keep the check quick.
+    // Deletes are rare: "absent" is the only value that can recur, and recurring values slow the check down.
     if (draw < 0.78) return { kind: "delete", key };
     return { kind: "cas", key, expected: known.get(key) ?? null, value };
   }
 
-  /** Runs an operation; gives whether it was answered. */
+  /** Runs an operation and returns whether it completed. */
   async #operate(client: KeyValueClient, input: Input, known: Map<string, string | null>): Promise<boolean> {
-    const outcome = await this.#recorder.record(input, () => this.#ask(client, input));
+    const outcome = await this.#recorder.record(input, () => this.#execute(client, input));
     if (outcome.kind !== "answer") return false;
     const key = input.key as string;
     if (input.kind === "get") known.set(key, outcome.output as string | null);
@@ -171,7 +176,7 @@ export class Load {
     return true;
   }
 
-  async #ask(client: KeyValueClient, input: Input): Promise<Outcome> {
+  async #execute(client: KeyValueClient, input: Input): Promise<Outcome> {
     if (input.kind === "get") {
       try {
         const entry = await client.get(input.key as string);
@@ -184,7 +189,7 @@ export class Load {
     return this.#write(client, operationOf(input), (answer) => outputOf(input, answer));
   }
 
-  /** What a write came to; its revision is noted, for each is given once. */
+  /** Executes a write and records its revision, so that the final check can detect a reused revision. */
   async #write(
     client: KeyValueClient,
     operation: KeyValueOperation,
@@ -204,8 +209,8 @@ export class Load {
     }
   }
 
-  /** Writes to the caller's own key, which is never deleted, and reads it again. */
-  async #keepJournal(client: KeyValueClient, journal: Journal, number: number): Promise<boolean> {
+  /** Writes the caller's journal key, which is never deleted, and reads it back. */
+  async #writeJournal(client: KeyValueClient, journal: Journal, number: number): Promise<boolean> {
     const { key } = journal;
     const value = String(number);
     const outcome = await this.#recorder.record({ kind: "put", key, value }, () =>
@@ -217,7 +222,7 @@ export class Load {
     if (outcome.kind === "unknown") journal.unknown++;
     else if (outcome.kind === "answer") journal.acknowledged++;
     if (journal.acknowledged === 0) return false;
-    const read = await this.#recorder.record({ kind: "get", key }, () => this.#ask(client, { kind: "get", key }));
+    const read = await this.#recorder.record({ kind: "get", key }, () => this.#execute(client, { kind: "get", key }));
     if (read.kind === "answer" && read.output === null) this.emptyReads.push(key);
     return read.kind === "answer";
   }

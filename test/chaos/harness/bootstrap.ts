@@ -5,8 +5,11 @@ import type { Tally } from "./tally.ts";
 
 const startGapMsMax = 500;
 
-/** Starts the replicas of a new cluster one after the other, and kills one that waits. The cluster must begin with the last. */
-export const foundSlowly = async (cluster: Cluster, random: Random, tally: Tally): Promise<void> => {
+/**
+ * Starts the replicas of a new cluster one by one, and restarts one of them midway. No leader may be elected before the
+ * last replica has started.
+ */
+export const bootstrapSlowly = async (cluster: Cluster, random: Random, tally: Tally): Promise<void> => {
   const [last, ...others] = random.shuffled(cluster.members);
   for (const id of others) {
     await cluster.startOne(id);
@@ -17,6 +20,6 @@ export const foundSlowly = async (cluster: Cluster, random: Random, tally: Tally
   await cluster.startOne(killed);
   await sleep(random.between(0, startGapMsMax));
   if (cluster.leader === null) tally.add("foundings that waited for slow replicas");
-  else tally.wrongs.push(`the cluster began before replica ${last} was started`);
+  else tally.violations.push(`a leader was elected before replica ${last} was started`);
   await cluster.startOne(last!);
 };
