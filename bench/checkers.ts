@@ -1,6 +1,7 @@
-// `npm run bench -- checkers [--json] [--summary] [--porcupine PATH] [--only NAME] [--data DIR]`: how fast histories are
-// checked on one core, and how that grows with their length and the number of clients. With --data, each recorded history
-// in a folder is read and checked. Rates are given by the clock and by CPU time: on a busy machine only the latter counts.
+// `npm run bench -- checkers [--json] [--summary] [--porcupine PATH] [--only NAME] [--data DIR]`
+//
+// Measures checker throughput on one core for several history lengths and client counts. With --data, it parses and
+// checks each history file in DIR. On a busy machine, trust the CPU-time rates rather than the wall-clock rates.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
@@ -51,7 +52,7 @@ const line = (row: Row): string =>
     `  ${row.verdict}`,
   ].join(" ");
 
-/** Runs one check and tells its rate. */
+/** Runs one check and records its rate. */
 const measure = (
   what: string,
   count: number | (() => number),
@@ -79,7 +80,7 @@ const measure = (
 
 const load: ListAppendLoad = { transactions: 0, clients: 20, keys: 50, appendsPerKeyMax: 32, operationsMax: 4 };
 
-/** The CPU time for ten times the transactions. */
+/** Measures how CPU time grows from 100,000 to 1,000,000 transactions. */
 const growthMeasurement = (): Measurement => {
   const msOf = (size: number, repetitions: number): number => {
     const history = listAppendHistory({ ...load, transactions: size });
@@ -98,7 +99,7 @@ const growthMeasurement = (): Measurement => {
   };
 };
 
-/** Lists that only grow: reads and appends in transactions of up to four operations, up to 32 appends to a key. */
+/** Measures the transaction checkers on list-append and register histories. */
 const transactions = (): void => {
   const run = (what: string, size: number, more: Partial<ListAppendLoad>, consistency: ConsistencyModel): void => {
     const history = listAppendHistory({ ...load, ...more, transactions: size });
@@ -129,7 +130,7 @@ const mixes: { readonly [Mix in ClientMix]: string } = {
   append: "key-value, text appended to",
 };
 
-/** Key-value histories: the rate by the number of clients and the length. */
+/** Measures the linearizability checker on key-value histories, by client count and length. */
 const linearizability = (): void => {
   const limits = { stepsMax: 50_000_000 };
   const run = (what: string, load: ClientLoad): void => {
@@ -147,11 +148,11 @@ const linearizability = (): void => {
     }
     const one = { operations: 100_000, clients: 50, keys: 1, mix };
     run(`${mixes[mix]}, 1 key, 50 clients`, one);
-    run("  the same, one read answers an older value", { ...one, stale: true });
+    run("  the same, one stale read", { ...one, stale: true });
   }
 };
 
-/** Objects into which every value is put once, with 0.5 % of the calls unanswered. */
+/** Measures set, queue and counter histories in which 0.5 % of the calls get no response. */
 const monitors = (): void => {
   const specificationOf = {
     set: specifications.set(),
@@ -167,7 +168,7 @@ const monitors = (): void => {
   }
 };
 
-/** Each recorded history of a folder, read and judged. */
+/** Parses and checks each history file in a folder. */
 const recorded = (folder: string): void => {
   let operations = 0;
   for (const name of readdirSync(folder).sort()) {
@@ -180,7 +181,7 @@ const recorded = (folder: string): void => {
       "operations",
       () => {
         const history = readHistory(text);
-        // A log of a register with compare-and-set need not have any.
+        // An etcd log may contain no compare-and-set, so its model can't be guessed from its operations.
         const model = history.format === "porcupine-etcd" ? "cas-register" : guessModel(history);
         const object = historyModels.find((one) => one.name === model);
         size = history.operations.length;
@@ -194,12 +195,12 @@ const recorded = (folder: string): void => {
   const processor = sum(({ size, perProcessorSecond }) => (size === 0 ? 0 : size / perProcessorSecond));
   if (!json) {
     console.log(
-      `${rows.length} histories, ${operations} operations: ${sum(({ seconds }) => seconds)} ms, ${processor} ms of the processor`,
+      `${rows.length} histories, ${operations} operations: ${sum(({ seconds }) => seconds)} ms, ${processor} ms of CPU`,
     );
   }
 };
 
-/** The parts of the bench, by the name that `--only` takes. */
+/** `--only` selects one of these by name. */
 const parts: readonly { readonly name: string; run(): void }[] = [
   { name: "linearizability", run: linearizability },
   { name: "monitors", run: monitors },

@@ -1,15 +1,14 @@
 import type { Operation, specifications } from "quorate/check";
 
-/** What clients ask of a store: values written once, five values and compare-and-set, or text that is appended to. */
+/** The operation mix: puts of unique values, compare-and-set on five values, or appends to a string. */
 export type ClientMix = "unique" | "cas" | "append";
 
-/** A load on a key-value store. */
 export interface ClientLoad {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
   readonly mix: ClientMix;
-  /** Whether one read, at nine tenths of the history, answers what was read there long before. */
+  /** Make one read, at 90 % of the history, return an old value. */
   readonly stale?: boolean;
 }
 
@@ -17,7 +16,7 @@ type Input = specifications.KeyValueInput<string | number>;
 type Value = string | number | null;
 type Output = Value | boolean;
 
-/** One call in the making. */
+/** An operation that may still be pending. */
 interface Draft {
   readonly process: number;
   readonly input: Input;
@@ -34,8 +33,8 @@ interface Client {
   draft: Draft | undefined;
 }
 
-/** Draws below a bound, the same ones each time. */
-const drawing = (): ((bound: number) => number) => {
+/** Returns a deterministic xorshift generator of integers below a bound. */
+const createRandom = (): ((bound: number) => number) => {
   let state = 0x9e3779b9;
   return (bound) => {
     state ^= state << 13;
@@ -47,10 +46,10 @@ const drawing = (): ((bound: number) => number) => {
 
 const textLengthMax = 240;
 
-/** A store that is atomic, and clients that call it with delays before and after the moment of effect. */
+/** Simulates clients of an atomic store. Each operation takes effect at a random time between call and return. */
 class Simulation {
   readonly #load: ClientLoad;
-  readonly #draw = drawing();
+  readonly #draw = createRandom();
   readonly #values = new Map<number, Value>();
   readonly #drafts: Draft[] = [];
   #numbers = 0;
@@ -72,7 +71,7 @@ class Simulation {
     return this.#drafts;
   }
 
-  /** True when an operation returned. */
+  /** Advances one client. Returns true if its operation returned. */
   #step(process: number, client: Client): boolean {
     const { draft, at } = client;
     if (client.step === "call" || draft === undefined) {
@@ -83,7 +82,7 @@ class Simulation {
       return false;
     }
     if (client.step === "effect") {
-      this.#take(draft);
+      this.#apply(draft);
       client.step = "return";
       client.at += 1 + this.#draw(100);
       return false;
@@ -102,7 +101,7 @@ class Simulation {
     if (share < 2 || (mix !== "cas" && share < 3)) return { kind: "get", key };
     if (mix === "unique") return { kind: "put", key, value: ++this.#numbers };
     if (mix === "append") {
-      // Text that has become long is replaced, as a client would begin anew.
+      // Overwrite a long string, so that values stay bounded.
       const { length } = `${this.#values.get(key) ?? ""}`;
       const text = `${++this.#numbers};`;
       return length > textLengthMax ? { kind: "put", key, value: text } : { kind: "append", key, suffix: text };
@@ -111,7 +110,7 @@ class Simulation {
     return { kind: "cas", key, expected: this.#draw(5), value: this.#draw(5) };
   }
 
-  #take(draft: Draft): void {
+  #apply(draft: Draft): void {
     const { input } = draft;
     const key = input.key as number;
     const value = this.#values.get(key) ?? null;
@@ -125,7 +124,7 @@ class Simulation {
   }
 }
 
-/** Gives one late read the answer of one long before. */
+/** Replaces the output of one late read with that of a much earlier read. */
 const withStaleRead = (drafts: readonly Draft[]): void => {
   const isRead = ({ input, output, returnedAt }: Draft): boolean =>
     input.kind === "get" && returnedAt !== undefined && output !== null;
@@ -136,7 +135,7 @@ const withStaleRead = (drafts: readonly Draft[]): void => {
   if (late !== undefined && early?.output !== undefined) late.output = early.output;
 };
 
-/** A history of clients of a key-value store, linearizable unless it is to have a stale read. */
+/** Generates a key-value history. It is linearizable unless `load.stale` is set. */
 export const clientHistory = (load: ClientLoad): readonly Operation<Input, Output>[] => {
   const drafts = new Simulation(load).run();
   if (load.stale === true) withStaleRead(drafts);

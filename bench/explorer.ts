@@ -1,6 +1,7 @@
-// `npm run bench -- explorer [--json] [--summary] [--stateright DIR] [--seconds N]`: generated and distinct states a second
-// of exhaustive search on one core, on the shipped protocols and on a packed model, with the memory that a state takes.
-// Rates are given by the clock and by CPU time: on a busy machine only the latter counts.
+// `npm run bench -- explorer [--json] [--summary] [--stateright DIR] [--seconds N]`
+//
+// Measures exhaustive search on one core: generated and distinct states per second, and bytes per state. On a busy
+// machine, trust the CPU-time rates rather than the wall-clock rates.
 
 import { cpus, loadavg } from "node:os";
 import { type ExploreOptions, explore, explorePacked, paxosReference, twoPhaseCommit } from "quorate/explore";
@@ -20,7 +21,7 @@ interface Row {
   readonly generatedPerProcessorSecond: number;
   readonly distinctPerSecond: number;
   readonly bytesAState: number;
-  /** Steps of single processes that the protocol's code was run for. */
+  /** The number of process steps for which the protocol's code was executed. */
   readonly calls?: number;
 }
 
@@ -51,7 +52,7 @@ interface Found {
   readonly calls?: number;
 }
 
-/** Runs one search for so many seconds at most. */
+/** Runs one search for at most `secondsEach` seconds. */
 const measure = (what: string, search: (expired: () => boolean) => Found): void => {
   if (isSummary) return;
   const start = performance.now();
@@ -101,13 +102,13 @@ const noCrash: ExploreOptions = { crashesMax: 0 };
 const stopping: Partial<SystemModel> = { network: "reliable", nodes: "crash-stop" };
 const paxos = findScenario("consensus/paxos-safety")!;
 
-// The first search also warms the code up; it is not shown.
+// An unreported search warms up the JIT compiler.
 onModules({ scenario: paxosReference, parameters: { clients: 2, servers: 3 } })(() => false);
 measure("two-phase commit, packed, 9 managers", (expired) =>
   explorePacked(twoPhaseCommit(9), { bytesMax: 2 ** 31, expired }),
 );
 measure(
-  "Paxos as Stateright has it, 3 clients, 3 servers",
+  "Stateright's Paxos, 3 clients, 3 servers",
   onModules({ scenario: paxosReference, parameters: { clients: 3, servers: 3 } }),
 );
 measure(
@@ -141,7 +142,7 @@ measure(
   }),
 );
 measure(
-  "  the same, looked ahead in the local steps",
+  "  the same, with reduction",
   onModules({
     scenario: findScenario("commit/two-phase")!,
     parameters: { participants: 3, transactions: 1, noOneIn: 2 },

@@ -1,10 +1,12 @@
-// `npm run bench -- histories [--operations N] [--only MODEL,…]`: time and memory of `quorate check` for a file of a million
-// operations of each model. Ten clients write each value once; 0.5 % of their calls time out, and half of those take effect.
+// `npm run bench -- histories [--operations N] [--only MODEL,…]`
+//
+// Measures the time and memory of `quorate check` on a million operations of each model. Ten clients write unique
+// values. 0.5 % of their calls time out, and half of those take effect.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { callsOf, drawing } from "./object-history.ts";
+import { callsOf, createRandom } from "./object-history.ts";
 import { type Measurement, measurementsText } from "./support/measurement.ts";
 import { option } from "./support/options.ts";
 import { recordedObjects } from "./support/recorded-objects.ts";
@@ -12,9 +14,9 @@ import { recordedObjects } from "./support/recorded-objects.ts";
 const operations = Number(option("operations") ?? 1_000_000);
 
 const historyOf = (model: string): string => {
-  const draw = drawing(7);
+  const draw = createRandom(7);
   const step = recordedObjects[model]!(draw, operations);
-  // A call without effect goes to a second object.
+  // Calls that have no effect are applied to a throwaway object.
   const lostStep = recordedObjects[model]!(draw, operations);
   const byTime: string[] = [];
   let effects = 0;
@@ -25,7 +27,7 @@ const historyOf = (model: string): string => {
   const isVoid = calls.map(({ isLost }) => isLost && draw(2) === 0);
   const voids = isVoid.filter(Boolean).length;
   for (const [at, { process, invokedAt, returnedAt, isLost }] of calls.entries()) {
-    // Numbers of calls with an effect start at an even one, so that a lock is acquired first.
+    // Effective calls are numbered from an even number, so that a lock history starts with an acquire.
     const {
       f,
       key,
@@ -47,7 +49,7 @@ const measure = (model: string, file: string): readonly Measurement[] => {
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
   const seconds = (performance.now() - start) / 1_000;
   if (status !== 0) console.error(stdout, stderr);
-  // Of the command and of its child process.
+  // Sum the peak memory of the command and of its child process.
   const megabytes = stderr.split("\n").reduce((sum, kibibytes) => sum + (Number(kibibytes) * 1_024) / 1e6, 0);
   return [
     { what: `${model}, time`, measured: status === 0 ? seconds : null, unit: "s" },

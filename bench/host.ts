@@ -1,6 +1,8 @@
-// `npm run bench -- host [--json] [--seconds N] [--open]`: the durable Node host under a bare replicated log: a leader,
-// two followers, no elections; three processes, every entry synced on a majority before it is answered. Puts of 256 bytes
-// are asked for inside the leader's process, so that this is the host's own limit; the service's figures are below it.
+// `npm run bench -- host [--json] [--seconds N] [--open]`
+//
+// Measures the durable Node host with a minimal replicated log: a fixed leader and two followers, in three processes.
+// An entry commits once a majority has synced it. The leader's process generates the 256-byte puts itself, so the
+// result is an upper bound for the service.
 
 import { fork } from "node:child_process";
 import { once } from "node:events";
@@ -29,7 +31,7 @@ interface Puts extends Port {
 const leader: NodeId = 0;
 const entriesKept = 20_000;
 
-/** What a leader and its followers do when no process fails: a bound for anything with elections. */
+/** Log replication without elections or failure handling. */
 const bareReplicatedLog = (): Module<{
   provides: Puts;
   uses: { sessions: Sessions<Frame> };
@@ -87,7 +89,7 @@ const bareReplicatedLog = (): Module<{
   };
 };
 
-interface Orders {
+interface ReplicaOptions {
   readonly self: NodeId;
   readonly ports: readonly number[];
   readonly directory: string;
@@ -106,12 +108,12 @@ interface Row {
 
 const value = new Uint8Array(256).fill(7);
 
-/** Keeps `outstanding` puts under way in the leader. */
+/** A closed loop that keeps `outstanding` puts pending in the leader. */
 class Load {
   readonly #host: NodeHost;
   readonly #startedAt: number[] = [];
-  readonly #took: number[] = [];
-  #asked = 0;
+  readonly #latenciesMs: number[] = [];
+  #sent = 0;
   #answered = 0;
   #stopped = false;
 
@@ -122,17 +124,17 @@ class Load {
   committed(end: number): void {
     const now = performance.now();
     while (this.#answered < end) {
-      this.#took.push(now - this.#startedAt[this.#answered % 8_192]!);
+      this.#latenciesMs.push(now - this.#startedAt[this.#answered % 8_192]!);
       this.#answered++;
-      if (!this.#stopped) this.#ask();
+      if (!this.#stopped) this.#put();
     }
   }
 
   async run(outstanding: number, seconds: number): Promise<Row> {
     this.#stopped = false;
-    for (let count = 0; count < outstanding; count++) this.#ask();
+    for (let count = 0; count < outstanding; count++) this.#put();
     await new Promise((resolve) => setTimeout(resolve, 500));
-    this.#took.length = 0;
+    this.#latenciesMs.length = 0;
     const before = {
       puts: this.#answered,
       at: performance.now(),
@@ -143,10 +145,10 @@ class Load {
     const puts = this.#answered - before.puts;
     const cpu = process.cpuUsage(before.cpu);
     const metrics: NodeHostMetrics = this.#host.metrics();
-    const sorted = this.#took.slice().sort((one, other) => one - other);
+    const sorted = this.#latenciesMs.slice().sort((one, other) => one - other);
     const elapsed = performance.now() - before.at;
     this.#stopped = true;
-    while (this.#answered < this.#asked) await new Promise((resolve) => setTimeout(resolve, 5));
+    while (this.#answered < this.#sent) await new Promise((resolve) => setTimeout(resolve, 5));
     return {
       outstanding,
       putsPerSecond: (puts * 1_000) / elapsed,
@@ -158,13 +160,13 @@ class Load {
     };
   }
 
-  #ask(): void {
-    this.#startedAt[this.#asked % 8_192] = performance.now();
-    this.#host.request("put", { number: this.#asked++, value });
+  #put(): void {
+    this.#startedAt[this.#sent % 8_192] = performance.now();
+    this.#host.request("put", { number: this.#sent++, value });
   }
 }
 
-const serve = async ({ self, ports, directory, security }: Orders): Promise<void> => {
+const serve = async ({ self, ports, directory, security }: ReplicaOptions): Promise<void> => {
   let load: Load | null = null;
   const host = await NodeHost.start({
     stack: stack(bareReplicatedLog(), { sessions: hostSessions<Frame>("log") }),
@@ -248,11 +250,11 @@ const print = (rows: readonly Row[]): void => {
   for (const row of rows)
     console.log(
       `${String(row.outstanding).padStart(5)} outstanding ${(row.putsPerSecond / 1e3).toFixed(1).padStart(7)} k puts/s   ` +
-        `p50 ${row.msP50.toFixed(2)} ms   p99 ${row.msP99.toFixed(2)} ms   ${row.syncsPerPut.toFixed(4)} syncs a put   ` +
-        `${row.leaderCpuUsPerPut.toFixed(1)} µs of the leader a put   loop held ${row.loopDelayMsMax.toFixed(0)} ms at most`,
+        `p50 ${row.msP50.toFixed(2)} ms   p99 ${row.msP99.toFixed(2)} ms   ${row.syncsPerPut.toFixed(4)} syncs per put   ` +
+        `${row.leaderCpuUsPerPut.toFixed(1)} µs of leader CPU per put  longest event loop delay ${row.loopDelayMsMax.toFixed(0)} ms`,
     );
 };
 
 const orders = option("serve");
 if (orders === undefined) print(await measure());
-else await serve(JSON.parse(orders) as Orders);
+else await serve(JSON.parse(orders) as ReplicaOptions);

@@ -1,19 +1,19 @@
 import type { ListAppendOperation, ListAppendTransaction, RegisterTransaction } from "quorate/check";
 
-/** A history as a strictly serializable store gives it, and how it is made. */
+/** The parameters of a generated list-append history. */
 export interface ListAppendLoad {
   readonly transactions: number;
-  /** Clients that are busy at the same time. */
+  /** The number of concurrent clients. */
   readonly clients: number;
-  /** Keys in use at a time. A key that is full is replaced by a new one. */
+  /** The number of active keys. A key that reaches `appendsPerKeyMax` is replaced by a new one. */
   readonly keys: number;
   readonly appendsPerKeyMax: number;
   readonly operationsMax: number;
-  /** Of 100,000 reads, how many miss the last append; none by default. */
+  /** How many of 100,000 reads miss the latest append. Default: 0. */
   readonly stale?: number;
 }
 
-const drawing = (seed: number): ((bound: number) => number) => {
+const createRandom = (seed: number): ((bound: number) => number) => {
   let state = seed;
   return (bound) => {
     state = (state + 0x9e3779b9) | 0;
@@ -23,9 +23,9 @@ const drawing = (seed: number): ((bound: number) => number) => {
   };
 };
 
-/** Transactions of one to some reads and appends, in the order of their calls; each takes effect between call and answer. */
+/** Generates transactions in invocation order. The history is strictly serializable unless `load.stale` is set. */
 export const listAppendHistory = (load: ListAppendLoad): readonly ListAppendTransaction[] => {
-  const draw = drawing(1);
+  const draw = createRandom(1);
   let named = load.keys;
   const current = Array.from({ length: load.keys }, (_, key) => key);
   const lists = current.map((): number[] => []);
@@ -34,7 +34,7 @@ export const listAppendHistory = (load: ListAppendLoad): readonly ListAppendTran
   for (let time = 0; made.length < load.transactions; time += 2) {
     const process = draw(load.clients);
     const since = free[process]!;
-    // A client that is busy until later does nothing now.
+    // This client's previous transaction is still pending.
     if (since >= time) continue;
     const operations = Array.from({ length: 1 + draw(load.operationsMax) }, (): ListAppendOperation => {
       const slot = draw(load.keys);
@@ -59,7 +59,7 @@ export const listAppendHistory = (load: ListAppendLoad): readonly ListAppendTran
   return made.sort((a, b) => a.invokedAt - b.invokedAt);
 };
 
-/** The same transactions on registers: what was appended last is what is read. */
+/** Converts a list-append history to registers: an append becomes a write, and a read returns the last element. */
 export const registerHistory = (load: ListAppendLoad): readonly RegisterTransaction[] =>
   listAppendHistory(load).map(({ process, invokedAt, returnedAt, status, operations }) => ({
     process,

@@ -1,6 +1,5 @@
 import type { History } from "quorate/check";
 
-/** The objects that have a generator here. */
 export type ObjectName = "set" | "queue" | "counter";
 
 interface Call {
@@ -16,8 +15,8 @@ interface Done {
   readonly output?: unknown;
 }
 
-/** Seeded whole numbers below a bound. */
-export const drawing = (seed: number): ((bound: number) => number) => {
+/** Returns a seeded generator of integers below a bound. */
+export const createRandom = (seed: number): ((bound: number) => number) => {
   let state = seed;
   return (bound) => {
     state = (state + 0x9e3779b9) | 0;
@@ -27,7 +26,7 @@ export const drawing = (seed: number): ((bound: number) => number) => {
   };
 };
 
-/** Ten clients, of whose calls five in a thousand get no answer; of these half take effect, up to 200 steps later. */
+/** Schedules the calls of ten clients, sorted by time of effect. 0.5 % get no response and may take effect late. */
 export const callsOf = (operations: number, draw: (bound: number) => number): Call[] => {
   const clients = 10;
   const free = Array.from({ length: clients }, () => 0);
@@ -44,7 +43,7 @@ export const callsOf = (operations: number, draw: (bound: number) => number): Ca
   return calls.sort((a, b) => a.effectAt - b.effectAt);
 };
 
-/** Does the next operation of a history; only what takes effect changes the object. */
+/** Generates the next operation. It changes the object only if `takesEffect` is true. */
 type Step = (takesEffect: boolean, at: number) => Done;
 
 const objects: { readonly [Name in ObjectName]: (draw: (bound: number) => number, operations: number) => Step } = {
@@ -79,9 +78,9 @@ const objects: { readonly [Name in ObjectName]: (draw: (bound: number) => number
   },
 };
 
-/** A linearizable history of an object into which every value is put once. */
+/** Generates a linearizable history. Set and queue values are unique. */
 export const objectHistory = (name: ObjectName, operations: number): History<unknown, unknown> => {
-  const draw = drawing(7);
+  const draw = createRandom(7);
   const step = objects[name](draw, operations);
   return callsOf(operations, draw).map(({ process, invokedAt, returnedAt, isLost }, at) => {
     const { input, output } = step(!isLost || draw(2) === 0, at);

@@ -1,5 +1,6 @@
-// `npm run bench -- package [--json]`: what the package costs a user: processor time of the import of each
-// entry, in a process of its own, and size and number of the files. The median of several imports counts.
+// `npm run bench -- package [--json]`
+//
+// Measures the median CPU time to import an entry point in a fresh process, and the package's size and file count.
 
 import { spawnSync } from "node:child_process";
 import { type Measurement, measurementsText } from "./support/measurement.ts";
@@ -21,7 +22,7 @@ const importRow = (entry: string): Measurement => ({
   unit: "ms of CPU",
 });
 
-/** What `npm pack` would put into the package. */
+/** Measures the files that `npm pack` would include. */
 const packed = (): readonly Measurement[] => {
   const options = { encoding: "utf8", shell: process.platform === "win32" } as const;
   const { stdout } = spawnSync("npm", ["pack", "--dry-run", "--json", "--ignore-scripts"], options);

@@ -1,6 +1,7 @@
-// `npm run bench -- protocols [--json] [--seconds N] [--replicas 4,7,13] [--only lab|pbft|raft] [--clients N]`: messages
-// per operation beside the formulas of the textbook. The protocols of the lab are simulated. Replicas of PBFT and Raft are
-// processes on this machine with synced disks, without TLS.
+// `npm run bench -- protocols [--json] [--seconds N] [--replicas 4,7,13] [--only lab|pbft|raft] [--clients N]`
+//
+// Compares the messages per operation with the textbook formulas. The lab's protocols are simulated. PBFT and Raft run
+// as local processes with synced disks and without TLS.
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
@@ -16,10 +17,10 @@ import { option } from "./support/options.ts";
 interface Row extends LoadResult {
   readonly consensus: Consensus;
   readonly replicas: number;
-  /** Between replicas, for each put. */
+  /** Messages between replicas, per put. */
   readonly messages: number;
   readonly syncs: number;
-  /** Of all replicas, for each put, in microseconds. */
+  /** CPU time of all replicas, per put. */
   readonly cpuUs: number;
 }
 
@@ -28,11 +29,11 @@ const seconds = Number(option("seconds") ?? 4);
 const sizes = (option("replicas") ?? "4,7,13").split(",").map(Number);
 const protocols = (["raft", "pbft"] as const).filter((name) => (option("only") ?? name) === name);
 
-/** Each sends what waits as one request, as long as the last one is under way. */
+/** While a client has a request in flight, it batches further puts into its next request. */
 const clients = Number(option("clients") ?? 1);
 const value = Buffer.alloc(256, 120);
 
-/** Messages between replicas for one command, and message delays until its client has the answer. */
+/** The textbook cost of one command: messages between replicas, and message delays until the client's response. */
 const textbook: {
   readonly [K in Consensus]: (replicas: number) => { readonly messages: number; readonly delays: number };
 } = {
@@ -44,7 +45,7 @@ const textbook: {
 
 const measure = async (cluster: ProtocolCluster, outstanding: number): Promise<Row> => {
   const { consensus, replicas } = cluster;
-  // What replicas send without any load does not belong to the puts. First those that are behind catch up.
+  // Let lagging replicas catch up, then measure the idle traffic so that it can be subtracted.
   await sleep(1_000);
   const idle = await cluster.counters();
   const idleFrom = performance.now();

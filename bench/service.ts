@@ -11,9 +11,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { measureDragonboat } from "./service/dragonboat.ts";
 import { etcdName, startEtcd } from "./service/etcd.ts";
-import { killLeaders, middleOf, type Outages, outagesText } from "./service/kills.ts";
+import { killLeaders, medianMs, type Outages, outagesText } from "./service/kills.ts";
 import { type ManyKeys, manyKeys, manyKeysText } from "./service/many-keys.ts";
-import { bareLog, outageMeasurements, putMeasurements, storeMeasurements, type Whole } from "./service/measurements.ts";
+import {
+  bareLog,
+  outageMeasurements,
+  putMeasurements,
+  type SystemSummary,
+  storeMeasurements,
+} from "./service/measurements.ts";
 import { residentBytes } from "./service/processes.ts";
 import { startQuorate } from "./service/quorate.ts";
 import { type Row, requestTables } from "./service/request-tables.ts";
@@ -44,9 +50,9 @@ const workloads: readonly Workload[] = [
 ];
 
 const rows: Row[] = [];
-const wholes: Whole[] = [];
+const wholes: SystemSummary[] = [];
 
-/** Keeps the round with the median rate. */
+/** Runs several rounds and keeps the one with the median rate. */
 const measure = async (system: System, workload: Workload): Promise<void> => {
   const what = `${workload.operation}s, ${workload.name}`;
   const results: Served[] = [];
@@ -74,7 +80,7 @@ const killAll = async (system: System): Promise<Outages> => {
 
 const measureAll = async (system: System, all: readonly Workload[]): Promise<void> => {
   await system.fill({ kind: "keys", count: keys });
-  // A process that has just started has neither compiled its code nor filled its caches.
+  // Warm up the JIT compiler and the caches.
   await system.serve({ ...sharedPuts, seconds: 3 * seconds });
   for (const workload of all) await measure(system, workload);
 };
@@ -85,13 +91,13 @@ const bench = async (system: System): Promise<void> => {
   await measureAll(system, workloads);
   const memoryMb = residentBytes(system.pids()) / 1e6;
   if (!json) console.log(`${system.name.padEnd(8)} memory of the replicas ${Math.round(memoryMb)} MB`);
-  const backMs = middleOf(await killAll(system));
+  const backMs = medianMs(await killAll(system));
   wholes.push({ system: system.name, memoryMb, backMs, allBackMs: await system.restartAll?.() });
 };
 
 const directory = mkdtempSync(join(option("directory") ?? tmpdir(), "quorate-bench-"));
 
-const on = async (
+const withSystem = async (
   name: string,
   start: (options: SystemOptions) => Promise<System>,
   work: (system: System) => Promise<void>,
@@ -105,10 +111,10 @@ const main = async (): Promise<void> => {
   const only = filling?.kind === "log" ? "quorate" : option("only");
   const etcd = only === "quorate" ? undefined : etcdName();
   if (!json) console.log(machineText());
-  if (etcd !== undefined) await on("etcd", startEtcd, bench);
-  if (only !== "etcd") await on("quorate", startQuorate, bench);
+  if (etcd !== undefined) await withSystem("etcd", startEtcd, bench);
+  if (only !== "etcd") await withSystem("quorate", startQuorate, bench);
   const isWhole = filling === null && !killsOnly && only === undefined;
-  if (isWhole) await on("tls", startQuorate, (system) => measureAll(system, [sharedPuts]));
+  if (isWhole) await withSystem("tls", startQuorate, (system) => measureAll(system, [sharedPuts]));
   const program = isWhole ? peerProgram("dragonboat") : undefined;
   const dragonboat = program === undefined ? null : await measureDragonboat(program, join(directory, "dragonboat"));
   const bare = isWhole ? bareLog(seconds) : null;

@@ -1,5 +1,6 @@
-// `npm run bench -- simulator [--json] [--summary] [--seconds N]`: delivered messages a second of the simulator on one core,
-// beside a bare event loop measured in the same run.
+// `npm run bench -- simulator [--json] [--summary] [--seconds N]`
+//
+// Measures the messages that the simulator delivers per second on one core. A bare event loop is the baseline.
 
 import { cpus } from "node:os";
 import {
@@ -33,7 +34,7 @@ import { median } from "./support/processor-time.ts";
 interface Row {
   readonly what: string;
   readonly deliveredPerSecond: number;
-  /** The same by processor time, garbage collection on other threads included: for a machine that has other work. */
+  /** The rate per second of CPU time, including GC threads. It is more reliable on a busy machine. */
   readonly deliveredPerProcessorSecond: number;
   readonly ofBareLoop: number;
   readonly isInSummary: boolean;
@@ -48,7 +49,7 @@ interface Rate {
   readonly perProcessorSecond: number;
 }
 
-/** Runs `once` (which gives what it got done) for so many seconds after a warm-up; the median rates. */
+/** Repeats `once`, which returns its amount of work, for `secondsEach` after a warm-up. Returns the median rates. */
 const rateOf = (once: () => number): Rate => {
   once();
   const rates: Rate[] = [];
@@ -69,7 +70,7 @@ const rateOf = (once: () => number): Rate => {
   };
 };
 
-/** The least that any simulator does: take the earliest event, count it at its process, put the next one in. */
+/** The minimum work of any simulator: pop the earliest event, count it, and schedule the next one. */
 const bareLoop = (events: number) => (): number => {
   const heap = new EventHeap<number>();
   const counts = [0, 0, 0, 0, 0];
@@ -93,11 +94,11 @@ interface Load {
   readonly windowMs?: number;
   readonly cover?: HashCover;
   readonly trace?: boolean;
-  /** Messages, writes and indications are frozen, as in every run of a user's code. */
+  /** Freeze messages, writes and indications, as runs of user code do. */
   readonly freeze?: boolean;
 }
 
-/** One simulated run without faults; how many messages reached a link port of a module. */
+/** Simulates one run without faults, and returns the number of delivered messages. */
 const simulate =
   ({ n, stack: bound, calls, windowMs = 1e9, cover = "outside", trace = false, freeze = false }: Load) =>
   (): number => {
@@ -128,7 +129,7 @@ const simulate =
     return result.deliveries;
   };
 
-/** Passes every message on to the next process: nothing but links at work. */
+/** Forwards every message to the next process, so that only the links are measured. */
 const relay = (): Module<{
   provides: { requests: { start: (text: string) => void }; indications: Record<never, never> };
   uses: { links: Links<string> };
@@ -148,12 +149,12 @@ interface Numbered<M> {
   readonly message: M;
 }
 
-/** How many messages of a session may come before one that was sent earlier; a power of two. */
+/** The size of the reorder buffer. It must be a power of two. */
 const earlyMax = 1_024;
 
 /**
- * Sessions that never end, on a network that loses nothing and reorders. Messages come in the order in which they were
- * sent, as the port promises; without that (`inOrder: false`) every second answer of Raft refuses what came too early.
+ * Permanent sessions over a lossless network that reorders. They deliver in FIFO order, as the port requires. With
+ * `inOrder: false` they don't, and Raft followers reject many appends that arrive early.
  */
 const openSessions = <M>(
   inOrder: boolean,
@@ -175,7 +176,7 @@ const openSessions = <M>(
         if (!inOrder) return io.up.deliver(from, message);
         const early = s.early[from]!;
         let next = s.next[from]!;
-        assert(sequence - next < earlyMax, "one message is overtaken by too many");
+        assert(sequence - next < earlyMax, "the reorder buffer overflowed");
         if (early.length === 0) for (let at = 0; at < earlyMax; at++) early.push(null);
         if (sequence !== next) {
           early[sequence & (earlyMax - 1)] = message;
@@ -193,7 +194,7 @@ const openSessions = <M>(
   },
 });
 
-/** The leader proposes a command so many times a second of virtual time. */
+/** Makes the leader propose a command every `everyMs` of virtual time. */
 const proposer = (
   everyMs: number,
 ): Module<{
@@ -224,7 +225,9 @@ const proposer = (
   },
 });
 
-/** `commitPatienceMs` 0 tells followers at once what is committed, null with the next entries or heartbeat. */
+/**
+ * With `commitPatienceMs` 0, the leader announces commits at once. With null, it piggybacks them on its next message.
+ */
 const raftAt = (perSecond: number, inOrder = true, commitPatienceMs: number | null = 0): AnyBound =>
   stack(proposer(1_000 / perSecond), {
     log: stack(raft<string, string>({ commitPatienceMs }), {
@@ -322,7 +325,7 @@ measure("  the same, over sessions that reorder", {
   calls: () => [],
   windowMs: 4_000,
 });
-/** Virtual seconds that a second simulates. */
+/** Measures the virtual seconds simulated per real second. */
 const raftTimesOf = (commitPatienceMs: number | null): Rate => {
   const windowMs = 20_000;
   const run = simulate({ n: 5, stack: raftAt(100, true, commitPatienceMs), calls: () => [], windowMs });
@@ -370,6 +373,6 @@ else {
     `${Math.round(perSecond)} × real time, ${Math.round(perProcessorSecond)} × processor time`;
   console.log(`Raft, 5 processes, 100 commands a virtual second: ${times(raftTimes)}`);
   if (raftTimesFrugal !== undefined)
-    console.log(`  the same, news of commits with the next entries: ${times(raftTimesFrugal)}`);
+    console.log(`  the same, commit index piggybacked on the next entries: ${times(raftTimesFrugal)}`);
   console.log(measurementsText(measurements));
 }

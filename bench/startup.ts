@@ -1,5 +1,7 @@
-// What a test pays for a store: the time from nothing to the first answered write.
-// `npm run bench -- startup [--rounds N] [--pglite FOLDER]`, where FOLDER has @electric-sql/pglite installed.
+// `npm run bench -- startup [--rounds N] [--pglite FOLDER]`
+//
+// Measures what a store costs a test: the time from its start to the first acknowledged write. FOLDER must have
+// @electric-sql/pglite installed.
 import { execFileSync, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -10,7 +12,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { end, freePort, start } from "./service/processes.ts";
+import { freePort, start, terminate } from "./service/processes.ts";
 
 const { values } = parseArgs({
   options: { rounds: { type: "string", default: "7" }, pglite: { type: "string" }, sample: { type: "string" } },
@@ -22,7 +24,7 @@ const pollMs = 2;
 const pollsMax = 10_000;
 const startsPerProcess = 4;
 
-/** Repeats a request on a bare socket until it succeeds, so that no client library adds to the time of a peer. */
+/** Polls on a raw socket until the request succeeds, so that no client library adds to the measured time. */
 const awaitAnswer = async (port: number, request: string, answer: string): Promise<void> => {
   for (let polls = 0; polls < pollsMax; polls++) {
     const socket = connect(port, "127.0.0.1");
@@ -46,7 +48,7 @@ const redis = async (folder: string): Promise<Stop> => {
   const server = start("redis-server", ["--bind", "127.0.0.1", "--port", `${port}`, "--save", "", "--dir", folder]);
   process.once("exit", () => server.kill());
   await awaitAnswer(port, "SET a 1\r\n", "+OK");
-  return () => end(server);
+  return () => terminate(server);
 };
 
 const etcd = async (folder: string, ...options: readonly string[]): Promise<Stop> => {
@@ -65,7 +67,7 @@ const etcd = async (folder: string, ...options: readonly string[]): Promise<Stop
   const body = JSON.stringify({ key: btoa("a"), value: btoa("1") });
   const put = `POST /v3/kv/put HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
   await awaitAnswer(ports[0], put, "HTTP/1.1 200");
-  return () => end(server);
+  return () => terminate(server);
 };
 
 const fromPgliteFolder = createRequire(resolve(values.pglite ?? ".", "index.js"));

@@ -1,5 +1,7 @@
-// `npm run bench -- studio [--json]`: the web page in Chromium. What a browser loads before the first frame beside its
-// budget, the time until that frame, and how long frames take while runs of growing length are moved and zoomed.
+// `npm run bench -- studio [--json]`
+//
+// Measures the studio in Chromium: the bytes and time until the first frame, and the frame rate while it pans and zooms
+// through traces of growing length.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream, mkdtempSync, rmSync } from "node:fs";
@@ -12,7 +14,7 @@ const lengths: readonly number[] = [10_000, 100_000, 1_000_000];
 const processes = 5;
 const folder = mkdtempSync(join(tmpdir(), "quorate-studio-"));
 
-/** A run of messages from each process to the next one: a trace file of so many events. */
+/** Writes a trace file of `events` events, in which each process sends to the next one in a ring. */
 const writeRun = async (path: string, events: number): Promise<void> => {
   const file = createWriteStream(path);
   const nodes = Array.from({ length: processes }, (_, id) => ({ id, name: `s${id + 1}` }));
@@ -29,7 +31,7 @@ const writeRun = async (path: string, events: number): Promise<void> => {
   await once(file, "finish");
 };
 
-/** A studio that ends with its block. */
+/** Starts a studio server, which is killed when the result is disposed. */
 const serve = async (path?: string): Promise<{ readonly url: string } & Disposable> => {
   const args = ["dist/cli/main.js", "studio", ...(path === undefined ? [] : [path]), "--port", "0", "--json"];
   const studio = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
@@ -38,7 +40,7 @@ const serve = async (path?: string): Promise<{ readonly url: string } & Disposab
   return { url, [Symbol.dispose]: () => void studio.kill() };
 };
 
-/** Code for the page: milliseconds between frames while it pans, and zooms from the whole run to 20 events and back. */
+/** A script for the page. It pans, zooms in to 20 events and out again, and returns the frame times in milliseconds. */
 const frames = (events: number): string => `new Promise((resolve) => {
   const canvas = document.querySelector("canvas.diagram");
   const times = [];

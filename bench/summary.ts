@@ -1,5 +1,7 @@
-// `npm run bench [-- --parts NAME,…] [--json|--markdown]`: the tables of README.md and docs/reference/performance.md. Other options,
-// such as `--etcd PATH`, go to the benches.
+// `npm run bench [-- --parts NAME,…] [--json|--markdown]`
+//
+// Produces the tables of README.md and docs/reference/performance.md. Other options, such as `--etcd PATH`, are passed
+// on to each benchmark.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { type Measurement, measurementsMarkdown, measurementsText } from "./support/measurement.ts";
@@ -14,7 +16,7 @@ const parts = new Map([
 
 interface Report {
   readonly measurements: readonly Measurement[];
-  /** In Markdown. */
+  /** Tables in Markdown. */
   readonly tables?: readonly string[];
 }
 
@@ -22,7 +24,7 @@ const reportOf = (part: string): Report => {
   console.error(`measuring: ${part}`);
   const [name, ...args] = parts.get(part)!;
   const file = fileURLToPath(new URL(`${name}.js`, import.meta.url));
-  // With --summary a bench leaves out the rows that the pages don't show.
+  // With --summary, a benchmark skips the rows that the documentation doesn't show.
   const { stdout } = spawnSync(process.execPath, [file, ...args, "--json", "--summary", ...process.argv.slice(2)], {
     encoding: "utf8",
     stdio: ["ignore", "pipe", "inherit"],

@@ -1,6 +1,6 @@
 import { isCallOf, type MessageCount } from "./message-count.ts";
 
-// The book counts the message of a process to itself.
+// The book includes the messages that a process sends to itself.
 const all = { sizes: [4, 7, 10], isCounted: () => true };
 const broadcast = { ...all, scenario: "byzantine/consistent-broadcast", isOperation: isCallOf("broadcast") };
 

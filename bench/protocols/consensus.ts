@@ -7,10 +7,10 @@ const hasKind =
   ({ data }: TraceEvent): boolean =>
     kinds.includes((data as { readonly kind?: string }).kind ?? "");
 
-/** Equal delays: no message overtakes another, so none is repeated. */
+/** With equal delays, messages are never reordered, so none is sent twice. */
 const steady = (n: number) => ({ n, f: 0, delayMsMin: 1, delayMsMax: 1, syncMsMin: 0.1, syncMsMax: 0.1 });
 
-/** The book counts the messages of a process to itself, and none of the failure detector. */
+/** The book includes messages that a process sends to itself, and excludes those of the failure detector. */
 const decision = {
   sizes,
   parameters: steady,
@@ -19,7 +19,7 @@ const decision = {
 };
 const command = { sizes, parameters: steady, isOperation: isCallOf("propose") };
 
-/** Consensus and replicated logs, without heartbeats and the requests of clients. */
+/** Consensus and replicated logs. Heartbeats and client requests aren't counted. */
 export const consensusCounts: readonly MessageCount[] = [
   {
     ...decision,
@@ -62,7 +62,7 @@ export const consensusCounts: readonly MessageCount[] = [
     ...command,
     name: "Viewstamped Replication, one command",
     scenario: "consensus/viewstamped",
-    // Slightly more: a backup acknowledges again if a heartbeat arrives before the commit.
+    // The measured count is slightly higher: a backup acknowledges again if a heartbeat precedes the commit.
     isCounted: hasKind("Prepare", "PrepareOk"),
     formula: "2 (n − 1)",
     expected: (n) => 2 * (n - 1),
@@ -72,7 +72,7 @@ export const consensusCounts: readonly MessageCount[] = [
     scenario: "byzantine/hotstuff",
     sizes,
     parameters: steady,
-    // Each leader sends its proposal to p0, and p0 sends its own to p1.
+    // Count one proposal per view: the copy sent to p0, or to p1 if p0 is the leader.
     isOperation: (event) =>
       event.kind === "send" && hasKind("proposal")(event) && event.peer === (event.node === 0 ? 1 : 0),
     isCounted: hasKind("proposal", "vote", "certified", "new-view", "wish"),

@@ -84,7 +84,7 @@ export const coordinationCounts: readonly MessageCount[] = [
     formula: "2",
     expected: () => 2,
     sizes,
-    // Without delays no probe is under way when the run ends.
+    // With zero delays, no probe is in flight when the run ends.
     parameters: (n) => ({ n, f: 0, delayMsMin: 0, delayMsMax: 0 }),
     isOperation: ({ kind, name }) => kind === "timer" && name === "period",
     isCounted: hasKind("ping", "ping-req", "ack"),

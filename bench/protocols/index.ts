@@ -5,7 +5,7 @@ import type { MessageCount } from "./message-count.ts";
 import { reliableBroadcastCounts } from "./reliable-broadcast.ts";
 import { replicationCounts } from "./replication.ts";
 
-/** The protocols of the lab that have a formula. */
+/** The lab protocols whose message count has a textbook formula. */
 export const messageCounts: readonly MessageCount[] = [
   // In the order of the course.
   ...coordinationCounts,

@@ -2,22 +2,22 @@ import type { SystemModel, TraceEvent } from "quorate/model";
 import { findScenario } from "quorate/scenarios";
 import { prepare, runOnce } from "quorate/simulate";
 
-/** What an operation of a protocol costs by the textbook, and how to count the same in a simulated run. */
+/** The textbook message count of an operation, and how to measure it in a simulated run. */
 export interface MessageCount {
   /** Protocol and operation: `Ricart–Agrawala, one entry`. */
   readonly name: string;
   readonly scenario: string;
-  /** As the textbook writes it: `2 (n − 1)`. */
+  /** The formula for display, such as `2 (n − 1)`. */
   readonly formula: string;
   readonly expected: (n: number) => number;
-  /** Numbers of processes. */
+  /** The process counts to measure. */
   readonly sizes: readonly number[];
   readonly parameters: (n: number) => { readonly [name: string]: number | string | boolean };
-  /** The formulas assume no faults, so the model is reliable and synchronous unless this says otherwise. */
+  /** Overrides for the default model, which is reliable and synchronous because the formulas assume no faults. */
   readonly model?: Partial<SystemModel>;
-  /** True of one event for each operation. */
+  /** Must match exactly one event per operation. */
   readonly isOperation: (event: TraceEvent) => boolean;
-  /** Which sends the formula counts. By default those to another process. */
+  /** Selects the sends that the formula counts. Default: those to another process. */
   readonly isCounted?: (send: TraceEvent) => boolean;
 }
 
@@ -29,7 +29,7 @@ const toAnother = ({ node, peer }: TraceEvent): boolean => node !== peer;
 export const messagesPerOperation = (count: MessageCount, n: number): number => {
   const { scenario: id, isOperation, isCounted = toAnother } = count;
   const scenario = findScenario(id);
-  if (scenario === undefined) throw new Error(`there is no scenario ${id}`);
+  if (scenario === undefined) throw new Error(`unknown scenario ${id}`);
   const model = { network: "reliable", nodes: "crash-stop", timing: "synchronous", ...count.model } as const;
   const prepared = prepare(scenario, count.parameters(n), model);
   const traces: (readonly TraceEvent[])[] = [];
@@ -43,7 +43,7 @@ export const messagesPerOperation = (count: MessageCount, n: number): number => 
   return events.filter((event) => event.kind === "send" && isCounted(event)).length / operations;
 };
 
-/** A call of this request from outside. */
+/** Matches an external call of the given request. */
 export const isCallOf =
   (request: string) =>
   ({ kind, name }: TraceEvent): boolean =>

@@ -4,7 +4,7 @@ const broadcast = {
   sizes: [4, 7, 10],
   parameters: (n: number) => ({ n, f: 0 }),
   isOperation: isCallOf("broadcast"),
-  // The book counts the message of a process to itself.
+  // The book includes the messages that a process sends to itself.
   isCounted: () => true,
 };
 

@@ -1,7 +1,7 @@
 import type { TraceEvent } from "quorate/model";
 import { isCallOf, type MessageCount } from "./message-count.ts";
 
-/** Heartbeats are so rare that a run has none. */
+/** The heartbeat interval is so long that no heartbeat is counted. */
 const chain = (scenario: string, request: "append" | "read") => ({
   scenario,
   sizes: [4, 7, 10],
@@ -19,7 +19,7 @@ const commit = { sizes: [2, 5, 9], isOperation: isCallOf("commit") };
 const allVoteYes = (participants: number) => ({ participants, noOneIn: 0 });
 const kindOf = ({ data }: TraceEvent): unknown => (data as { readonly kind?: unknown }).kind;
 
-/** With the messages of the client. For atomic commit, n is the number of participants. */
+/** These counts include the client's messages. For atomic commit, n is the number of participants. */
 export const replicationCounts: readonly MessageCount[] = [
   {
     name: "primary-backup, update",
@@ -30,7 +30,7 @@ export const replicationCounts: readonly MessageCount[] = [
     parameters: (n) => ({ n, f: 0, readPercent: 0, pingMs: 10_000 }),
     isOperation: isCallOf("append"),
   },
-  // n + 1 until the reply, and n − 1 acknowledgements.
+  // n + 1 messages up to the reply, plus n − 1 acknowledgements.
   { ...chain("replication/chain", "append"), name: "chain replication, update", formula: "2n", expected: (n) => 2 * n },
   { ...chain("replication/craq", "read"), name: "CRAQ, clean read", formula: "2", expected: () => 2 },
   {
@@ -40,7 +40,7 @@ export const replicationCounts: readonly MessageCount[] = [
     formula: "3n",
     expected: (n) => 3 * n,
     parameters: (n) => ({ ...allVoteYes(n), transactions: 1, syncMsMax: 1 }),
-    // The formula ends with the decision. Acknowledgements only let the coordinator forget it.
+    // The formula counts messages up to the decision, so acknowledgements are excluded.
     isCounted: (send) => kindOf(send) !== "acknowledge",
   },
   {
@@ -55,7 +55,7 @@ export const replicationCounts: readonly MessageCount[] = [
     ...commit,
     name: "Paxos Commit, F = 1",
     scenario: "commit/paxos",
-    // Gray and Lamport count one less: there a participant begins the commit, and needs no prepare message.
+    // Gray and Lamport count one fewer: their initiator is a participant and needs no prepare message.
     formula: "(n + 1)(F + 3) − 3",
     expected: (n) => (n + 1) * 4 - 3,
     parameters: (n) => ({ ...allVoteYes(n), f: 0, timeoutMs: 1_000 }),

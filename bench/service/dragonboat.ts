@@ -2,11 +2,11 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { end } from "./processes.ts";
+import { terminate } from "./processes.ts";
 
-/** What a peer reached with 256 outstanding puts. */
+/** The throughput of another system with 256 outstanding puts. */
 export interface PeerRate {
-  /** With its version. */
+  /** The system's name and version. */
   readonly name: string;
   readonly perSecond: number;
 }
@@ -14,8 +14,8 @@ export interface PeerRate {
 const runMsMax = 120_000;
 
 /**
- * Runs three replicas of a store on dragonboat, each as `PROGRAM ID DIRECTORY`. The leader puts load on itself, prints
- * `put 256 open N/s`, and exits.
+ * Runs three dragonboat replicas, each as `PROGRAM ID DIRECTORY`. The leader generates its own load, prints `put 256
+ * open N/s`, and exits.
  */
 export const measureDragonboat = async (program: string, directory: string): Promise<PeerRate> => {
   const children = ["1", "2", "3"].map((id) =>
@@ -24,10 +24,10 @@ export const measureDragonboat = async (program: string, directory: string): Pro
   const output: Buffer[] = [];
   for (const { stdout } of children) stdout.on("data", (chunk: Buffer) => output.push(chunk));
   await Promise.race(children.map((child) => once(child, "close")));
-  await Promise.all(children.map(end));
+  await Promise.all(children.map(terminate));
   const rate = /put +256 open +(\d+)\/s/.exec(Buffer.concat(output).toString());
   if (rate === null) throw new Error(`${program} printed no line "put 256 open N/s"`);
-  // Go lists the versions of a program's modules in the program.
+  // A Go binary embeds the versions of its modules.
   const version = /\ndep\t\S*\/dragonboat\/v\d+\tv(\S+)/.exec(readFileSync(program, "latin1"))?.[1];
   return { name: `dragonboat ${version ?? "of unknown version"}`, perSecond: Number(rate[1]) };
 };

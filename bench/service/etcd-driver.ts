@@ -5,21 +5,20 @@ import { valueBytes, type Workload } from "./workload.ts";
 
 const program = resolve(".cache", "etcd-driver");
 
-/** What bench/etcd-driver does. */
+/** A task for the Go program in bench/etcd-driver. */
 export type Task =
   | ({ readonly kind: "load" } & Workload)
   | { readonly kind: "fill"; readonly keys: number; readonly outstanding: number }
   | { readonly kind: "leader" }
   | { readonly kind: "failover"; readonly leaderPid: number };
 
-/** Compiles the driver, unless Go finds it up to date. */
+/** Compiles the driver. Go's build cache skips the work if it is up to date. */
 export const buildDriver = (): void => {
   const args = ["build", "-buildvcs=false", "-o", program];
   if (spawnSync("go", args, { cwd: resolve("bench", "etcd-driver"), stdio: "inherit" }).status !== 0)
     throw new Error("bench/etcd-driver cannot be built: install Go 1.26, or leave etcd out with --only quorate");
 };
 
-/** Runs a task, and returns its result. */
 export const drive = async <Result>(
   endpoints: readonly string[],
   task: Task,
@@ -32,5 +31,5 @@ export const drive = async <Result>(
     if (line !== "connected") return JSON.parse(line) as Result;
     onConnected?.();
   }
-  throw new Error(`the task "${task.kind}" failed on etcd: its error stands above`);
+  throw new Error(`the task "${task.kind}" failed on etcd: see the error above`);
 };

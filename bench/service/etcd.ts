@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { peerProgram } from "../support/options.ts";
 import { buildDriver, drive } from "./etcd-driver.ts";
 import type { LoadResult } from "./load.ts";
-import { cpuSeconds, end, freePort, start } from "./processes.ts";
+import { cpuSeconds, freePort, start, terminate } from "./processes.ts";
 import type { System, SystemOptions } from "./system.ts";
 import { sharedClient } from "./workload.ts";
 
@@ -24,7 +24,7 @@ const argsOf = (member: Member, members: readonly Member[], directory: string): 
   ...["--initial-cluster-state", "new", "--quota-backend-bytes", String(8 * 2 ** 30)],
 ];
 
-/** Three members of etcd. Load goes to the leader, which saves etcd the forwarding. */
+/** Starts three etcd members. Load is sent directly to the leader, so etcd pays nothing for forwarding. */
 export const startEtcd = async ({ directory }: SystemOptions): Promise<System> => {
   buildDriver();
   mkdirSync(directory, { recursive: true });
@@ -57,12 +57,12 @@ export const startEtcd = async ({ directory }: SystemOptions): Promise<System> =
       return tookMs;
     },
     async stop() {
-      await Promise.all(children.map(end));
+      await Promise.all(children.map(terminate));
     },
   };
 };
 
-/** `etcd` and its version; undefined if it is not on this machine. */
+/** Returns `etcd VERSION`, or undefined if etcd isn't installed. */
 export const etcdName = (): string | undefined => {
   const program = peerProgram("etcd");
   return program && `etcd ${/Version: (\S+)/.exec(execFileSync(program, ["--version"], { encoding: "utf8" }))?.[1]}`;

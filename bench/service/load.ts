@@ -1,10 +1,9 @@
-/** The result of a closed loop. */
 export interface LoadResult {
   readonly outstanding: number;
   readonly perSecond: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** All that were made, with the warm-up. */
+  /** The total number of calls, including the warm-up. */
   readonly calls: number;
   readonly failed: number;
 }
@@ -13,8 +12,8 @@ const quantile = (sorted: Float64Array, share: number): number =>
   sorted.length === 0 ? Number.NaN : sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))]!;
 
 /**
- * Keeps `outstanding` requests open for `seconds`, after a warm-up of a fifth of that, and measures how long each took.
- * The next request goes out as soon as one is answered: a closed loop.
+ * Runs a closed loop: each of `outstanding` callers sends its next request as soon as the previous one completes.
+ * Measures throughput and latency for `seconds`, after a warm-up of a fifth of that time.
  */
 export const load = async (
   outstanding: number,

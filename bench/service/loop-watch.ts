@@ -1,5 +1,5 @@
-// Loaded into a replica that is measured: how long its event loop was held at most, and how much of that was the thread's own
-// processor time. The rest it waited for a core, of which the other processes of the bench want theirs too. Linux only.
+// Preloaded into a replica to measure event loop stalls (Linux only). A 5 ms timer records how late it fires. The main
+// thread's CPU time during the stall separates the replica's own work from waiting for a core.
 import { readFileSync, writeFileSync } from "node:fs";
 import { PerformanceObserver } from "node:perf_hooks";
 
@@ -7,11 +7,11 @@ const file = process.env["QUORATE_LOOP_WATCH"];
 const stepMs = 5;
 const writtenMs = 500;
 
-/** Processor time of the main thread so far, in milliseconds. */
+/** The CPU time that the main thread has used. */
 const ownMs = (): number =>
   Number(readFileSync(`/proc/${process.pid}/task/${process.pid}/schedstat`, "utf8").split(" ")[0]) / 1e6;
 
-/** A time in which the thread was held, or the collector at work. Milliseconds. */
+/** The interval of a stall or a garbage collection, in milliseconds. */
 interface Span {
   readonly from: number;
   readonly to: number;
@@ -19,19 +19,19 @@ interface Span {
 
 if (file !== undefined) {
   const collections: Span[] = [];
-  // What it hears of a collection comes later than the hold that the collection was part of.
+  // GC entries arrive after the stall that contained them, so they are matched with stalls later.
   new PerformanceObserver((list) => {
     for (const { startTime, duration } of list.getEntries())
       collections.push({ from: startTime, to: startTime + duration });
   }).observe({ entryTypes: ["gc"] });
-  const longHolds: (Span & { readonly ownMs: number })[] = [];
+  const longStalls: (Span & { readonly ownMs: number })[] = [];
   const collectedIn = ({ from, to }: Span): number =>
     collections.reduce((sum, one) => sum + Math.max(0, Math.min(to, one.to) - Math.max(from, one.from)), 0);
   let due = performance.now() + stepMs;
   let own = ownMs();
   let heldMsMax = 0;
   let ownMsMax = 0;
-  const look = (): void => {
+  const sample = (): void => {
     const now = performance.now();
     const used = ownMs();
     const held = now - due;
@@ -39,20 +39,20 @@ if (file !== undefined) {
       heldMsMax = Math.max(heldMsMax, held);
       const ownHeld = Math.min(held, used - own);
       ownMsMax = Math.max(ownMsMax, ownHeld);
-      if (ownHeld > 20) longHolds.push({ from: due - stepMs, to: now, ownMs: ownHeld });
+      if (ownHeld > 20) longStalls.push({ from: due - stepMs, to: now, ownMs: ownHeld });
     }
     own = used;
     due = now + stepMs;
-    setTimeout(look, stepMs).unref();
+    setTimeout(sample, stepMs).unref();
   };
-  setTimeout(look, stepMs).unref();
+  setTimeout(sample, stepMs).unref();
   setInterval(() => {
-    const longest = longHolds.toSorted((one, other) => other.ownMs - one.ownMs)[0];
+    const longest = longStalls.toSorted((one, other) => other.ownMs - one.ownMs)[0];
     const ownCollectingMs = longest === undefined ? 0 : collectedIn(longest);
-    const over20Collecting = longHolds.filter((hold) => collectedIn(hold) > hold.ownMs / 2).length;
+    const over20Collecting = longStalls.filter((stall) => collectedIn(stall) > stall.ownMs / 2).length;
     writeFileSync(
       file,
-      JSON.stringify({ heldMsMax, ownMsMax, ownCollectingMs, over20: longHolds.length, over20Collecting }),
+      JSON.stringify({ heldMsMax, ownMsMax, ownCollectingMs, over20: longStalls.length, over20Collecting }),
     );
   }, writtenMs).unref();
 }

@@ -2,13 +2,13 @@ import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { figure, type Measurement } from "../support/measurement.ts";
 import type { PeerRate } from "./dragonboat.ts";
-import { middleOf, type Outages } from "./kills.ts";
+import { medianMs, type Outages } from "./kills.ts";
 import type { ManyKeys } from "./many-keys.ts";
 import type { Row } from "./request-tables.ts";
 import { sharedClient } from "./workload.ts";
 
-/** What was measured of a system beside its requests. */
-export interface Whole {
+/** A system's memory use and recovery times. */
+export interface SystemSummary {
   readonly system: string;
   readonly memoryMb: number;
   /** Milliseconds from the kill of the leader to the next put that succeeds. */
@@ -22,7 +22,7 @@ interface HostRow {
   readonly putsPerSecond: number;
 }
 
-/** Puts a second of the bare replicated log on our host, 256 outstanding, in processes of its own; null if it fails. */
+/** Runs bench/host.ts and returns its puts per second with 256 outstanding, or null if it fails. */
 export const bareLog = (seconds: number): number | null => {
   const bench = fileURLToPath(new URL("../host.js", import.meta.url));
   const { status, stdout } = spawnSync(process.execPath, [bench, "--json", "--open", "--seconds", String(seconds)], {
@@ -32,7 +32,7 @@ export const bareLog = (seconds: number): number | null => {
   return (JSON.parse(stdout) as HostRow[]).find(({ outstanding }) => outstanding === 256)?.putsPerSecond ?? null;
 };
 
-/** Our figure divided by a peer's. */
+/** Divides quorate's figure by that of another system. */
 const ratio = (
   ours: number | undefined,
   theirs: number | undefined,
@@ -42,7 +42,7 @@ const ratio = (
     ? { measured: null, unit: "×", beside: `needs ${peer}: see docs/reference/performance.md` }
     : { measured: ours / theirs, unit: "×", beside: `${figure(ours)}; ${peer}: ${figure(theirs)}` };
 
-/** Puts of the shared client, beside peers that have no client. */
+/** Compares the shared client's put rate with TLS, with dragonboat and with the bare log. */
 export const putMeasurements = (
   rows: readonly Row[],
   bare: number | null,
@@ -60,10 +60,10 @@ export const putMeasurements = (
   ];
 };
 
-/** How long writes paused. */
+/** The write outages after crashes. */
 export const outageMeasurements = (
   outages: readonly Outages[],
-  wholes: readonly Whole[],
+  wholes: readonly SystemSummary[],
   etcd: string,
 ): readonly Measurement[] => {
   const [ours, theirs] = ["quorate", "etcd"].map((name) => outages.find(({ system }) => system === name));
@@ -75,7 +75,7 @@ export const outageMeasurements = (
     beside: theirs === undefined ? "" : `${etcd}: ${figure(value(theirs))} ms`,
   });
   return [
-    afterKill("median", middleOf),
+    afterKill("median", medianMs),
     afterKill("worst", ({ tookMs }) => Math.max(...tookMs)),
     ...wholes
       .flatMap(({ allBackMs }) => allBackMs ?? [])
@@ -89,7 +89,7 @@ export const outageMeasurements = (
   ];
 };
 
-/** A large store: its start if that was measured, otherwise its memory. */
+/** Reports a large store's restart times if they were measured, and otherwise its memory. */
 export const storeMeasurements = (stores: readonly ManyKeys[], etcd: string): readonly Measurement[] => {
   const [ours, theirs] = ["quorate", "etcd"].map((name) => stores.find(({ system }) => system === name));
   if (ours === undefined) return [];

@@ -2,7 +2,7 @@ import { scenarios } from "quorate/scenarios";
 import { type AnyScenario, prepare, runOnce } from "quorate/simulate";
 import type { Consensus } from "./protocol-cluster.ts";
 
-/** Each message takes one millisecond and all else no time, so the time of an operation is its number of delays. */
+/** Each message takes 1 ms and everything else is instant, so an operation's latency equals its message delays. */
 const unitDelays = {
   ...{ clients: 1, f: 0, delayMsMin: 1, delayMsMax: 1, delays: "uniform", gstMs: 0, chaosDelayMsMax: 1 },
   ...{ syncMsMin: 0, syncMsMax: 0 },
@@ -11,7 +11,7 @@ const runs = 20;
 /** The delays are the same for any number of replicas. */
 const replicas = 4;
 
-/** Simulates a client and gives the message delays from its call to its answer: the fewest, since runs have faults. */
+/** Returns the message delays from a client's call to its response. It takes the minimum, because runs have faults. */
 export const messageDelays = (consensus: Consensus): number => {
   const id = consensus === "pbft" ? "byzantine/pbft" : "service/counter";
   const scenario = scenarios.find((one) => one.id === id) as AnyScenario;

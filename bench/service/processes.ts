@@ -19,7 +19,7 @@ const statOf = (pid: number): readonly string[] => {
   return text.slice(text.lastIndexOf(")") + 2).split(" ");
 };
 
-/** Processor time of processes so far, in seconds, of the kernel's and their own. Linux only. */
+/** The total user and system CPU time of these processes. Linux only. */
 export const cpuSeconds = (pids: readonly number[]): number =>
   pids.reduce((sum, pid) => {
     const fields = statOf(pid);
@@ -33,12 +33,12 @@ export const residentBytes = (pids: readonly number[]): number =>
     return sum + Number(line?.[1] ?? 0) * 1024;
   }, 0);
 
-/** Starts a process whose output nobody reads. */
+/** Starts a process and discards its output. */
 export const start = (command: string, args: readonly string[], env: NodeJS.ProcessEnv = process.env): ChildProcess =>
   spawn(command, args, { stdio: "ignore", env });
 
-/** Ends a process, kindly at first. */
-export const end = (child: ChildProcess): Promise<void> =>
+/** Sends SIGTERM, then SIGKILL after three seconds, and waits for the exit. */
+export const terminate = (child: ChildProcess): Promise<void> =>
   new Promise((resolve) => {
     if (child.exitCode !== null || child.signalCode !== null) return resolve();
     const hard = setTimeout(() => child.kill("SIGKILL"), 3_000);

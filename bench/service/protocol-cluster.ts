@@ -2,9 +2,8 @@ import { join } from "node:path";
 import { KeyValueClient } from "quorate/client";
 import { makeLocalCluster } from "quorate/node";
 import { readClusterFile, replicaNodeOptions } from "#internals";
-import { cpuSeconds, end, start } from "./processes.ts";
+import { cpuSeconds, start, terminate } from "./processes.ts";
 
-/** How the replicas agree. */
 export type Consensus = "raft" | "pbft";
 
 /** Sums over all replicas since their start. */
@@ -14,7 +13,7 @@ export interface Counters {
   readonly cpuSeconds: number;
 }
 
-/** A cluster of one of the protocols, as processes. */
+/** A Raft or PBFT cluster of local processes. */
 export interface ProtocolCluster {
   readonly consensus: Consensus;
   readonly replicas: number;
@@ -55,7 +54,7 @@ export const startProtocol = async (
   try {
     for (const client of clients) await client.put("warm", "up");
   } catch (error) {
-    await Promise.all(children.map(end));
+    await Promise.all(children.map(terminate));
     throw error;
   }
   let next = 0;
@@ -76,7 +75,7 @@ export const startProtocol = async (
     },
     async stop() {
       await Promise.all(clients.map((client) => client.close()));
-      await Promise.all(children.map(end));
+      await Promise.all(children.map(terminate));
     },
   };
 };

@@ -6,9 +6,9 @@ import { KeyValueClient } from "quorate/client";
 import { makeLocalCluster } from "quorate/node";
 import { type ClusterFile, readClusterFile, replicaNodeOptions } from "#internals";
 import { load } from "./load.ts";
-import { cpuSeconds, end, start } from "./processes.ts";
-import { bring, folderBytes, readFolder } from "./restart.ts";
-import type { Filling, LoopHeld, Restart, Served, System, SystemOptions } from "./system.ts";
+import { cpuSeconds, start, terminate } from "./processes.ts";
+import { folderBytes, preparePageCache, readFolder } from "./restart.ts";
+import type { Filling, LoopStalls, Restart, Served, System, SystemOptions } from "./system.ts";
 import { keyOf, sharedClient, valueBytes, type Workload } from "./workload.ts";
 
 const loopWatch = new URL("loop-watch.js", import.meta.url).href;
@@ -22,23 +22,23 @@ const leaderOf = async (client: KeyValueClient): Promise<number> => {
   }
 };
 
-/** The index up to which a replica has applied the log; -1 while it does not answer. */
+/** Returns a replica's applied index, or -1 if it doesn't respond. */
 const appliedAt = async ({ members }: ClusterFile, id: number): Promise<number> => {
   const { admin } = members.find((member) => member.id === id)!;
   const page = await fetch(`http://${admin!.host}:${admin!.port}/metrics`).catch(() => null);
   return Number(/^quorate_applied_index (\d+)$/m.exec((await page?.text()) ?? "")?.[1] ?? -1);
 };
 
-/** Milliseconds until a replica has applied the log up to an index. */
-const applied = async (file: ClusterFile, id: number, index: number): Promise<number> => {
+/** Waits until a replica has applied `index`, and returns the elapsed milliseconds. */
+const awaitApplied = async (file: ClusterFile, id: number, index: number): Promise<number> => {
   const started = performance.now();
   while ((await appliedAt(file, id)) < index) await new Promise((resolve) => setTimeout(resolve, 20));
   return performance.now() - started;
 };
 
 const value = Buffer.alloc(valueBytes, "x");
-/** Keys between two looks at the length of the log. */
-const keysPerLook = 1_024;
+/** The log size is checked once per this many keys. */
+const keysPerSizeCheck = 1_024;
 
 const calls: Record<Workload["operation"], (client: KeyValueClient, key: string) => Promise<unknown>> = {
   put: (client, key) => client.put(key, value),
@@ -69,7 +69,7 @@ const fill = async (client: KeyValueClient, filling: Filling, logs: readonly str
   let isFull = false;
   const wantsMore = (): boolean => {
     if (filling.kind === "keys") return keys < filling.count;
-    isFull ||= keys % keysPerLook === 0 && logs.some((log) => folderBytes(log) >= filling.mb * 1e6);
+    isFull ||= keys % keysPerSizeCheck === 0 && logs.some((log) => folderBytes(log) >= filling.mb * 1e6);
     return !isFull;
   };
   const caller = async (): Promise<void> => {
@@ -119,8 +119,8 @@ export const startQuorate = async ({
       await client.put("after", "1");
       const tookMs = performance.now() - killed;
       startOne(leader);
-      // Until it has replayed its log, the next kill would leave the cluster without a majority that is ready.
-      await applied(file, leader, await appliedAt(file, await leaderOf(client)));
+      // Wait until the restarted replica has caught up. Otherwise the next kill would leave no ready majority.
+      await awaitApplied(file, leader, await appliedAt(file, await leaderOf(client)));
       return tookMs;
     },
     async restartAll() {
@@ -135,7 +135,7 @@ export const startQuorate = async ({
     },
     loopHeld: () =>
       (watchesLoops ? [...children.keys()] : []).map(
-        (id) => JSON.parse(readFileSync(watchFile(id), "utf8")) as LoopHeld,
+        (id) => JSON.parse(readFileSync(watchFile(id), "utf8")) as LoopStalls,
       ),
     async restartFollower(from, times) {
       leader = await leaderOf(client);
@@ -143,21 +143,21 @@ export const startQuorate = async ({
       const restarts: Restart[] = [];
       for (let done = 0; done < times; done++) {
         const index = await appliedAt(file, id);
-        await end(children.get(id)!);
+        await terminate(children.get(id)!);
         const logBytes = folderBytes(logOf(id));
-        bring(logOf(id), from);
+        preparePageCache(logOf(id), from);
         const readMs = readFolder(logOf(id));
-        bring(logOf(id), from);
+        preparePageCache(logOf(id), from);
         startOne(id);
-        const aliveMs = await applied(file, id, 0);
-        const startMs = aliveMs + (await applied(file, id, index));
+        const aliveMs = await awaitApplied(file, id, 0);
+        const startMs = aliveMs + (await awaitApplied(file, id, index));
         restarts.push({ logBytes, readMs, aliveMs, startMs, startCpuSeconds: cpuSeconds([children.get(id)!.pid!]) });
       }
       return restarts;
     },
     async stop() {
       await client.close();
-      await Promise.all([...children.values()].map(end));
+      await Promise.all([...children.values()].map(terminate));
     },
   };
 };

@@ -8,7 +8,7 @@ export interface Row extends Served {
   readonly workload: Workload;
 }
 
-/** Rates beside those of etcd, and latency and CPU time in a second table. */
+/** Returns two Markdown tables that compare quorate with etcd: throughput, and latency with CPU time. */
 export const requestTables = (rows: readonly Row[], etcd: string): readonly string[] => {
   const pairs = rows
     .filter(({ system }) => system === "quorate")

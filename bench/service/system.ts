@@ -1,71 +1,65 @@
 import type { LoadResult } from "./load.ts";
 import type { Workload } from "./workload.ts";
 
-/** How a system served a workload. */
 export interface Served extends LoadResult {
   /** CPU time of all replicas per call. */
   readonly cpuUs: number;
 }
 
-/** How much is put: a number of keys, or keys until the log of a replica has this many megabytes (10^6). */
+/** When to stop filling: at a number of keys, or when a replica's log reaches a size (1 MB is 10^6 bytes). */
 export type Filling = { readonly kind: "keys"; readonly count: number } | { readonly kind: "log"; readonly mb: number };
 
-/** One replicated key-value store under measurement: three replicas as processes on this machine, synced to disk. */
+/** A key-value store under test: three local replica processes that sync every write. */
 export interface System {
   readonly name: string;
-  /** Process ids of the replicas that run. */
   readonly pids: () => readonly number[];
   /** Runs a workload through the system's own client. */
   readonly serve: (workload: Workload) => Promise<Served>;
-  /** Puts each key once, and returns their number. */
+  /** Puts distinct keys and returns their number. */
   readonly fill: (filling: Filling) => Promise<number>;
-  /** Kills the leader with SIGKILL; the milliseconds until a put succeeds again. The replica is started again after that. */
+  /** Kills the leader and returns the milliseconds until a put succeeds. Then restarts the killed replica. */
   readonly killLeader: () => Promise<number>;
-  /** The longest that the event loop of each replica was held since its start. */
-  readonly loopHeld?: () => readonly LoopHeld[];
-  /**
-   * Stops a follower, then reads its log once and starts it until it answers, so often: with its files in the kernel's
-   * memory, or from the disk.
-   */
+  /** The event loop stalls of each replica since its start. */
+  readonly loopHeld?: () => readonly LoopStalls[];
+  /** Restarts a follower `times` times, with its log in the page cache or only on disk. */
   readonly restartFollower?: (from: LogFrom, times: number) => Promise<readonly Restart[]>;
-  /** Kills all replicas and starts them again; the milliseconds from the start of the second to the first put. */
+  /** Kills and restarts all replicas. Returns the milliseconds from the second replica's start until a put succeeds. */
   readonly restartAll?: () => Promise<number>;
   readonly stop: () => Promise<void>;
 }
 
-/** Where the files of a log are when they are read: in the kernel's memory, or on the disk alone. */
+/** Whether the log is read from the page cache or from disk. */
 export type LogFrom = "memory" | "disk";
 
-/** One start of a stopped replica, beside one reading of all its log by a process that does nothing else. */
+/** The timing of one restart. `readMs`, a plain sequential read of the log, is the baseline. */
 export interface Restart {
   readonly logBytes: number;
   readonly readMs: number;
-  /** From the start of the process until its log is read and it answers, maybe with nothing. */
+  /** The time until the replica serves metrics. Its state may still be empty. */
   readonly aliveMs: number;
-  /** Until it has all that it had before: its last snapshot is restored, what came after is applied. */
+  /** The time until it has restored its snapshot and applied the rest of its log. */
   readonly startMs: number;
-  /** Processor time that the process had taken by then, in seconds. */
+  /** The CPU time that the process had used by `startMs`. */
   readonly startCpuSeconds: number;
 }
 
-/** How an event loop was held. Milliseconds. */
-export interface LoopHeld {
+/** The event loop stalls of one replica. */
+export interface LoopStalls {
   readonly heldMsMax: number;
-  /** The most processor time of its own thread in one of those times; the rest of it waited for a core. */
+  /** The most CPU time that the main thread used in one stall. */
   readonly ownMsMax: number;
-  /** What the collector took of the thread about then. */
+  /** The garbage collection time within that stall. */
   readonly ownCollectingMs: number;
-  /** How often the thread itself took more than 20 ms. */
+  /** The number of stalls with more than 20 ms of CPU time. */
   readonly over20: number;
-  /** In how many of these the collector took more than half. */
+  /** How many of those were mostly garbage collection. */
   readonly over20Collecting: number;
 }
 
-/** What a system is started with. */
 export interface SystemOptions {
-  /** Looks how long event loops are held, which costs a little. */
+  /** Measure event loop stalls, at a small cost in throughput. */
   readonly watchesLoops?: boolean;
   readonly tls?: boolean;
-  /** A folder of its own, empty. */
+  /** An empty directory for this system's data. */
   readonly directory: string;
 }

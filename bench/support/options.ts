@@ -8,7 +8,7 @@ export const option = (name: string): string | undefined => {
   return at < 0 ? undefined : process.argv[at + 1];
 };
 
-/** The program of a peer: from `--NAME PATH`, or by its name on PATH. */
+/** Finds the executable of another system: the value of `--NAME PATH`, or else NAME on PATH. */
 export const peerProgram = (name: string): string | undefined => {
   const named = option(name);
   if (named !== undefined && !existsSync(named)) throw new Error(`--${name} names ${named}, which does not exist`);
@@ -16,6 +16,6 @@ export const peerProgram = (name: string): string | undefined => {
   return named ?? folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
 };
 
-/** The conditions of a measurement. */
+/** Describes the Node version, the CPU and the load. */
 export const machineText = (): string =>
   `Node ${process.versions.node}, ${cpus().length} × ${cpus()[0]?.model.trim()}, load average ${loadavg()[0]?.toFixed(1)}`;

@@ -1,4 +1,4 @@
-// The peer is porcupine's own test program, with its own models and benchmarks. In an empty folder:
+// The baseline is porcupine's test binary, with its own models and benchmarks. In an empty folder:
 //   go mod init peer && go get github.com/anishathalye/porcupine
 //   go test -c -o porcupine github.com/anishathalye/porcupine
 import { execFileSync } from "node:child_process";
@@ -15,7 +15,7 @@ interface DataSet {
   readonly benchmarks: string;
   readonly fileOf: (benchmark: string) => string;
   readonly repetitions: number;
-  /** How many of the files are linearizable, according to porcupine's tests. */
+  /** The number of linearizable files, according to porcupine's tests. */
   readonly holding: number;
 }
 
@@ -45,12 +45,12 @@ const dataSets: readonly DataSet[] = [
 
 interface Porcupine {
   readonly program: string;
-  /** Of the Go module, which holds `test_data`. */
+  /** The folder of the Go module, which contains `test_data`. */
   readonly folder: string;
   readonly version: string;
 }
 
-/** A Go program contains the paths of its sources. */
+/** Finds porcupine's module folder and version in the source paths that a Go binary embeds. */
 const porcupineAt = (program: string): Porcupine => {
   const [, folder, version] = /\0([^\0]+\/porcupine@v([^/]+))\/checker\.go/.exec(readFileSync(program, "utf8")) ?? [];
   if (folder === undefined || version === undefined || !existsSync(folder))
@@ -58,7 +58,7 @@ const porcupineAt = (program: string): Porcupine => {
   return { program: resolve(program), folder, version };
 };
 
-/** The mean time by the clock, as Go's benchmarks give it. */
+/** The mean wall-clock time, which is also what Go's benchmarks report. */
 const meanMs = (repetitions: number, work: () => void): number => {
   const start = performance.now();
   for (let done = 0; done < repetitions; done++) work();
@@ -82,7 +82,7 @@ const round = ({ program, folder }: Porcupine, data: DataSet): { readonly ms: nu
   return { ms, peerMs };
 };
 
-/** Both take turns, and the best round of each counts: the first rounds warm the code up. */
+/** Alternates the two checkers and keeps the best round of each, which excludes the warm-up. */
 const compare = (peer: Porcupine, data: DataSet): Pick<Measurement, "measured" | "beside"> => {
   const rounds = Array.from({ length: 4 }, () => round(peer, data));
   const ms = Math.min(...rounds.map((one) => one.ms));
@@ -90,7 +90,7 @@ const compare = (peer: Porcupine, data: DataSet): Pick<Measurement, "measured" |
   return { measured: peerMs / ms, beside: `${figure(ms)} ms; porcupine ${peer.version} ${figure(peerMs)} ms` };
 };
 
-/** Each of porcupine's data sets, parsed beforehand. Porcupine may use all cores. */
+/** Compares check times on porcupine's data sets, excluding parsing. Porcupine may use all cores. */
 export const porcupineMeasurements = (): readonly Measurement[] => {
   const program = peerProgram("porcupine");
   const peer = program === undefined ? undefined : porcupineAt(program);

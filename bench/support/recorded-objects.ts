@@ -1,4 +1,4 @@
-/** One call as a recorder writes it, and its answer. */
+/** One call and its response, as they appear in a history file. */
 export interface Recorded {
   readonly f: string;
   readonly value: unknown;
@@ -7,7 +7,7 @@ export interface Recorded {
   readonly key?: number;
 }
 
-/** Makes operation number `at` on a correct object. */
+/** Generates operation number `at` and applies it to a correct object. */
 type Step = (at: number, process: number, isLost: boolean) => Recorded;
 type Maker = (draw: (bound: number) => number, operations: number) => Step;
 
@@ -29,7 +29,7 @@ const registers =
     };
   };
 
-/** The last operations are reads, as checks of convergence need. */
+/** The history ends with reads, because convergence checks need them. */
 const finalReads = 40;
 
 const set =
@@ -75,7 +75,7 @@ const bank: Maker = (draw) => {
   };
 };
 
-/** Each client sends to a topic of its own, and polls that of the next one. Only an answer moves its position. */
+/** Each client sends to its own topic and polls the next client's. A lost poll doesn't advance its offset. */
 const kafka: Maker = (draw) => {
   const unread = Array.from({ length: 10 }, (): (readonly number[])[] => []);
   return (at, process, isLost) => {
@@ -87,7 +87,7 @@ const kafka: Maker = (draw) => {
   };
 };
 
-/** Two operations a transaction, on 50 keys that are replaced as the history goes on. */
+/** Each transaction has two operations, on a sliding window of 50 keys. */
 const transactions =
   (write: "append" | "w"): Maker =>
   (draw) => {
@@ -104,7 +104,7 @@ const transactions =
     };
   };
 
-/** For each model of `quorate check`, a correct object that is given every value once. */
+/** A generator of correct histories for each model of `quorate check`. */
 export const recordedObjects: { readonly [model: string]: Maker } = {
   register: registers(1, false),
   "cas-register": registers(1, true),

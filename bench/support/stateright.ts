@@ -1,4 +1,4 @@
-// The peers are Stateright's own examples, found on PATH or with `--stateright DIR`:
+// The baselines are Stateright's own examples, found on PATH or with `--stateright DIR`:
 //   cargo install stateright --example 2pc --example paxos --example single-copy-register [--root DIR]
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
@@ -29,7 +29,7 @@ const models: readonly SharedModel[] = [
     size: 4,
     search: (clients) => explore(prepare(singleCopyReference, { clients, servers: 1 })),
   },
-  // No scenario uses this engine, so the row says nothing about a protocol that a user writes.
+  // No scenario uses the packed engine, so this row doesn't predict the speed for user protocols.
   {
     name: "two-phase commit packed into 64 bits, 8 managers",
     example: "2pc",
@@ -38,13 +38,13 @@ const models: readonly SharedModel[] = [
   },
 ];
 
-/** Cargo lists what it installed beside the folder `bin`. */
+/** Reads the version from `.crates.toml`, which Cargo keeps next to the `bin` folder. */
 const versionOf = (program: string): string => {
   const list = join(program, "..", "..", ".crates.toml");
   return (existsSync(list) && /"stateright (\S+)/.exec(readFileSync(list, "utf8"))?.[1]) || "of unknown version";
 };
 
-/** On one core where possible: Stateright starts a thread for each core, and their contention costs CPU time. */
+/** Pins Stateright to one core if possible. It starts a thread per core, and their contention inflates its CPU time. */
 const runPeer = (program: string, size: number): { readonly distinct: number; readonly ms: number } => {
   const command = [
     ...(peerProgram("taskset") === undefined ? [] : ["taskset", "-c", "0"]),
@@ -66,7 +66,7 @@ const compare = ({ name, example, size, search }: SharedModel): Pick<Measurement
   if (program === undefined || !existsSync(program))
     return { measured: null, beside: "needs --stateright DIR: see bench/support/stateright.ts" };
   const peer = runPeer(program, size);
-  // A smaller search warms the code up.
+  // A smaller search warms up the JIT compiler.
   search(size - 1);
   const { result, ms } = withProcessorTime(() => search(size));
   if (result.distinct !== peer.distinct)
@@ -78,7 +78,7 @@ const compare = ({ name, example, size, search }: SharedModel): Pick<Measurement
   };
 };
 
-/** Complete searches of the same models, which must count the same states. */
+/** Compares exhaustive searches of the same models. Both tools must count the same number of states. */
 export const staterightMeasurements = (): readonly Measurement[] =>
   models.map((model) => ({
     what: `search of ${model.name}, speed against Stateright`,

@@ -4,7 +4,7 @@ import { Agent, type IncomingMessage, request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { end, freePort, start } from "../../../bench/service/processes.ts";
+import { freePort, start, terminate } from "../../../bench/service/processes.ts";
 import { eventually } from "../processes/replica-processes.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the JSON of another program.
@@ -60,7 +60,7 @@ export class EtcdGateway implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#agent.destroy();
-    if (this.#child.pid !== undefined) await end(this.#child);
+    if (this.#child.pid !== undefined) await terminate(this.#child);
     rmSync(this.#folder, { recursive: true, force: true });
   }
 }
