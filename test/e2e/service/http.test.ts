@@ -1,10 +1,13 @@
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { type IncomingMessage, request as plainRequest } from "node:http";
 import { Agent, type RequestOptions, request } from "node:https";
 import { connect } from "node:net";
 import { buffer, text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { KeyValueClient } from "../../../src/client/index.ts";
+import { MemoryFiles } from "../../../src/host/files/memory-files.ts";
+import { readReplicaConfiguration } from "../../../src/server/index.ts";
 import { keyValueLimits } from "../../../src/store/index.ts";
 import { testCluster } from "../../../src/testing/start-cluster.ts";
 import { readClusterFile } from "../../../src/wire/index.ts";
@@ -113,6 +116,27 @@ describe("JSON over HTTPS", () => {
     expect((await askPlainly(cluster.file, 1, "PUT /kv/a")).status).toBe(200);
     expect((await askPlainly(cluster.file, 0, "PUT /kv/b", { host: "other.invalid" })).status).toBe(403);
     expect((await askPlainly(cluster.file, 2, "GET /kv/?prefix")).entries).toMatchObject([{ key: "a" }]);
+  });
+
+  it("writes and reads through a follower whose disk has stalled", async () => {
+    await using replicas = await LocalReplicas.start({ only: [0, 1] });
+    const files = new MemoryFiles();
+    // The lock needs a real directory.
+    mkdirSync(readReplicaConfiguration(replicas.cluster.replicaFiles.get(2)!).directory);
+    const follower = await replicas.startOne(2, { storage: { files, segmentBytes: 256 * 1024 } });
+    await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile, timeoutMs: 60_000 });
+    await client.put("a", "1");
+    if (follower.status().role === "leader") await client.connection.transferLeadership(0);
+    const recovery = new AbortController();
+    files.before = async () => void (recovery.signal.aborted || (await once(recovery.signal, "abort")));
+    try {
+      await client.put("a", "2");
+      const file = replicas.cluster.clusterFile;
+      expect((await askPlainly(file, 2, "PUT /kv/b")).status).toBe(200);
+      expect((await askPlainly(file, 2, "GET /kv/?prefix")).entries).toMatchObject([{ value: "2" }, { key: "b" }]);
+    } finally {
+      recovery.abort();
+    }
   });
 
   it("sends no command to a custom state machine", async () => {
