@@ -13,7 +13,7 @@ const verdictOf = (seed: number, options: ExploreOptions = {}): string => {
 };
 
 describe("generated protocols", () => {
-  it("have the verdicts that enumerating every run gives", () => {
+  it("get the same verdicts as by enumerating every run", () => {
     let compared = 0;
     const seen = new Set<string>();
     for (const seed of seeds.slice(0, 30)) {
@@ -40,17 +40,17 @@ describe("generated protocols", () => {
     { what: "depth first", options: { order: "depth-first" } },
     { what: "few interruptions first", options: { order: "few interruptions first" } },
     { what: "few interruptions first, reduced", options: { order: "few interruptions first", reduction: true } },
-    { what: "losses as steps of their own", options: { lossesMax: 2 } },
-    { what: "syncs as steps of their own", options: { sync: "later" } },
+    { what: "explicit losses", options: { lossesMax: 2 } },
+    { what: "explicit syncs", options: { sync: "later" } },
     { what: "timers by delay", options: { timers: "by delay" } },
   ] as const)("have the same verdicts with $what", ({ options }) => {
     for (const seed of seeds)
       expect(`seed ${seed}: ${verdictOf(seed, options)}`).toBe(`seed ${seed}: ${verdictOf(seed)}`);
   });
 
-  // Breadth first most steps are looked up many at a time, depth first each by itself, by other code.
+  // Breadth-first search uses the fast expansion and depth-first search the general one, so this compares the two.
   it.each(["multiset", "set"] as const)(
-    "have the same states and steps breadth first and depth first, on a %s",
+    "have the same state and step counts breadth-first and depth-first, on a %s",
     (network) => {
       let compared = 0;
       for (const seed of seeds.slice(0, 24)) {
@@ -68,7 +68,7 @@ describe("generated protocols", () => {
     },
   );
 
-  it("break on a network that repeats wherever they break on one that does not", () => {
+  it("keep their violations when the network may duplicate messages", () => {
     for (const seed of seeds) {
       if (verdictOf(seed) !== "violated") continue;
       expect(verdictOf(seed, { network: "set" })).toBe("violated");
@@ -76,13 +76,13 @@ describe("generated protocols", () => {
     }
   });
 
-  it("break on links in order only where they break in any order", () => {
+  it("have a violation on FIFO links only if they have one on unordered links", () => {
     for (const seed of seeds) {
       if (verdictOf(seed, { network: "ordered" }) === "violated") expect(verdictOf(seed)).toBe("violated");
     }
   });
 
-  it("pruning no-ops leaves fewer states", () => {
+  it("have fewer states when no-ops are pruned", () => {
     const statesWith = (prunesNoOps: boolean): number =>
       seeds.reduce(
         (sum, seed) =>

@@ -1,48 +1,42 @@
 import type { AnyProperty, Inspection } from "../check/index.ts";
-import {
-  applyFrame,
-  ChannelTable,
-  copyImage,
-  type LogImage,
-  type NodeId,
-  type Program,
-  programOf,
-} from "../model/index.ts";
+import { ChannelTable, type NodeId, type Program, programOf } from "../model/index.ts";
 import { knownTo, type Prepared, type Process, type Script, UsageError } from "../simulate/index.ts";
-import { BudgetTable } from "./budgets.ts";
-import { Cuts } from "./cuts.ts";
-import { type ExploreOptions, groupsOf, type SettledOptions, settle } from "./explore-options.ts";
-import { renamingsMax, renamingsOf, Symmetry } from "./reductions/symmetry.ts";
+import type { ExploreOptions } from "./explore-options.ts";
+import { BudgetTable } from "./faults/budgets.ts";
+import { Environment } from "./faults/environment.ts";
+import { MessageInjector } from "./faults/message-injector.ts";
+import { Partitions } from "./faults/partitions.ts";
+import { inspect, inspectNode } from "./properties/inspection.ts";
+import { Monitor } from "./properties/monitor.ts";
+import { groupPermutationsOf, permutationsMax, Symmetry } from "./reductions/symmetry.ts";
+import { groupsOf, type ResolvedOptions, resolveOptions } from "./resolve-options.ts";
 import { Atoms } from "./states/atoms.ts";
 import type { NodeImage } from "./states/node-image.ts";
-import { Liars } from "./steps/liars.ts";
+import { type Workloads, workloadsOf } from "./states/workloads.ts";
 import { type LocalScope, LocalTransitions } from "./steps/local-transitions.ts";
 import type { Membership, StepOptions } from "./steps/node-step.ts";
-import { Watch } from "./watch.ts";
-import { type Workloads, workloadsOf } from "./workloads.ts";
-import { World } from "./world.ts";
 
-/** The parts of one search. */
+/** The tables and settings that all searches of one scenario share. */
 export interface Exploration {
   readonly prepared: Prepared;
-  readonly settled: SettledOptions;
+  readonly resolved: ResolvedOptions;
   readonly channels: ChannelTable;
   readonly steps: StepOptions;
   readonly atoms: Atoms;
-  readonly watch: Watch;
+  readonly monitor: Monitor;
   readonly local: LocalTransitions;
   readonly budgets: BudgetTable;
-  /** Who lies; null where no process does. */
-  readonly liars: Liars | null;
-  /** What happens beside the steps of nodes; null where nothing does. */
-  readonly world: World | null;
+  /** Null if there are no traitors and no forged messages. */
+  readonly injector: MessageInjector | null;
+  /** Null if there are no partitions and no injected messages. */
+  readonly environment: Environment | null;
   readonly workloads: Workloads;
   readonly scripts: readonly Script[];
   readonly symmetry: Symmetry | null;
-  /** Why symmetry was not even looked for; null where it was, or where it was not requested. */
-  readonly hindrance: string | null;
-  /** A look into nodes, for invariants. */
-  readonly lookInto: (images: readonly NodeImage[]) => Inspection;
+  /** Why the requested symmetry reduction does not apply. Null if it applies or was not requested. */
+  readonly obstacle: string | null;
+  /** Gives invariants and goals read access to the nodes. */
+  readonly inspect: (images: readonly NodeImage[]) => Inspection;
 }
 
 const programsOf = ({ setup }: Prepared, channels: ChannelTable): readonly Program[] => {
@@ -54,21 +48,23 @@ const programsOf = ({ setup }: Prepared, channels: ChannelTable): readonly Progr
   });
 };
 
-/** What liveness remembers would only tell more states apart: this search does not decide it. */
+/**
+ * The safety properties. A safety search leaves the others out, because their state would only enlarge the state space.
+ */
 export const safetyOf = (properties: readonly AnyProperty[]): readonly AnyProperty[] =>
   properties.filter(({ kind }) => kind === "safety");
 
-/** Everything that a search needs, from a scenario and the options. Throws UsageError where they cannot be met. */
-export const partsOf = (
+/** Builds the tables for searching a scenario. Throws UsageError if the options are not supported. */
+export const createExploration = (
   prepared: Prepared,
   options: ExploreOptions,
-  watched: readonly AnyProperty[] = safetyOf(prepared.setup.properties),
+  monitored: readonly AnyProperty[] = safetyOf(prepared.setup.properties),
 ): Exploration => {
   const { setup, model, parameters } = prepared;
-  const settled = settle(prepared, options);
+  const resolved = resolveOptions(prepared, options);
   const nodes: NodeId[] = setup.processes.map((_, node) => node);
   const atoms = new Atoms();
-  const watch = new Watch(watched, { nodes, model, parameters }, atoms);
+  const monitor = new Monitor(monitored, { nodes, model, parameters }, atoms);
   const workloads = workloadsOf(setup);
   const channels = new ChannelTable();
   const steps: StepOptions = {
@@ -76,52 +72,55 @@ export const partsOf = (
     nodes,
     memberships: nodes.map((node) => membershipOf(setup.processes, node)),
     scripts: workloads.all.flat(),
-    sync: settled.sync,
-    settles: settled.settles,
-    repeats: settled.network === "set",
-    ordersTimers: settled.ordersTimers,
-    recovers: settled.recovers,
-    looksInside: watch.looksInside,
+    sync: resolved.sync,
+    settles: resolved.settles,
+    repeats: resolved.network === "set",
+    ordersTimers: resolved.ordersTimers,
+    recovers: resolved.recovers,
+    looksInside: monitor.looksInside,
     narrates: false,
   };
   const tears = setup.faults?.writes === "separate";
   const candidates = new Set(setup.faults?.candidates ?? nodes);
   const local = new LocalTransitions(atoms, steps, {
-    hears: (path) => watch.hears(path),
+    observes: (path) => monitor.observes(path),
     tears,
-    mayCrash: (node) => settled.crashesMax > 0 && candidates.has(node),
+    mayCrash: (node) => resolved.crashesMax > 0 && candidates.has(node),
     isDormant: (timer) => setup.bounds?.dormant?.includes(timer) === true,
     isWithin: withinOf(prepared),
-    views: viewsIn(watch),
+    views: viewsIn(monitor),
   });
   const budgets = new BudgetTable(atoms);
-  const liars = liarsOf(prepared, settled, { atoms, local, channels });
-  const cuts = settled.partitionsMax > 0 ? new Cuts(atoms, nodes, settled.forms) : null;
-  const whileCut = model.network === "reliable" ? "holds" : "loses";
-  const world = liars === null && cuts === null ? null : new World(budgets, local, { cuts, liars, whileCut });
+  const injector = injectorOf(prepared, resolved, { atoms, local, channels });
+  const partitions = resolved.partitionsMax > 0 ? new Partitions(atoms, nodes, resolved.forms) : null;
+  const partitionEffect = model.network === "reliable" ? "holds" : "loses";
+  const environment =
+    injector === null && partitions === null
+      ? null
+      : new Environment(budgets, local, { partitions, injector, partitionEffect });
   const groups = groupsOf(prepared, options);
-  const hindrance = hindranceOf(prepared, settled, groups, watch);
-  if (hindrance !== null && options.symmetry !== "where possible") throw new UsageError(`symmetry: ${hindrance}`);
+  const obstacle = obstacleOf(prepared, resolved, groups, monitor);
+  if (obstacle !== null && options.symmetry !== "where possible") throw new UsageError(`symmetry: ${obstacle}`);
   const symmetry =
-    hindrance === null && groups.length > 0
-      ? new Symmetry(renamingsOf(setup.processes.length, groups), atoms, local, watch)
+    obstacle === null && groups.length > 0
+      ? new Symmetry(groupPermutationsOf(setup.processes.length, groups), atoms, local, monitor)
       : null;
   return {
     prepared,
-    settled,
+    resolved,
     channels,
     steps,
     atoms,
-    watch,
+    monitor,
     local,
     budgets,
-    liars,
-    world,
+    injector,
+    environment,
     workloads,
     scripts: steps.scripts,
     symmetry,
-    hindrance,
-    lookInto,
+    obstacle,
+    inspect,
   };
 };
 
@@ -130,88 +129,51 @@ const membershipOf = (processes: readonly Process[], node: NodeId): Membership =
   return { knows: knownTo(processes, node), joins: startsAtMs > 0, leaves: leavesAtMs !== undefined };
 };
 
-const lookAt = (image: NodeImage): Inspection => {
-  const images: NodeImage[] = [];
-  images[image.node] = image;
-  return lookInto(images);
-};
-
 const withinOf = ({ setup: { bounds } }: Prepared): LocalScope["isWithin"] => {
   const { limits = [] } = bounds ?? {};
-  return limits.length === 0 ? () => true : (image) => limits.every(({ within }) => within(lookAt(image), image.node));
+  return limits.length === 0
+    ? () => true
+    : (image) => limits.every(({ within }) => within(inspectNode(image), image.node));
 };
 
-const viewsIn = (watch: Watch): LocalScope["views"] =>
-  watch.views
+const viewsIn = (monitor: Monitor): LocalScope["views"] =>
+  monitor.views
     ? {
-        of: (image) => watch.viewsOf(image.life === "unborn" ? null : lookAt(image), image.node),
-        between: (before, after, of) => watch.changesBetween(before, after, of),
+        of: (image) => monitor.viewsOf(image.life === "unborn" ? null : inspectNode(image), image.node),
+        between: (before, after, of) => monitor.changesBetween(before, after, of),
       }
     : null;
 
-const liarsOf = (
+const injectorOf = (
   { setup }: Prepared,
-  { traitors, forgeriesMax, network }: SettledOptions,
+  { traitors, forgeriesMax, network }: ResolvedOptions,
   tables: Pick<Exploration, "atoms" | "local" | "channels">,
-): Liars | null => {
+): MessageInjector | null => {
   if (traitors === 0 && forgeriesMax === 0) return null;
-  const liars = new Liars({ ...tables, setup, forges: forgeriesMax > 0 });
-  if (liars.learn && network === "ordered")
-    throw new UsageError("liars learn from what is on its way, and an ordered network shows the first message alone");
-  return liars;
+  const injector = new MessageInjector({ ...tables, setup, forges: forgeriesMax > 0 });
+  if (injector.learn && network === "ordered")
+    throw new UsageError("traitors and forgers that replay messages need an unordered network");
+  return injector;
 };
 
-/** Why symmetry between such processes cannot be made use of, or null. */
-const hindranceOf = (
+/** Why symmetry reduction cannot be used with these groups and options, or null if it can. */
+const obstacleOf = (
   { model }: Prepared,
-  { network, partitionsMax, order }: SettledOptions,
+  { network, partitionsMax, order }: ResolvedOptions,
   groups: readonly (readonly NodeId[])[],
-  watch: Watch,
+  monitor: Monitor,
 ): string | null => {
   if (groups.length === 0) return null;
-  const renamings = groups.reduce((product, { length }) => product * factorial(length), 1);
+  const permutations = groups.reduce((product, { length }) => product * factorial(length), 1);
   if (network === "ordered") return "not on an ordered network";
-  if (order === "few interruptions first") return "not where the order looks at who moved last";
-  if (partitionsMax > 0) return "not where links are cut: a cut names processes";
-  if (model.nodes === "byzantine" || model.network === "arbitrary") return "not among traitors, who may name anybody";
-  if (watch.inspects) return "not where a property looks into the nodes";
-  if (renamings > renamingsMax)
-    return `${renamings} renamings of the processes, at most ${renamingsMax}; name smaller groups`;
+  if (order === "few interruptions first") return 'not with the order "few interruptions first"';
+  if (partitionsMax > 0) return "not with partitions, which name processes";
+  if (model.nodes === "byzantine" || model.network === "arbitrary")
+    return "not with traitors or forged messages, which may name any process";
+  if (monitor.inspects) return "not with a property that inspects all nodes at once";
+  if (permutations > permutationsMax)
+    return `${permutations} permutations of the processes, but at most ${permutationsMax} are supported; name smaller groups`;
   return null;
 };
 
 const factorial = (n: number): number => (n <= 1 ? 1 : n * factorial(n - 1));
-
-const stateAt = ({ life, volatile }: NodeImage, path: string): unknown =>
-  life !== "up"
-    ? undefined
-    : (volatile as { readonly states: readonly (readonly [string, unknown])[] }).states.find(
-        ([at]) => at === path,
-      )?.[1];
-
-/** As the node sees it: the latest write counts, durable or not. */
-const recordAt = ({ durable, frames }: NodeImage, path: string, name: string): unknown => {
-  for (const frame of frames.toReversed()) {
-    const write = frame.findLast((each) => each.path === path && each.kind === "set" && each.name === name);
-    if (write?.kind === "set") return write.value;
-  }
-  return durable.get(path)?.records.get(name);
-};
-
-/** A log as the node sees it: what is durable, and what it wrote since. */
-const logAt = ({ durable, frames }: NodeImage, path: string, name: string): LogImage | undefined => {
-  const module = durable.get(path);
-  const writes = frames.flatMap((frame) => frame.filter((write) => write.path === path));
-  if (writes.length === 0) return module?.logs.get(name);
-  const seen = copyImage(module === undefined ? new Map() : new Map([[path, module]]));
-  applyFrame(seen, writes);
-  return seen.get(path)?.logs.get(name);
-};
-
-const lookInto = (images: readonly NodeImage[]): Inspection => ({
-  state: (node, path) => stateAt(images[node]!, path),
-  record: (node, path, name) => recordAt(images[node]!, path, name),
-  log: (node, path, name) => logAt(images[node]!, path, name),
-  event: 0,
-  at: 0,
-});

@@ -45,7 +45,7 @@ const prepared = (
 const verdicts = (what: Prepared, options: ExploreOptions = {}): readonly string[] =>
   explore(what, options).verdicts.map(({ property: id, verdict }) => `${id} ${verdict}`);
 
-/** Every indication of a name, in the order in which they come, has values that the rule allows. */
+/** A property: the sequence of values of the indication `name` always satisfies `allowed`. */
 const sequence = (id: string, name: string, allowed: (values: readonly unknown[]) => boolean): AnyProperty =>
   property<{ readonly values: unknown[] }>({
     id,
@@ -65,7 +65,7 @@ interface Tells extends Port {
   readonly indications: { readonly got: (value: number) => void };
 }
 
-/** Process 0 sends 1, 2, 3 to process 1 when it is told to. */
+/** On `go`, sends 1, 2 and 3 to process 1. */
 const counting = (): Module<{ provides: Tells; uses: { links: Links<number> }; state: Record<never, never> }> => ({
   name: "counting",
   source: "this test",
@@ -88,23 +88,23 @@ const inOrder = prepared([count(), count()], [sequence("ORDER", "got", ascending
 const noTwice = prepared([count(), count()], [sequence("ONCE", "got", once)], go);
 
 describe("the network of a search", () => {
-  it("ordered: links keep the order, but where they lose it shows", () => {
+  it("ordered: delivers in FIFO order, with gaps only if losses are allowed", () => {
     expect(verdicts(inOrder, { network: "ordered" })).toEqual(["ORDER holds"]);
     expect(verdicts(inOrder, { network: "ordered", lossesMax: 1 })).toEqual(["ORDER violated"]);
     expect(verdicts(inOrder, { network: "multiset" })).toEqual(["ORDER violated"]);
   });
 
-  it("multiset: each message comes once, or as often more as duplicates are allowed", () => {
+  it("multiset: delivers each message once unless duplicates are allowed", () => {
     expect(verdicts(noTwice, { network: "multiset" })).toEqual(["ONCE holds"]);
     expect(verdicts(noTwice, { network: "multiset", duplicatesMax: 1 })).toEqual(["ONCE violated"]);
     expect(verdicts(noTwice, { network: "ordered", duplicatesMax: 1 })).toEqual(["ONCE violated"]);
   });
 
-  it("set: what was sent can come again and again", () => {
+  it("set: may deliver a message repeatedly", () => {
     expect(verdicts(noTwice, { network: "set" })).toEqual(["ONCE violated"]);
   });
 
-  it("every order of three messages is a state of a property that remembers the order", () => {
+  it("counts one state per delivery order if a property stores the order", () => {
     const { distinct, generated, depth, complete } = explore(
       prepared([count(), count()], [sequence("ONCE", "got", () => true)], go),
     );
@@ -116,7 +116,7 @@ describe("the network of a search", () => {
 describe("a counterexample of a search", () => {
   const run = explore(inOrder).counterexamples.get("ORDER")!;
 
-  it("is the shortest, and told in the events of a trace", () => {
+  it("is a shortest run, with a full trace", () => {
     expect(run.steps).toBe(2);
     expect(run.events).toBe(2);
     expect(run.trace.events.filter(({ kind }) => kind === "send")).toHaveLength(3);
@@ -125,7 +125,7 @@ describe("a counterexample of a search", () => {
     expect(run.trace.events[delivery.cause!]!.kind).toBe("send");
   });
 
-  it("is drawn like any other run", () => {
+  it("can be drawn as a diagram", () => {
     const drawn = drawDiagram(run.trace, { marked: new Set(run.faulty), only: run.slice, ascii: true });
     expect(drawn).toContain("request go()");
     expect(drawn).toContain("indication got(");
@@ -137,7 +137,10 @@ interface Keeps extends Port {
   readonly indications: { readonly kept: (value: number) => void; readonly found: (value: number) => void };
 }
 
-/** Keeps a value and says so; after a recovery it says what it finds. */
+/**
+ * Stores a value and announces it, before the sync if `early` is set. After a recovery it reports the length of its
+ * log.
+ */
 const keeper = (
   early: boolean,
 ): Module<{
@@ -165,18 +168,18 @@ const keeper = (
   },
 });
 
-/** What another process was told is on disk after every recovery. */
+/** A value that another process has received is on disk after every recovery. */
 const durable = property<{ told: boolean }>({
   id: "DURABLE",
   kind: "safety",
-  text: "What was told is kept.",
+  text: "An announced value is durable.",
   init: () => ({ told: false }),
   on(s, { kind, name, args, event }, report) {
     if (kind !== "indication") return;
     if (name === "kept") s.told = true;
     else if (s.told) {
       report.premise();
-      if (args[0] === 0) report.violated("what was told is not there", event);
+      if (args[0] === 0) report.violated("an announced value was lost", event);
     }
   },
 });
@@ -189,16 +192,16 @@ describe("crashes in a search", () => {
     return prepared([one, one], [durable], [script], recovering, { faults: { crashes: 1, candidates: [1] } });
   };
 
-  it("come before and after every sync: an output that waits for its write is never wrong, an early one is", () => {
+  it("occur before and after every sync, which exposes an output that does not wait for its write", () => {
     expect(verdicts(keep(false))).toEqual(["DURABLE holds"]);
     expect(verdicts(keep(true))).toEqual(["DURABLE violated"]);
   });
 
-  it("lose nothing where writes are durable at the end of their step", () => {
+  it("lose no write if writes are durable at the end of their step", () => {
     expect(verdicts(keep(true), { sync: "at once" })).toEqual(["DURABLE holds"]);
   });
 
-  it("strike no more often than allowed", () => {
+  it("are not injected with crashesMax 0, which makes the verdict unknown", () => {
     const { verdicts: found } = explore(keep(true), { crashesMax: 0 });
     expect(found.map(({ verdict, clause }) => [verdict, clause])).toEqual([["unknown", "crashes were not tried"]]);
   });
@@ -234,24 +237,24 @@ describe("timers in a search", () => {
       timing,
     });
 
-  it("fire in any order where nothing is known of time", () => {
+  it("fire in any order in an asynchronous model", () => {
     expect(verdicts(ticking(20, "asynchronous"))).toEqual(["TICKS violated"]);
   });
 
-  it("else the one that is surely due first goes first, where ranges overlap either", () => {
+  it("may fire in the order of arming if the first delay is shorter, equal or overlapping", () => {
     expect(verdicts(ticking(5, "unknown-bound"))).toEqual(["TICKS violated"]);
     expect(verdicts(ticking(10, "unknown-bound"))).toEqual(["TICKS violated"]);
     expect(verdicts(ticking({ from: 5, to: 30 }, "unknown-bound"))).toEqual(["TICKS violated"]);
   });
 
-  it("fire as often as allowed", () => {
+  it("fire at most timeoutsMax times", () => {
     const { distinct } = explore(ticking(20, "asynchronous"), { timeoutsMax: 1, goesOn: true });
     expect(distinct).toBe(3);
     expect(explore(ticking(20, "asynchronous"), { timeoutsMax: 0, goesOn: true }).distinct).toBe(1);
   });
 });
 
-describe("what a search refuses to decide", () => {
+describe("a search gives no verdict for", () => {
   const clock = (): Module<{ provides: Ticks; uses: Record<never, never>; state: Record<never, never> }> => ({
     name: "reads its clock",
     source: "this test",
@@ -269,7 +272,7 @@ describe("what a search refuses to decide", () => {
       s.at = at;
     },
   });
-  const owed = property<{ got: number }>({
+  const allArrive = property<{ got: number }>({
     id: "OWED",
     kind: "liveness",
     text: "All come.",
@@ -281,29 +284,29 @@ describe("what a search refuses to decide", () => {
 
   it("a protocol that reads its clock", () => {
     expect(clauses(prepared([stack(clock(), {})], [sequence("ANY", "tick", () => true)]))).toEqual([
-      "unknown: process 0 reads its clock, and exhaustive search has no time",
+      "unknown: process 0 reads its clock, but exhaustive search has no clock",
     ]);
   });
 
-  it("a property that asks for the time, and liveness", () => {
-    expect(clauses(prepared([count(), count()], [late, owed], go))).toEqual([
-      "unknown: it asks for the time, of which exhaustive search has none",
+  it("a property that reads the time, or a liveness property by default", () => {
+    expect(clauses(prepared([count(), count()], [late, allArrive], go))).toEqual([
+      "unknown: the property reads the time, but exhaustive search has no clock",
       "unknown: liveness is not decided by this search",
     ]);
   });
 
-  it("what traitors and forgers could do", () => {
+  it("a model with traitors or forgers that it could not exercise", () => {
     const all = (model: Partial<SystemModel>): Prepared =>
       prepared([count(), count()], [sequence("ONCE", "got", () => true)], go, { ...asynchronous, ...model });
     expect(clauses(all({ nodes: "byzantine" }))).toEqual(["unknown: traitors were not tried"]);
     expect(clauses(all({ network: "arbitrary" }))).toEqual([
-      "unknown: forgers repeated nothing but what was said: the scenario states no vocabulary",
+      "unknown: forgers only replayed messages, because the scenario has no vocabulary",
     ]);
   });
 
-  it("scenarios that count on bounds of time, or on faults at fixed times", () => {
+  it("a synchronous model, faults at fixed times, or a negative bound", () => {
     const synchronous = prepared([count(), count()], [], go, { ...asynchronous, timing: "synchronous" });
-    expect(() => explore(synchronous)).toThrow("counts on bounds of time");
+    expect(() => explore(synchronous)).toThrow("assumes bounded delays");
     const planned = prepared([count(), count()], [], go, asynchronous, { plan: [{ kind: "crash", at: 5, node: 0 }] });
     expect(() => explore(planned)).toThrow("faults at fixed times");
     expect(() => explore(inOrder, { crashesMax: -1 })).toThrow("crashesMax is a whole number");
@@ -314,7 +317,7 @@ describe("scenarios of the lab, exhaustively", () => {
   const quorums = (W: number): Prepared =>
     prepare(findScenario("registers/quorums")!, { n: 2, R: 1, W, writes: 1, reads: 1, pauseMsMax: 0 });
 
-  it("R + W > N reads what was written, R + W = N does not: in 6 events", () => {
+  it("finds a stale read of 6 events with R + W = N, and none with R + W > N", () => {
     const strong = explore(quorums(2), { crashesMax: 0 });
     expect(strong.complete).toBe(true);
     expect(strong.verdicts.map(({ verdict }) => verdict)).toEqual(["unknown", "holds"]);
@@ -322,7 +325,7 @@ describe("scenarios of the lab, exhaustively", () => {
     expect(weak?.events).toBe(6);
   });
 
-  it("a protocol that throws is at fault itself", () => {
+  it("reports an exception in a handler as a violation of `protocol`", () => {
     const throwing: Module<{ provides: Tells; uses: Record<never, never>; state: Record<never, never> }> = {
       name: "throws",
       source: "this test",

@@ -2,23 +2,23 @@ import { UsageError } from "../simulate/index.ts";
 import { FingerprintTable } from "./states/fingerprint-table.ts";
 import { IntBuffer } from "./states/int-buffer.ts";
 
-/** A transition system whose whole state fits into 64 bits: for models that are published as plain sets of actions. */
+/** A transition system whose state fits into 64 bits, for models that are specified as a set of actions. */
 export interface PackedSystem {
   readonly name: string;
-  /** The state to begin with, as two words of 32 bits. */
+  /** The initial state, as two 32-bit words. */
   readonly initial: readonly [low: number, high: number];
-  /** The most steps that any state has. */
+  /** The maximum number of successors of a state. */
   readonly stepsMax: number;
-  /** Writes the states that the steps of a state lead to, two words each, from place 0 on; returns how many steps. */
+  /** Writes the successors of a state to the start of `out`, two words each, and returns their number. */
   successors(low: number, high: number, out: Int32Array): number;
   /** What must hold in every state. */
   readonly invariants: readonly PackedInvariant[];
   /**
-   * Replaces each of `count` states by the representative of its orbit: of the states that are the same but for the names
-   * of interchangeable parts, always the same one.
+   * Replaces each of the first `count` states with the canonical representative of its orbit. An orbit is a set of
+   * states that differ only by a permutation of interchangeable parts.
    */
   representatives?(states: Int32Array, count: number): void;
-  /** How many unlike states are in the orbit of a state. */
+  /** The size of a state's orbit. */
   orbitOf?(low: number, high: number): number;
 }
 
@@ -26,51 +26,53 @@ export interface PackedSystem {
 export interface PackedInvariant {
   readonly id: string;
   readonly text: string;
-  /** Whether it holds in the state of these two words. */
+  /** Whether the invariant holds in the state `(low, high)`. */
   holds(low: number, high: number): boolean;
 }
 
-/** How far a search of a packed system goes. */
+/** The limits of a packed search. */
 export interface PackedOptions {
-  /** One state of each orbit of interchangeable parts. Default false. */
+  /** Visit one state per orbit. Default false. */
   readonly symmetry?: boolean;
   readonly statesMax?: number;
   readonly bytesMax?: number;
-  /** True once no more time should be spent; pure rooms have no clock. */
+  /** Returns true when the time is up. The search itself reads no clock. */
   readonly expired?: () => boolean;
-  /** Told now and then how many states were found, how many steps led to them, and how many states are open. */
+  /** Called periodically with the numbers of distinct, generated and unexpanded states. */
   readonly progress?: (distinct: number, generated: number, open: number) => void;
 }
 
 /** What a search of a packed system found. */
 export interface PackedResult {
-  /** States reached, each as often as a step led to it, the initial one included. */
+  /** The initial state plus one per step taken, including steps to states that were already visited. */
   readonly generated: number;
   readonly distinct: number;
-  /** Where one state of each orbit was looked at: how many a search without symmetry finds and generates. */
+  /** With symmetry, the counts that a search without it would report. */
   readonly standsFor?: { readonly distinct: number; readonly generated: number };
   readonly depth: number;
   readonly complete: boolean;
-  /** Why not, where it was not. */
+  /** Why the search is incomplete, or null. */
   readonly cut: "states" | "memory" | "time" | null;
-  /** States whose steps were not taken. */
+  /** States that were found but not expanded. */
   readonly open: number;
-  /** For each invariant that broke the states from the first to the one that breaks it. */
+  /** For each violated invariant, the path from the initial state to the first state that violates it. */
   readonly violations: ReadonlyMap<string, readonly (readonly [low: number, high: number])[]>;
   readonly bytes: number;
 }
 
 const bytesMaxDefault = 1 << 30;
-const expansionsALook = 4_096;
+const expansionsPerCheck = 4_096;
 /**
- * Steps whose targets are looked up together, so that their cache misses overlap. It pays for the row "two-phase commit"
- * of `npm run bench -- explorer`.
+ * Successors are looked up in batches of this size, so that their cache misses overlap. The "two-phase commit" row of
+ * `npm run bench -- explorer` measures the gain.
  */
-const stepsTogether = 128;
-/** Most steps lead to a state that was reached shortly before. A table of 2^16 of these fits into the CPU's cache. */
+const batchSize = 128;
+/** Most steps lead to a recently generated state. A filter of 2^16 recent states fits into the CPU cache. */
 const recentBits = 16;
 
-/** Every state of a packed system, breadth first. The states are the fingerprints: nothing is taken for something else. */
+/**
+ * Searches a packed system breadth-first. Each state is its own 64-bit fingerprint, so there is no hashing of states.
+ */
 export const explorePacked = (system: PackedSystem, options: PackedOptions = {}): PackedResult => {
   if (options.symmetry === true && (system.representatives === undefined || system.orbitOf === undefined))
     throw new UsageError(`${system.name} has no interchangeable parts`);
@@ -81,15 +83,15 @@ class PackedSearch {
   readonly #system: PackedSystem;
   readonly #options: PackedOptions;
   readonly #visited: FingerprintTable;
-  /** Every state in the order of discovery, two words each: the frontier is its end. */
+  /** All states in order of discovery, two words each. The unexpanded tail is the frontier. */
   readonly #states = new IntBuffer(1 << 12);
   readonly #parents = new IntBuffer(1 << 12);
   readonly #violations = new Map<string, readonly (readonly [number, number])[]>();
   readonly #out: Int32Array;
-  /** Steps that are not looked up yet: the two words of the target, and the number of the source. */
+  /** Successors waiting for lookup, three words each: the state, and the index of its parent. */
   readonly #pending: Int32Array;
   #pendingEnd = 0;
-  /** States that are visited or pending, two words each, by their hash. A later one replaces an earlier one. */
+  /** A direct-mapped cache of states that are visited or pending, two words each. */
   readonly #recent = new Int32Array(2 << recentBits);
   #generated = 1;
   #expanded = 0;
@@ -97,7 +99,7 @@ class PackedSearch {
   #depth = 0;
   #standsFor = 0;
   #standsForSteps = 1;
-  /** The sum of what was read in advance, so that the reads are not left out. */
+  /** Accumulates the prefetched words, so that the compiler cannot remove the reads. */
   #touched = 0;
 
   constructor(system: PackedSystem, options: PackedOptions) {
@@ -105,7 +107,7 @@ class PackedSearch {
     this.#options = options;
     this.#visited = new FingerprintTable(options.bytesMax ?? bytesMaxDefault);
     this.#out = new Int32Array(system.stepsMax * 2);
-    this.#pending = new Int32Array(3 * (stepsTogether + system.stepsMax));
+    this.#pending = new Int32Array(3 * (batchSize + system.stepsMax));
   }
 
   run(): PackedResult {
@@ -136,7 +138,7 @@ class PackedSearch {
   #explore(): void {
     let levelEnd = 1;
     for (let number = 0; number < this.#parents.length; number++) {
-      if (number % expansionsALook === 0) this.#lookAtBounds();
+      if (number % expansionsPerCheck === 0) this.#checkLimits();
       if (this.#cut !== null) return;
       if (number === levelEnd) {
         levelEnd = this.#parents.length;
@@ -144,7 +146,7 @@ class PackedSearch {
       }
       this.#expand(number);
       const expanded = ++this.#expanded;
-      if (this.#pendingEnd >= 3 * stepsTogether || expanded === levelEnd || expanded % expansionsALook === 0)
+      if (this.#pendingEnd >= 3 * batchSize || expanded === levelEnd || expanded % expansionsPerCheck === 0)
         this.#flush();
     }
   }
@@ -170,7 +172,7 @@ class PackedSearch {
       pending[end + 2] = number;
       if (toLow === low && toHigh === high) continue;
       const slot = (Math.imul(toLow ^ Math.imul(toHigh, 0x85ebca6b), 0x9e3779b1) >>> (32 - recentBits)) << 1;
-      // A step to a recent state is overwritten. A branch here would be hard to predict.
+      // Advance only if the successor is not in the cache. A branch here would often be mispredicted.
       end += 3 * +(((toLow ^ recent[slot]!) | (toHigh ^ recent[slot + 1]!)) !== 0);
       recent[slot] = toLow;
       recent[slot + 1] = toHigh;
@@ -178,7 +180,7 @@ class PackedSearch {
     this.#pendingEnd = end;
   }
 
-  /** Keeps the new states among the pending steps, as far as there is room. */
+  /** Adds the pending successors that are new, until the table is full. */
   #flush(): void {
     const visited = this.#visited;
     const pending = this.#pending;
@@ -213,7 +215,7 @@ class PackedSearch {
     return path.reverse();
   }
 
-  #lookAtBounds(): void {
+  #checkLimits(): void {
     const { statesMax = Number.POSITIVE_INFINITY, bytesMax = bytesMaxDefault, expired, progress } = this.#options;
     progress?.(this.#visited.size, this.#generated, this.#visited.size - this.#expanded);
     if (this.#visited.size >= statesMax) this.#cut = "states";

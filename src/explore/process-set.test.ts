@@ -9,7 +9,7 @@ interface Guest extends Port {
   readonly indications: { readonly welcomed: () => void };
 }
 
-/** Greets its contacts when it starts, and is welcomed by each that is there. */
+/** Greets its contacts at boot and answers every greeting. */
 const guest: Module<{ provides: Guest; uses: { links: Links<"hello" | "welcome"> }; state: Record<never, never> }> = {
   name: "guest",
   source: "a test",
@@ -31,7 +31,7 @@ const guest: Module<{ provides: Guest; uses: { links: Links<"hello" | "welcome">
 const party = (host: Partial<Process>, newcomer: Partial<Process>) =>
   scenario({
     id: "test/party",
-    title: "A guest who comes late",
+    title: "A process that joins late",
     model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
     parameters: {},
     setup: () => {
@@ -59,7 +59,7 @@ const party = (host: Partial<Process>, newcomer: Partial<Process>) =>
     },
   });
 
-describe("an exhaustive search over a set of processes that changes", () => {
+describe("an exhaustive search with joining and leaving processes", () => {
   const search = (host: Partial<Process>, newcomer: Partial<Process>) => explore(prepare(party(host, newcomer)));
 
   it("lets a process join at any time", () => {
@@ -77,7 +77,7 @@ describe("an exhaustive search over a set of processes that changes", () => {
     ]);
   });
 
-  it("delivers to one who joins while the message is on its way", () => {
+  it("delivers a message to a process that joins while it is in transit", () => {
     expect(search({ startsAtMs: 10 }, {}).verdicts[0]!.verdict).toBe("violated");
   });
 

@@ -73,8 +73,8 @@ const ladder: AnyScenario = scenario({
 
 const few = { crashesMax: 0, timeoutsMax: 2, arrivalsMax: 10 } as const;
 
-describe("a goal", () => {
-  it("the ladder of ballots: three of five acceptors hold 5.1/X, and later another one accepts Y", () => {
+describe("reach", () => {
+  it("finds a run in which three of five acceptors hold 5.1/X and another one then accepts Y", () => {
     const stages = ["y-asked", "x-asked", "three-hold", "another-accepts"];
     const { outcome, run, stages: reports } = reach(prepare(ladder), { ...few, stages });
     expect(outcome).toBe("reached");
@@ -87,7 +87,7 @@ describe("a goal", () => {
     expect(drawDiagram(run!.trace, { ascii: true })).toContain('accept(ballot 21, value "Y")');
   });
 
-  it("that no run leads to: what was looked at from where, what was left out, and how far it came", () => {
+  it("reports an unreachable goal with the start state, the last state, the bounds and the pruning rules", () => {
     const one = prepare(ladder);
     const found = reach(one, { crashesMax: 0, timeoutsMax: 0, stages: ["both-held"] });
     expect(found.outcome).toBe("no");
@@ -97,18 +97,18 @@ describe("a goal", () => {
     expect(found.bounds).toContain("timeouts: at most 0");
   });
 
-  it("that was not reached within the bounds is unknown, and what a search did not go on from is named", () => {
+  it("reports unknown if it hits a limit, lists the avoided states, and rejects an unknown goal", () => {
     const found = reach(prepare(ladder), { ...few, stages: ["y-asked", "three-hold"], statesMax: 3_000 });
     expect(found.outcome).toBe("unknown");
     expect(found.prunes.join()).toContain(
-      "on the way to three-hold a search does not go on from states where an acceptor",
+      "on the way to three-hold the search does not expand states where an acceptor",
     );
     expect(() => reach(prepare(ladder), { stages: ["no-such"] })).toThrow('no goal "no-such"; it has y-asked, x-asked');
   });
 });
 
 describe("a search in stages", () => {
-  it("finds the acceptor that forgets: some twenty events deep, where one search alone does not come", () => {
+  it("finds the forgetful acceptor about twenty events deep, which a single search of equal size misses", () => {
     const { rules, model = {}, id, scenario: where } = mutants.find((each) => each.id === "paxos/P1")!;
     const forgetful = prepare(findScenario(where)!, { n: 3, proposers: 2 }, model, { rules, mutant: id });
     const bounds = { crashesMax: 1, timeoutsMax: 2, sync: "at once", network: "multiset" } as const;
@@ -125,7 +125,7 @@ describe("a search in stages", () => {
     expect(verdicts.every(({ verdict }) => verdict === "unknown")).toBe(true);
   });
 
-  it("says of the correct acceptor that the stage was not reached", () => {
+  it("does not reach the forgetting stage with a correct acceptor", () => {
     const correct = prepare(findScenario("consensus/paxos-safety")!, { n: 3, proposers: 2 });
     const { outcome, stages } = reach(correct, {
       ...{ crashesMax: 1, timeoutsMax: 2, sync: "at once", network: "multiset", arrivalsMax: 2, statesMax: 36_000 },

@@ -1,102 +1,106 @@
 import type { Inspection, Parameters } from "../check/index.ts";
 import type { SystemModel } from "../model/index.ts";
 import { type Goal, type Prepared, UsageError } from "../simulate/index.ts";
-import { counterexampleOf, type ExploredRun, runOf } from "./counterexample.ts";
-import { type Exploration, partsOf, safetyOf } from "./exploration.ts";
-import { boundsOf, type ExploreOptions } from "./explore-options.ts";
-import { type Cut, Search } from "./search.ts";
-import { beginAll, inputOf } from "./search-setup.ts";
-import { describeState } from "./states/describe-state.ts";
-import { initialStates, type Origin } from "./states/initial-states.ts";
+import { createExploration, type Exploration, safetyOf } from "./exploration.ts";
+import type { ExploreOptions } from "./explore-options.ts";
+import { counterexampleOf, type ExploredRun, runOf } from "./results/counterexample.ts";
+import { boundsOf } from "./results/describe-bounds.ts";
+import { describeState } from "./results/describe-state.ts";
+import { Search } from "./search/search.ts";
+import { addInitialStates, inputOf } from "./search/search-setup.ts";
+import type { Cut } from "./search/search-status.ts";
+import { type InitialState, initialStates } from "./states/initial-states.ts";
 import { atDepth, atNodes, atNumber } from "./states/state-layout.ts";
 
-/** What to reach, one picture after the other, and what then. */
+/** The goals of a staged search, and what to do after the last one. */
 export interface ReachOptions extends Omit<ExploreOptions, "symmetry" | "reduction" | "first" | "goesOn"> {
-  /** Ids of goals of the scenario: each search begins where the one before it arrived. */
+  /** Ids of the scenario's goals, in order. Each stage starts from the states that the previous stage reached. */
   readonly stages: readonly string[];
-  /** After the last of them: stop, or look from there for a run that breaks a safety property. Default: stop. */
+  /** After the last goal: stop, or search on for a safety violation. Default: stop. */
   readonly beyond?: "stop" | "violation";
-  /** Arrivals at one picture, all by shortest ways, from which the next search sets out. Default 2,000. */
+  /** How many goal states a stage passes on to the next. All have the depth of the first one found. Default 2,000. */
   readonly arrivalsMax?: number;
 }
 
-/** How the search for one picture went. */
+/** The result of the search for one goal. */
 export interface StageReport {
   readonly id: string;
   readonly text: string;
   readonly reached: boolean;
-  /** States from which it set out, and states in which it arrived. */
+  /** The number of start states. `arrivals` is the number of goal states found. */
   readonly departures: number;
   readonly arrivals: number;
   readonly distinct: number;
   readonly generated: number;
-  /** Steps of this search alone. */
+  /** The depth within this stage. */
   readonly depth: number;
   readonly cut: Cut | null;
-  /** States whose steps were not taken. */
+  /** States that were found but not expanded. */
   readonly open: number;
 }
 
-/** What a search in stages found. */
+/** The result of a staged search. */
 export interface ReachResult {
   readonly scenario: string;
   readonly model: SystemModel;
   readonly parameters: Parameters;
-  /** `reached`: here is the run. `violated`: a property broke, on the way or beyond. `no`: no run leads there. */
+  /** `reached`: `run` leads to the last goal. `violated`: `run` violates a property. `no`: the goal is unreachable. */
   readonly outcome: "reached" | "violated" | "no" | "unknown";
   readonly stages: readonly StageReport[];
-  /** To the last picture, or to the violation. */
+  /** The run to the last goal or to the violation. */
   readonly run: ExploredRun | null;
   readonly distinct: number;
   readonly generated: number;
-  /** What was taken for impossible, in words, and which steps were left out. */
+  /** The bounds of the search, as text. `prunes` lists the kinds of steps that it skipped. */
   readonly bounds: readonly string[];
   readonly prunes: readonly string[];
-  /** Where nothing was reached: the state that the search began with, and one of those that were still open. */
+  /** If a goal was missed: a description of the initial state. `frontier` describes the last state examined. */
   readonly start: readonly string[];
   readonly frontier: readonly string[];
 }
 
 const arrivalsMaxDefault = 2_000;
 
-type Schedule = readonly (readonly [event: number, how: number])[];
+type Schedule = readonly (readonly [event: number, choice: number])[];
 
-/** A state to set out from: how it was reached, and as the search before wrote it down; null at the beginning. */
-interface Departure {
-  readonly origin: Origin;
+/**
+ * A start state of a stage and the path to it. `record` is its encoding from the previous stage, or null in the first.
+ */
+interface StartState {
+  readonly origin: InitialState;
   readonly schedule: Schedule;
   readonly record: Int32Array | null;
 }
 
-/** What broke on the way. */
+/** A violation and the path to it. */
 interface Violated {
   readonly property: number;
   readonly schedule: Schedule;
-  readonly origin: Origin;
+  readonly origin: InitialState;
 }
 
-/** States in which a search arrived, those by the shortest ways. */
-class Arrivals {
+/** Collects goal states until it has enough or the search goes deeper than the first one. */
+class GoalStates {
   readonly records: Int32Array[] = [];
   readonly #goal: Goal;
-  readonly #lookInto: (record: Int32Array) => Inspection;
+  readonly #inspect: (record: Int32Array) => Inspection;
   readonly #max: number;
   #depth = -1;
 
-  constructor(goal: Goal, lookInto: (record: Int32Array) => Inspection, max: number) {
+  constructor(goal: Goal, inspect: (record: Int32Array) => Inspection, max: number) {
     this.#goal = goal;
-    this.#lookInto = lookInto;
+    this.#inspect = inspect;
     this.#max = max;
   }
 
-  /** Looks at a new state. */
-  look(record: Int32Array): "goes on" | "is left" | "ends" {
-    if (this.#depth >= 0 && record[atDepth]! > this.#depth) return "ends";
-    const look = this.#lookInto(record);
-    if (!this.#goal.reached(look)) return this.#goal.avoids?.states(look) === true ? "is left" : "goes on";
+  /** Tests a new state against the goal and tells the search how to proceed. */
+  check(record: Int32Array): "keep" | "skip" | "stop" {
+    if (this.#depth >= 0 && record[atDepth]! > this.#depth) return "stop";
+    const inspection = this.#inspect(record);
+    if (!this.#goal.reached(inspection)) return this.#goal.avoids?.states(inspection) === true ? "skip" : "keep";
     this.#depth = record[atDepth]!;
     this.records.push(record.slice());
-    return this.records.length >= this.#max ? "ends" : "goes on";
+    return this.records.length >= this.#max ? "stop" : "keep";
   }
 }
 
@@ -109,58 +113,58 @@ const goalOf = ({ setup, scenario }: Prepared, id: string): Goal => {
   throw new UsageError(`scenario ${scenario.id} has no goal "${id}"; ${there}`);
 };
 
-/** One search of several: from some states to a picture, or to a violation. */
+/** One search, from the start states to a goal or to a violation. */
 class Stage {
   readonly search: Search;
-  readonly arrivals: Arrivals | null;
+  readonly arrivals: GoalStates | null;
   violated: Violated | null = null;
-  readonly #departures: readonly Departure[];
-  /** By number of a state to begin with. */
-  readonly #starts: Departure[] = [];
+  readonly #departures: readonly StartState[];
+  /** The start states, by state number. */
+  readonly #starts: StartState[] = [];
 
   constructor(
-    parts: Exploration,
+    exploration: Exploration,
     options: ReachOptions,
-    departures: readonly Departure[],
+    departures: readonly StartState[],
     goal: Goal | null,
     arrivalsMax: number,
   ) {
-    const input = inputOf(parts, options);
+    const input = inputOf(exploration, options);
     const { nodes } = input;
-    const lookInto = (record: Int32Array): Inspection =>
-      input.lookInto(Array.from(record.subarray(atNodes, atNodes + nodes)));
-    this.arrivals = goal === null ? null : new Arrivals(goal, lookInto, arrivalsMax);
+    const inspect = (record: Int32Array): Inspection =>
+      input.inspect(Array.from(record.subarray(atNodes, atNodes + nodes)));
+    this.arrivals = goal === null ? null : new GoalStates(goal, inspect, arrivalsMax);
     this.#departures = departures;
     this.search = new Search({
       ...input,
-      onNew: this.arrivals === null ? null : (record) => this.arrivals!.look(record),
-      broke: ([first], parent, event, how) => {
-        const { origin, schedule } = this.#wayTo(parent);
-        this.violated ??= { property: first!.property, origin, schedule: [...schedule, [event, how]] };
+      onNew: this.arrivals === null ? null : (record) => this.arrivals!.check(record),
+      onViolation: ([first], parent, event, choice) => {
+        const { origin, schedule } = this.#pathTo(parent);
+        this.violated ??= { property: first!.property, origin, schedule: [...schedule, [event, choice]] };
         return true;
       },
     });
-    this.#begin(parts);
+    this.#begin(exploration);
   }
 
-  #begin(parts: Exploration): void {
+  #begin(exploration: Exploration): void {
     for (const departure of this.#departures) {
       const before = this.search.distinct;
-      if (departure.record === null) beginAll(this.search, parts, [departure.origin], null);
+      if (departure.record === null) addInitialStates(this.search, exploration, [departure.origin], null);
       else this.search.addRecord(departure.record);
       if (this.search.distinct > before) this.#starts.push(departure);
     }
   }
 
-  #wayTo(number: number): { readonly origin: Origin; readonly schedule: Schedule } {
+  #pathTo(number: number): { readonly origin: InitialState; readonly schedule: Schedule } {
     const { start, steps } = this.search.paths.to(number);
     const { origin, schedule } = this.#starts[start]!;
     return { origin, schedule: [...schedule, ...steps] };
   }
 
-  /** The states in which it arrived, as those to set out from. */
-  get reached(): readonly Departure[] {
-    return (this.arrivals?.records ?? []).map((record) => ({ ...this.#wayTo(record[atNumber]!), record }));
+  /** The goal states, as start states for the next stage. */
+  get reached(): readonly StartState[] {
+    return (this.arrivals?.records ?? []).map((record) => ({ ...this.#pathTo(record[atNumber]!), record }));
   }
 
   report({ id, text }: Pick<Goal, "id" | "text">): StageReport {
@@ -171,50 +175,51 @@ class Stage {
   }
 }
 
-/** Everything that left out steps, in words. */
+/** Describes for the user every rule by which steps were skipped. */
 const prunesOf = (
-  { settled }: Exploration,
+  { resolved }: Exploration,
   goals: readonly Goal[],
   { stages, beyond }: ReachOptions,
   arrivalsMax: number,
 ): readonly string[] => {
-  const prunes = settled.prunesNoOps ? ["a delivery that changes nothing and sends nothing is not a step"] : [];
-  if (settled.ordersTimers) prunes.push("of two timers of one process the one that is surely due first fires first");
+  const prunes = resolved.prunesNoOps ? ["a delivery that changes nothing and sends nothing is not a step"] : [];
+  if (resolved.ordersTimers)
+    prunes.push("of two timers of one process, one that is certain to expire first fires first");
   for (const { id, avoids } of goals)
-    if (avoids !== undefined)
-      prunes.push(`on the way to ${id} a search does not go on from states where ${avoids.text}`);
+    if (avoids !== undefined) prunes.push(`on the way to ${id} the search does not expand states where ${avoids.text}`);
   if (stages.length > 1 || beyond === "violation")
     prunes.push(
-      `each stage sets out from the states in which the one before arrived by a shortest way, ${arrivalsMax} at most: what is not reached so may still be reachable`,
+      `each stage starts from at most ${arrivalsMax} of the nearest goal states of the previous stage, so a missed goal may still be reachable`,
     );
   return prunes;
 };
 
 /**
- * Searches for a run that leads from picture to picture: "three of five acceptors hold ballot 5.1, and later another one
- * accepts another value". A search that learns on the way what a bug looks like half-way gets far deeper than one that
- * must find it in one go. What is found is a run; what is not found in more than one stage is not proved impossible.
+ * Searches for a run that passes through a sequence of goals, such as "three of five acceptors hold ballot 5.1" and
+ * then "another acceptor accepts a different value". Each stage restarts from a few goal states of the previous one, so
+ * it reaches far greater depths than a single search. Any run that it finds is real, but a miss proves nothing if there
+ * is more than one stage.
  *
- * @throws UsageError for a goal that the scenario does not have.
+ * @throws UsageError if the scenario has no such goal.
  */
 export const reach = (prepared: Prepared, options: ReachOptions): ReachResult => {
   const goals = options.stages.map((id) => goalOf(prepared, id));
   const beyond = options.beyond === "violation";
   if (goals.length === 0) throw new UsageError("name at least one goal to reach");
-  const watched = beyond ? safetyOf(prepared.setup.properties) : [];
-  return new Reaching(partsOf(prepared, options, watched), options, goals, beyond).run();
+  const monitored = beyond ? safetyOf(prepared.setup.properties) : [];
+  return new StagedSearch(createExploration(prepared, options, monitored), options, goals, beyond).run();
 };
 
-class Reaching {
-  readonly #parts: Exploration;
+class StagedSearch {
+  readonly #exploration: Exploration;
   readonly #options: ReachOptions;
   readonly #goals: readonly Goal[];
   readonly #beyond: boolean;
   readonly #arrivalsMax: number;
   readonly #reports: StageReport[] = [];
 
-  constructor(parts: Exploration, options: ReachOptions, goals: readonly Goal[], beyond: boolean) {
-    this.#parts = parts;
+  constructor(exploration: Exploration, options: ReachOptions, goals: readonly Goal[], beyond: boolean) {
+    this.#exploration = exploration;
     this.#options = options;
     this.#goals = goals;
     this.#beyond = beyond;
@@ -222,53 +227,53 @@ class Reaching {
   }
 
   run(): ReachResult {
-    const origins = initialStates(this.#parts);
-    let departures: readonly Departure[] = origins.map((origin) => ({ origin, schedule: [], record: null }));
+    const origins = initialStates(this.#exploration);
+    let departures: readonly StartState[] = origins.map((origin) => ({ origin, schedule: [], record: null }));
     for (const [at, goal] of this.#goals.entries()) {
       const isLast = at === this.#goals.length - 1 && !this.#beyond;
-      const stage = new Stage(this.#parts, this.#options, departures, goal, isLast ? 1 : this.#arrivalsMax);
+      const stage = new Stage(this.#exploration, this.#options, departures, goal, isLast ? 1 : this.#arrivalsMax);
       stage.search.run();
       this.#reports.push(stage.report(goal));
       if (stage.violated !== null) return this.#violated(stage.violated);
       const { reached } = stage;
       if (reached.length === 0) return this.#missed(stage, origins);
-      if (isLast) return this.#result("reached", { run: this.#told(goal, reached[0]!) });
+      if (isLast) return this.#result("reached", { run: this.#runTo(goal, reached[0]!) });
       departures = reached;
     }
-    const last = new Stage(this.#parts, this.#options, departures, null, 0);
+    const last = new Stage(this.#exploration, this.#options, departures, null, 0);
     last.search.run();
     this.#reports.push(last.report({ id: "violation", text: "a property breaks" }));
     return last.violated === null ? this.#missed(last, origins) : this.#violated(last.violated);
   }
 
-  #told({ id, text }: Goal, { origin, schedule }: Departure): ExploredRun {
-    return runOf(this.#parts, origin, schedule, { id, text, code: this.#options.code ?? "unknown" });
+  #runTo({ id, text }: Goal, { origin, schedule }: StartState): ExploredRun {
+    return runOf(this.#exploration, origin, schedule, { id, text, code: this.#options.code ?? "unknown" });
   }
 
   #violated({ property, origin, schedule }: Violated): ReachResult {
-    const { setup } = this.#parts.prepared;
+    const { setup } = this.#exploration.prepared;
     const id = property < 0 ? "protocol" : safetyOf(setup.properties)[property]!.id;
-    const told = { property: id, kind: "safety", code: this.#options.code ?? "unknown" } as const;
-    return this.#result("violated", { run: counterexampleOf(this.#parts, origin, schedule, told) });
+    const label = { property: id, kind: "safety", code: this.#options.code ?? "unknown" } as const;
+    return this.#result("violated", { run: counterexampleOf(this.#exploration, origin, schedule, label) });
   }
 
-  /** A user who asks for a state that was not reached wants to see what was: the beginning, and how far it came. */
-  #missed({ search }: Stage, origins: readonly Origin[]): ReachResult {
+  /** Reports a missed goal, with the initial state and the last state examined to help the user see why. */
+  #missed({ search }: Stage, origins: readonly InitialState[]): ReachResult {
     const [first] = origins;
     const record = search.lastRecord();
-    const nodes = this.#parts.steps.nodes.length;
+    const nodes = this.#exploration.steps.nodes.length;
     const items = record === null ? [] : Array.from(record.subarray(atNodes + nodes + 1));
     const locals = record === null ? [] : Array.from(record.subarray(atNodes, atNodes + nodes));
     const avoids = this.#goals[0]?.avoids !== undefined;
     const whole = search.cut === null && this.#reports.length === 1 && !this.#beyond && !avoids;
     return this.#result(whole ? "no" : "unknown", {
-      start: first === undefined ? [] : describeState(this.#parts, first.locals, first.messages),
-      frontier: describeState(this.#parts, locals, items),
+      start: first === undefined ? [] : describeState(this.#exploration, first.locals, first.messages),
+      frontier: describeState(this.#exploration, locals, items),
     });
   }
 
   #result(outcome: ReachResult["outcome"], found: Partial<ReachResult>): ReachResult {
-    const { scenario, model, parameters } = this.#parts.prepared;
+    const { scenario, model, parameters } = this.#exploration.prepared;
     return {
       scenario: scenario.id,
       model,
@@ -278,8 +283,8 @@ class Reaching {
       run: null,
       distinct: this.#reports.reduce((sum, { distinct }) => sum + distinct, 0),
       generated: this.#reports.reduce((sum, { generated }) => sum + generated, 0),
-      bounds: boundsOf(this.#parts.prepared, this.#parts.settled),
-      prunes: prunesOf(this.#parts, this.#goals, this.#options, this.#arrivalsMax),
+      bounds: boundsOf(this.#exploration.prepared, this.#exploration.resolved),
+      prunes: prunesOf(this.#exploration, this.#goals, this.#options, this.#arrivalsMax),
       start: [],
       frontier: [],
       ...found,

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { runsOf } from "../../../test/support/scale.ts";
-import { componentsOf } from "../reductions/components.ts";
+import { componentsOf } from "../states/strongly-connected-components.ts";
 import { type FairGraph, fairComponents } from "./fair-cycles.ts";
 import { fairTour } from "./fair-tour.ts";
 
@@ -16,7 +16,7 @@ interface Plain {
   readonly vertices: number;
   readonly edges: readonly Edge[];
   /** By vertex. */
-  readonly owed: readonly (readonly number[])[];
+  readonly enabled: readonly (readonly number[])[];
   readonly hidden: readonly (readonly number[])[];
   readonly needing: readonly number[];
 }
@@ -27,44 +27,44 @@ const packed = (lists: readonly (readonly number[])[]): { readonly first: Int32A
   return { first: Int32Array.from(first), all: Int32Array.from(lists.flat()) };
 };
 
-/** The edges in the order in which the graph has them. */
+/** The edges in the order of `FairGraph`: grouped by source vertex. */
 const sortedEdges = ({ vertices, edges }: Plain): readonly Edge[] =>
   Array.from({ length: vertices }, (_, vertex) => edges.filter(({ from }) => from === vertex)).flat();
 
 const graphOf = (plain: Plain): FairGraph => {
-  const { vertices, owed, hidden, needing } = plain;
+  const { vertices, enabled, hidden, needing } = plain;
   const edges = sortedEdges(plain);
-  const out = packed(owed.map((_, vertex) => edges.flatMap(({ from }, edge) => (from === vertex ? [edge] : []))));
-  const duties = packed(owed);
+  const out = packed(enabled.map((_, vertex) => edges.flatMap(({ from }, edge) => (from === vertex ? [edge] : []))));
+  const duties = packed(enabled);
   const causes = packed(edges.map((edge) => edge.causes));
   return {
     vertices,
     firstOf: out.first,
     targets: Int32Array.from(edges, ({ to }) => to),
     actions: Int32Array.from(edges, ({ action }) => action),
-    owedFirst: duties.first,
-    owed: duties.all,
-    hides: (vertex, action) => hidden[vertex]!.includes(action) && !owed[vertex]!.includes(action),
+    enabledFirst: duties.first,
+    enabled: duties.all,
+    masks: (vertex, action) => hidden[vertex]!.includes(action) && !enabled[vertex]!.includes(action),
     causedFirst: causes.first,
     caused: causes.all,
     needsCause: (action) => needing.includes(action),
   };
 };
 
-/** Whether a run that visits just these vertices and takes just these edges, all of them forever, is fair. */
-const isFair = ({ owed, hidden, needing }: Plain, vertices: readonly number[], edges: readonly Edge[]): boolean => {
+/** Whether a run that uses exactly these vertices and edges infinitely often is fair. */
+const isFair = ({ enabled, hidden, needing }: Plain, vertices: readonly number[], edges: readonly Edge[]): boolean => {
   const taken = new Set(edges.map(({ action }) => action));
   const caused = new Set(edges.flatMap(({ causes }) => causes));
-  const duties = new Set(vertices.flatMap((vertex) => owed[vertex]!));
-  const isDenied = (action: number): boolean =>
+  const duties = new Set(vertices.flatMap((vertex) => enabled[vertex]!));
+  const isStarved = (action: number): boolean =>
     !taken.has(action) &&
-    vertices.every((vertex) => owed[vertex]!.includes(action) || hidden[vertex]!.includes(action));
-  if ([...duties].some(isDenied)) return false;
+    vertices.every((vertex) => enabled[vertex]!.includes(action) || hidden[vertex]!.includes(action));
+  if ([...duties].some(isStarved)) return false;
   if ([...taken].some((action) => needing.includes(action) && !caused.has(action))) return false;
   return [...caused].every((action) => taken.has(action));
 };
 
-/** Whether one closed walk can take all of these edges: from every end of them every other one is reached. */
+/** Whether the edges form a strongly connected graph, so that one cycle can take them all. */
 const isClosed = (edges: readonly Edge[]): boolean => {
   const ends = [...new Set(edges.flatMap(({ from, to }) => [from, to]))];
   const reach = ends.map((a) => ends.map((b) => a === b || edges.some(({ from, to }) => from === a && to === b)));
@@ -73,7 +73,7 @@ const isClosed = (edges: readonly Edge[]): boolean => {
   return reach.every((row) => row.every(Boolean));
 };
 
-/** By trying every set of edges that a run could take forever. */
+/** The oracle: tries every set of edges that a run could repeat forever. */
 const someFairRun = (plain: Plain): boolean => {
   const { vertices, edges } = plain;
   for (let vertex = 0; vertex < vertices; vertex++) if (isFair(plain, [vertex], [])) return true;
@@ -93,11 +93,11 @@ const plainGraph = fc.integer({ min: 1, max: 4 }).chain((vertices) => {
   const edge = fc.record({ from: vertex, to: vertex, action: fc.integer({ min: 0, max: 3 }), causes: some(4) });
   const lists = fc.array(some(4), { minLength: vertices, maxLength: vertices });
   const edges = fc.array(edge, { maxLength: 7 });
-  return fc.record({ vertices: fc.constant(vertices), edges, owed: lists, hidden: lists, needing: some(4) });
+  return fc.record({ vertices: fc.constant(vertices), edges, enabled: lists, hidden: lists, needing: some(4) });
 });
 
 describe("fair components", () => {
-  it("are there just where some set of edges can be taken for ever by a fair run", () => {
+  it("exist exactly if a fair run can repeat some set of edges forever", () => {
     const found = { some: 0, none: 0 };
     fc.assert(
       fc.property(plainGraph, (plain) => {
@@ -110,7 +110,7 @@ describe("fair components", () => {
     expect(Math.min(found.some, found.none)).toBeGreaterThan(100);
   });
 
-  it("have a fair cycle through each of their vertices, and it is told", () => {
+  it("have a fair cycle through each vertex, which fairTour finds", () => {
     let cycles = 0;
     fc.assert(
       fc.property(plainGraph, (plain) => {
@@ -131,7 +131,7 @@ describe("fair components", () => {
     expect(cycles).toBeGreaterThan(20);
   });
 
-  it("strong components are the classes of vertices that reach each other, later ones leading to earlier ones", () => {
+  it("are based on strongly connected components, numbered in reverse topological order", () => {
     fc.assert(
       fc.property(plainGraph, (plain) => {
         const { firstOf, targets } = graphOf(plain);

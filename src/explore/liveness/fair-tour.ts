@@ -1,13 +1,13 @@
 import type { FairComponent, FairGraph } from "./fair-cycles.ts";
 
-/** Edges of the graph, each with the vertex that it leaves. */
+/** A walk through the graph: edges, each with its source vertex. */
 export type Tour = readonly { readonly vertex: number; readonly edge: number }[];
 
-/** Detours of one tour, at most: each of them settles something that was open. */
+/** The maximum number of path segments in one cycle. */
 const detoursMax = 10_000;
 
-/** A closed walk through a fair component that is fair by itself, as short as going to the nearest thing open makes it. */
-class Touring {
+/** Builds a fair cycle greedily: it keeps extending the walk to the nearest edge that meets an unmet constraint. */
+class CycleBuilder {
   readonly steps: { readonly vertex: number; readonly edge: number }[] = [];
   readonly #graph: FairGraph;
   readonly #component: FairComponent;
@@ -21,24 +21,24 @@ class Touring {
     this.#seen.add(start);
   }
 
-  /** What would make the walk so far unfair if it were repeated forever: what a further step must settle. */
+  /** A predicate for the edges that meet the first unmet fairness constraint of the walk, or null if all are met. */
   open(): ((vertex: number, edge: number) => boolean) | null {
-    const { actions, owed, owedFirst, needsCause } = this.#graph;
-    const denied = (action: number): boolean =>
-      !this.#taken.has(action) && [...this.#seen].every((vertex) => this.#isOwedAt(vertex, action));
+    const { actions, enabled, enabledFirst, needsCause } = this.#graph;
+    const starved = (action: number): boolean =>
+      !this.#taken.has(action) && [...this.#seen].every((vertex) => this.#isEnabledAt(vertex, action));
     const candidates = [...this.#seen].flatMap((vertex) => [
-      ...owed.subarray(owedFirst[vertex]!, owedFirst[vertex + 1]!),
+      ...enabled.subarray(enabledFirst[vertex]!, enabledFirst[vertex + 1]!),
     ]);
-    const action = candidates.find(denied);
+    const action = candidates.find(starved);
     if (action !== undefined)
-      return (_vertex, edge) => actions[edge] === action || !this.#isOwedAt(this.#graph.targets[edge]!, action);
+      return (_vertex, edge) => actions[edge] === action || !this.#isEnabledAt(this.#graph.targets[edge]!, action);
     const uncaused = [...this.#taken].find((each) => needsCause(each) && !this.#caused.has(each));
     if (uncaused !== undefined) return (_vertex, edge) => this.#causes(edge, uncaused);
     const untaken = [...this.#caused].find((each) => !this.#taken.has(each));
     return untaken === undefined ? null : (_vertex, edge) => actions[edge] === untaken;
   }
 
-  /** Goes on along a shortest way whose last step is wanted; false where there is none. */
+  /** Extends the walk by a shortest path whose last edge satisfies `isWanted`. Returns false if there is none. */
   go(from: number, isWanted: (vertex: number, edge: number) => boolean): boolean {
     const { firstOf, targets } = this.#graph;
     const came = new Map<number, { readonly vertex: number; readonly edge: number } | null>([[from, null]]);
@@ -76,10 +76,10 @@ class Touring {
     for (let at = causedFirst[step.edge]!; at < causedFirst[step.edge + 1]!; at++) this.#caused.add(caused[at]!);
   }
 
-  #isOwedAt(vertex: number, action: number): boolean {
-    const { owed, owedFirst, hides } = this.#graph;
-    if (hides?.(vertex, action) === true) return true;
-    return owed.subarray(owedFirst[vertex]!, owedFirst[vertex + 1]!).includes(action);
+  #isEnabledAt(vertex: number, action: number): boolean {
+    const { enabled, enabledFirst, masks } = this.#graph;
+    if (masks?.(vertex, action) === true) return true;
+    return enabled.subarray(enabledFirst[vertex]!, enabledFirst[vertex + 1]!).includes(action);
   }
 
   #causes(edge: number, action: number): boolean {
@@ -89,25 +89,25 @@ class Touring {
 }
 
 /**
- * A cycle through a vertex of a fair component that a run can repeat forever and be fair; empty where nothing is pending
- * at the vertex, so that the run may just stay. Null when the way round is too long to be told, or `isLate` says so.
+ * A fair cycle through the vertex `start` of a fair component. It is empty if the run may stutter at `start`. Returns
+ * null if the cycle needs more than `detoursMax` segments or the time runs out.
  */
 export const fairTour = (
   graph: FairGraph,
   component: FairComponent,
   start: number,
-  isLate: () => boolean = () => false,
+  isExpired: () => boolean = () => false,
 ): Tour | null => {
-  const touring = new Touring(graph, component, start);
+  const builder = new CycleBuilder(graph, component, start);
   const here = (): number => {
-    const last = touring.steps.at(-1);
+    const last = builder.steps.at(-1);
     return last === undefined ? start : graph.targets[last.edge]!;
   };
-  for (let detours = 0; detours < detoursMax && !isLate(); detours++) {
-    const wanted = touring.open();
-    if (wanted === null && here() === start) return touring.steps;
+  for (let detours = 0; detours < detoursMax && !isExpired(); detours++) {
+    const wanted = builder.open();
+    if (wanted === null && here() === start) return builder.steps;
     const isHome = (_vertex: number, edge: number): boolean => graph.targets[edge] === start;
-    if (!touring.go(here(), wanted ?? isHome)) return null;
+    if (!builder.go(here(), wanted ?? isHome)) return null;
   }
   return null;
 };

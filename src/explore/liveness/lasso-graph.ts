@@ -1,74 +1,71 @@
 import { IntBuffer } from "../states/int-buffer.ts";
 import type { NodeEvent, NodeImage } from "../states/node-image.ts";
 import { PairTable } from "../states/pair-table.ts";
-import { atNodes, atNumber, atWatch } from "../states/state-layout.ts";
+import { atMonitor, atNodes, atNumber } from "../states/state-layout.ts";
 import type { LocalTransitions } from "../steps/local-transitions.ts";
 import type { NetworkKind } from "../steps/network-draft.ts";
-import { asLie } from "../steps/ways-of-taking.ts";
+import { injectionMode, modeCount } from "../steps/step-modes.ts";
 import type { FairGraph } from "./fair-cycles.ts";
 
-/** A step of a search: the event, and how it was taken. */
-export type SearchStep = readonly [event: number, how: number];
+/** A step of a search: the event atom, and the choice of outcome and mode (see `modeCount`). */
+export type SearchStep = readonly [event: number, choice: number];
 
-/** The pending actions of one process in a local state. */
-interface Duty {
-  /** Its own events that may not be put off forever. */
-  readonly owed: readonly number[];
-  /** A notice comes back before all that is pending. */
+/** The fairness constraints on one process in a local state. */
+interface ProcessFairness {
+  /** Its enabled local events that are subject to weak fairness. */
+  readonly enabled: readonly number[];
+  /** Whether a durability notice is queued. It masks the other local events. */
   readonly isBusy: boolean;
   readonly isDown: boolean;
-  /** What goes to a traitor is never taken off the network. */
+  /** Messages to a traitor stay in the network, so fairness does not require their delivery. */
   readonly isTraitor: boolean;
 }
 
 /**
- * The action of an edge on which a traitor speaks: unlike that of every message that a process sent. No process has to speak,
- * and what a traitor says it repeats without any cause.
+ * The action of an injected message. It differs from the action of a genuine delivery, because a traitor need not send
+ * anything and may repeat a message without a cause.
  */
-const lieOf = (event: number): number => -1 - event;
+const injectedActionOf = (event: number): number => -1 - event;
 
 const lifeEvents: readonly NodeEvent["kind"][] = ["boot", "join", "crash", "recover", "leave"];
 
-/** A process that is up goes on; no process has to join, crash, recover or leave. */
-export const isOwed = ({ kind }: NodeEvent): boolean => !lifeEvents.includes(kind);
+/** Whether weak fairness applies to an event. No process has to boot, join, crash, recover or leave. */
+export const isWeaklyFair = ({ kind }: NodeEvent): boolean => !lifeEvents.includes(kind);
 
-/** The states that a search visits, and every step between them: what liveness is decided on. */
+/** Records the complete state graph of a breadth-first search, with the fairness constraints of each state and edge. */
 export class LassoGraph {
-  /** By vertex: what the properties remember, and how many processes are down. */
-  readonly watch: IntBuffer = new IntBuffer();
+  /** By vertex: the monitor state, and in `down` the number of processes that are not up. */
+  readonly monitor: IntBuffer = new IntBuffer();
   readonly down: IntBuffer = new IntBuffer();
   readonly #local: LocalTransitions;
   readonly #nodes: number;
   readonly #network: NetworkKind;
-  readonly #waysOfTaking: number;
-  readonly #duties = new Map<number, Duty>();
+  readonly #fairness = new Map<number, ProcessFairness>();
   readonly #notices = new Set<number>();
   readonly #numbers = new PairTable();
   readonly #firstOf = new IntBuffer();
   readonly #targets = new IntBuffer();
   readonly #events = new IntBuffer();
-  readonly #hows = new IntBuffer();
-  readonly #owedFirst = new IntBuffer();
-  readonly #owed = new IntBuffer();
+  readonly #choices = new IntBuffer();
+  readonly #enabledFirst = new IntBuffer();
+  readonly #enabled = new IntBuffer();
   readonly #causedFirst = new IntBuffer();
   readonly #caused = new IntBuffer();
-  /** By vertex: the processes that are busy, a bit each. */
+  /** By vertex: a bit set of the processes that have a durability notice queued. */
   readonly #busy = new IntBuffer();
   #state: Int32Array = new Int32Array(0);
 
-  constructor(local: LocalTransitions, nodes: number, network: NetworkKind, waysOfTaking: number) {
+  constructor(local: LocalTransitions, nodes: number, network: NetworkKind) {
     this.#local = local;
     this.#nodes = nodes;
     this.#network = network;
-    this.#waysOfTaking = waysOfTaking;
   }
 
-  /** Memory, bytes. */
   get bytes(): number {
-    return (this.#targets.bytes + this.#causedFirst.bytes) * 2 + this.#caused.bytes + this.#owed.bytes;
+    return (this.#targets.bytes + this.#causedFirst.bytes) * 2 + this.#caused.bytes + this.#enabled.bytes;
   }
 
-  /** The number of a state, by its fingerprint: in the order of discovery, as a search numbers them. */
+  /** The vertex of a fingerprint. Vertices are numbered in order of discovery, like the states of the search. */
   numberOf(low: number, high: number): number {
     const known = this.#numbers.get(low, high);
     if (known > 0) return known - 1;
@@ -77,57 +74,57 @@ export class LassoGraph {
     return number;
   }
 
-  /** A state whose steps are about to be taken; `messageOf` says what an item of the network delivers next. */
+  /** Adds the state that is about to be expanded. `messageOf` gives the next message of a network item. */
   leave(state: Int32Array, messageOf: (item: number) => number): void {
-    if (state[atNumber] !== this.#firstOf.length) throw new Error("states are left in the order of their discovery");
+    if (state[atNumber] !== this.#firstOf.length) throw new Error("states must be expanded in order of discovery");
     this.#state = state;
-    this.watch.push(state[atWatch]!);
+    this.monitor.push(state[atMonitor]!);
     this.#firstOf.push(this.#targets.length);
-    this.#owedFirst.push(this.#owed.length);
+    this.#enabledFirst.push(this.#enabled.length);
     let [busy, down] = [0, 0];
     for (let node = 0; node < this.#nodes; node++) {
-      const { owed, isBusy, isDown } = this.#dutyOf(state[atNodes + node]!);
-      for (const event of owed) this.#owed.push(event);
+      const { enabled, isBusy, isDown } = this.#fairnessOf(state[atNodes + node]!);
+      for (const event of enabled) this.#enabled.push(event);
       if (isBusy) busy |= 1 << node;
       if (isDown) down++;
     }
     this.#busy.push(busy);
     this.down.push(down);
-    // On a network that may lose everything that it has, a message is pending only if it is sent forever.
+    // On a lossy network, fairness comes from fair loss (`#cause`) and not from the messages in transit.
     if (this.#network === "set") return;
     const first = atNodes + this.#nodes + 1;
     for (let at = first; at < first + state[first - 1]!; at++)
-      // Equal messages lie side by side, and are pending once.
-      if (at === first || state[at] !== state[at - 1]) this.#owe(messageOf(state[at]!));
+      // Equal messages are adjacent and count as one action.
+      if (at === first || state[at] !== state[at - 1]) this.#requireDelivery(messageOf(state[at]!));
   }
 
-  #owe(message: number): void {
+  #requireDelivery(message: number): void {
     const receiver = this.#state[atNodes + this.#local.receiver.at(message) - 1]!;
-    if (!this.#dutyOf(receiver).isTraitor) this.#owed.push(message);
+    if (!this.#fairnessOf(receiver).isTraitor) this.#enabled.push(message);
   }
 
-  /** A step of the state that was left last. */
-  arrive(low: number, high: number, event: number, how: number): void {
+  /** Adds an edge from the most recently added state. */
+  arrive(low: number, high: number, event: number, choice: number): void {
     this.#targets.push(this.numberOf(low, high));
     this.#events.push(event);
-    this.#hows.push(how);
+    this.#choices.push(choice);
     this.#causedFirst.push(this.#caused.length);
-    if (this.#network === "set") this.#cause(event, how);
+    if (this.#network === "set") this.#cause(event, choice);
   }
 
-  /** The steps of edges. */
+  /** The search steps that correspond to some edges. */
   stepsOf(edges: readonly { readonly edge: number }[]): readonly SearchStep[] {
-    return edges.map(({ edge }) => [this.#events.at(edge), this.#hows.at(edge)]);
+    return edges.map(({ edge }) => [this.#events.at(edge), this.#choices.at(edge)]);
   }
 
-  /** The graph, once all is explored. */
+  /** Returns the graph. Call it after the search is complete. */
   finish(): FairGraph {
     const closed = (starts: IntBuffer, end: number): Int32Array => {
       const all = starts.data.slice(0, starts.length + 1);
       all[starts.length] = end;
       return all;
     };
-    for (const starts of [this.#firstOf, this.#owedFirst, this.#causedFirst]) starts.reserve(1);
+    for (const starts of [this.#firstOf, this.#enabledFirst, this.#causedFirst]) starts.reserve(1);
     const { receiver } = this.#local;
     const isMessage = (action: number): boolean => action >= 0 && action < receiver.length && receiver.at(action) > 0;
     return {
@@ -136,17 +133,17 @@ export class LassoGraph {
       targets: this.#targets.data.slice(0, this.#targets.length),
       actions: this.#events.data
         .slice(0, this.#events.length)
-        .map((event, edge) => (this.#hows.at(edge) % this.#waysOfTaking === asLie ? lieOf(event) : event)),
-      owedFirst: closed(this.#owedFirst, this.#owed.length),
-      owed: this.#owed.data.slice(0, this.#owed.length),
-      hides: this.#hides(),
+        .map((event, edge) => (this.#choices.at(edge) % modeCount === injectionMode ? injectedActionOf(event) : event)),
+      enabledFirst: closed(this.#enabledFirst, this.#enabled.length),
+      enabled: this.#enabled.data.slice(0, this.#enabled.length),
+      masks: this.#masks(),
       causedFirst: closed(this.#causedFirst, this.#caused.length),
       caused: this.#caused.data.slice(0, this.#caused.length),
       needsCause: (action) => this.#network === "set" && isMessage(action),
     };
   }
 
-  #hides(): FairGraph["hides"] {
+  #masks(): FairGraph["masks"] {
     const { receiver } = this.#local;
     const busy = this.#busy.data.subarray(0, this.#busy.length);
     if (busy.every((mask) => mask === 0)) return null;
@@ -155,8 +152,8 @@ export class LassoGraph {
       !(isMessage(action) || this.#notices.has(action)) && (busy[vertex]! & (1 << this.#local.nodeOf(action))) !== 0;
   }
 
-  #dutyOf(state: number): Duty {
-    const known = this.#duties.get(state);
+  #fairnessOf(state: number): ProcessFairness {
+    const known = this.#fairness.get(state);
     if (known !== undefined) return known;
     const local = this.#local;
     const at = local.ownOf(state);
@@ -164,21 +161,21 @@ export class LassoGraph {
     const kinds = own.map((event) => local.atoms.valueOf(event) as NodeEvent);
     for (const [index, { kind }] of kinds.entries()) if (kind === "notice") this.#notices.add(own[index]!);
     const { life } = local.atoms.valueOf(state) as NodeImage;
-    const duty: Duty = {
-      owed: own.filter((_, index) => isOwed(kinds[index]!)),
+    const fairness: ProcessFairness = {
+      enabled: own.filter((_, index) => isWeaklyFair(kinds[index]!)),
       isBusy: kinds.some(({ kind }) => kind === "notice"),
       isDown: life !== "up",
       isTraitor: life === "traitor",
     };
-    this.#duties.set(state, duty);
-    return duty;
+    this.#fairness.set(state, fairness);
+    return fairness;
   }
 
-  /** What a step sends to those who are there to get it. */
-  #cause(event: number, how: number): void {
+  /** Records the messages that a step sends to processes that have not stopped. */
+  #cause(event: number, choice: number): void {
     const local = this.#local;
     const row = local.row(this.#state[atNodes + local.nodeOf(event)]!, event);
-    const outcome = local.rowFirst.at(row) + Math.floor(how / this.#waysOfTaking);
+    const outcome = local.rowFirst.at(row) + Math.floor(choice / modeCount);
     const at = local.sendsAt.at(outcome);
     for (let index = at; index < at + local.sendsCount.at(outcome); index++) {
       const message = local.sends.at(index);

@@ -1,37 +1,37 @@
 import type { AnyProperty, Verdict } from "../../check/index.ts";
 import { assert } from "../../model/index.ts";
-import { counterexampleOf, type ExploredRun } from "../counterexample.ts";
 import type { Exploration } from "../exploration.ts";
-import type { Search } from "../search.ts";
-import type { Origin } from "../states/initial-states.ts";
+import { counterexampleOf, type ExploredRun } from "../results/counterexample.ts";
+import type { Search } from "../search/search.ts";
+import type { InitialState } from "../states/initial-states.ts";
 import type { SearchStep } from "./lasso-graph.ts";
 
-/** What a search for a run that stays owing found. */
+/** The result of checking one liveness property. */
 export interface LivenessFinding {
   readonly verdict: Verdict;
-  /** The run that stays pending forever, where there is one. */
+  /** The counterexample, if there is one: a run in which an obligation stays pending forever. */
   readonly run?: ExploredRun;
-  /** How many unlike states were looked at, in one search or in two. */
+  /** Distinct states, summed over the one or two searches that were run. */
   readonly distinct: number;
 }
 
-/** A search for one liveness property, which is the only one that it watches. */
+/** A search that monitors a single liveness property. */
 export interface LivenessSearch {
-  readonly parts: Exploration;
+  readonly exploration: Exploration;
   readonly search: Search;
-  readonly origins: readonly Origin[];
+  readonly origins: readonly InitialState[];
   readonly property: AnyProperty;
   /** Version of the code, for traces. */
   readonly code: string;
 }
 
-/** It is not known, and why. */
-export const undecided = ({ parts, search, property }: LivenessSearch, clause: string): LivenessFinding => {
+/** An "unknown" result with `clause` as its reason. */
+export const undecided = ({ exploration, search, property }: LivenessSearch, clause: string): LivenessFinding => {
   const { distinct } = search;
-  return { verdict: unknownVerdict(property, clause, distinct, parts.watch.exercised(0)), distinct };
+  return { verdict: unknownVerdict(property, clause, distinct, exploration.monitor.exercised(0)), distinct };
 };
 
-/** The verdict that it is not known. */
+/** An "unknown" verdict with `clause` as its reason. */
 export const unknownVerdict = (
   { id, kind, text }: AnyProperty,
   clause: string,
@@ -47,16 +47,19 @@ export const unknownVerdict = (
   clause,
 });
 
-/** It is broken by the run that goes to a state and does the same from there on again and again, or nothing. */
-export const broken = (
-  { parts, search, origins, property, code }: LivenessSearch,
+/**
+ * A "violated" result. Its run leads to `state`, takes the `closing` steps, and then repeats `loop`, which may be
+ * empty.
+ */
+export const violatedBy = (
+  { exploration, search, origins, property, code }: LivenessSearch,
   state: number,
   { closing, loop }: { readonly closing: readonly SearchStep[]; readonly loop: readonly SearchStep[] },
 ): LivenessFinding => {
   const { id, kind, text } = property;
   const { start, steps } = search.paths.to(state);
   const stem = [...steps, ...closing];
-  const run = counterexampleOf(parts, origins[start]!, [...stem, ...loop], {
+  const run = counterexampleOf(exploration, origins[start]!, [...stem, ...loop], {
     property: id,
     kind,
     code,
@@ -64,7 +67,7 @@ export const broken = (
   });
   assert(run.loop !== undefined, "a run that stays pending repeats itself");
   const strength = { by: "counterexample", events: run.events } as const;
-  const exercised = parts.watch.exercised(0);
+  const exercised = exploration.monitor.exercised(0);
   const verdict: Verdict = {
     property: id,
     kind,

@@ -2,8 +2,9 @@ import { describe, expect, it } from "vitest";
 import { type AnyProperty, property } from "../../check/index.ts";
 import { findScenario, mutants } from "../../lab/index.ts";
 import { type AnyScenario, type Prepared, prepare, scenario } from "../../simulate/index.ts";
-import { type ExploreResult, explore } from "../explore.ts";
+import { explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
+import type { ExploreResult } from "../results/explore-result.ts";
 import {
   insistingScenario,
   pesteredScenario,
@@ -27,24 +28,24 @@ const judged = ({ verdicts }: ExploreResult, id: string): string => {
 };
 
 describe("philosophers (a livelock in a cycle)", () => {
-  it("who wait for each other ask for ever: the shortest way there and round is told", () => {
+  it("who retry for the second fork livelock, and the shortest lasso is reported", () => {
     const found = search(philosophersScenario, { manners: "waits" });
     const run = found.counterexamples.get("EAT")!;
     expect(judged(found, "EAT")).toBe("violated: process Plato is never done: the last 16 events repeat forever");
-    // Each takes its fork and is refused the other; then each asks again and is refused again.
+    // Each takes one fork and is refused the other. In the cycle, each retries and is refused again.
     expect(run.steps).toBe(8);
     expect(run.trace.events.length - run.loop!).toBe(16);
     const said = run.trace.events.slice(run.loop).flatMap(({ kind, data }) => (kind === "deliver" ? [data] : []));
     expect(said.toSorted()).toEqual(["busy", "busy", "take", "take"]);
   });
 
-  it("who put their fork back when they are refused do so in step for ever", () => {
+  it("who return the first fork after a refusal can livelock in lockstep", () => {
     const run = search(philosophersScenario, { manners: "polite" }).counterexamples.get("EAT")!;
     const said = run.trace.events.slice(run.loop).flatMap(({ kind, data }) => (kind === "deliver" ? [data] : []));
     expect(said.filter((each) => each === "back")).toHaveLength(2);
   });
 
-  it("who take the same fork first all eat, and every state says so", () => {
+  it("who take the same fork first are proved to eat", () => {
     for (const manners of ["waits", "polite"]) {
       const { verdicts, complete } = search(philosophersScenario, { manners, ordered: true });
       expect([verdicts[0]!.verdict, verdicts[0]!.strength.by, complete]).toEqual(["holds", "exhaustive", true]);
@@ -53,11 +54,11 @@ describe("philosophers (a livelock in a cycle)", () => {
 });
 
 describe("fair loss", () => {
-  it("what is sent for ever arrives, so that who insists is heard", () => {
+  it("delivers a message that is retransmitted forever", () => {
     expect(judged(search(insistingScenario), "HEARD")).toBe("holds");
   });
 
-  it("but not by somebody who has stopped: one timer goes round for ever", () => {
+  it("does not deliver to a crashed process, so the sender retransmits forever", () => {
     const found = search(insistingScenario, {}, { crashesMax: 1 });
     expect(judged(found, "HEARD")).toContain("process p1 is never done: the last 3 events repeat forever");
     const { trace, loop } = found.counterexamples.get("HEARD")!;
@@ -66,23 +67,25 @@ describe("fair loss", () => {
 });
 
 describe("a token ring", () => {
-  it("is live where every tick passes the token on", () => {
+  it("is live if every tick passes the token on", () => {
     for (const n of [2, 3, 5]) expect(judged(search(ringScenario, { n }), "TOKEN")).toBe("holds");
   });
 
-  it("is not where a draw decides: draws are the adversary's, however often they come", () => {
+  it("is not live if a random draw decides, because draws are not subject to fairness", () => {
     expect(judged(search(ringScenario, { lazy: true }), "TOKEN")).toContain("violated: process p1 is never done");
   });
 
-  it("counts on bounds of time that a search has not: a cycle is no verdict then, a proof is", () => {
+  it("with timing assumptions: a cycle gives unknown, but a proof still holds", () => {
     const timing = { timing: "eventually-synchronous" } as const;
-    expect(judged(search(ringScenario, { lazy: true }, {}, timing), "TOKEN")).toContain("may break the bounds of time");
+    expect(judged(search(ringScenario, { lazy: true }, {}, timing), "TOKEN")).toContain(
+      "may violate the timing assumptions",
+    );
     expect(judged(search(ringScenario, {}, {}, timing), "TOKEN")).toBe("holds");
   });
 });
 
-describe("liars", () => {
-  it("who never tire keep a process from what it waits for, a lie between any two of its steps", () => {
+describe("traitors", () => {
+  it("who send forever can starve a process that waits for silence", () => {
     for (const network of ["multiset", "set"] as const) {
       const found = search(pesteredScenario, {}, { traitors: 1, network });
       expect(judged(found, "QUIET")).toContain("process p2 is never done: the last");
@@ -91,7 +94,7 @@ describe("liars", () => {
     }
   });
 
-  it("owe nothing: those who can say two words only are silent in the end", () => {
+  it("who send at most two messages cannot starve it", () => {
     for (const network of ["multiset", "set"] as const)
       expect(judged(search(pesteredScenario, {}, { traitors: 1, liesMax: 2, network }), "QUIET")).toBe("holds");
   });
@@ -103,28 +106,28 @@ describe("liars", () => {
     return `${verdict.verdict}: ${verdict.clause ?? ""}`;
   };
 
-  it("show that echoes alone are not enough: some deliver, others never (bft/echo-only, BRB5)", () => {
+  it("break totality of an echo-only broadcast: some processes never deliver (bft/echo-only, BRB5)", () => {
     const { rules } = mutants.find(({ id }) => id === "bft/echo-only")!;
     const broken = totalityOf(prepare(broadcast, {}, {}, { rules }), byInterruptions);
     expect(broken).toMatch(/never delivers any: nothing more happens, and the traitors are silent$/);
     expect(totalityOf(prepare(broadcast), byInterruptions)).toContain("unknown: the search is incomplete");
   });
 
-  it("who are silent from the start keep nobody from delivering, and every state says so (BRB5)", () => {
+  it("who stay silent do not break totality of the correct broadcast (BRB5)", () => {
     expect(totalityOf(prepare(broadcast), { liesMax: 0 })).toBe("holds: ");
   });
 });
 
-describe("a run that rests", () => {
-  it("is told whatever bounds there are: of three one silent traitor blocks the quorums of the book (BRB1)", () => {
+describe("a quiescent counterexample", () => {
+  it("is reported despite bounds: one silent traitor of three blocks the quorums (BRB1)", () => {
     const found = search(findScenario("byzantine/reliable-broadcast")!, { n: 3 }, { liesMax: 0, timeoutsMax: 1 });
     expect(judged(found, "BRB1")).toMatch(/^violated: .*: nothing more happens, and the traitors are silent$/);
   });
 
-  it("is none where a timer is due that the search does not let fire", () => {
+  it("is not reported if a timer is armed but timeoutsMax keeps it from firing", () => {
     const clause = judged(search(ringScenario, {}, { timeoutsMax: 1 }), "TOKEN");
     expect(clause).toMatch(
-      /^unknown: none of the \d+ states ends a run that violates it; runs that never end: timers may fire only so often/,
+      /^unknown: none of the \d+ states ends a run that violates it; runs that never end: the number of timeouts is limited/,
     );
   });
 });
@@ -138,7 +141,7 @@ describe("two-phase commit", () => {
       { network: "reliable", nodes: "crash-stop" },
     );
 
-  it("blocks when the coordinator stops: who promised asks in doubt forever (NBAC1)", () => {
+  it("blocks if the coordinator crashes: a prepared participant stays in doubt forever (NBAC1)", () => {
     const found = blocking(1);
     expect(judged(found, "NBAC1")).toMatch(/^violated: participant 1 never decides .* in doubt/);
     expect(judged(found, "AC4")).toBe("holds");
@@ -155,26 +158,26 @@ describe("two-phase commit", () => {
 describe("liveness is not decided", () => {
   const of = (options: ExploreOptions): string => judged(search(philosophersScenario, {}, options), "EAT");
 
-  it("where the model has traitors and none was tried", () => {
+  it("if the model has traitors but the search has none", () => {
     const among = search(ringScenario, {}, { traitors: 0 }, { nodes: "byzantine" });
     expect(judged(among, "TOKEN")).toBe("unknown: traitors were not tried");
   });
 
-  it("where nobody asks for it", () => {
+  it("unless it is requested", () => {
     expect(of({ liveness: false })).toBe("unknown: liveness is not decided by this search");
   });
 
-  it("where not every state was seen, or timers may fire only so often", () => {
+  it("if the search is incomplete or timeouts are bounded", () => {
     expect(of({ depthMax: 5 })).toContain("the search is incomplete");
     expect(of({ statesMax: 10 })).toContain("the search is incomplete");
-    expect(of({ timeoutsMax: 3 })).toContain("a fair run has no bound on that");
+    expect(of({ timeoutsMax: 3 })).toContain("a fair run has no such limit");
   });
 
-  it("where two debts are owed in turn and the property does not tell them apart", () => {
+  it("if two obligations alternate and one is always pending", () => {
     const turns: AnyProperty = property<{ turn: number }>({
       id: "TURNS",
       kind: "liveness",
-      text: "Nothing is owed for ever.",
+      text: "No obligation stays pending forever.",
       init: () => ({ turn: 0 }),
       on(s, { kind, node }, report) {
         report.premise();
@@ -197,14 +200,14 @@ describe("liveness is not decided", () => {
     expect(verdicts[0]!.clause).toContain("though not always the same");
   });
 
-  it("where its own share of the time is over, and is where only that of safety is", () => {
+  it("if its own share of the time is used up, but is decided if only the share for safety is", () => {
     const given = { manners: "waits", ordered: true };
     const shared = search(philosophersScenario, given, { isPast: (part) => part <= 0.75 });
     expect([shared.cut, judged(shared, "EAT")]).toEqual(["time", "holds"]);
     expect(judged(search(philosophersScenario, given, { isPast: () => true }), "EAT")).toContain("every state: time");
   });
 
-  it("symmetry and reduction change nothing: the search for liveness does without", () => {
+  it("differently with symmetry and reduction, which the liveness search ignores", () => {
     const plain = search(philosophersScenario, { manners: "waits" });
     const both = search(philosophersScenario, { manners: "waits" }, { symmetry: [[2, 3]], reduction: true });
     expect(judged(both, "EAT")).toBe(judged(plain, "EAT"));

@@ -1,71 +1,71 @@
-import type { BudgetTable } from "../budgets.ts";
+import type { BudgetTable } from "../faults/budgets.ts";
+import type { Monitor } from "../properties/monitor.ts";
 import { IntBuffer } from "../states/int-buffer.ts";
 import type { NodeEvent, NodeImage } from "../states/node-image.ts";
-import { atBudget, atNodes, atNumber, atWatch } from "../states/state-layout.ts";
+import { atBudget, atMonitor, atNodes, atNumber } from "../states/state-layout.ts";
+import { localEvents } from "../steps/local-events.ts";
 import type { LocalTransitions } from "../steps/local-transitions.ts";
 import type { NetworkKind } from "../steps/network-draft.ts";
-import { ownEvents, type StepOptions } from "../steps/node-step.ts";
-import { asItIs, waysOfTaking } from "../steps/ways-of-taking.ts";
-import type { Watch } from "../watch.ts";
-import { isOwed, type SearchStep } from "./lasso-graph.ts";
+import type { StepOptions } from "../steps/node-step.ts";
+import { modeCount, normalMode } from "../steps/step-modes.ts";
+import { isWeaklyFair, type SearchStep } from "./lasso-graph.ts";
 
-/** What is looked at. */
+/** The tables that the quiescence test reads. */
 export interface QuiescenceInput {
   readonly local: LocalTransitions;
   readonly steps: StepOptions;
-  readonly watch: Watch;
+  readonly monitor: Monitor;
   readonly network: NetworkKind;
   readonly budgets: BudgetTable;
   /** How many processes may stay down forever. */
   readonly downMax: number;
 }
 
-/** A state in which a run may end though something is pending. */
-export interface EndOwing {
-  /** The number of the state. */
+/** A quiescent state with a pending obligation. */
+export interface QuiescentViolation {
+  /** The state's number. */
   readonly number: number;
-  /** What still arrives and does nothing. */
+  /** The deliveries that empty the network. None of them has an effect. */
   readonly closing: readonly SearchStep[];
 }
 
-/** A process in one local state: has it something to do by itself, and can it receive. */
-type Standing = "has to act" | "waits" | "is down" | "is a traitor";
+/** Whether a process has an enabled local event, and whether it can receive messages. */
+type ProcessStatus = "enabled" | "idle" | "down" | "traitor";
 
 /**
- * Looks for states in which a run may end though a property is pending. No process that is up has anything
- * to do by itself, and no message on its way would do anything: all that could still happen is a crash, a recovery, a
- * cut or a lie, and no process has to do those. So the run that leads there and stays there is fair, whatever else there is
- * in the graph; what is pending at its end is pending forever. That breaks a property of the form "from some time on"
- * (`lasting`) as well: it is pending at all times.
+ * Detects quiescent states with a pending obligation. A state is quiescent if no running process has an enabled local
+ * event and no message in transit would have an effect. Only a crash, a recovery, a partition or an injected message
+ * could still happen, and fairness requires none of them. The run that stops there is therefore fair, and the
+ * obligation stays pending forever. That also violates an "eventually always" (`lasting`) property.
  *
- * Whether a step is possible is asked of the processes, not of the search: a timer that may not fire any more, because
- * of a bound, is a timer that has to.
+ * Enabled events are computed from the processes and ignore the search's bounds: a timer that `timeoutsMax` keeps from
+ * firing still counts as enabled.
  *
  * Source: Lynch, Tuttle 1987, Hierarchical correctness proofs for distributed algorithms: a finite execution is fair
  * where it is quiescent, that is, no action under the control of the system is enabled at its end; lies are input.
  */
 export class Quiescence {
-  found: EndOwing | null = null;
+  found: QuiescentViolation | null = null;
   readonly #in: QuiescenceInput;
-  readonly #standing = new Map<number, Standing>();
-  /** By what is remembered: 1 where nothing is pending, 2 where something is. */
-  readonly #owing = new IntBuffer();
+  readonly #statuses = new Map<number, ProcessStatus>();
+  /** By monitor state: 0 if not computed yet, 1 if no obligation is pending, 2 if one is. */
+  readonly #obligations = new IntBuffer();
 
   constructor(input: QuiescenceInput) {
     this.#in = input;
   }
 
-  /** Whether a run may end in a state though something is pending; then `found` says how. */
+  /** Whether the state is quiescent and has a pending obligation. If so, sets `found`. */
   look(state: Int32Array): boolean {
     const { steps, budgets, downMax } = this.#in;
     const { nodes } = steps;
-    // While links are cut what they keep back is on its way; to mend them costs nothing.
-    if (!this.#isOwed(state[atWatch]!) || budgets.cutOf(state[atBudget]!) !== 0) return false;
+    // A partitioned state is not quiescent: the partition can always heal and release messages.
+    if (!this.#hasObligation(state[atMonitor]!) || budgets.partitionOf(state[atBudget]!) !== 0) return false;
     let down = 0;
     for (let node = 0; node < nodes.length; node++) {
-      const standing = this.#standingOf(state[atNodes + node]!);
-      if (standing === "has to act") return false;
-      if (standing === "is down") down++;
+      const status = this.#statusOf(state[atNodes + node]!);
+      if (status === "enabled") return false;
+      if (status === "down") down++;
     }
     const closing = down > downMax ? null : this.#closing(state);
     if (closing === null) return false;
@@ -73,44 +73,45 @@ export class Quiescence {
     return true;
   }
 
-  #isOwed(remembers: number): boolean {
-    const owing = this.#owing;
-    while (owing.length <= remembers) owing.push(0);
-    if (owing.data[remembers] === 0) owing.data[remembers] = this.#in.watch.pending(remembers, 0) === null ? 1 : 2;
-    return owing.data[remembers] === 2;
+  #hasObligation(monitorState: number): boolean {
+    const obligations = this.#obligations;
+    while (obligations.length <= monitorState) obligations.push(0);
+    if (obligations.data[monitorState] === 0)
+      obligations.data[monitorState] = this.#in.monitor.pending(monitorState, 0) === null ? 1 : 2;
+    return obligations.data[monitorState] === 2;
   }
 
-  #standingOf(state: number): Standing {
-    let standing = this.#standing.get(state);
-    if (standing === undefined) {
+  #statusOf(state: number): ProcessStatus {
+    let status = this.#statuses.get(state);
+    if (status === undefined) {
       const image = this.#in.local.atoms.valueOf(state) as NodeImage;
-      standing = standingOf(image, ownEvents(image, this.#in.steps, false));
-      this.#standing.set(state, standing);
+      status = statusOf(image, localEvents(image, this.#in.steps, false));
+      this.#statuses.set(state, status);
     }
-    return standing;
+    return status;
   }
 
-  /** The deliveries that are left, each of which does nothing; null where one does something. */
+  /** The deliveries of the messages in transit if none has an effect, else null. */
   #closing(state: Int32Array): readonly SearchStep[] | null {
     const { local, network, steps } = this.#in;
-    // What is not sent any more may never arrive on a network that loses.
+    // A lossy network may drop every message that is not sent again.
     if (network === "set") return [];
     const first = atNodes + steps.nodes.length + 1;
     const items = state.subarray(first, first + state[first - 1]!);
-    // A queue is not a message: what is in it arrives by steps of the search.
+    // Queues are not examined. The search drains them by ordinary steps.
     if (network === "ordered") return items.length === 0 ? [] : null;
     const closing: SearchStep[] = [];
     for (const message of items) {
       const there = state[atNodes + local.receiver.at(message) - 1]!;
-      if (this.#standingOf(there) === "is a traitor") continue;
+      if (this.#statusOf(there) === "traitor") continue;
       const idle = this.#idleOutcome(there, message);
       if (idle < 0) return null;
-      closing.push([message, idle * waysOfTaking + asItIs]);
+      closing.push([message, idle * modeCount + normalMode]);
     }
     return closing;
   }
 
-  /** The outcome by which a message does nothing, -1 where there is none. */
+  /** The outcome in which a message has no effect, or -1 if there is none. */
   #idleOutcome(state: number, message: number): number {
     const { rowFirst, rowCount, to, sendsCount, observed, thrown } = this.#in.local;
     const row = this.#in.local.row(state, message);
@@ -121,8 +122,8 @@ export class Quiescence {
   }
 }
 
-const standingOf = ({ life }: NodeImage, own: readonly NodeEvent[]): Standing => {
-  if (life === "traitor") return "is a traitor";
-  if (life !== "up") return "is down";
-  return own.some(isOwed) ? "has to act" : "waits";
+const statusOf = ({ life }: NodeImage, own: readonly NodeEvent[]): ProcessStatus => {
+  if (life === "traitor") return "traitor";
+  if (life !== "up") return "down";
+  return own.some(isWeaklyFair) ? "enabled" : "idle";
 };

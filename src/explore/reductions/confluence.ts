@@ -1,178 +1,177 @@
 import { IntBuffer } from "../states/int-buffer.ts";
+import { componentsOf } from "../states/strongly-connected-components.ts";
 import type { LocalTransitions } from "../steps/local-transitions.ts";
 import type { NetworkKind } from "../steps/network-draft.ts";
-import { componentsOf } from "./components.ts";
-import type { Foresight } from "./local-closure.ts";
 import type { LocalQuotient } from "./local-quotient.ts";
+import type { Prediction } from "./prediction.ts";
 import type { Symmetry } from "./symmetry.ts";
 
-/** By row of a local state and a message: the message does nothing there, nor anywhere that the process gets from there. */
+/** Row flag: the message has no effect in this local state or in any local state reachable from it. */
 export const isDead = 1;
-/** By row of a local state and an event: taken before everything else, it loses nothing. */
-export const isFirst = 2;
+/** Row flag: this step alone is an ample set, so the search may skip all other steps of the state. */
+export const isAmple = 2;
 
-/** By row of a step that is foreseen. */
-const isForeseen = 4;
+/** Row flag: the step was predicted. */
+const isPredicted = 4;
 
-/** Pairs of steps that are compared, at most. */
+/** The maximum number of pairs of steps to test for commutativity. */
 const comparisonsMax = 30_000_000;
 
-/** One process: its local states that stand for others, by place, and what can come in each. */
-interface Site {
+/** The transition graph of one process. A "place" is an index into `states`, its representative local states. */
+interface ProcessGraph {
   readonly states: readonly number[];
   readonly placeOf: ReadonlyMap<number, number>;
-  /** By place: its own events, and every event that may come, with its row. */
+  /** By place: the enabled local events. `events` maps every predicted event, local or delivery, to its row. */
   readonly own: readonly ReadonlySet<number>[];
   readonly events: readonly ReadonlyMap<number, number>[];
-  /** By place: where it is led to from, and by which event. */
+  /** By place: its incoming edges. */
   readonly from: readonly { readonly place: number; readonly event: number }[][];
   readonly messages: ReadonlySet<number>;
 }
 
-/** Which steps may be taken alone at all. */
-export interface AloneScope {
-  /** Whether a message may also be lost, come again or be forged, as a step of its own: then no delivery is taken alone. */
-  readonly meddles: boolean;
-  readonly isAloneAllowed: boolean;
+/** Restrictions on which steps may be ample. */
+export interface AmpleScope {
+  /** Whether messages can be lost, duplicated or injected by explicit steps. If so, no delivery is ample. */
+  readonly hasMessageFaults: boolean;
+  readonly isAmpleAllowed: boolean;
 }
 
-/** A step that could be first: its outcome, the place that it leads to, and the event. */
-interface Quiet {
-  readonly quiet: number;
+/** A candidate for an ample step: its only outcome, the place that it leads to, and its event. */
+interface Candidate {
+  readonly result: number;
   readonly then: number;
   readonly event: number;
 }
 
-/** A step that may be taken alone. */
-interface Alone {
+/** An ample step, before the cycle proviso is applied. */
+interface AmpleEdge {
   readonly from: number;
   readonly to: number;
   readonly row: number;
 }
 
 /**
- * Finds the steps of single processes that commute with everything which can come before them, from the table of all
- * local steps.
+ * Partial-order reduction by confluence: finds the local steps that commute with everything that can precede them.
  *
- * A step `t` of process `p` in local state `s` is *first* when, in `s` and in every local state that `p` can get to
- * from there without `t`: `t` stays possible, has one outcome, costs no budget, is seen by no property; and for every
- * other event `e` that may come, `e` and `t` lead to the same local state in either order and send the same in all.
- * Then the step alone is a persistent set: no matter what happens first, `t` can be moved before it, step by step, with
- * the same state afterwards. Steps of other processes commute anyway: they read and write other local states, and the
- * network only gains by a send. So of such a state the search takes only `t`; no state in which a property breaks or a
- * process throws is lost, though the way to it may be longer. Nothing is put off forever (the cycle proviso): the steps
- * that are taken alone lead out of every component of the graph that they form, or only take a message away.
+ * A step `t` of process `p` is *ample* in local state `s` if the following holds in `s` and in every local state that
+ * `p` can reach from `s` without `t`. First, `t` is enabled, has one outcome, costs no budget and is invisible to the
+ * properties. Second, for every other event `e`, taking `e` and `t` in either order gives the same local state and
+ * sends the same messages. Steps of other processes always commute with `t`, because they use other local states and a
+ * send only adds to the network. So `{t}` is a persistent set and the search takes only `t`. No violation is lost,
+ * though the path to it may be longer. The cycle proviso holds because an ample step either leaves its strongly
+ * connected component in the graph of ample steps or only consumes a message.
  *
- * A message is *dead* when it does nothing in `s` nor in any local state that can follow: it leaves the network at
- * once, and both networks behave alike forever.
+ * A message is *dead* if it has no effect in `s` or in any local state reachable from `s`. It is dropped at once.
  *
  * Source: Godefroid 1996, Partial-Order Methods, 4 (persistent sets); Clarke, Grumberg, Peled 1999, Model Checking, 10
  * (C0–C3); Katz, Peled 1992 (conditional independence); Groote, van de Pol 2000 (confluence).
  */
 export class Confluence {
-  /** By row: `isDead`, `isFirst`, both or neither. */
+  /** By row: a bit set of `isDead`, `isAmple` and `isPredicted`. */
   readonly flags: IntBuffer = new IntBuffer();
   readonly #local: LocalTransitions;
   readonly #isOrdered: boolean;
   readonly #isSet: boolean;
-  readonly #scope: AloneScope;
-  readonly #foresight: Foresight;
+  readonly #scope: AmpleScope;
+  readonly #prediction: Prediction;
   readonly #quotient: LocalQuotient;
-  /** Steps that must be foreseen as well: what may come after a step that is taken alone may come before it. */
+  /** Steps to add to the prediction: a message that may arrive after an ample step may also arrive before it. */
   readonly lifted: (readonly [state: number, event: number])[] = [];
   #comparisons = 0;
 
   constructor(
     local: LocalTransitions,
-    foresight: Foresight,
+    prediction: Prediction,
     quotient: LocalQuotient,
     network: NetworkKind,
-    scope: AloneScope,
+    scope: AmpleScope,
   ) {
     this.#local = local;
     this.#isOrdered = network === "ordered";
     this.#isSet = network === "set";
     this.#scope = scope;
-    this.#foresight = foresight;
+    this.#prediction = prediction;
     this.#quotient = quotient;
-    for (const { states, messages } of foresight.reach) {
+    for (const { states, messages } of prediction.reach) {
       for (const state of states)
-        for (const event of [...foresight.messagesIn(state), ...foresight.ownOf(state)])
-          if (foresight.has(state, event)) this.#flag(local.row(state, event), isForeseen);
-      this.#analyse(this.#siteOf([...new Set(states.map((state) => quotient.of(state)))], messages));
+        for (const event of [...prediction.messagesIn(state), ...prediction.ownOf(state)])
+          if (prediction.has(state, event)) this.#flag(local.row(state, event), isPredicted);
+      this.#analyse(this.#graphOf([...new Set(states.map((state) => quotient.of(state)))], messages));
     }
   }
 
-  /** Whether a row is of a step that was foreseen. */
-  foresees(row: number): boolean {
-    return row < this.flags.length && (this.flags.data[row]! & isForeseen) !== 0;
+  /** Whether the step of a row was predicted. */
+  predicts(row: number): boolean {
+    return row < this.flags.length && (this.flags.data[row]! & isPredicted) !== 0;
   }
 
   /**
-   * Takes no step alone whose renamed step is not: a run from one state of an orbit to another one of it, all of steps
-   * taken alone, would go on forever in as many steps of their own, if these were alone too, and they never go round.
+   * Keeps a step ample only if all its permuted images are. This preserves the cycle proviso under symmetry: a path of
+   * ample steps between two states of one orbit could otherwise form a cycle in the reduced state space.
    */
   keepSymmetric(symmetry: Symmetry): void {
     const local = this.#local;
-    const isAlone = Uint8Array.from(this.flags.data.subarray(0, this.flags.length), (flags) =>
-      flags & isFirst ? 1 : 0,
+    const wasAmple = Uint8Array.from(this.flags.data.subarray(0, this.flags.length), (flags) =>
+      flags & isAmple ? 1 : 0,
     );
-    for (const [row, alone] of isAlone.entries()) {
-      if (alone === 0) continue;
+    for (const [row, ample] of wasAmple.entries()) {
+      if (ample === 0) continue;
       const images = symmetry.imagesOf(local.rowState.at(row), local.rowEvent.at(row));
-      const areAll = images.every(([state, event]) => isAlone[local.knownRow(state, event)] === 1);
-      if (!areAll) this.flags.data[row]! &= ~isFirst;
+      const areAll = images.every(([state, event]) => wasAmple[local.knownRow(state, event)] === 1);
+      if (!areAll) this.flags.data[row]! &= ~isAmple;
     }
   }
 
-  #analyse(site: Site): void {
-    const candidates = new Set(site.messages);
-    for (const own of site.own) for (const event of own) if (this.#local.cost.at(event) === 0) candidates.add(event);
-    const alone: Alone[] = [];
+  #analyse(graph: ProcessGraph): void {
+    const candidates = new Set(graph.messages);
+    for (const own of graph.own) for (const event of own) if (this.#local.cost.at(event) === 0) candidates.add(event);
+    const ample: AmpleEdge[] = [];
     for (const event of candidates) {
-      const row = (place: number): number => this.#local.row(site.states[place]!, event);
-      const isMessage = site.messages.has(event);
-      const mayBeAlone = this.#scope.isAloneAllowed && !(this.#scope.meddles && isMessage);
-      if (mayBeAlone) this.#findAlone(site, event, alone);
+      const row = (place: number): number => this.#local.row(graph.states[place]!, event);
+      const isMessage = graph.messages.has(event);
+      const mayBeAmple = this.#scope.isAmpleAllowed && !(this.#scope.hasMessageFaults && isMessage);
+      if (mayBeAmple) this.#findAmple(graph, event, ample);
       if (this.#isOrdered || !isMessage) continue;
-      const dead = this.#greatest(site, event, (place) => this.#doesNothing(site.states[place]!, row(place)));
+      const dead = this.#greatestFixedPoint(graph, event, (place) =>
+        this.#doesNothing(graph.states[place]!, row(place)),
+      );
       for (const place of dead) this.#flag(row(place), isDead);
     }
-    this.#keepAcyclic(site, alone);
+    this.#keepAcyclic(graph, ample);
   }
 
-  #findAlone(site: Site, event: number, alone: Alone[]): void {
-    for (const place of this.#greatest(site, event, (each) => this.#commutesAt(site, each, event))) {
-      const row = this.#local.row(site.states[place]!, event);
-      const to = this.#placeAfter(site, this.#local.rowFirst.at(row));
+  #findAmple(graph: ProcessGraph, event: number, ample: AmpleEdge[]): void {
+    for (const place of this.#greatestFixedPoint(graph, event, (each) => this.#commutesAt(graph, each, event))) {
+      const row = this.#local.row(graph.states[place]!, event);
+      const to = this.#placeAfter(graph, this.#local.rowFirst.at(row));
       if (to === undefined) continue;
-      if (to !== place || this.#onlyVanishes(site, event, row)) alone.push({ from: place, to, row });
-      this.#lift(site, place, to, event);
+      if (to !== place || this.#onlyVanishes(graph, event, row)) ample.push({ from: place, to, row });
+      this.#lift(graph, place, to, event);
     }
   }
 
-  /** What may come after a step that is taken alone may come before it too, and is to be compared. */
-  #lift({ states, events, own }: Site, place: number, to: number, event: number): void {
+  /** Collects the messages that are predicted after an ample step but not before it. They must be tested there too. */
+  #lift({ states, events, own }: ProcessGraph, place: number, to: number, event: number): void {
     for (const other of events[to]!.keys()) {
       if (other === event || events[place]!.has(other)) continue;
-      if (!this.#foresight.has(states[to]!, other)) continue;
+      if (!this.#prediction.has(states[to]!, other)) continue;
       const isMessage = !own[to]!.has(other);
       if (isMessage) this.lifted.push([states[place]!, other]);
     }
   }
 
-  #placeAfter({ placeOf }: Site, outcome: number): number | undefined {
+  #placeAfter({ placeOf }: ProcessGraph, outcome: number): number | undefined {
     return placeOf.get(this.#quotient.of(this.#local.to.at(outcome)));
   }
 
-  /** A step that changes nothing but that a message is gone: there are only so many messages. */
-  #onlyVanishes({ messages }: Site, event: number, row: number): boolean {
+  /** Whether a self-loop consumes a message and sends none. It cannot repeat forever, because the network is finite. */
+  #onlyVanishes({ messages }: ProcessGraph, event: number, row: number): boolean {
     return !this.#isSet && messages.has(event) && this.#local.sendsCount.at(this.#local.rowFirst.at(row)) === 0;
   }
 
-  /** Steps within a component might go round, each time before something else. They are not taken alone. */
-  #keepAcyclic({ states }: Site, alone: readonly Alone[]): void {
-    const sorted = alone.toSorted((a, b) => a.from - b.from);
+  /** The cycle proviso: ample steps on a cycle could postpone other steps forever, so they are not flagged. */
+  #keepAcyclic({ states }: ProcessGraph, ample: readonly AmpleEdge[]): void {
+    const sorted = ample.toSorted((a, b) => a.from - b.from);
     const first = new Int32Array(states.length + 1);
     for (const { from } of sorted) first[from + 1]!++;
     for (let place = 0; place < states.length; place++) first[place + 1]! += first[place]!;
@@ -182,7 +181,7 @@ export class Confluence {
       Int32Array.from(sorted, ({ to }) => to),
     );
     for (const { from, to, row } of sorted)
-      if (from === to || component[from] !== component[to]) this.#flag(row, isFirst);
+      if (from === to || component[from] !== component[to]) this.#flag(row, isAmple);
   }
 
   #flag(row: number, flag: number): void {
@@ -190,22 +189,22 @@ export class Confluence {
     this.flags.data[row]! |= flag;
   }
 
-  /** The places where an event may come at which something holds, and goes on holding whatever comes but the event. */
-  #greatest(site: Site, event: number, holdsAt: (place: number) => boolean): readonly number[] {
+  /** A greatest fixed point: the places where `holdsAt` is true and stays true after any events other than `event`. */
+  #greatestFixedPoint(graph: ProcessGraph, event: number, holdsAt: (place: number) => boolean): readonly number[] {
     const holds = new Map<number, boolean>();
     const open: number[] = [];
     const lost: number[] = [];
-    for (const [place, events] of site.events.entries()) if (events.has(event)) open.push(place);
+    for (const [place, events] of graph.events.entries()) if (events.has(event)) open.push(place);
     for (let place = open.pop(); place !== undefined; place = open.pop()) {
       if (holds.has(place)) continue;
       const does = holdsAt(place);
-      const after = does ? this.#placesAfter(site, place, event) : null;
+      const after = does ? this.#placesAfter(graph, place, event) : null;
       holds.set(place, after !== null);
       if (after === null) lost.push(place);
       else open.push(...after);
     }
     for (let place = lost.pop(); place !== undefined; place = lost.pop())
-      for (const before of site.from[place]!) {
+      for (const before of graph.from[place]!) {
         if (before.event === event || holds.get(before.place) !== true) continue;
         holds.set(before.place, false);
         lost.push(before.place);
@@ -213,14 +212,14 @@ export class Confluence {
     return [...holds].flatMap(([place, does]) => (does ? [place] : []));
   }
 
-  /** Where every event but one leads to; null where that is not foreseen. */
-  #placesAfter(site: Site, place: number, event: number): readonly number[] | null {
+  /** The places reached by every event except `event`, or null if one of them lies outside the prediction. */
+  #placesAfter(graph: ProcessGraph, place: number, event: number): readonly number[] | null {
     const { rowFirst, rowCount } = this.#local;
     const after: number[] = [];
-    for (const [other, row] of site.events[place]!) {
+    for (const [other, row] of graph.events[place]!) {
       if (other === event) continue;
       for (let outcome = rowFirst.at(row); outcome < rowFirst.at(row) + rowCount.at(row); outcome++) {
-        const to = this.#placeAfter(site, outcome);
+        const to = this.#placeAfter(graph, outcome);
         if (to === undefined) return null;
         after.push(to);
       }
@@ -230,88 +229,90 @@ export class Confluence {
 
   #doesNothing(state: number, row: number): boolean {
     const { rowFirst, rowCount, to, sendsCount, observed, thrown } = this.#local;
-    // A process that is busy takes no message just now; what it will do with this one the next local state says.
+    // A busy process accepts no message now. Its successor states decide whether the message is dead.
     if (rowCount.at(row) === 0) return true;
     const at = rowFirst.at(row);
     const isNothing = this.#quotient.of(to.at(at)) === state && sendsCount.at(at) === 0;
     return rowCount.at(row) === 1 && isNothing && observed.at(at) === 0 && thrown.at(at) === 0;
   }
 
-  /** The one outcome of a step that could be first; -1 for none. */
-  #quietOutcome({ states, own, messages }: Site, place: number, event: number): number {
+  /** The outcome of a step that is deterministic, invisible and does not throw, else -1. */
+  #candidateOutcome({ states, own, messages }: ProcessGraph, place: number, event: number): number {
     const { rowFirst, rowCount, observed, thrown } = this.#local;
     if (!(own[place]!.has(event) || messages.has(event))) return -1;
-    // What the search has not met is not worth running the protocol for: it counts as if it did not commute.
+    // A step that is not in the table yet is assumed not to commute. That is safe and avoids running the protocol.
     const row = this.#local.knownRow(states[place]!, event);
     if (row < 0) return -1;
     const outcome = rowFirst.at(row);
-    const isOne = rowCount.at(row) === 1;
-    return isOne && observed.at(outcome) === 0 && thrown.at(outcome) === 0 ? outcome : -1;
+    const isDeterministic = rowCount.at(row) === 1;
+    return isDeterministic && observed.at(outcome) === 0 && thrown.at(outcome) === 0 ? outcome : -1;
   }
 
-  #commutesAt(site: Site, place: number, event: number): boolean {
-    const quiet = this.#quietOutcome(site, place, event);
-    const then = quiet < 0 ? undefined : this.#placeAfter(site, quiet);
+  #commutesAt(graph: ProcessGraph, place: number, event: number): boolean {
+    const result = this.#candidateOutcome(graph, place, event);
+    const then = result < 0 ? undefined : this.#placeAfter(graph, result);
     if (then === undefined) return false;
-    for (const [other, row] of site.events[place]!) {
+    for (const [other, row] of graph.events[place]!) {
       if (other === event) continue;
-      // What is not compared any more counts as if it did not commute.
+      // Past the limit, steps are assumed not to commute.
       if (++this.#comparisons > comparisonsMax) return false;
-      if (!this.#commute(site, { quiet, then, event }, other, row)) return false;
+      if (!this.#commute(graph, { result, then, event }, other, row)) return false;
     }
     return true;
   }
 
-  /** Whether an event leads to the same before and after a quiet step. */
-  #commute(site: Site, step: Quiet, other: number, row: number): boolean {
+  /** Whether `other` commutes with the candidate step, in every one of its outcomes. */
+  #commute(graph: ProcessGraph, step: Candidate, other: number, row: number): boolean {
     const local = this.#local;
     const count = local.rowCount.at(row);
     if (count === 0) return true;
-    if (!(site.own[step.then]!.has(other) || site.messages.has(other))) return false;
-    const after = local.knownRow(site.states[step.then]!, other);
+    if (!(graph.own[step.then]!.has(other) || graph.messages.has(other))) return false;
+    const after = local.knownRow(graph.states[step.then]!, other);
     if (after < 0 || local.rowCount.at(after) !== count) return false;
     for (let at = 0; at < count; at++)
-      if (!this.#meet(site, step, local.rowFirst.at(row) + at, local.rowFirst.at(after) + at)) return false;
+      if (!this.#closesDiamond(graph, step, local.rowFirst.at(row) + at, local.rowFirst.at(after) + at)) return false;
     return true;
   }
 
-  /** The quiet step and then `late`, or `early` and then the quiet step: the same state, and the same sent. */
-  #meet(site: Site, { quiet, event }: Quiet, early: number, late: number): boolean {
+  /**
+   * Whether the diamond closes: "candidate, then `late`" and "`early`, then candidate" give the same state and sends.
+   */
+  #closesDiamond(graph: ProcessGraph, { result, event }: Candidate, early: number, late: number): boolean {
     const local = this.#local;
     if (local.observed.at(early) !== local.observed.at(late)) return false;
     if (local.thrown.at(early) !== 0 || local.thrown.at(late) !== 0)
       return local.thrown.at(early) !== 0 && local.thrown.at(late) !== 0;
-    const between = this.#placeAfter(site, early);
-    const last = between === undefined ? -1 : this.#quietOutcome(site, between, event);
+    const between = this.#placeAfter(graph, early);
+    const last = between === undefined ? -1 : this.#candidateOutcome(graph, between, event);
     if (last < 0 || this.#quotient.of(local.to.at(last)) !== this.#quotient.of(local.to.at(late))) return false;
-    const [first, second] = [this.#sentBy(quiet), this.#sentBy(late)];
+    const [first, second] = [this.#sentBy(result), this.#sentBy(late)];
     const [third, fourth] = [this.#sentBy(early), this.#sentBy(last)];
-    // On links that keep the order it must be the same one too.
+    // On FIFO links the order of sends matters, so the candidate must send nothing.
     if (this.#isOrdered) return first.length + fourth.length === 0 && areEqual(second, third);
     return areEqual([...first, ...second].sort(ascending), [...third, ...fourth].sort(ascending));
   }
 
-  #siteOf(states: readonly number[], messages: readonly number[]): Site {
+  #graphOf(states: readonly number[], messages: readonly number[]): ProcessGraph {
     const local = this.#local;
     const placeOf = new Map(states.map((state, place) => [state, place]));
-    const own = states.map((state) => new Set(this.#foresight.ownOf(state)));
+    const own = states.map((state) => new Set(this.#prediction.ownOf(state)));
     const events = states.map(
       (state, place) =>
         new Map(
-          [...this.#foresight.messagesIn(state), ...own[place]!].map((event) => [event, local.row(state, event)]),
+          [...this.#prediction.messagesIn(state), ...own[place]!].map((event) => [event, local.row(state, event)]),
         ),
     );
     const from = states.map((): { place: number; event: number }[] => []);
-    const site = { states, placeOf, own, events, from, messages: new Set(messages) };
+    const graph = { states, placeOf, own, events, from, messages: new Set(messages) };
     for (const [place, each] of events.entries())
       for (const [event, row] of each) {
         const first = local.rowFirst.at(row);
         for (let outcome = first; outcome < first + local.rowCount.at(row); outcome++) {
-          const to = this.#placeAfter(site, outcome);
+          const to = this.#placeAfter(graph, outcome);
           if (to !== undefined && to !== place) from[to]!.push({ place, event });
         }
       }
-    return site;
+    return graph;
   }
 
   #sentBy(outcome: number): readonly number[] {

@@ -1,46 +1,27 @@
-import type { Budgets } from "../budgets.ts";
-import { spendCrash, spendTimeout } from "../budgets.ts";
+import type { Budgets } from "../faults/budgets.ts";
+import { spendCrash, spendTimeout } from "../faults/budgets.ts";
 import type { LocalTransitions } from "../steps/local-transitions.ts";
+import type { Prediction, ReachOfNode } from "./prediction.ts";
 
-/** Where one process can get, whatever the others do. */
-export interface ReachOfNode {
-  /** Local states, in the order of discovery. */
-  readonly states: number[];
-  /** Messages that may ever be on their way to it. */
-  readonly messages: number[];
-}
-
-/** What is foreseen of the steps of single processes: no less than what happens in any run. */
-export interface Foresight {
-  /** By process. */
-  readonly reach: readonly ReachOfNode[];
-  /** The messages that may come in a local state. */
-  readonly messagesIn: (state: number) => readonly number[];
-  /** What a process can do by itself in a local state, as far as the budgets of a whole run go. */
-  readonly ownOf: (state: number) => readonly number[];
-  /** Whether the step of a row may be taken: else it is only looked at. */
-  readonly has: (state: number, event: number) => boolean;
-}
-
-/** How far a closure goes. */
+/** The limits of a closure computation. */
 export interface ClosureBounds {
   readonly budgets: Budgets;
-  /** Steps of single processes that are looked at, at most. */
+  /** The maximum number of local steps to examine. */
   readonly stepsMax: number;
-  /** True once no more time should be spent. */
+  /** Returns true when the time is up. */
   readonly expired: () => boolean;
 }
 
-const stepsALook = 256;
+const stepsPerCheck = 256;
 
 /**
- * All local states and messages that any run can have, and more: every message that some process sends in some local
- * state may reach its receiver in each of the receiver's states, at any time and any number of times. What never happens
- * here never happens at all, and it takes steps of single processes only, never of the whole.
+ * Over-approximates the reachable local states and messages without building global states. It assumes that any message
+ * that is ever sent can arrive in every local state of its receiver, any number of times, and iterates to a fixed
+ * point. A step that is not in this closure occurs in no run.
  *
  * Source: Guerraoui, Yabandeh 2011, Model Checking a Networked System Without the Network.
  */
-export class LocalClosure implements Foresight {
+export class LocalClosure implements Prediction {
   /** By process. */
   readonly reach: readonly ReachOfNode[];
   readonly #local: LocalTransitions;
@@ -50,7 +31,7 @@ export class LocalClosure implements Foresight {
   readonly #timeouts = new Map<number, number>();
   readonly #nodeOf = new Map<number, number>();
   readonly #known = new Set<number>();
-  /** Local states to look at, by process. */
+  /** Local states that still have to be expanded. */
   readonly #open: [node: number, state: number][] = [];
   readonly #arrived: [node: number, message: number][] = [];
   #steps = 0;
@@ -62,24 +43,24 @@ export class LocalClosure implements Foresight {
     this.#bounds = bounds;
   }
 
-  /** Begins with local states, by process, and with messages that are on their way. */
+  /** Adds the local states and the messages of an initial state. */
   begin(locals: readonly number[], messages: readonly number[]): void {
     for (const [node, state] of locals.entries()) this.#arrive(node, state, 0, 0);
     for (const message of messages) this.#send(message);
   }
 
-  /** Closes; false where that takes more steps than the bound. */
+  /** Computes the fixed point. Returns false if it exceeds a limit or the protocol is not supported. */
   run(): boolean {
     while (this.#arrived.length + this.#open.length > 0) {
       if (this.#steps > this.#bounds.stepsMax) return false;
       if (this.#steps >= this.#nextLook) {
-        this.#nextLook = this.#steps + stepsALook;
+        this.#nextLook = this.#steps + stepsPerCheck;
         if (this.#bounds.expired()) return false;
       }
       const sent = this.#arrived.pop();
       if (sent !== undefined) {
         const [node, message] = sent;
-        // Those that are there now: one that comes up meanwhile waits in line, and meets this message then.
+        // Only the states known so far. States found during this loop receive the message when they are expanded.
         const { states } = this.reach[node]!;
         for (let at = 0, count = states.length; at < count; at++) this.#step(node, states[at]!, message);
         continue;

@@ -1,32 +1,32 @@
 import type { Exploration } from "../exploration.ts";
 import type { ExploreOptions, ReductionEffort } from "../explore-options.ts";
-import { Search } from "../search.ts";
-import type { SearchInput } from "../search-input.ts";
-import { beginAll, budgetsOf, forgetSeen, inputOf } from "../search-setup.ts";
-import type { Origin } from "../states/initial-states.ts";
-import { Experience } from "./experience.ts";
+import { Search } from "../search/search.ts";
+import type { SearchInput } from "../search/search-input.ts";
+import { addInitialStates, budgetsOf, inputOf, resetMonitor } from "../search/search-setup.ts";
+import type { InitialState } from "../states/initial-states.ts";
 import { LocalClosure } from "./local-closure.ts";
-import { Reduction, Witness } from "./reduction.ts";
-import { renameForesight } from "./renamed-foresight.ts";
+import { permutePrediction } from "./permute-prediction.ts";
+import { Reduction, StepRecorder } from "./reduction.ts";
+import { SampledSteps } from "./sampled-steps.ts";
 
 const stepsMaxDefault = 15_000;
 const triedMaxDefault = 20_000;
 const roundsMaxDefault = 8;
-/** How often what may come after a step taken alone is compared before it; then no step is taken alone. */
+/** How often the prediction is extended by `lifted` steps. After that, ample steps are disabled. */
 const liftsMax = 30;
 
-const hurryText = "it took too much of the time";
+const analysisExpiredText = "the analysis took too long";
 const asymmetryText = "the processes are not interchangeable";
-const brokenText = "it could hide the shortest counterexample";
+const violationText = "it could hide the shortest counterexample";
 
-/** Takes the first violation that a search found while looking ahead, if its run is one of the whole search too. */
-export type TellEarly = (search: Search, broken: Parameters<SearchInput["broke"]>) => void;
+/** Receives a violation from a trial search, if its run also exists in the full state space. */
+export type ReportEarly = (search: Search, violation: Parameters<SearchInput["onViolation"]>) => void;
 
-/** A search with a reduction that is proved for it, not run yet; or in words why there is none. */
+/** A search together with the reduction that it uses. */
 export interface ReducedSearch {
   readonly search: Search;
   readonly reduction: Reduction;
-  /** Whether it was run already, and nothing broke. */
+  /** Whether the search has already been run. */
   readonly isRun: boolean;
 }
 
@@ -37,73 +37,87 @@ const stepsMaxOf = ({ prepared }: Exploration, options: ExploreOptions): number 
 
 const noItems = new Int32Array(0);
 
-/** What keeps every reduction from being sound; null where nothing does. */
-const hindranceOf = ({ watch, world }: Exploration): string | null => {
-  if (watch.inspects) return "a property looks into the processes";
-  return world?.isPredictable === false ? "links are cut, or what liars say depends on what they heard" : null;
+/** Why a reduction would be unsound for this search, or null. */
+const obstacleOf = ({ monitor, environment }: Exploration): string | null => {
+  if (monitor.inspects) return "a property inspects all processes at once";
+  return environment?.isPredictable === false
+    ? "there are partitions, forged messages, or traitors that replay what they receive"
+    : null;
 };
 
-/** Whether looking ahead has taken its share of the memory: what is left is for the search. */
-const isCostly = ({ local, settled }: Exploration): boolean => local.bytes > settled.bytesMax / 3;
+/** Whether the analysis has used its third of the memory limit. */
+const exceedsMemoryShare = ({ local, resolved }: Exploration): boolean => local.bytes > resolved.bytesMax / 3;
 
-/** Whether looking ahead has had its time. */
-const isHurried = ({ expired, hurries }: ExploreOptions): boolean => expired?.() === true || hurries?.() === true;
+/** Whether the analysis has used up its time. */
+const isAnalysisExpired = ({ expired, hurries }: ExploreOptions): boolean =>
+  expired?.() === true || hurries?.() === true;
 
-/** Where everything that single processes can do at all is foreseen in few steps, nothing has to be tried. */
-const foreseen = (parts: Exploration, options: ExploreOptions, origins: readonly Origin[]): LocalClosure | null => {
-  const { local, settled, liars, steps } = parts;
-  const expired = (): boolean => isCostly(parts) || isHurried(options);
-  const bounds = { budgets: budgetsOf(settled), stepsMax: stepsMaxOf(parts, options), expired };
+/** The closure of all local steps, or null if it exceeds a limit. */
+const closureOf = (
+  exploration: Exploration,
+  options: ExploreOptions,
+  origins: readonly InitialState[],
+): LocalClosure | null => {
+  const { local, resolved, injector, steps } = exploration;
+  const expired = (): boolean => exceedsMemoryShare(exploration) || isAnalysisExpired(options);
+  const bounds = { budgets: budgetsOf(resolved), stepsMax: stepsMaxOf(exploration, options), expired };
   const closure = new LocalClosure(steps.nodes.length, local, bounds);
   for (const { locals, messages, traitors } of origins) {
-    const words = liars?.wordsIn(traitors, noItems, 0, 0).map(({ message }) => message) ?? [];
+    const words = injector?.injectionsIn(traitors, noItems, 0, 0).map(({ message }) => message) ?? [];
     closure.begin(locals, [...messages, ...words]);
   }
   return closure.run() ? closure : null;
 };
 
 /**
- * Rounds of search and of taking in what was met, until a search meets only what it counted on. That is enough, though
- * the last search leaves steps out. Say some run of the whole has a step that was not counted on, and take a shortest one.
- * All its steps before that were counted on, so what the reduction says of them is so: steps taken alone commute with them
- * (what came after such a step was compared before it too: `lifted`), dead messages did nothing, merged states answered
- * alike. So the search has a run that does the same but for the order of what commutes, and it ends with the step that
- * was not counted on, in the same local state or one that stands for it. But the search met no such step.
+ * Reduction from sampled steps. Each round runs a reduced search and adds the unpredicted steps that it took to the
+ * sample, until a round takes none.
+ *
+ * That last round is sound although it skips steps. Suppose a full run contains an unpredicted step, and take a
+ * shortest such run. All its earlier steps are predicted, so the reduction is valid for them: ample steps commute with
+ * them (see `Confluence.lifted`), dead messages have no effect, and merged states behave alike. The reduced search
+ * therefore has an equivalent run that ends with the unpredicted step, from the same local state or its representative.
+ * But the last round took no such step.
  */
 class Rounds {
-  readonly #parts: Exploration;
+  readonly #exploration: Exploration;
   readonly #options: ExploreOptions;
-  readonly #origins: readonly Origin[];
-  readonly #experience: Experience;
-  readonly #tell: TellEarly;
-  #broken: Parameters<SearchInput["broke"]> | null = null;
+  readonly #origins: readonly InitialState[];
+  readonly #sample: SampledSteps;
+  readonly #reportEarly: ReportEarly;
+  #violation: Parameters<SearchInput["onViolation"]> | null = null;
 
-  constructor(parts: Exploration, options: ExploreOptions, origins: readonly Origin[], tell: TellEarly) {
-    this.#parts = parts;
+  constructor(
+    exploration: Exploration,
+    options: ExploreOptions,
+    origins: readonly InitialState[],
+    reportEarly: ReportEarly,
+  ) {
+    this.#exploration = exploration;
     this.#options = options;
     this.#origins = origins;
-    this.#tell = tell;
-    this.#experience = new Experience(parts.steps.nodes.length, parts.local, budgetsOf(parts.settled));
+    this.#reportEarly = reportEarly;
+    this.#sample = new SampledSteps(exploration.steps.nodes.length, exploration.local, budgetsOf(exploration.resolved));
   }
 
-  run(make: (reduction: Reduction) => SearchInput, meddles: boolean): ReducedSearch | string {
+  run(make: (reduction: Reduction) => SearchInput, hasMessageFaults: boolean): ReducedSearch | string {
     const { triedMax = triedMaxDefault, roundsMax = roundsMaxDefault } = effortOf(this.#options);
     for (const { locals } of this.#origins)
-      for (const [node, state] of locals.entries()) this.#experience.visit(node, state);
+      for (const [node, state] of locals.entries()) this.#sample.visit(node, state);
     for (const order of ["breadth-first", "depth-first"] as const) {
-      const reduction = new Witness();
-      const expired = (): boolean => isHurried(this.#options);
+      const reduction = new StepRecorder();
+      const expired = (): boolean => isAnalysisExpired(this.#options);
       const search = this.#search({ ...this.#input(), order, statesMax: triedMax, reduction, expired }, null);
       if (search.cut === "asymmetry") return asymmetryText;
-      if (this.#broken !== null) this.#tell(search, this.#broken);
-      for (const row of reduction.taken) this.#experience.meet(row);
+      if (this.#violation !== null) this.#reportEarly(search, this.#violation);
+      for (const row of reduction.taken) this.#sample.meet(row);
     }
-    for (let round = 0, cap = triedMax; round < roundsMax && !this.#hasBroken; round++, cap *= 2) {
-      if (isHurried(this.#options)) return hurryText;
-      const reduction = this.#reduction(meddles);
+    for (let round = 0, cap = triedMax; round < roundsMax && !this.#hasViolation; round++, cap *= 2) {
+      if (isAnalysisExpired(this.#options)) return analysisExpiredText;
+      const reduction = this.#reduction(hasMessageFaults);
       if (typeof reduction === "string") return reduction;
-      const isNews = (): boolean => reduction.unforeseen.size > 0;
-      // What was not foreseen is worth more than the rest of a search that will have to be done again.
+      const hasUnpredicted = (): boolean => reduction.unpredicted.size > 0;
+      // After an unpredicted step this round must be repeated, so it only continues up to `cap` states.
       let distinct = 0;
       const input: SearchInput = {
         ...this.#input(),
@@ -112,47 +126,50 @@ class Rounds {
           [distinct] = found;
           this.#options.progress?.(...found);
         },
-        expired: () => this.#isExpired() || (isNews() && (distinct > cap || isHurried(this.#options))),
+        expired: () => this.#isExpired() || (hasUnpredicted() && (distinct > cap || isAnalysisExpired(this.#options))),
       };
       const search = this.#search(input, reduction);
-      if (this.#broken !== null && !isNews() && search.cut !== "asymmetry") this.#tell(search, this.#broken);
-      // As far as it came: time is over, so that no verdict counts on it.
+      if (this.#violation !== null && !hasUnpredicted() && search.cut !== "asymmetry")
+        this.#reportEarly(search, this.#violation);
+      // The search ran out of time. It is incomplete, so no "holds" verdict depends on it.
       if (this.#isExpired()) return { search, reduction, isRun: true };
-      // What breaks where too little was counted on may be in no run.
-      if (this.#hasBroken && !isNews()) return this.#end(reduction, brokenText);
-      if (!isNews()) {
+      // Only a round with a complete prediction counts: otherwise the violation may not exist in any real run.
+      if (this.#hasViolation && !hasUnpredicted()) return this.#end(reduction, violationText);
+      if (!hasUnpredicted()) {
         if (search.cut === "asymmetry") return this.#end(reduction, asymmetryText);
-        if (this.#broken === null) return { search, reduction, isRun: true };
-        forgetSeen(this.#parts);
+        if (this.#violation === null) return { search, reduction, isRun: true };
+        resetMonitor(this.#exploration);
         const again = new Search(make(reduction));
-        beginAll(again, this.#parts, this.#origins, reduction);
+        addInitialStates(again, this.#exploration, this.#origins, reduction);
         return { search: again, reduction, isRun: false };
       }
-      this.#broken = null;
-      this.#experience.takeIn(reduction);
+      this.#violation = null;
+      this.#sample.absorb(reduction);
     }
-    return this.#hasBroken ? brokenText : `what single processes do was not foreseen in ${roundsMax} rounds`;
+    return this.#hasViolation
+      ? violationText
+      : `the local steps were still not all predicted after ${roundsMax} rounds`;
   }
 
-  /** A reduction of what is known so far: what it must have compared it has. */
-  #reduction(meddles: boolean): Reduction | string {
-    const { local, settled, symmetry } = this.#parts;
+  /** Builds a reduction from the sample, after extending the sample until no `lifted` step is missing. */
+  #reduction(hasMessageFaults: boolean): Reduction | string {
+    const { local, resolved, symmetry } = this.#exploration;
     for (let lifts = 0; ; lifts++) {
       const isLast = lifts === liftsMax;
-      if (symmetry !== null) renameForesight(this.#experience, local, symmetry, this.#experience);
+      if (symmetry !== null) permutePrediction(this.#sample, local, symmetry, this.#sample);
       if ((symmetry?.refusal ?? null) !== null) return asymmetryText;
-      const scope = { meddles, isAloneAllowed: !isLast };
-      const reduction = new Reduction(this.#experience, local, settled.network, scope, symmetry);
+      const scope = { hasMessageFaults, isAmpleAllowed: !isLast };
+      const reduction = new Reduction(this.#sample, local, resolved.network, scope, symmetry);
       if (reduction.lifted.length === 0) return reduction;
       reduction.undo();
-      if (isHurried(this.#options)) return hurryText;
-      for (const [state, event] of reduction.lifted) this.#experience.add(state, event);
+      if (isAnalysisExpired(this.#options)) return analysisExpiredText;
+      for (const [state, event] of reduction.lifted) this.#sample.add(state, event);
     }
   }
 
-  /** Whether something broke that the search is to end with. */
-  get #hasBroken(): boolean {
-    return this.#broken !== null && this.#options.goesOn !== true;
+  /** Whether a violation was found that should stop the search. */
+  get #hasViolation(): boolean {
+    return this.#violation !== null && this.#options.goesOn !== true;
   }
 
   #end(reduction: Reduction, why: string): string {
@@ -166,49 +183,56 @@ class Rounds {
 
   #input(): SearchInput {
     return {
-      ...inputOf(this.#parts, this.#options),
-      broke: (...broken) => {
-        this.#broken ??= broken;
-        return this.#hasBroken;
+      ...inputOf(this.#exploration, this.#options),
+      onViolation: (...violation) => {
+        this.#violation ??= violation;
+        return this.#hasViolation;
       },
     };
   }
 
   #search(input: SearchInput, reduction: Reduction | null): Search {
-    // What properties saw in a round that counted on too little may be in no run.
-    forgetSeen(this.#parts);
+    // An earlier round with an incomplete prediction may have shown the properties impossible events.
+    resetMonitor(this.#exploration);
     const search = new Search(input);
-    beginAll(search, this.#parts, this.#origins, reduction);
+    addInitialStates(search, this.#exploration, this.#origins, reduction);
     search.run();
     return search;
   }
 }
 
 /**
- * A search of fewer states, or why there can be none. Where all that single processes can do is found by looking at them
- * alone, that is what it counts on; else it counts on what searches meet.
+ * Prepares a search with partial-order reduction, or returns the reason why that is not possible. It predicts the local
+ * steps by their closure if that is small enough, and otherwise by sampling.
  */
 export const reducedSearch = (
-  parts: Exploration,
+  exploration: Exploration,
   options: ExploreOptions,
-  origins: readonly Origin[],
+  origins: readonly InitialState[],
   make: (reduction: Reduction) => SearchInput,
-  tell: TellEarly,
+  reportEarly: ReportEarly,
 ): ReducedSearch | string => {
-  const hindrance = hindranceOf(parts);
-  if (hindrance !== null) return hindrance;
-  const { local, settled, world, symmetry } = parts;
-  const meddles = settled.lossesMax > 0 || settled.duplicatesMax > 0 || world !== null;
-  const closure = foreseen(parts, options, origins);
+  const obstacle = obstacleOf(exploration);
+  if (obstacle !== null) return obstacle;
+  const { local, resolved, environment, symmetry } = exploration;
+  const hasMessageFaults = resolved.lossesMax > 0 || resolved.duplicatesMax > 0 || environment !== null;
+  const closure = closureOf(exploration, options, origins);
   const { triedMax = triedMaxDefault } = effortOf(options);
-  if (closure === null && isCostly(parts)) return "looking ahead takes more than a third of the memory";
-  if (closure === null && isHurried(options)) return hurryText;
-  if (closure === null && triedMax === 0) return `single processes have more than ${stepsMaxOf(parts, options)} steps`;
-  if (closure === null) return new Rounds(parts, options, origins, tell).run(make, meddles);
-  if (symmetry !== null) renameForesight(closure, local, symmetry, null);
+  if (closure === null && exceedsMemoryShare(exploration)) return "the analysis needs more than a third of the memory";
+  if (closure === null && isAnalysisExpired(options)) return analysisExpiredText;
+  if (closure === null && triedMax === 0)
+    return `the local closure has more than ${stepsMaxOf(exploration, options)} steps`;
+  if (closure === null) return new Rounds(exploration, options, origins, reportEarly).run(make, hasMessageFaults);
+  if (symmetry !== null) permutePrediction(closure, local, symmetry, null);
   if ((symmetry?.refusal ?? null) !== null) return asymmetryText;
-  const reduction = new Reduction(closure, local, settled.network, { meddles, isAloneAllowed: true }, symmetry);
+  const reduction = new Reduction(
+    closure,
+    local,
+    resolved.network,
+    { hasMessageFaults, isAmpleAllowed: true },
+    symmetry,
+  );
   const search = new Search(make(reduction));
-  beginAll(search, parts, origins, reduction);
+  addInitialStates(search, exploration, origins, reduction);
   return { search, reduction, isRun: false };
 };

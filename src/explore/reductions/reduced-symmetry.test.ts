@@ -1,18 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { findScenario } from "../../lab/index.ts";
 import { type Prepared, prepare } from "../../simulate/index.ts";
-import { type ExploreResult, explore } from "../explore.ts";
+import { explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
+import type { ExploreResult } from "../results/explore-result.ts";
 import { equalProtocol } from "../test-support/small-protocols.ts";
 
 const groups = [[1, 2, 3]];
-// Most are small enough to see every state on each kind of network, and some break.
+// Most of these have a small state space on every network kind, and some have violations.
 const seeds = [14, 17, 43, 44, 72, 76, 109, 133, 141, 0, 1, 2] as const;
 const judged = ({ verdicts, complete }: ExploreResult): string =>
   verdicts.map(({ property, verdict }) => `${property} ${verdict} ${complete}`).join();
 
-const foreseen = { stepsMax: 4_000, triedMax: 0 } as const;
-const experienced = { stepsMax: 0, triedMax: 10 } as const;
+const byClosure = { stepsMax: 4_000, triedMax: 0 } as const;
+const bySampling = { stepsMax: 0, triedMax: 10 } as const;
 
 interface Sizes {
   compared: number;
@@ -23,7 +24,7 @@ interface Sizes {
   both: number;
 }
 
-/** Compares the verdicts of four searches: of all states, with either, with both; sums of what they looked at. */
+/** Compares the verdicts with no reduction, with each one and with both, and sums the state counts. */
 const compare = (
   each: readonly Prepared[],
   options: ExploreOptions,
@@ -51,17 +52,17 @@ const compare = (
 };
 
 const kinds = [
-  { what: "a multiset", options: {}, reduction: foreseen },
-  { what: "a set", options: { network: "set" }, reduction: foreseen },
-  { what: "losses and duplicates", options: { lossesMax: 1, duplicatesMax: 1 }, reduction: foreseen },
-  { what: "a crash", options: { crashesMax: 1 }, reduction: foreseen },
-  { what: "a multiset, by experience", options: { goesOn: true }, reduction: experienced },
-  { what: "a set, by experience", options: { network: "set", goesOn: true }, reduction: experienced },
-  { what: "depth first, by experience", options: { order: "depth-first", goesOn: true }, reduction: experienced },
+  { what: "a multiset", options: {}, reduction: byClosure },
+  { what: "a set", options: { network: "set" }, reduction: byClosure },
+  { what: "losses and duplicates", options: { lossesMax: 1, duplicatesMax: 1 }, reduction: byClosure },
+  { what: "a crash", options: { crashesMax: 1 }, reduction: byClosure },
+  { what: "a multiset, sampled", options: { goesOn: true }, reduction: bySampling },
+  { what: "a set, sampled", options: { network: "set", goesOn: true }, reduction: bySampling },
+  { what: "depth first, sampled", options: { order: "depth-first", goesOn: true }, reduction: bySampling },
 ] as const;
 
 describe("reduction together with symmetry on generated protocols", () => {
-  it.each(kinds)("gives the verdicts that each alone and none gives: $what", ({ options, reduction }) => {
+  it.each(kinds)("gives the same verdicts as either alone and as a full search: $what", ({ options, reduction }) => {
     const equal = seeds.map((seed) => prepare(equalProtocol, { seed, biased: false }));
     const sizes = compare(equal, options, reduction);
     expect(sizes.compared).toBeGreaterThan(2);
@@ -70,14 +71,14 @@ describe("reduction together with symmetry on generated protocols", () => {
     expect(sizes.both).toBeLessThan(sizes.orbits);
   });
 
-  it.each([foreseen, experienced])("finds out that a process is unlike the others: %o", (reduction) => {
+  it.each([byClosure, bySampling])("detects a process that behaves differently: %o", (reduction) => {
     const biased = Array.from({ length: 8 }, (_, seed) => prepare(equalProtocol, { seed, biased: true }));
     expect(compare(biased, {}, reduction).unlike).toBeGreaterThan(0);
   });
 });
 
-describe("reduction together with symmetry on our own scenarios", () => {
-  it("two-phase commit: late votes tell nothing apart, and neither does who cast them", () => {
+describe("reduction together with symmetry on lab scenarios", () => {
+  it("two-phase commit: symmetry shrinks the reduced state space further, with the same verdicts", () => {
     const commit = prepare(
       findScenario("commit/two-phase")!,
       { participants: 2, transactions: 1, noOneIn: 0 },

@@ -1,14 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { findScenario } from "../../lab/index.ts";
 import { type Prepared, prepare } from "../../simulate/index.ts";
-import { type ExploreResult, explore } from "../explore.ts";
+import { explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
 import { abdReference } from "../reference/abd.ts";
 import { paxosReference } from "../reference/paxos.ts";
+import type { ExploreResult } from "../results/explore-result.ts";
 import { gatheringProtocol } from "../test-support/gathering-protocols.ts";
 import { smallProtocol } from "../test-support/small-protocols.ts";
 
-// The first four tell a step that sends something else when it comes later from one that does not.
+// The first four seeds have a step whose sends depend on when it is taken, so it must not count as commuting.
 const seeds = [172, 185, 224, 263, ...Array.from({ length: 20 }, (_, seed) => seed)];
 const judged = ({ verdicts, complete }: ExploreResult): string =>
   verdicts.map(({ property, verdict, exercised }) => `${property} ${verdict} ${complete ? exercised : ""}`).join();
@@ -21,7 +22,7 @@ interface Sizes {
   merged: number;
 }
 
-/** Compares the verdicts with and without a reduction, and says how much smaller the searches are. */
+/** Compares the verdicts with and without reduction, and sums the savings. */
 const compare = (
   each: readonly Prepared[],
   options: ExploreOptions,
@@ -45,7 +46,7 @@ const compare = (
   return sizes;
 };
 
-/** Comparisons on both families of generated protocols; sums of what they left out. */
+/** Runs `compare` on both families of generated protocols. */
 const compareAll = (
   count: number,
   options: ExploreOptions,
@@ -67,18 +68,21 @@ const kinds = [
 ] as const;
 
 describe("reduction on generated protocols", () => {
-  it.each(kinds)("gives the verdicts that all states give: $what", ({ options, count }) => {
+  it.each(kinds)("gives the same verdicts as a full search: $what", ({ options, count }) => {
     const sizes = compareAll(count, options, { stepsMax: 3_000, triedMax: 0 });
     expect(sizes.left).toBeLessThan(sizes.all);
   });
 
-  it.each(kinds)("the same by experience alone, of as few states as there may be: $what", ({ options, count }) => {
-    const sizes = compareAll(count, { ...options, goesOn: true }, { stepsMax: 0, triedMax: 10 });
-    expect(sizes.left).toBeLessThan(sizes.all);
-  });
+  it.each(kinds)(
+    "gives the same verdicts when the prediction starts from a tiny sample: $what",
+    ({ options, count }) => {
+      const sizes = compareAll(count, { ...options, goesOn: true }, { stepsMax: 0, triedMax: 10 });
+      expect(sizes.left).toBeLessThan(sizes.all);
+    },
+  );
 });
 
-describe("reduction on our own scenarios", () => {
+describe("reduction on lab scenarios", () => {
   const commit = (participants: number): Prepared =>
     prepare(
       findScenario("commit/two-phase")!,
@@ -86,7 +90,7 @@ describe("reduction on our own scenarios", () => {
       { network: "reliable", nodes: "crash-stop" },
     );
 
-  it("two-phase commit: late votes and answers to settled questions tell no states apart", () => {
+  it("two-phase commit: leaves less than a quarter of the states, with the same verdicts", () => {
     const bounded = { crashesMax: 1, timeoutsMax: 1 } as const;
     const all = explore(commit(2), bounded);
     const reduced = explore(commit(2), { ...bounded, reduction: true });
@@ -95,7 +99,7 @@ describe("reduction on our own scenarios", () => {
     expect(reduced.distinct * 4).toBeLessThan(all.distinct);
   });
 
-  it("Paxos, whose ballots single processes could raise without end: less than a third is left, found by experience", () => {
+  it("Paxos, whose local closure is infinite: sampling leaves less than a third of the states", () => {
     const paxos = prepare(paxosReference, { clients: 2, servers: 3 });
     const reduced = explore(paxos, { reduction: { stepsMax: 0, triedMax: 2_000 } });
     expect(judged(reduced)).toBe(judged(explore(paxos)));
@@ -103,7 +107,7 @@ describe("reduction on our own scenarios", () => {
     expect(reduced.distinct * 3).toBeLessThan(16_668);
   });
 
-  it("finds what a broken rule does, and tells it with the states that it really went through", () => {
+  it("finds the violation of a broken rule and replays it on the unmerged states", () => {
     const broken = prepare(
       findScenario("commit/two-phase")!,
       { participants: 2, transactions: 1, noOneIn: 0 },
@@ -119,8 +123,8 @@ describe("reduction on our own scenarios", () => {
   });
 });
 
-describe("a violation that was found while looking ahead", () => {
-  it("is told however soon after that the search is ended", () => {
+describe("a violation found by a trial search", () => {
+  it("is reported however soon afterwards the time runs out", () => {
     const broken = prepare(
       findScenario("commit/two-phase")!,
       { participants: 2, transactions: 1, noOneIn: 0 },
@@ -143,31 +147,31 @@ describe("a violation that was found while looking ahead", () => {
 });
 
 describe("no reduction", () => {
-  it("where single processes have more steps than may be foreseen, and nothing may be tried", () => {
+  it("if the closure exceeds stepsMax and sampling is disabled", () => {
     const abd = prepare(abdReference, { clients: 2, servers: 2 });
     const found = explore(abd, { reduction: { stepsMax: 100, triedMax: 0 } });
     expect(found.irreducible).toContain("more than 100 steps");
     expect(found.distinct).toBe(544);
   });
 
-  it("where time is over before experience suffices: then nothing is said to hold", () => {
+  it("if the time runs out while sampling, which makes the verdict unknown", () => {
     const paxos = prepare(paxosReference, { clients: 2, servers: 3 });
     let looks = 0;
     const found = explore(paxos, { reduction: { stepsMax: 0, triedMax: 200 }, expired: () => ++looks > 60 });
     expect([found.cut, found.verdicts[0]!.verdict, found.distinct > 1]).toEqual(["time", "unknown", true]);
   });
 
-  it("where experience goes on being news: then every state is looked at", () => {
+  it("if the last round still takes unpredicted steps, so every state is visited", () => {
     const paxos = prepare(paxosReference, { clients: 2, servers: 3 });
     const found = explore(paxos, { reduction: { stepsMax: 0, triedMax: 50, roundsMax: 1 } });
-    expect(found.irreducible).toContain("not foreseen in 1 rounds");
+    expect(found.irreducible).toContain("not all predicted after 1 rounds");
     expect([found.distinct, found.verdicts[0]!.verdict]).toEqual([16_668, "holds"]);
   });
 
-  it("goes without where it took too much of the time, and has the same states", () => {
+  it("if the analysis takes too long, so every state is visited", () => {
     const prepared = prepare(smallProtocol, { seed: 3 });
     const found = explore(prepared, { reduction: true, hurries: () => true });
-    expect(found.irreducible).toContain("too much of the time");
+    expect(found.irreducible).toContain("the analysis took too long");
     expect([found.complete, found.distinct]).toEqual([true, explore(prepared).distinct]);
   });
 });

@@ -2,42 +2,42 @@ import type { IntBuffer } from "../states/int-buffer.ts";
 import { atNodes } from "../states/state-layout.ts";
 import type { LocalTransitions } from "../steps/local-transitions.ts";
 import type { NetworkKind } from "../steps/network-draft.ts";
-import { type AloneScope, Confluence, isDead, isFirst } from "./confluence.ts";
-import type { Foresight } from "./local-closure.ts";
+import { type AmpleScope, Confluence, isAmple, isDead } from "./confluence.ts";
 import { LocalQuotient } from "./local-quotient.ts";
+import type { Prediction } from "./prediction.ts";
 import type { Symmetry } from "./symmetry.ts";
 
-/** What a reduction took away. */
+/** What the partial-order reduction saved. */
 export interface ReductionReport {
-  /** Local states that were foreseen, of all processes, and how many of them can be told apart. */
+  /** The predicted local states of all processes. `localStatesLeft` remain after merging bisimilar ones. */
   readonly localStates: number;
   readonly localStatesLeft: number;
-  /** States of which one step was taken, since it commutes with all that may come before it. */
+  /** Global states in which only one step was taken, because it commutes with everything that can precede it. */
   readonly single: number;
-  /** Messages that left the network at once, since they would never do anything. */
+  /** Messages that were dropped because they could never have an effect. */
   readonly vanished: number;
 }
 
-/** A step that is taken alone; `item` is what leaves the network by it, 0 for nothing. */
-export interface StepAlone {
+/** An ample step. `item` is the network item that it consumes, or 0 for none. */
+export interface AmpleStep {
   readonly node: number;
   readonly event: number;
   readonly item: number;
 }
 
-/** What a search asks before and at each step. */
-export interface Reducing {
+/** The hooks through which a search uses a reduction. */
+export interface ReductionHooks {
   vanished: number;
-  /** A search takes the step of a row. */
+  /** Called for each step that the search takes. */
   take(row: number): void;
-  /** A step that may be taken alone, in a state of a search; null where there is none. */
-  stepIn(state: Int32Array, nodes: number, messageOf: (item: number) => number): StepAlone | null;
-  /** Whether the message of a row may vanish. */
+  /** An ample step of a global state, or null if there is none. */
+  ampleStepIn(state: Int32Array, nodes: number, messageOf: (item: number) => number): AmpleStep | null;
+  /** Whether the message of a row can be dropped. */
   isDead(row: number): boolean;
 }
 
-/** Leaves nothing out, and sees which steps are taken. */
-export class Witness implements Reducing {
+/** Reduces nothing, but records the rows that a search takes. */
+export class StepRecorder implements ReductionHooks {
   vanished = 0;
   readonly taken: Set<number> = new Set();
 
@@ -45,7 +45,7 @@ export class Witness implements Reducing {
     this.taken.add(row);
   }
 
-  stepIn(): null {
+  ampleStepIn(): null {
     return null;
   }
 
@@ -55,36 +55,36 @@ export class Witness implements Reducing {
 }
 
 /**
- * What makes a search smaller, found in the table of local steps: local states that no observer can tell apart are one, dead
- * messages vanish, and where some step commutes with all that can come before it, it is the only one taken.
+ * Combines the three reductions that come from the table of local steps: merging bisimilar local states, dropping dead
+ * messages, and taking an ample step alone.
  */
-export class Reduction implements Reducing {
+export class Reduction implements ReductionHooks {
   single = 0;
   vanished = 0;
-  /** Steps that a search took and that were not foreseen: while there are any it proves nothing. */
-  readonly unforeseen: Set<number> = new Set();
+  /** The unpredicted rows that the search took. If there are any, the search proves nothing. */
+  readonly unpredicted: Set<number> = new Set();
   readonly #local: LocalTransitions;
   readonly #quotient: LocalQuotient;
   readonly #confluence: Confluence;
   readonly #flags: IntBuffer;
   readonly #symmetry: Symmetry | null;
 
-  /** @param symmetry Has learned what is foreseen. */
+  /** @param symmetry Must already know the permutations of all predicted steps (`permutePrediction`). */
   constructor(
-    foresight: Foresight,
+    prediction: Prediction,
     local: LocalTransitions,
     network: NetworkKind,
-    scope: AloneScope,
+    scope: AmpleScope,
     symmetry: Symmetry | null,
   ) {
     this.#local = local;
     this.#symmetry = symmetry;
-    this.#quotient = new LocalQuotient(local, foresight, network === "ordered");
+    this.#quotient = new LocalQuotient(local, prediction, network === "ordered");
     this.#quotient.apply();
-    this.#confluence = new Confluence(local, foresight, this.#quotient, network, scope);
+    this.#confluence = new Confluence(local, prediction, this.#quotient, network, scope);
     this.#flags = this.#confluence.flags;
     if (symmetry === null) return;
-    symmetry.standFor((state) => this.#quotient.of(state));
+    symmetry.useRepresentatives((state) => this.#quotient.of(state));
     this.#confluence.keepSymmetric(symmetry);
   }
 
@@ -93,35 +93,33 @@ export class Reduction implements Reducing {
     return { localStates: before, localStatesLeft: after, single: this.single, vanished: this.vanished };
   }
 
-  /** Steps that are to be foreseen too, for those that are taken alone to be compared with. */
+  /** Steps that must be added to the prediction before the ample steps can be trusted. */
   get lifted(): readonly (readonly [state: number, event: number])[] {
     return this.#confluence.lifted;
   }
 
-  /** The local state that stands for one. */
+  /** The representative of a local state. */
   of(state: number): number {
     return this.#quotient.of(state);
   }
 
-  /** Lets the local steps lead where they led before. */
+  /** Restores the transition table and the symmetry to their unreduced form. */
   undo(): void {
     this.#quotient.undo();
-    this.#symmetry?.standForThemselves();
+    this.#symmetry?.dropRepresentatives();
   }
 
-  /** A search takes the step of a row. */
   take(row: number): void {
-    if (!this.#confluence.foresees(row)) this.unforeseen.add(row);
+    if (!this.#confluence.predicts(row)) this.unpredicted.add(row);
   }
 
-  /** A step that commutes with all that can come before it, in a state of a search; null where there is none. */
-  stepIn(state: Int32Array, nodes: number, messageOf: (item: number) => number): StepAlone | null {
+  ampleStepIn(state: Int32Array, nodes: number, messageOf: (item: number) => number): AmpleStep | null {
     const first = atNodes + nodes + 1;
     for (let at = first; at < first + state[first - 1]!; at++) {
       const item = state[at]!;
       const event = messageOf(item);
       const node = this.#local.receiver.data[event]! - 1;
-      if (this.#isFirst(state[atNodes + node]!, event)) return { node, event, item };
+      if (this.#isAmple(state[atNodes + node]!, event)) return { node, event, item };
     }
     const { own, ownCount, cost } = this.#local;
     for (let node = 0; node < nodes; node++) {
@@ -129,19 +127,18 @@ export class Reduction implements Reducing {
       const at = this.#local.ownOf(here);
       for (let index = at; index < at + ownCount.data[here]!; index++) {
         const event = own.data[index]!;
-        if (cost.data[event] === 0 && this.#isFirst(here, event)) return { node, event, item: 0 };
+        if (cost.data[event] === 0 && this.#isAmple(here, event)) return { node, event, item: 0 };
       }
     }
     return null;
   }
 
-  #isFirst(state: number, event: number): boolean {
-    if ((this.#flagsOf(this.#local.row(state, event)) & isFirst) === 0) return false;
+  #isAmple(state: number, event: number): boolean {
+    if ((this.#flagsOf(this.#local.row(state, event)) & isAmple) === 0) return false;
     this.single++;
     return true;
   }
 
-  /** Whether the message of a row may vanish. */
   isDead(row: number): boolean {
     return (this.#flagsOf(row) & isDead) !== 0;
   }

@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { findScenario } from "../../lab/index.ts";
 import { prepare } from "../../simulate/index.ts";
-import { type ExploreResult, explore } from "../explore.ts";
+import { explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
 import { abdReference } from "../reference/abd.ts";
+import type { ExploreResult } from "../results/explore-result.ts";
 import { equalProtocol } from "../test-support/small-protocols.ts";
 
 const groups = [[1, 2, 3]];
@@ -12,15 +13,15 @@ const search = (seed: number, biased: boolean, options: ExploreOptions): Explore
 const verdictOf = ({ verdicts, complete }: ExploreResult): string => `${verdicts[0]!.verdict}, ${complete}`;
 const seeds = Array.from({ length: 30 }, (_, seed) => seed);
 
-describe("one state of each orbit", () => {
+describe("symmetry reduction", () => {
   it.each(["multiset", "set"] as const)(
-    "gives the verdict that all states give, generated protocols on a %s",
+    "gives the same verdicts as a full search of generated protocols on a %s",
     (network) => {
       const seen = new Set<string>();
       let compared = 0;
       for (const seed of seeds) {
         const all = search(seed, false, { network });
-        // Where all states are too many to see there is nothing to compare with.
+        // An incomplete search gives nothing to compare with.
         if (!all.complete && all.cut !== "violation") continue;
         const orbits = search(seed, false, { network, symmetry: groups });
         compared++;
@@ -35,7 +36,7 @@ describe("one state of each orbit", () => {
     },
   );
 
-  it("are up to six times fewer for three processes", () => {
+  it("divides the states of three interchangeable processes by three to six", () => {
     let [orbits, all] = [0, 0];
     for (const seed of seeds.slice(0, 12)) {
       const whole = search(seed, false, { goesOn: true });
@@ -49,7 +50,7 @@ describe("one state of each orbit", () => {
     expect(orbits * 6).toBeGreaterThanOrEqual(all);
   });
 
-  it("are not taken where one process is unlike the others: every state is looked at, and the result says why", () => {
+  it("falls back to a full search, with a reason, if one process behaves differently", () => {
     let refused = 0;
     for (const seed of seeds) {
       const all = search(seed, true, {});
@@ -60,7 +61,7 @@ describe("one state of each orbit", () => {
     expect(refused).toBeGreaterThan(12);
   });
 
-  it("have the shortest counterexamples too", () => {
+  it("still finds the shortest counterexamples", () => {
     let compared = 0;
     for (const seed of seeds.slice(0, 15)) {
       const all = search(seed, false, {}).counterexamples.get("RARE");
@@ -72,8 +73,8 @@ describe("one state of each orbit", () => {
   });
 });
 
-describe("symmetry on our own scenarios", () => {
-  it("two-phase commit: participants are interchangeable, the coordinator is found out not to be", () => {
+describe("symmetry on lab scenarios", () => {
+  it("two-phase commit: accepts the participants as interchangeable, but not the coordinator", () => {
     const commit = prepare(
       findScenario("commit/two-phase")!,
       { participants: 2, transactions: 1, noOneIn: 0 },
@@ -90,15 +91,15 @@ describe("symmetry on our own scenarios", () => {
     expect(tried.distinct).toBe(all.distinct);
   });
 
-  it("ABD breaks ties by the writer's number: servers are found out not to be interchangeable", () => {
+  it("ABD: refutes the symmetry of the servers, which break ties by writer id", () => {
     const found = explore(prepare(abdReference, { clients: 2, servers: 2 }), { symmetry: [[0, 1]] });
     expect(found.asymmetry).toBeTypeOf("string");
     expect(found.distinct).toBe(544);
   });
 
-  it("refuses more renamings than it can try for each state", () => {
+  it("rejects too many permutations, and an ordered network", () => {
     const many = prepare(findScenario("broadcast/best-effort")!, { n: 6 });
-    expect(() => explore(many, { symmetry: true })).toThrow("720 renamings");
+    expect(() => explore(many, { symmetry: true })).toThrow("720 permutations");
     expect(() => explore(many, { symmetry: [[0, 1]], network: "ordered" })).toThrow("ordered network");
   });
 });

@@ -11,7 +11,7 @@ import {
 import { type AnyScenario, scenario } from "../../simulate/index.ts";
 import { type ClientMessage, registerParameters, registerSetup } from "./register-clients.ts";
 
-/** When a value was written: a counter, and who wrote it. */
+/** A timestamp: a counter, with the writer's id to break ties. */
 type Sequencer = readonly [counter: number, writer: NodeId];
 
 interface Stored {
@@ -52,7 +52,7 @@ type State = AbdSpec["state"];
 const isLater = (a: Stored, b: Stored): boolean =>
   a.sequencer[0] > b.sequencer[0] || (a.sequencer[0] === b.sequencer[0] && a.sequencer[1] > b.sequencer[1]);
 
-const tellPeers = (io: IO<AbdSpec>, message: ServerMessage): void => {
+const broadcast = (io: IO<AbdSpec>, message: ServerMessage): void => {
   for (const node of io.nodes) if (node !== io.self) io.links.send(node, message);
 };
 
@@ -67,14 +67,17 @@ const begin = (
   const responses: (Stored | null)[] = perNode(io.nodes, () => null);
   responses[io.self] = s.stored;
   s.phase = { kind: "asks", request, client, writes, responses };
-  tellPeers(io, { kind: "query", request });
+  broadcast(io, { kind: "query", request });
 };
 
 const learn = (s: State, stored: Stored): void => {
   if (isLater(stored, s.stored)) s.stored = stored;
 };
 
-/** A majority has said what it stores: the latest of it, or a later one of the client's, is sent to a majority. */
+/**
+ * Starts the second phase: sends the latest value of the majority (for a read) or the new value (for a write) to all
+ * peers.
+ */
 const impose = (
   s: State,
   io: IO<AbdSpec>,
@@ -83,7 +86,7 @@ const impose = (
   const latest = responses.filter((each) => each !== null).reduce((a, b) => (isLater(b, a) ? b : a));
   const stored: Stored =
     writes === null ? latest : { sequencer: [latest.sequencer[0] + 1, io.self], value: writes.value };
-  tellPeers(io, { kind: "record", request, stored });
+  broadcast(io, { kind: "record", request, stored });
   learn(s, stored);
   const acks = perNode(io.nodes, (node) => node === io.self);
   s.phase = { kind: "tells", request, client, reads: writes === null ? { value: latest.value } : null, acks };
@@ -94,7 +97,7 @@ const finish = (s: State, io: IO<AbdSpec>, { request, client, reads }: Extract<P
   s.phase = null;
 };
 
-/** A server of the register, as the published model has it: it counts its own answers without sending them. */
+/** An ABD server. As in the published model, it counts its own replies without sending them. */
 const abdServer = (): Module<AbdSpec> => ({
   name: "ABD server",
   source: "Attiya, Bar-Noy, Dolev 1995, as in Stateright, examples/linearizable-register",
@@ -131,7 +134,7 @@ const abdServer = (): Module<AbdSpec> => ({
   },
 });
 
-/** A register on a majority of copies. */
+/** The ABD register, modelled as in Stateright. */
 export const abdReference: AnyScenario = scenario({
   id: "reference/abd",
   rows: [],

@@ -13,7 +13,7 @@ import { type ClientMessage, registerParameters, registerSetup } from "./registe
 
 type Ballot = readonly [round: number, leader: NodeId];
 
-/** What is proposed: a client's put. */
+/** A proposal: one client's put. */
 interface Proposal {
   readonly request: number;
   readonly client: NodeId;
@@ -50,7 +50,7 @@ type State = PaxosSpec["state"];
 /** Negative, 0 or positive as `a` is below, at or above `b`. */
 const compare = (a: Ballot, b: Ballot): number => a[0] - b[0] || a[1] - b[1];
 
-const tellPeers = (io: IO<PaxosSpec>, message: PaxosMessage): void => {
+const broadcast = (io: IO<PaxosSpec>, message: PaxosMessage): void => {
   for (const node of io.nodes) if (node !== io.self) io.links.send(node, message);
 };
 
@@ -60,7 +60,7 @@ const propose = (s: State, io: IO<PaxosSpec>, proposal: Proposal): void => {
   s.prepares = perNode(io.nodes, (node) => (node === io.self ? { accepted: s.accepted } : null));
   s.accepts = perNode(io.nodes, () => false);
   s.ballot = [s.ballot[0] + 1, io.self];
-  tellPeers(io, { kind: "prepare", ballot: s.ballot });
+  broadcast(io, { kind: "prepare", ballot: s.ballot });
 };
 
 const prepared = (s: State, io: IO<PaxosSpec>, from: NodeId, accepted: Vote | null): void => {
@@ -76,7 +76,7 @@ const prepared = (s: State, io: IO<PaxosSpec>, from: NodeId, accepted: Vote | nu
   s.proposal = proposal;
   s.accepted = { ballot: s.ballot, proposal };
   s.accepts[io.self] = true;
-  tellPeers(io, { kind: "accept", ballot: s.ballot, proposal });
+  broadcast(io, { kind: "accept", ballot: s.ballot, proposal });
 };
 
 const accepted = (s: State, io: IO<PaxosSpec>, from: NodeId): void => {
@@ -85,11 +85,11 @@ const accepted = (s: State, io: IO<PaxosSpec>, from: NodeId): void => {
   s.decided = true;
   const { ballot } = s;
   const proposal = s.proposal!;
-  tellPeers(io, { kind: "decided", ballot, proposal });
+  broadcast(io, { kind: "decided", ballot, proposal });
   io.links.send(proposal.client, { kind: "putOk", request: proposal.request });
 };
 
-/** A server that is proposer, acceptor and learner at once, as the published model has it. */
+/** A server that is proposer, acceptor and learner, as in the published model. */
 const paxosServer = (): Module<PaxosSpec> => ({
   name: "Paxos server",
   source: "Lamport 2001, Paxos Made Simple, as in Stateright, examples/paxos",
@@ -136,7 +136,7 @@ const paxosServer = (): Module<PaxosSpec> => ({
   },
 });
 
-/** A register that is written once, by consensus. */
+/** A write-once register on single-decree Paxos, modelled as in Stateright. */
 export const paxosReference: AnyScenario = scenario({
   id: "reference/paxos",
   rows: [],

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { type AnyScenario, prepare } from "../../simulate/index.ts";
 import { drawDiagram } from "../../trace/index.ts";
-import { type ExploreResult, explore } from "../explore.ts";
+import { explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
+import type { ExploreResult } from "../results/explore-result.ts";
 import { abdReference } from "./abd.ts";
 import { paxosReference } from "./paxos.ts";
 import { singleCopyReference } from "./single-copy.ts";
@@ -22,8 +23,8 @@ describe("published counts of Stateright, on ordinary modules", () => {
     expect(counted(found)).toEqual({ distinct: 93, complete: true, verdicts: ["LIN holds"] });
   });
 
-  // Stateright's search stops at the first state that both breaks linearizability and has the answer of a read on its
-  // way. That is a state of depth 7, and the 54 are those of depth 7 at most; 8 lie behind.
+  // Stateright stops at the first state that violates linearizability and has a read's reply in transit. That state has
+  // depth 7. There are 54 states up to that depth and 8 deeper ones.
   it("single-copy register, 2 clients and 2 servers: 54 states to depth 7, 62 in all", () => {
     const toSeven = search(singleCopyReference, 2, 2, { goesOn: true, depthMax: 7 });
     expect(counted(toSeven)).toEqual({ distinct: 54, complete: false, verdicts: ["LIN violated"] });
@@ -70,13 +71,13 @@ describe("published counts of Stateright, on ordinary modules", () => {
     }
   });
 
-  it("a search that is cut says how far it came: the open states, the depth, the share of the deepest level", () => {
-    // Level by level: a search bounded to depth d looks at the states to depth d - 1, and leaves those at d open.
+  it("an incomplete search reports its unexpanded states, its depth and its progress in the last level", () => {
+    // With depthMax d, the search expands the states up to depth d - 1 and leaves those at depth d unexpanded.
     const upTo = (depthMax: number): ReturnType<typeof search> => search(paxosReference, 2, 3, { depthMax });
     const [five, six] = [upTo(5), upTo(6)];
     expect(five).toMatchObject({ depth: 5, cut: "depth", open: five.lastLevel!.states, lastLevel: { taken: 0 } });
     expect(six.distinct - six.open).toBe(five.distinct);
-    // By number of states a search ends between two looks, here before it has gone through a level.
+    // The state limit is checked periodically, and here stops the search in the middle of a level.
     const cut = search(paxosReference, 2, 3, { statesMax: 3_000 });
     const above = upTo(cut.depth);
     expect(cut.lastLevel!.states).toBe(above.open);

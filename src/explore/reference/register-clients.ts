@@ -13,14 +13,14 @@ import {
 import type { ParameterDefinition, Setup } from "../../simulate/index.ts";
 import { integer } from "../../simulate/index.ts";
 
-/** What clients ask of the servers of a register, and what these answer. */
+/** The requests of register clients and the servers' replies. */
 export type ClientMessage =
   | { readonly kind: "put"; readonly request: number; readonly value: string }
   | { readonly kind: "get"; readonly request: number }
   | { readonly kind: "putOk"; readonly request: number }
   | { readonly kind: "getOk"; readonly request: number; readonly value: string | null };
 
-/** A register as its one client in a process sees it. */
+/** The port of a register with one client per process. */
 interface Register extends Port {
   readonly requests: { readonly write: (value: string) => void; readonly read: () => void };
   readonly indications: {
@@ -29,7 +29,7 @@ interface Register extends Port {
   };
 }
 
-/** Asks one server after the other, and waits for the answer to what it asked. */
+/** Sends each request to the next server in turn, and ignores all replies but the one that it awaits. */
 const remoteRegister = (
   servers: number,
 ): Module<{
@@ -96,7 +96,7 @@ export const registerParameters: {
   servers: integer("servers", 3, 1, 5),
 };
 
-/** Servers first, then clients, on one channel: what they say to each other is distinguished by its kind. */
+/** Servers come first, then clients. All share one channel, and messages are distinguished by their `kind`. */
 export const registerSetup = <M>(
   clients: number,
   servers: number,

@@ -2,7 +2,7 @@ import { type Links, type Module, type Nothing, stack } from "../../model/index.
 import { type AnyScenario, scenario } from "../../simulate/index.ts";
 import { type ClientMessage, registerParameters, registerSetup } from "./register-clients.ts";
 
-/** A server that keeps its own copy of the value and asks no process. */
+/** A server with a private copy of the value. It never contacts other servers. */
 const singleCopy = (): Module<{
   provides: Nothing;
   uses: { links: Links<ClientMessage> };
@@ -25,7 +25,7 @@ const singleCopy = (): Module<{
   },
 });
 
-/** One server is linearizable; two that know nothing of each other are not. */
+/** An unreplicated register, modelled as in Stateright. It is linearizable with one server but not with two. */
 export const singleCopyReference: AnyScenario = scenario({
   id: "reference/single-copy",
   rows: [],

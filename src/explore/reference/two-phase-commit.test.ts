@@ -18,7 +18,7 @@ describe("published counts of two-phase commit", () => {
 });
 
 describe("the packed search", () => {
-  /** A coordinator that commits as soon as one vote is there. */
+  /** A coordinator that commits as soon as it has one vote. */
   const hasty = (managers: number): PackedSystem => {
     const correct = twoPhaseCommit(managers);
     return {
@@ -38,7 +38,7 @@ describe("the packed search", () => {
   it("finds a shortest run that breaks an invariant, with symmetry and without", () => {
     for (const symmetry of [false, true]) {
       const { violations } = explorePacked(hasty(3), { symmetry });
-      // A vote is sent and arrives, the coordinator commits, one manager commits, another one aborts by itself.
+      // A vote is sent and received, the coordinator commits, one manager commits, and another aborts on its own.
       expect(violations.get("AC1")).toHaveLength(6);
     }
   });
@@ -73,7 +73,7 @@ describe("the packed search", () => {
     expect(explorePacked(twoPhaseCommit(9), { expired: () => true }).complete).toBe(false);
   });
 
-  it("refuses what does not fit into a word", () => {
+  it("rejects an invalid number of managers, and symmetry without representatives", () => {
     expect(() => twoPhaseCommit(managersMax + 1)).toThrow("managers is a whole number");
     expect(() => twoPhaseCommit(0)).toThrow("managers is a whole number");
     const { representatives: _none, ...withoutParts } = twoPhaseCommit(3);

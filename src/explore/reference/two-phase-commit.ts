@@ -1,16 +1,16 @@
 import { UsageError } from "../../simulate/index.ts";
 import type { PackedInvariant, PackedSystem } from "../packed-search.ts";
 
-// Managers of resources: two bits each in the low word.
+// The states of a resource manager, two bits each in the low word.
 const working = 0;
 const prepared = 1;
 const committed = 2;
 const aborted = 3;
 
-/** As many resource managers as fit: two bits each and the coordinator in one word, two sets of them in the other. */
+/** The most resource managers that fit into the 64 bits of a packed state. */
 export const managersMax = 14;
 
-/** One manager's part of a state: what it is, whether its vote was sent, whether the coordinator has it. */
+/** One manager's four bits: its state, whether it sent its vote, and whether the coordinator received it. */
 const partOf = (low: number, high: number, managers: number, at: number): number =>
   ((low >>> (2 * at)) & 3) | (((high >>> at) & 1) << 2) | (((high >>> (managers + at)) & 1) << 3);
 
@@ -18,17 +18,17 @@ const agreement = (managers: number): PackedInvariant => ({
   id: "AC1",
   text: "No manager commits where another one aborts.",
   holds: (low) => {
-    // Committed and aborted have the high bit of a manager set, and differ in the low one.
+    // Committed and aborted both have the high bit set, and differ in the low bit.
     const decided = (low >>> 1) & 0x5555_5555 & ((1 << (2 * managers)) - 1);
     return (decided & low) === 0 || (decided & ~low) === 0;
   },
 });
 
-/** How many states there are that differ only in the order of the managers. */
+/** The number of distinct states obtained by permuting the managers. */
 const orbitOf = (low: number, high: number, managers: number): number => {
   const like = new Map<number, number>();
   let orbit = 1;
-  // The managers one after the other: n! by the factorials of those that are alike.
+  // The multinomial coefficient, computed incrementally: n! divided by the factorial of each group of equal managers.
   for (let at = 0; at < managers; at++) {
     const part = partOf(low, high, managers, at);
     const alike = (like.get(part) ?? 0) + 1;
@@ -39,19 +39,20 @@ const orbitOf = (low: number, high: number, managers: number): number => {
 };
 
 /**
- * Two-phase commit as a set of actions: messages are sent once and stay. TLC and Stateright count 288 distinct and 1,146
- * generated states with 3 managers, 8,832 and 58,146 with 5; one state an orbit of the managers there are 80 and 314.
- * (Stateright prints 665 for the latter: its representatives sort the managers by their own state alone, so that one
- * orbit has several.)
+ * Two-phase commit as a packed system, in which a sent message is never removed. TLC and Stateright count 288 distinct
+ * and 1,146 generated states with 3 managers, and 8,832 and 58,146 with 5. These form 80 and 314 orbits. (Stateright
+ * reports 665 for the latter, because it sorts managers by their own state only, which leaves several representatives
+ * per orbit.)
  *
  * Source: Gray, Lamport 2006, Consensus on Transaction Commit, 3; TwoPhase.tla.
- * @throws UsageError for more managers than `managersMax`.
+ *
+ * @throws UsageError unless `managers` is an integer from 1 to `managersMax`.
  */
 export const twoPhaseCommit = (managers: number): PackedSystem => {
   if (!(Number.isSafeInteger(managers) && managers >= 1 && managers <= managersMax))
     throw new UsageError(`managers is a whole number from 1 to ${managersMax}, not ${managers}`);
   const all = (1 << managers) - 1;
-  // Low word: the managers, then the coordinator. High word: who voted, whose vote arrived, then the outcome that was sent.
+  // Low word: the managers, then the coordinator. High word: votes sent, votes received, then the decision sent.
   const decided = 2 * managers;
   const sent = 2 * managers;
   const committing = (1 << sent) | 0;

@@ -1,7 +1,9 @@
 import { IntBuffer } from "./int-buffer.ts";
 import { PlainInterner } from "./plain-interner.ts";
 
-/** 32 well mixed bits of a number, another lane for another salt: the finaliser of MurmurHash3, twice. */
+/**
+ * Hashes a number to 32 bits with two rounds of the MurmurHash3 finalizer. Each salt gives a different hash function.
+ */
 const mixed = (value: number, salt: number): number => {
   let hash = Math.imul(value + 0x7f4a7c15, 0x9e3779b1) ^ salt;
   for (let round = 0; round < 2; round++) {
@@ -14,13 +16,14 @@ const mixed = (value: number, salt: number): number => {
 };
 
 /**
- * The parts that global states are made of (local states, messages, property states, budgets), each by a number. A global
- * state is a handful of them, and its fingerprint is the sum of theirs: a step changes it by a difference.
+ * Interns the components of global states: local states, messages, monitor states and budgets. The id of such a value
+ * is called an atom. A global state is a short list of atoms and its fingerprint is the sum of their fingerprints, so a
+ * step updates the fingerprint by subtracting the old atoms and adding the new ones.
  */
 export class Atoms {
   readonly #interner = new PlainInterner();
   readonly #kinds = new Map<string, number[]>();
-  /** Fingerprints of the atoms, 64 bits in two words. */
+  /** The 64-bit fingerprint of each atom, in two words. */
   readonly low: IntBuffer = new IntBuffer();
   readonly high: IntBuffer = new IntBuffer();
 
@@ -32,7 +35,7 @@ export class Atoms {
     return this.#interner.bytes + this.low.bytes + this.high.bytes;
   }
 
-  /** The number of an atom; the first asking gives it one. `kind` keeps apart what looks alike; `trust` is that of `encodeInto`. */
+  /** Interns a value. Equal values of different `kind` get different atoms. `trust` is passed to `encodeInto`. */
   idOf(kind: string, value: unknown, trust = false): number {
     const id = this.#interner.idOf([kind, value], kind, trust);
     if (id === this.low.length) {
@@ -48,12 +51,12 @@ export class Atoms {
     return id;
   }
 
-  /** The numbers of all atoms of a kind, in the order in which they came. */
+  /** All atoms of a kind, in order of creation. */
   ofKind(kind: string): readonly number[] {
     return this.#kinds.get(kind) ?? [];
   }
 
-  /** A copy of what an atom is. */
+  /** A fresh copy of an atom's value. */
   valueOf(id: number): unknown {
     return (this.#interner.valueOf(id) as readonly [string, unknown])[1];
   }

@@ -1,7 +1,7 @@
 import { assert } from "../../model/index.ts";
 
 const slotsMin = 1 << 10;
-/** Share of the slots that may be taken before the table grows: probes stay short, and no slot is wasted for long. */
+/** The load factor at which the table grows: a compromise between short probes and unused memory. */
 const loadMax = 0.6;
 const smallBytesMax = 1 << 23;
 const slotsMax = 1 << 29;
@@ -12,18 +12,18 @@ const slotOf = (low: number, high: number): number => {
 };
 
 /**
- * The set of states that a search has seen, by fingerprints of 64 bits in two words: open addressing over one typed
- * array. A `Set` of numbers ends at 16,777,216 entries and is ten times as slow.
+ * The visited set: an open-addressing hash set of 64-bit fingerprints in one typed array. A JavaScript `Set` is limited
+ * to 16,777,216 entries and is much slower.
  */
 export class FingerprintTable {
   readonly #bytesMax: number;
-  // Words with sign: without it every word from 2^31 on would be a float.
+  // Signed, because V8 would represent unsigned words from 2^31 upwards as floats.
   #slots: Int32Array;
   #mask: number;
   #size = 0;
   #grownAt: number;
 
-  /** @param bytesMax Bytes that the table may take, the moment of growing included. */
+  /** @param bytesMax The memory limit, which also applies while the table grows. */
   constructor(bytesMax: number = Number.POSITIVE_INFINITY) {
     this.#bytesMax = bytesMax;
     this.#slots = new Int32Array(slotsMin * 2);
@@ -31,7 +31,6 @@ export class FingerprintTable {
     this.#grownAt = Math.floor(slotsMin * loadMax);
   }
 
-  /** How many fingerprints it has. */
   get size(): number {
     return this.#size;
   }
@@ -40,15 +39,15 @@ export class FingerprintTable {
     return this.#slots.byteLength;
   }
 
-  /** Whether no more can be added within the bound on memory. */
+  /** Whether another fingerprint would exceed the memory limit. */
   get full(): boolean {
     return this.#size >= this.#grownAt && !this.#mayGrow();
   }
 
-  /** Adds a fingerprint; true when it is new. Ask `full` first. */
+  /** Adds a fingerprint and returns true if it is new. Check `full` first. */
   add(lowWord: number, highWord: number): boolean {
     const low = lowWord | 0;
-    // An empty slot is (0, 0): that one fingerprint stands with (0, 1).
+    // (0, 0) marks an empty slot, so that fingerprint is stored as (0, 1).
     const high = (lowWord | highWord) === 0 ? 1 : highWord | 0;
     const at = this.#find(low, high);
     const slots = this.#slots;
@@ -66,14 +65,14 @@ export class FingerprintTable {
   }
 
   /**
-   * Reads the slot of a fingerprint for nothing: a table is larger than every cache, and reads that do not wait for each
-   * other wait together.
+   * Prefetches the slot of a fingerprint by reading it. The table is larger than the CPU caches, and the misses of
+   * independent reads overlap.
    */
   touch(low: number, high: number): number {
     return this.#slots[(slotOf(low, high) & this.#mask) << 1]!;
   }
 
-  /** The slot of a fingerprint, or the empty one where it belongs. */
+  /** The index of the slot that holds the fingerprint, or of the empty slot where it belongs. */
   #find(low: number, high: number): number {
     const slots = this.#slots;
     const mask = this.#mask;
@@ -86,19 +85,19 @@ export class FingerprintTable {
   }
 
   #addGrowing(low: number, high: number): boolean {
-    assert(this.#mayGrow(), "the table of states is full: its user asks before it adds");
+    assert(this.#mayGrow(), "the table of states is full: check `full` before adding");
     this.#grow();
     return this.add(low, high);
   }
 
   #mayGrow(): boolean {
-    // Old and new table live side by side while it grows. Positions in it stay whole numbers of 31 bits.
+    // Both arrays exist while the table grows, and indexes must fit into 31 bits.
     return this.#slots.byteLength * 3 <= this.#bytesMax && this.#mask < slotsMax - 1;
   }
 
   #grow(): void {
     const old = this.#slots;
-    // While the table is small, larger strides save most of the rehashing.
+    // A small table grows fourfold, which saves most of the rehashing.
     const isSmall = old.byteLength <= Math.min(smallBytesMax, this.#bytesMax / 64);
     const slots = (this.#mask + 1) * (isSmall ? 4 : 2);
     this.#slots = new Int32Array(slots * 2);

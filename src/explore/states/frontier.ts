@@ -1,20 +1,20 @@
 import { IntBuffer } from "./int-buffer.ts";
 
 /**
- * The states whose steps were not taken yet: records laid end to end, each with its length before and after it. Taken in
- * the order in which they came, level by level, or the last one first; what is put off comes when all else is taken.
+ * The states that have not been expanded yet, as a FIFO queue (one buffer per level) or as a stack. Records are stored
+ * back to back, each with its length before and after it. A stack can defer records until all others are taken.
  */
 export class Frontier {
-  /** Where the record that was taken last lies, until the next one is added. */
+  /** The buffer that holds the last record taken. On a stack, the next record added overwrites that record. */
   taken: Int32Array;
   length = 0;
   readonly #isStack: boolean;
   #open = new IntBuffer();
   #next = new IntBuffer();
-  /** What is put off, and whether the record that is written now is of that. */
-  #later = new IntBuffer();
-  #isPutOff = false;
-  /** How often what was put off came to its turn. */
+  /** The deferred records. `#isDeferred` says whether the record being written is one of them. */
+  #deferred = new IntBuffer();
+  #isDeferred = false;
+  /** How often the deferred records have become the current stack. */
   turns = 0;
   #cursor = 0;
 
@@ -23,41 +23,40 @@ export class Frontier {
     this.taken = this.#open.data;
   }
 
-  /** Memory, bytes. */
   get bytes(): number {
-    return this.#open.bytes + (this.#isStack ? 0 : this.#next.bytes) + this.#later.bytes;
+    return this.#open.bytes + (this.#isStack ? 0 : this.#next.bytes) + this.#deferred.bytes;
   }
 
   get isEmpty(): boolean {
     return this.#isStack
-      ? this.#next.length + this.#later.length === 0
+      ? this.#next.length + this.#deferred.length === 0
       : this.#cursor === this.#open.length && this.#next.length === 0;
   }
 
-  /** Whether the next record to be taken begins a level. */
+  /** Whether the next record starts a new breadth-first level. */
   get beginsLevel(): boolean {
     return !this.#isStack && this.#cursor === this.#open.length;
   }
 
-  /** Makes room for a record and says where it begins in `data`. */
-  begin(length: number, isPutOff = false): number {
-    this.#isPutOff = isPutOff;
+  /** Reserves room for a record and returns its offset in `data`. */
+  begin(length: number, isDeferred = false): number {
+    this.#isDeferred = isDeferred;
     const records = this.#written();
     records.reserve(length + 2);
     return records.length + 1;
   }
 
-  /** Where records are written; taken anew after every `begin`. */
+  /** The buffer to write the record to. Read it again after every `begin`. */
   get data(): Int32Array {
     return this.#written().data;
   }
 
-  /** A method: in Node 20 each use of a private getter is a call into the runtime. */
+  /** This is a method because, in Node 20, each use of a private getter calls into the runtime. */
   #written(): IntBuffer {
-    return this.#isPutOff ? this.#later : this.#next;
+    return this.#isDeferred ? this.#deferred : this.#next;
   }
 
-  /** The record at a place is written. */
+  /** Commits the record that was written at offset `at`. */
   end(at: number, length: number): void {
     const records = this.#written();
     records.data[at - 1] = length;
@@ -65,16 +64,16 @@ export class Frontier {
     records.length = at + length + 1;
   }
 
-  /** The record that was written last goes again. */
+  /** Removes the record that was committed last. */
   dropLast(length: number): void {
     this.#written().length -= length + 2;
   }
 
-  /** Takes a record out: says where it begins in `taken`, and `length` is how long it is. Ask `isEmpty` first. */
+  /** Removes the next record, returns its offset in `taken` and sets `length`. Check `isEmpty` first. */
   take(): number {
     if (this.#isStack) {
       if (this.#next.length === 0) {
-        [this.#next, this.#later] = [this.#later, this.#next];
+        [this.#next, this.#deferred] = [this.#deferred, this.#next];
         this.turns++;
       }
       const stack = this.#next;

@@ -3,28 +3,30 @@ import type { Script } from "../../simulate/index.ts";
 import type { Exploration } from "../exploration.ts";
 import type { NodeEvent, NodeImage } from "./node-image.ts";
 
-/** A state that a search begins with, and how the processes were booted to reach it. */
-export interface Origin {
-  /** The unborn processes; traitors stand beside them, and are not booted. */
+/** An initial state, with the information needed to replay the boots that led to it. */
+export interface InitialState {
+  /** The processes before their boot. Traitors are included but never boot. */
   readonly unborn: readonly NodeImage[];
   readonly traitors: readonly NodeId[];
-  /** For each process the outcome of its boot that was taken. */
+  /** By process: the index of the outcome of its boot. */
   readonly boots: readonly number[];
   /** Local states, by process. */
   readonly locals: readonly number[];
-  readonly watch: number;
+  readonly monitor: number;
   readonly messages: readonly number[];
 }
 
 const boot: NodeEvent = { kind: "boot" };
 
-/** Every choice of so many of some nodes. */
+/** All subsets of `nodes` with `count` elements. */
 const choicesOf = (nodes: readonly NodeId[], count: number): readonly (readonly NodeId[])[] => {
   if (count === 0) return [[]];
   return nodes.flatMap((first, at) => choicesOf(nodes.slice(at + 1), count - 1).map((rest) => [first, ...rest]));
 };
 
-/** The processes before their boot, each with the clients of one workload that call it. A traitor that receives nothing that it could use is as good as stopped. */
+/**
+ * The processes before their boot, each with its clients. A traitor that never replays messages is modelled as stopped.
+ */
 const unbornOf = (
   nodes: readonly NodeId[],
   scripts: readonly Script[],
@@ -48,43 +50,43 @@ const unbornOf = (
   }));
 
 /**
- * Boots the processes one after the other, as every host does; one state for each workload, each choice of traitors and
- * each draw of a boot.
+ * Boots the processes in order, like every host. There is one initial state for each workload, each choice of traitors
+ * and each outcome of the boots.
  */
-export const initialStates = (parts: Exploration): readonly Origin[] => {
-  const { workloads, steps, local, watch, symmetry, settled, prepared, liars } = parts;
-  const origins: Origin[] = [];
+export const initialStates = (exploration: Exploration): readonly InitialState[] => {
+  const { workloads, steps, local, monitor, symmetry, resolved, prepared, injector } = exploration;
+  const origins: InitialState[] = [];
   let firstScript = 0;
   symmetry?.identify(steps.nodes.map((node) => local.eventOf(node, boot)));
-  symmetry?.fix(watch.initial());
+  symmetry?.fix(monitor.initial());
   const candidates = prepared.setup.faults?.candidates ?? steps.nodes;
   for (const scripts of workloads.all) {
-    for (const traitors of choicesOf(candidates, settled.traitors)) {
-      const unborn = unbornOf(steps.nodes, scripts, firstScript, traitors, liars?.learn === true);
+    for (const traitors of choicesOf(candidates, resolved.traitors)) {
+      const unborn = unbornOf(steps.nodes, scripts, firstScript, traitors, injector?.learn === true);
       symmetry?.identify(unborn.map((image) => local.stateOf(image)));
       const absent = steps.nodes.filter((node) => traitors.includes(node) || steps.memberships[node]!.joins);
-      const start = { unborn, traitors, boots: [], locals: [], watch: watch.initial(absent), messages: [] };
-      bootFrom(parts, start, origins);
+      const start = { unborn, traitors, boots: [], locals: [], monitor: monitor.initial(absent), messages: [] };
+      bootFrom(exploration, start, origins);
     }
     firstScript += scripts.length;
   }
-  // A stack gives back first what came last.
-  const all = unlike(origins);
-  return settled.order === "breadth-first" ? all : all.toReversed();
+  // A stack pops in reverse, so this keeps the order of exploration.
+  const all = deduplicate(origins);
+  return resolved.order === "breadth-first" ? all : all.toReversed();
 };
 
-/** Each state once: a search numbers them as they come, and what two workloads have alike they begin alike. */
-const unlike = (origins: readonly Origin[]): readonly Origin[] => {
-  const keyOf = ({ locals, watch, messages, traitors }: Origin): string =>
-    [locals, [watch], messages.toSorted((a, b) => a - b), traitors].map((atoms) => atoms.join()).join("/");
-  const byKey = new Map<string, Origin>();
+/** Removes duplicates, so that an index into the result is also the search's number of that state. */
+const deduplicate = (origins: readonly InitialState[]): readonly InitialState[] => {
+  const keyOf = ({ locals, monitor, messages, traitors }: InitialState): string =>
+    [locals, [monitor], messages.toSorted((a, b) => a - b), traitors].map((atoms) => atoms.join()).join("/");
+  const byKey = new Map<string, InitialState>();
   for (const origin of origins) if (!byKey.has(keyOf(origin))) byKey.set(keyOf(origin), origin);
   return [...byKey.values()];
 };
 
-/** Boots the next process, and all after it; adds what comes of it. */
-const bootFrom = (parts: Exploration, before: Origin, origins: Origin[]): void => {
-  const { local, symmetry } = parts;
+/** Boots the remaining processes recursively, and appends every resulting state to `origins`. */
+const bootFrom = (exploration: Exploration, before: InitialState, origins: InitialState[]): void => {
+  const { local, symmetry } = exploration;
   const { unborn, locals } = before;
   const node = locals.length;
   if (node === unborn.length) {
@@ -92,29 +94,34 @@ const bootFrom = (parts: Exploration, before: Origin, origins: Origin[]): void =
     return;
   }
   const state = local.stateOf(unborn[node]!);
-  if (unborn[node]!.life !== "unborn" || parts.steps.memberships[node]!.joins)
-    return bootFrom(parts, { ...before, boots: [...before.boots, 0], locals: [...locals, state] }, origins);
+  if (unborn[node]!.life !== "unborn" || exploration.steps.memberships[node]!.joins)
+    return bootFrom(exploration, { ...before, boots: [...before.boots, 0], locals: [...locals, state] }, origins);
   const event = local.eventOf(node, boot);
   const row = local.row(state, event);
   symmetry?.learnRow(state, event, row);
   const first = local.rowFirst.at(row);
   for (let outcome = 0; outcome < local.rowCount.at(row); outcome++)
-    bootFrom(parts, booted(parts, before, first + outcome, outcome), origins);
+    bootFrom(exploration, booted(exploration, before, first + outcome, outcome), origins);
 };
 
-const booted = ({ local, watch, symmetry }: Exploration, before: Origin, at: number, outcome: number): Origin => {
-  const { unborn, traitors, boots, locals, watch: remembers, messages } = before;
+const booted = (
+  { local, monitor, symmetry }: Exploration,
+  before: InitialState,
+  at: number,
+  outcome: number,
+): InitialState => {
+  const { unborn, traitors, boots, locals, monitor: monitorState, messages } = before;
   const sendsAt = local.sendsAt.at(at);
   const sends = local.sends.data.subarray(sendsAt, sendsAt + local.sendsCount.at(at));
   const observed = local.observed.at(at);
-  const fold = observed === 0 ? -1 : watch.next(remembers, observed);
-  if (fold >= 0) symmetry?.learnFold(remembers, observed, fold);
+  const fold = observed === 0 ? -1 : monitor.next(monitorState, observed);
+  if (fold >= 0) symmetry?.learnMonitorRow(monitorState, observed, fold);
   return {
     unborn,
     traitors,
     boots: [...boots, outcome],
     locals: [...locals, local.to.at(at)],
-    watch: fold < 0 ? remembers : watch.to(fold),
+    monitor: fold < 0 ? monitorState : monitor.to(fold),
     messages: [...messages, ...sends],
   };
 };

@@ -1,6 +1,6 @@
-/** Whole numbers of 32 bits in one growing array: a list, a stack, or records laid end to end. */
+/** A growable array of 32-bit integers. */
 export class IntBuffer {
-  /** The numbers; those from `length` on are garbage. Taken anew after every `push` or `reserve`. */
+  /** The backing array, valid up to `length`. Read it again after every `push` or `reserve`, which may replace it. */
   data: Int32Array;
   length = 0;
 
@@ -21,7 +21,7 @@ export class IntBuffer {
     return this.data[index]!;
   }
 
-  /** Makes room for so many more. */
+  /** Ensures room for `count` more integers. */
   reserve(count: number): void {
     const needed = this.length + count;
     if (needed > this.data.length) this.#grow(needed);

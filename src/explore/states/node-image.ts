@@ -1,6 +1,6 @@
 import type { DiskImage, Frame, NodeId } from "../../model/index.ts";
 
-/** A message on the network, as a search tells one from another. Plain data. */
+/** A message in transit, with only the fields that make up its identity. */
 export interface CarriedMessage {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -9,7 +9,7 @@ export interface CarriedMessage {
   readonly body: unknown;
 }
 
-/** A timer that is set. `from` and `to` are milliseconds, both 0 where no delay means anything. */
+/** An armed timer. `from` and `to` bound its delay in milliseconds, and are both 0 if the search ignores delays. */
 export interface ArmedTimer {
   readonly path: string;
   readonly name: string;
@@ -25,13 +25,13 @@ export interface PendingNotice {
   readonly args: readonly unknown[];
 }
 
-/** What the gate of a node lets out once its writes are durable. */
+/** An output that a node holds back until its writes are durable. */
 export type HeldOutput =
   | { readonly kind: "message"; readonly message: CarriedMessage }
   | { readonly kind: "answer"; readonly name: string; readonly args: readonly unknown[] }
   | { readonly kind: "durable"; readonly notice: PendingNotice };
 
-/** Where one client of a node stands: the next call of its script, and whether one is open. */
+/** A client's progress: the index of the next call in its script, and whether a call is outstanding. */
 export interface ClientImage {
   readonly script: number;
   readonly next: number;
@@ -39,47 +39,52 @@ export interface ClientImage {
 }
 
 /**
- * All of one node on which anything that it does later can depend: a local state of a search, whole. Plain data. Positions
- * of writes count from what is durable, so that two nodes that differ only in how much they wrote in all are one.
+ * A local state: everything that a node's future behaviour depends on, as plain data. Write positions are relative to
+ * the durable position, so the total number of past writes does not distinguish states.
  */
 export interface NodeImage {
   readonly node: NodeId;
   readonly incarnation: number;
-  /** `unborn` before its first boot, `stopped` when it never comes back; a `traitor` receives, and is played by the search. */
+  /**
+   * `unborn`: not booted yet. `down`: crashed and may recover. `stopped`: gone forever. `traitor`: controlled by the
+   * search.
+   */
   readonly life: "unborn" | "up" | "down" | "stopped" | "traitor";
-  /** What `NodeMachine.volatile` gave; null while the node is not up. */
+  /** The result of `NodeMachine.volatile`, or null if the node is not up. */
   readonly volatile: unknown;
   readonly durable: DiskImage;
-  /** Written and not yet durable, a frame a step. */
+  /** Writes that are not durable yet, one frame per step. */
   readonly frames: readonly Frame[];
-  /** What leaves once so many of the frames are durable, in order of issue. */
+  /** Held outputs in order of issue. Each is released once `after` frames have become durable. */
   readonly held: readonly { readonly after: number; readonly output: HeldOutput }[];
   readonly timers: readonly ArmedTimer[];
   readonly notices: readonly PendingNotice[];
   readonly clients: readonly ClientImage[];
 }
 
-/** What can happen at one node. */
+/** An event at one node. All kinds but "deliver" are called local events. */
 export type NodeEvent =
   | { readonly kind: "boot" }
   | { readonly kind: "deliver"; readonly message: CarriedMessage }
   | { readonly kind: "timer"; readonly path: string; readonly name: string; readonly args: readonly unknown[] }
-  /** The client with this place among the clients of the node makes its next call. */
+  /** A client makes its next call. `client` is an index into the node's `clients`. */
   | { readonly kind: "call"; readonly client: number }
-  /** The first frame that is not durable becomes so. */
+  /** The oldest unsynced frame becomes durable. */
   | { readonly kind: "sync" }
   | { readonly kind: "settle" }
   | { readonly kind: "notice" }
-  /** The node stops. The first `kept` unsynced frames had reached the disk, and `torn` writes of the next one. */
+  /**
+   * The node crashes. The first `kept` unsynced frames survive, and so do the first `torn` writes of the next frame.
+   */
   | { readonly kind: "crash"; readonly kept: number; readonly torn: number }
   | { readonly kind: "recover" }
-  /** The node boots in the course of a run. */
+  /** The node boots after the run has started. */
   | { readonly kind: "join" }
-  /** The node leaves for good, as planned. */
+  /** The node leaves permanently, as the scenario plans. */
   | { readonly kind: "leave" };
 
-/** What a step made happen, in order: the words of a trace. */
-export type Happening =
+/** An effect of a step, from which traces and observed events are built. */
+export type Effect =
   | { readonly kind: "send"; readonly message: CarriedMessage }
   | { readonly kind: "answer"; readonly name: string; readonly args: readonly unknown[] }
   | {

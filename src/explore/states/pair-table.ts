@@ -6,7 +6,7 @@ const slotOf = (a: number, b: number): number => {
   return mixed ^ (mixed >>> 15);
 };
 
-/** A map from two whole numbers to one, each of 32 bits and the value not 0: the memory of transitions. */
+/** An open-addressing hash map from a pair of 32-bit integers to a non-zero 32-bit integer. */
 export class PairTable {
   #slots: Int32Array = new Int32Array(slotsMin * 4);
   #mask: number = slotsMin - 1;
@@ -20,7 +20,7 @@ export class PairTable {
     return this.#slots.byteLength;
   }
 
-  /** The value of a pair, 0 when it has none. */
+  /** The value of a pair, or 0 if it is absent. */
   get(a: number, b: number): number {
     const slots = this.#slots;
     const mask = this.#mask;
@@ -33,7 +33,7 @@ export class PairTable {
     }
   }
 
-  /** Gives a pair its value, once. */
+  /** Inserts a pair, which must be absent. */
   set(a: number, b: number, value: number): void {
     if (++this.#size > (this.#mask + 1) * loadMax) this.#grow();
     this.#put(a, b, value);

@@ -1,41 +1,41 @@
 import { IntBuffer } from "./int-buffer.ts";
 
-/** How the states of a search were reached: by number the state before, the event, and how it was taken. */
+/** Parent pointers for rebuilding the path to a state: by state number, its parent and the step from there. */
 export class Paths {
-  /** Three numbers a state. */
-  readonly #ways = new IntBuffer(3 << 10);
+  /** Three integers per state: parent, event and choice. */
+  readonly #entries = new IntBuffer(3 << 10);
 
-  /** Memory, bytes. */
   get bytes(): number {
-    return this.#ways.bytes;
+    return this.#entries.bytes;
   }
 
-  /** A state to begin with. */
+  /** Appends an initial state. */
   begin(): void {
     this.add(-1, 0, 0);
   }
 
-  /** The next state, and how it was reached. */
-  add(parent: number, event: number, how: number): void {
-    const ways = this.#ways;
-    const at = ways.length;
-    ways.reserve(3);
-    const { data } = ways;
+  /** Appends a state that was reached from `parent`. */
+  add(parent: number, event: number, choice: number): void {
+    const entries = this.#entries;
+    const at = entries.length;
+    entries.reserve(3);
+    const { data } = entries;
     data[at] = parent;
     data[at + 1] = event;
-    data[at + 2] = how;
-    ways.length = at + 3;
+    data[at + 2] = choice;
+    entries.length = at + 3;
   }
 
-  /** The steps that lead to a state: events and how they were taken, from a state to begin with, whose number is first. */
+  /** The path to a state: the number of its initial state, and the steps from there. */
   to(number: number): {
     readonly start: number;
-    readonly steps: readonly (readonly [event: number, how: number])[];
+    readonly steps: readonly (readonly [event: number, choice: number])[];
   } {
     const steps: [number, number][] = [];
-    const ways = this.#ways;
+    const entries = this.#entries;
     let at = number;
-    for (; ways.at(at * 3) >= 0; at = ways.at(at * 3)) steps.push([ways.at(at * 3 + 1), ways.at(at * 3 + 2)]);
+    for (; entries.at(at * 3) >= 0; at = entries.at(at * 3))
+      steps.push([entries.at(at * 3 + 1), entries.at(at * 3 + 2)]);
     return { start: at, steps: steps.reverse() };
   }
 }

@@ -4,7 +4,7 @@ import { IntBuffer } from "./int-buffer.ts";
 const slotsMin = 1 << 8;
 const loadMax = 0.5;
 
-/** Values lie side by side in pages: an array of its own costs more to allocate than a value costs to encode. */
+/** Values are packed into pages, because allocating one array per value would cost more than encoding it. */
 const pageBytesMin = 1 << 12;
 const pageBytesMax = 1 << 20;
 
@@ -18,12 +18,12 @@ const hashOf = ({ bytes, at: length }: EncodeTarget): number => {
 };
 
 /**
- * Gives equal plain data one number, from 0 on. What is kept are the bytes: no caller can change a value behind its number,
- * and each reader gets a copy of its own.
+ * Assigns consecutive ids to plain values, with the same id for equal values. It stores their encodings, so callers
+ * cannot mutate an interned value and each read returns a fresh copy.
  */
 export class PlainInterner {
   readonly #pages: Uint8Array[] = [];
-  /** Bytes in use of the last page. */
+  /** The bytes used in the last page. */
   #used = 0;
   /** Three numbers for each value: its page, its start and its end. */
   readonly #places = new IntBuffer();
@@ -32,20 +32,20 @@ export class PlainInterner {
   #slots: Int32Array = new Int32Array(slotsMin).fill(-1);
   #bytes = 0;
 
-  /** How many values it has. */
   get size(): number {
     return this.#hashes.length;
   }
 
-  /** Roughly, in memory. */
+  /** Approximate memory use. */
   get bytes(): number {
     return this.#bytes + this.#slots.byteLength + this.#places.bytes + this.#hashes.bytes;
   }
 
   /**
-   * The number of a value; the first asking gives it one.
+   * The id of a value. A new value gets the next free id.
+   *
    * @param trust Whether the value is known to have no accessors or hidden properties.
-   * @throws PlainDataError for what is not plain data.
+   * @throws PlainDataError if the value is not plain data.
    */
   idOf(value: unknown, name?: string, trust = false): number {
     this.#sought.at = 0;
@@ -62,7 +62,7 @@ export class PlainInterner {
     return id;
   }
 
-  /** A copy of the value of a number. */
+  /** A fresh copy of the value with this id. */
   valueOf(id: number): unknown {
     const { data } = this.#places;
     return decodeWithin(this.#pages[data[3 * id]!]!, data[3 * id + 1]!, data[3 * id + 2]!);

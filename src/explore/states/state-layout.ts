@@ -1,17 +1,17 @@
-// A state as a search writes it down: these places, then a number for each node, how many items the network has, and the
-// items.
+// The layout of a state record: a header with the offsets below, one local state per node, the number of network items,
+// and then the items in ascending order.
 
-/** Its fingerprint, the lower word. */
+/** The low word of the fingerprint. */
 export const atLow = 0;
-/** Its fingerprint, the upper word. */
+/** The high word of the fingerprint. */
 export const atHigh = 1;
-/** Its number, in the order of discovery. */
+/** The state's number, in order of discovery. */
 export const atNumber = 2;
-/** How many steps it is from a state to begin with. */
+/** The number of steps from an initial state. */
 export const atDepth = 3;
-/** The atom of what is left of the budgets. */
+/** The atom of the remaining budgets. */
 export const atBudget = 4;
-/** The atom of what properties remember. */
-export const atWatch = 5;
-/** Where the local states of the nodes begin. */
+/** The atom of the monitor state. */
+export const atMonitor = 5;
+/** The first local state. */
 export const atNodes = 6;

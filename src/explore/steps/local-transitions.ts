@@ -1,17 +1,19 @@
 import { type NodeId, Odometer } from "../../model/index.ts";
 import { thrownText } from "../../simulate/index.ts";
-import { spendCrash, spendTimeout } from "../budgets.ts";
-import { atRest } from "../liveness/at-rest.ts";
+import { spendCrash, spendTimeout } from "../faults/budgets.ts";
+import type { Observed } from "../properties/monitor.ts";
 import type { Atoms } from "../states/atoms.ts";
 import { IntBuffer } from "../states/int-buffer.ts";
-import type { CarriedMessage, Happening, NodeEvent, NodeImage } from "../states/node-image.ts";
+import type { CarriedMessage, NodeEvent, NodeImage } from "../states/node-image.ts";
 import { PairTable } from "../states/pair-table.ts";
-import type { Observed } from "../watch.ts";
-import { NoClock, NodeStep, ownEvents, type StepOptions } from "./node-step.ts";
+import { withoutIdleSettle } from "./idle-settle.ts";
+import { localEvents } from "./local-events.ts";
+import { NoClock, NodeStep, type StepOptions } from "./node-step.ts";
+import { observedIn } from "./observed-events.ts";
 
 const costOf = ({ kind }: NodeEvent): number => (kind === "crash" ? spendCrash : kind === "timer" ? spendTimeout : 0);
 
-/** What a step of one node leads to, by its draws; equal outcomes of unlike draws are one. */
+/** One result of a local step. Sequences of random draws with the same result share one outcome. */
 interface Outcome {
   readonly to: number;
   readonly sends: readonly number[];
@@ -20,141 +22,109 @@ interface Outcome {
   readonly draws: readonly number[];
 }
 
-/** What of a node's steps a search takes part in. */
+/** Which local steps a search includes, and what it observes of them. */
 export interface LocalScope {
-  /** Whether some property observes what happens at a port path. */
-  readonly hears: (path: string) => boolean;
-  /** Whether a crash may tear the writes of one step apart. */
+  /** Whether some property observes the port at `path`. */
+  readonly observes: (path: string) => boolean;
+  /** Whether a crash may persist only some of the writes of one step. */
   readonly tears: boolean;
   readonly mayCrash: (node: NodeId) => boolean;
-  /** Whether a timer never fires, by path and name. */
+  /** Whether the scenario declares that a timer, given as "path.name", never fires. */
   readonly isDormant: (timer: string) => boolean;
   /** Whether a process is within the limits of the scenario. */
   readonly isWithin: (image: NodeImage) => boolean;
-  /** What properties see of a process, and what of it is new; null where none looks. */
+  /** Null if no property defines a view. */
   readonly views: Views | null;
 }
 
-/** What properties see of single processes: as atoms, by property. */
+/** Computes the properties' views of a process, one atom per property, and the events for their changes. */
 interface Views {
   readonly of: (image: NodeImage) => readonly number[];
   readonly between: (before: readonly number[], after: readonly number[], of: NodeImage) => readonly Observed[];
 }
 
-/** Sorts of rows: one outcome that changes nothing, sends nothing and is not seen; … */
-export const changesNothing = 0;
-/** … outcomes in which no process throws or ends; … */
-export const isPlain = 1;
-/** … and all others. */
-export const isOdd = 2;
-/** So many bits of a sorted row say of which sort it is. */
-export const bitsOfSort = 2;
+/** Row class: the only outcome leaves the state unchanged, sends nothing and is invisible. */
+export const noOpRow = 0;
+/** Row class: no outcome throws or stops the process. */
+export const ordinaryRow = 1;
+/** Row class: some outcome throws or stops the process. */
+export const terminalRow = 2;
+/** The number of low bits of a classified row that hold its class. */
+export const classBits = 2;
 
-/** Of an outcome the local state that it leads to, in `packed`; … */
+/** Offset in a `packed` outcome: the next local state. */
 export const outcomeTo = 0;
-/** … what properties see; … */
+/** The atom of the observed events. */
 export const outcomeObserved = 1;
-/** … what is sent, as a range of `sends`; … */
+/** The range of the sent messages in `sends`. */
 export const outcomeSendsAt = 2;
 export const outcomeSendsCount = 3;
-/** … what the step adds to a fingerprint, but for the event that is spent: the new local state, the old one, what is sent; … */
+/** The change of the fingerprint: the new local state and the sent messages, minus the old local state. */
 export const outcomeLow = 4;
 export const outcomeHigh = 5;
-/** … and the same without what is sent. */
+/** The same change without the sent messages. */
 export const outcomeOwnLow = 6;
 export const outcomeOwnHigh = 7;
-/** So many numbers has an outcome in `packed`. */
+/** The number of integers per outcome in `packed`. */
 export const outcomeSize = 8;
 
-// Why a message does not reach a local state: no process is there, or a notice comes first.
+// Why a local state accepts no message: the process is not running, or it must first handle a durability notice.
 const isDown = 1;
 const isBusy = 2;
 
-/** Draws of one step are enumerated up to this many runs of it. */
+/** The maximum number of draw sequences to enumerate for one step. */
 const drawsMax = 100_000;
 
-/** What a property may see of what happened in a step. */
-export const observedIn = (
-  event: NodeEvent,
-  image: NodeImage,
-  after: Pick<NodeImage, "incarnation">,
-  happenings: readonly Happening[],
-  options: StepOptions,
-  hears: (path: string) => boolean,
-): readonly Observed[] => {
-  const { node } = image;
-  const isEnd = event.kind === "crash" || event.kind === "leave";
-  const { incarnation } = isEnd ? image : after;
-  const seen: Observed[] = [];
-  const see = (kind: Observed["kind"], path: string, name: string, args: readonly unknown[]): void => {
-    seen.push({ kind, node, incarnation, path, name, args });
-  };
-  if (isEnd) see("crash", "", "", []);
-  else if (event.kind === "boot" || event.kind === "join") see("boot", "", "", []);
-  else if (event.kind === "recover") see("recover", "", "", []);
-  else if (event.kind === "call" && hears("")) {
-    const { script, next } = image.clients[event.client]!;
-    const { request, args } = options.scripts[script]!.calls[next]!;
-    see("request", "", request, args);
-  }
-  for (const happening of happenings) {
-    const { kind } = happening;
-    if (kind === "answer" && hears("")) see("indication", "", happening.name, happening.args);
-    else if ((kind === "request" || kind === "indication") && hears(happening.path))
-      see(kind, happening.path, happening.name, happening.args);
-  }
-  return seen;
-};
-
 /**
- * The memory of what steps of single nodes do: (local state, event) → outcomes. A global transition is such a step in a
- * tuple of numbers, so that the protocol runs once for each step that is new, and the rest of a search is looked up.
+ * The transition table of the processes: (local state, event) → outcomes. Each such pair is a numbered *row*, with one
+ * *outcome* per distinct result of the step's random draws. The protocol code runs only when a row is first requested.
+ * After that, every global step that contains this local step is a table lookup. The data is stored in integer columns.
  */
 export class LocalTransitions {
   readonly atoms: Atoms;
-  /** Outcomes of a row: the first, and how many. A row is a pair of local state and event. */
+  /** By row: its first outcome. The other `row…` columns hold its number of outcomes, its local state and its event. */
   readonly rowFirst: IntBuffer = new IntBuffer();
   readonly rowCount: IntBuffer = new IntBuffer();
   readonly rowState: IntBuffer = new IntBuffer();
   readonly rowEvent: IntBuffer = new IntBuffer();
-  /** Outcomes by column: the local state that they lead to, … */
+  /** By outcome: the next local state. */
   readonly to: IntBuffer = new IntBuffer();
-  /** … what is sent, as a range of `sends`, … */
+  /** By outcome: the range of its messages in `sends`. */
   readonly sendsAt: IntBuffer = new IntBuffer();
   readonly sendsCount: IntBuffer = new IntBuffer();
-  /** … what properties see (0 for nothing), … */
+  /** By outcome: the atom of its observed events, or 0 for none. */
   readonly observed: IntBuffer = new IntBuffer();
-  /** … the fingerprints of all this together, … */
+  /** By outcome: the sum of the fingerprints of the next local state and the sent messages. */
   readonly low: IntBuffer = new IntBuffer();
   readonly high: IntBuffer = new IntBuffer();
-  /** … and what the protocol threw instead, from 1 on. */
+  /** By outcome: 1 + the index of its exception in `errors`, or 0 for none. */
   readonly thrown: IntBuffer = new IntBuffer();
   readonly draws: (readonly number[])[] = [];
   readonly sends: IntBuffer = new IntBuffer();
   readonly errors: string[] = [];
-  /** The numbers of each outcome once more, side by side, for the hottest loop: places `outcomeTo` and on. */
+  /** The outcome columns again, interleaved for cache locality in `FastExpansion`. See `outcomeTo` for the layout. */
   readonly packed: IntBuffer = new IntBuffer();
-  /** By message: who sent it and who is to get it. */
+  /** By message: 1 + the id of its sender, and likewise of its receiver. */
   readonly sender: IntBuffer = new IntBuffer();
   readonly receiver: IntBuffer = new IntBuffer();
-  /** By event of its own: the process, from 1 on; 0 for a message. */
+  /** By event: 1 + the id of the process for a local event, or 0 for a message. */
   readonly site: IntBuffer = new IntBuffer();
-  /** By event: what it takes from the budgets. */
+  /** By event: the kind of budget that it spends. */
   readonly cost: IntBuffer = new IntBuffer();
-  /** By local state: its own events as a range of `own`; -1 when not asked yet. */
+  /** By local state: 1 + the offset of its local events in `own`, or 0 if they are not computed yet. */
   readonly ownAt: IntBuffer = new IntBuffer();
   readonly ownCount: IntBuffer = new IntBuffer();
   readonly own: IntBuffer = new IntBuffer();
-  /** By local state: 1 when it is the end of a process. */
+  /** By local state: 1 if the process has stopped forever. */
   readonly stopped: IntBuffer = new IntBuffer();
-  /** Whether any local state so far is one. */
+  /** Whether any known local state is stopped. */
   anyStopped = false;
-  /** Why the search cannot go on: a protocol that needs what it has not. */
+  /** Set if the protocol does something that a search does not support, such as reading a clock. */
   refusal: string | null = null;
   /** How often the protocol's own code ran. */
   calls = 0;
-  /** By local state: whether messages reach it. */
-  readonly #hears = new IntBuffer();
+  /** By local state: 0 if it accepts messages, else `isDown` or `isBusy`. */
+  readonly #acceptance = new IntBuffer();
   readonly #memo = new PairTable();
   readonly #views = new Map<number, readonly number[]>();
   readonly #options: StepOptions;
@@ -164,7 +134,7 @@ export class LocalTransitions {
     this.atoms = atoms;
     this.#options = options;
     this.#scope = scope;
-    // Number 0 stands for no event seen.
+    // Reserve atom 0 for "no observed events".
     atoms.idOf("observed", []);
   }
 
@@ -172,7 +142,7 @@ export class LocalTransitions {
     return this.#memo.bytes + this.atoms.bytes + this.rowFirst.bytes * 14 + this.packed.bytes;
   }
 
-  /** How many pairs of local state and event it knows. */
+  /** The number of rows. */
   get size(): number {
     return this.#memo.size;
   }
@@ -182,13 +152,13 @@ export class LocalTransitions {
     const id = this.atoms.idOf(`process ${image.node}`, image);
     put(this.stopped, id, image.life === "stopped" ? 1 : 0);
     this.anyStopped ||= image.life === "stopped";
-    // What goes to a traitor stays on its way: it is what the liars know.
+    // Messages to a traitor stay in the network, where they represent its knowledge.
     const takesNothing = image.life === "traitor" || image.notices.length > 0;
-    put(this.#hears, id, takesNothing ? isBusy : image.life === "up" ? 0 : isDown);
+    put(this.#acceptance, id, takesNothing ? isBusy : image.life === "up" ? 0 : isDown);
     return id;
   }
 
-  /** The atom of an event of a node by itself. */
+  /** The atom of a local event. */
   eventOf(node: NodeId, event: NodeEvent): number {
     const id = this.atoms.idOf(`event of process ${node}`, event);
     put(this.cost, id, costOf(event));
@@ -196,30 +166,32 @@ export class LocalTransitions {
     return id;
   }
 
-  /** The node of an event, whichever it is of. */
+  /** The process at which an event occurs. For a message, that is its receiver. */
   nodeOf(event: number): NodeId {
     const site = this.site.at(event);
     return (site > 0 ? site : this.receiver.at(event)) - 1;
   }
 
-  /** The row of a local state and an event (a message, or an event of its own). */
+  /** The row of a local state and an event, which is a message or a local event. Runs the step if it is new. */
   row(state: number, event: number): number {
-    return this.sortedRow(state, event) >> bitsOfSort;
+    return this.classifiedRow(state, event) >> classBits;
   }
 
-  /** The same where it was asked for before; else -1. */
+  /** The row if it is already in the table, else -1. */
   knownRow(state: number, event: number): number {
     const known = this.#memo.get(state, event);
-    return known === 0 ? -1 : (known >> bitsOfSort) - 1;
+    return known === 0 ? -1 : (known >> classBits) - 1;
   }
 
-  /** The row, above the bits that say what sort of row it is: `changesNothing`, `isPlain` or `isOdd`. */
-  sortedRow(state: number, event: number): number {
+  /**
+   * The row, shifted left by `classBits`, with its class in the low bits: `noOpRow`, `ordinaryRow` or `terminalRow`.
+   */
+  classifiedRow(state: number, event: number): number {
     const known = this.#memo.get(state, event);
-    return known !== 0 ? known - (1 << bitsOfSort) : this.#learn(state, event);
+    return known !== 0 ? known - (1 << classBits) : this.#learn(state, event);
   }
 
-  /** Where the own events of a local state begin in `own`; how many is in `ownCount`. */
+  /** The offset of a state's local events in `own`. Their number is in `ownCount`. */
   ownOf(state: number): number {
     const known = state < this.ownAt.length ? this.ownAt.data[state]! : 0;
     return known > 0 ? known - 1 : this.#learnOwn(state);
@@ -228,7 +200,7 @@ export class LocalTransitions {
   #learnOwn(state: number): number {
     const image = this.atoms.valueOf(state) as NodeImage;
     const { tears, mayCrash, isDormant } = this.#scope;
-    const events = ownEvents(image, this.#options, tears).filter(
+    const events = localEvents(image, this.#options, tears).filter(
       (event) =>
         (event.kind !== "crash" || mayCrash(image.node)) &&
         (event.kind !== "timer" || !isDormant(`${event.path}.${event.name}`)),
@@ -248,17 +220,17 @@ export class LocalTransitions {
     this.rowState.push(state);
     this.rowEvent.push(event);
     for (const outcome of found) this.#keep(state, outcome);
-    const sorted = (row << bitsOfSort) | this.#sortOf(state, found);
-    // A value of 0 is none.
-    this.#memo.set(state, event, sorted + (1 << bitsOfSort));
-    return sorted;
+    const classified = (row << classBits) | this.#classOf(state, found);
+    // Offset by one row, because a `PairTable` cannot store 0.
+    this.#memo.set(state, event, classified + (1 << classBits));
+    return classified;
   }
 
-  #sortOf(state: number, found: readonly Outcome[]): number {
-    if (found.some(({ to, thrown }) => thrown !== 0 || this.stopped.at(to) === 1)) return isOdd;
+  #classOf(state: number, found: readonly Outcome[]): number {
+    if (found.some(({ to, thrown }) => thrown !== 0 || this.stopped.at(to) === 1)) return terminalRow;
     const [only] = found;
     const isNothing = only?.to === state && only.sends.length === 0 && only.observed === 0;
-    return isNothing && found.length === 1 ? changesNothing : isPlain;
+    return isNothing && found.length === 1 ? noOpRow : ordinaryRow;
   }
 
   #keep(state: number, { to, sends, observed, thrown, draws }: Outcome): void {
@@ -298,10 +270,10 @@ export class LocalTransitions {
     const happening: NodeEvent = isMessage
       ? { kind: "deliver", message: value as CarriedMessage }
       : (value as NodeEvent);
-    // A message to a process that is down is gone.
-    if (isMessage && this.#hears.at(state) === isDown)
+    // A message to a process that is down is lost.
+    if (isMessage && this.#acceptance.at(state) === isDown)
       return [{ to: state, sends: [], observed: 0, thrown: 0, draws: [] }];
-    if (isMessage && this.#hears.at(state) === isBusy) return [];
+    if (isMessage && this.#acceptance.at(state) === isBusy) return [];
     const found = new Map<string, Outcome>();
     const odometer = new Odometer();
     let runs = 0;
@@ -325,13 +297,13 @@ export class LocalTransitions {
     this.calls++;
     try {
       const viewsBefore = this.#viewsOf(state);
-      const after = atRest(this.#options, step.run(event));
+      const after = withoutIdleSettle(this.#options, step.run(event));
       if (!this.#scope.isWithin(after)) return "beyond";
       const to = this.stateOf(after);
-      const happened = observedIn(event, before, after, step.happenings, this.#options, this.#scope.hears);
+      const happened = observedIn(event, before, after, step.effects, this.#options, this.#scope.observes);
       const changed = this.#scope.views?.between(viewsBefore, this.#viewsOf(to), after) ?? [];
       const seen = changed.length === 0 ? happened : [...happened, ...changed];
-      const sends = step.happenings.flatMap((each) => (each.kind === "send" ? [this.messageOf(each.message)] : []));
+      const sends = step.effects.flatMap((each) => (each.kind === "send" ? [this.messageOf(each.message)] : []));
       return {
         to,
         sends,
@@ -365,7 +337,7 @@ export class LocalTransitions {
     return known;
   }
 
-  /** The outcome of a row that leads to the same as another outcome, and sends and shows the same. */
+  /** The outcome of `row` that has the same target, sends and observed events as `outcome`. */
   outcomeLike(outcome: number, row: number): number {
     const sent = (at: number): string =>
       Array.from(this.sends.data.subarray(this.sendsAt.at(at), this.sendsAt.at(at) + this.sendsCount.at(at)))
@@ -377,7 +349,7 @@ export class LocalTransitions {
       const isSeen = this.observed.at(at) === this.observed.at(outcome);
       if (isThrown && isSeen && this.to.at(at) === this.to.at(outcome) && sent(at) === sent(outcome)) return at;
     }
-    throw new Error("two local states were taken for one, and one of them has an outcome that the other has not");
+    throw new Error("two local states were merged, but one has an outcome that the other lacks");
   }
 
   /** The atom of a message. */
@@ -393,7 +365,7 @@ export class LocalTransitions {
   }
 }
 
-/** Sets one number of a column that grows on demand; what lies between is 0. */
+/** Sets an element of a column, padding the column with zeros if necessary. */
 const put = (column: IntBuffer, at: number, value: number): void => {
   while (column.length <= at) column.push(0);
   column.data[at] = value;

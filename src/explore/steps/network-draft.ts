@@ -4,14 +4,15 @@ import { PairTable } from "../states/pair-table.ts";
 import type { LocalTransitions } from "./local-transitions.ts";
 
 /**
- * How a search carries messages. `set`: what was sent can be delivered any number of times, so loss, duplication and
- * every order are in it. `multiset`: each once, in any order. `ordered`: each once, on each link in the order of sending.
+ * The network model of a search. `set`: a sent message can be delivered any number of times, which covers loss,
+ * duplication and reordering. `multiset`: each message is delivered once, in any order. `ordered`: each message is
+ * delivered once, in FIFO order per link.
  */
 export type NetworkKind = "set" | "multiset" | "ordered";
 
 /**
- * The network of the state that a step leads to, while it is being made: items in ascending order, and the difference of
- * fingerprints. An item is a message, or on an ordered network all that is on its way on one link, as one atom.
+ * A mutable copy of a state's network: its items in ascending order, and the change of the fingerprint since `load`. An
+ * item is a message atom, or on an ordered network the atom of one link's whole queue.
  */
 export class NetworkDraft {
   items: Int32Array = new Int32Array(64);
@@ -21,7 +22,7 @@ export class NetworkDraft {
   readonly #atoms: Atoms;
   readonly #local: LocalTransitions;
   readonly #kind: NetworkKind;
-  /** Of queues: what comes first, what is left then (0 for nothing). */
+  /** By queue atom: its first message, and in `#rest` the queue without that message (0 if empty). */
   readonly #head = new IntBuffer();
   readonly #rest = new IntBuffer();
   readonly #appended = new PairTable();
@@ -32,7 +33,7 @@ export class NetworkDraft {
     this.#local = local;
   }
 
-  /** Starts from the items of a state. */
+  /** Copies the items of a state and resets the fingerprint change. */
   load(from: Int32Array, at: number, count: number): void {
     if (this.items.length < count + 64) this.items = new Int32Array(2 * (count + 64));
     for (let index = 0; index < count; index++) this.items[index] = from[at + index]!;
@@ -41,12 +42,12 @@ export class NetworkDraft {
     this.high = 0;
   }
 
-  /** The message that an item stands for: the first of a queue. */
+  /** The next message of an item: the head of a queue, or the item itself. */
   messageOf(item: number): number {
     return this.#kind === "ordered" ? this.#head.at(item) : item;
   }
 
-  /** A message leaves the network: delivered or lost. */
+  /** Removes the next message of an item, because it was delivered or lost. */
   take(item: number): void {
     this.#remove(item);
     if (this.#kind !== "ordered") return;
@@ -54,14 +55,13 @@ export class NetworkDraft {
     if (rest !== 0) this.#insert(rest);
   }
 
-  /** A message goes on its way. */
   send(message: number): void {
     if (this.#kind === "ordered") return this.#enqueue(message);
     if (this.#kind === "set" && this.#has(message)) return;
     this.#insert(message);
   }
 
-  /** Whatever was on its way to a node is gone. */
+  /** Removes all messages to a node. */
   purge(receiver: number): void {
     for (let at = this.count - 1; at >= 0; at--) {
       const item = this.items[at]!;

@@ -20,59 +20,64 @@ import {
   timerBox,
 } from "../../model/index.ts";
 import { type Script, signSymbolically, verifySymbolically } from "../../simulate/index.ts";
-import type { ArmedTimer, CarriedMessage, ClientImage, Happening, NodeEvent, NodeImage } from "../states/node-image.ts";
+import type { ArmedTimer, CarriedMessage, ClientImage, Effect, NodeEvent, NodeImage } from "../states/node-image.ts";
 import { StepGate } from "./step-gate.ts";
 
-/** How a process belongs to the set of processes. */
+/** The peers that a process knows at boot, and whether it joins late or leaves. */
 export interface Membership {
   readonly knows: readonly number[];
   readonly joins: boolean;
   readonly leaves: boolean;
 }
 
-/** How the nodes of a search are run. */
+/** How a search runs the nodes. */
 export interface StepOptions {
   readonly programs: readonly Program[];
   readonly nodes: readonly number[];
-  /** By process: what it knows when it starts, and whether it may join or leave in the course of a run. */
+  /** By process. */
   readonly memberships: readonly Membership[];
   /** Every script of every workload that is explored, by number. */
   readonly scripts: readonly Script[];
-  /** `at once`: what a step wrote is durable at its end. `later`: each sync is an event, and a crash may come before. */
+  /**
+   * `at once`: writes are durable at the end of their step. `later`: each sync is an event, which a crash may precede.
+   */
   readonly sync: "at once" | "later";
-  /** `at once`: with a step goes what the node does by itself then, notices and what is batched. `later`: as events. */
+  /**
+   * `at once`: a step includes the durability notices and `settle` calls that it causes. `later`: they are separate
+   * events.
+   */
   readonly settles: "at once" | "later";
-  /** Whether a message that is on its way may come any number of times: then to send it twice is to send it once. */
+  /** Whether a message can be delivered any number of times, so that sending it twice equals sending it once. */
   readonly repeats: boolean;
-  /** Whether delays of timers order them; else any timer that is set may fire. */
+  /** Whether timers are ordered by their delays. Otherwise any armed timer may fire. */
   readonly ordersTimers: boolean;
-  /** Whether a node that crashed may come back. */
+  /** Whether a crashed node may recover. */
   readonly recovers: boolean;
-  /** Report what happens at the ports inside the nodes. */
+  /** Whether to report requests and indications at the ports inside a node. */
   readonly looksInside: boolean;
-  /** Report notes and what is written, for a trace. */
+  /** Whether to report notes and disk writes, for a trace. */
   readonly narrates: boolean;
 }
 
-/** What the modules asked of the host that a search has not: its clocks. */
+/** Thrown when a module reads a clock, which a search does not have. */
 export class NoClock {
   readonly text: string;
 
   constructor(node: number) {
-    this.text = `process ${node} reads its clock, and exhaustive search has no time`;
+    this.text = `process ${node} reads its clock, but exhaustive search has no clock`;
   }
 }
 
-/** Notices and batches of one step, at most. */
+/** The maximum number of durability notices and `settle` calls within one step. */
 const turnsMax = 1_000;
 
 const timerKeyOf = (path: string, box: TimerBox): string => `${path}\n${box.key}`;
 const byKey = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
   a < b ? -1 : a > b ? 1 : 0;
 
-/** One step of one node: the machine is made from its image, the event runs, the image is taken again. */
+/** Runs one step of one node: restores a `NodeMachine` from an image, handles the event, and returns the new image. */
 export class NodeStep {
-  readonly happenings: Happening[] = [];
+  readonly effects: Effect[] = [];
   readonly #options: StepOptions;
   readonly #before: NodeImage;
   readonly #choices: Choices;
@@ -85,7 +90,7 @@ export class NodeStep {
   #synced = 0;
   #draws = 0;
 
-  /** @param before An image without other references: the step works on it. */
+  /** @param before The step mutates this image, so pass a private copy. */
   constructor(options: StepOptions, before: NodeImage, choices: Choices) {
     this.#options = options;
     this.#before = before;
@@ -96,7 +101,7 @@ export class NodeStep {
     this.#durable = before.durable;
   }
 
-  /** Runs an event and gives the node afterwards. What the protocol throws is thrown. */
+  /** Handles an event and returns the new image. Exceptions of the protocol propagate. */
   run(event: NodeEvent): NodeImage {
     activity.word[0] = activities.handler;
     try {
@@ -117,7 +122,7 @@ export class NodeStep {
     return this.#after(machine);
   }
 
-  /** Nothing more comes: notices of writes that are durable, and batches. */
+  /** With `settles: "at once"`, delivers durability notices and `settle` calls until the node is idle. */
   #finish(machine: NodeMachine): void {
     if (this.#options.settles === "later") return;
     for (let turns = 0; turns < turnsMax; turns++) {
@@ -125,7 +130,7 @@ export class NodeStep {
       else if ((machine.volatile() as Volatile).settling.length > 0) machine.settle();
       else return;
     }
-    throw new Error("a process goes on writing or batching by itself and never comes to rest");
+    throw new Error("a process keeps writing or batching without new input and never becomes idle");
   }
 
   #happen(
@@ -149,7 +154,7 @@ export class NodeStep {
     }
   }
 
-  // --- a machine from an image, and back ---
+  // --- restoring and saving the machine ---
 
   #make(incarnation: number, seen: DiskImage): NodeMachine {
     const { node } = this.#before;
@@ -192,7 +197,7 @@ export class NodeStep {
 
   #after(machine: NodeMachine): NodeImage {
     const timers = [...this.#timers];
-    // Where delays mean nothing neither does the order in which timers were set.
+    // If delays are ignored, the order of arming must not distinguish states.
     if (!this.#options.ordersTimers) timers.sort(byKey);
     return {
       node: machine.self,
@@ -249,7 +254,7 @@ export class NodeStep {
   #sync(): void {
     applyFrame(this.#durable, this.#frames.shift()!);
     this.#synced++;
-    if (this.#options.narrates) this.happenings.push({ kind: "disk", name: "sync", data: this.#synced });
+    if (this.#options.narrates) this.effects.push({ kind: "disk", name: "sync", data: this.#synced });
     this.#gate.advance(this.#synced);
   }
 
@@ -259,7 +264,7 @@ export class NodeStep {
     if (instance !== undefined) machine.durable(instance, name, args);
   }
 
-  /** The clients whose calls are open never learn what became of them; those that go on do so after a recovery. */
+  /** Outstanding calls never return. A client continues after the recovery only if its script has `resumes`. */
   #crash(kept: number, torn: number, recovers: boolean): NodeImage {
     const { node, incarnation } = this.#before;
     const { scripts } = this.#options;
@@ -274,7 +279,7 @@ export class NodeStep {
       incarnation,
       life: recovers ? "down" : "stopped",
       volatile: null,
-      // A node that never comes back has no use for its disk.
+      // The disk of a node that never recovers must not distinguish states.
       durable: recovers ? this.#durable : new Map(),
       frames: [],
       held: [],
@@ -284,14 +289,14 @@ export class NodeStep {
     };
   }
 
-  // --- what leaves ---
+  // --- outputs ---
 
   #leave(output: Output): void {
-    if (output.kind === "message") this.happenings.push({ kind: "send", message: carriedOf(output) });
+    if (output.kind === "message") this.effects.push({ kind: "send", message: carriedOf(output) });
     else if (output.kind === "durable")
       this.#notices.push({ path: output.instance.path, name: output.name, args: output.args });
     else {
-      this.happenings.push({ kind: "answer", name: output.name, args: output.args });
+      this.effects.push({ kind: "answer", name: output.name, args: output.args });
       this.#answered(output.name);
     }
   }
@@ -305,8 +310,8 @@ export class NodeStep {
   }
 
   #write(frame: Frame, position: number): void {
-    if (this.#options.narrates) this.happenings.push({ kind: "disk", name: "write", data: frame });
-    // What is on disk stays as it was written, whatever the module does to its value later.
+    if (this.#options.narrates) this.effects.push({ kind: "disk", name: "write", data: frame });
+    // Clone the frame, because the module may mutate the written value later.
     this.#frames.push(clone(frame));
     if (this.#options.sync === "later") return;
     applyFrame(this.#durable, this.#frames.shift()!);
@@ -320,7 +325,7 @@ export class NodeStep {
     const key = timerKeyOf(path, box);
     const { from, to } = typeof delay === "number" ? { from: delay, to: delay } : delay;
     const orders = this.#options.ordersTimers;
-    // Set again it goes to the end: timers of one time fire in the order in which they were set.
+    // Rearming moves a timer to the end: timers with equal deadlines fire in the order in which they were set.
     this.#timers.delete(key);
     this.#timers.set(key, { path, name: box.name, args: box.args, from: orders ? from : 0, to: orders ? to : 0 });
   }
@@ -343,23 +348,26 @@ export class NodeStep {
       sign: (body) => signSymbolically(node, body),
       verify: verifySymbolically,
       note: narrates
-        ? (path, text, detail) => void this.happenings.push({ kind: "note", path, name: text, args: detail })
+        ? (path, text, detail) => void this.effects.push({ kind: "note", path, name: text, args: detail })
         : undefined,
       observe: looksInside
-        ? (kind, path, name, args) => void (path === "" || this.happenings.push({ kind, path, name, args }))
+        ? (kind, path, name, args) => void (path === "" || this.effects.push({ kind, path, name, args }))
         : undefined,
     };
   }
 }
 
-/** The parts of the volatile state of a machine that a search looks at. */
-interface Volatile {
+/** The fields of a machine's volatile state that a search reads. */
+export interface Volatile {
   readonly settling: readonly string[];
   readonly positions: readonly (readonly [number, number])[];
   readonly issued: number;
 }
 
-/** Positions from what is durable on: what is durable holds nothing back, whatever its number. */
+/**
+ * Makes write positions relative to the durable position. All durable positions become 0, since they hold back no
+ * output.
+ */
 const relative = (volatile: Volatile, synced: number): Volatile => ({
   ...volatile,
   positions: volatile.positions.map(([record, log]) => [Math.max(0, record - synced), Math.max(0, log - synced)]),
@@ -385,34 +393,4 @@ const heldOf = (output: Output): NodeImage["held"][number]["output"] => {
   if (output.kind === "answer") return { kind: "answer", name: output.name, args: output.args };
   const { instance, name, args } = output;
   return { kind: "durable", notice: { path: instance.path, name, args } };
-};
-
-/** The timers of a node that may fire next: one that is surely due earlier and was set no later goes first. */
-const firable = (timers: readonly ArmedTimer[], orders: boolean): readonly ArmedTimer[] =>
-  orders ? timers.filter(({ from }, at) => !timers.slice(0, at).some((earlier) => earlier.to <= from)) : timers;
-
-/** Everything that a node can do by itself, in a settled order: all but deliveries. */
-export const ownEvents = (
-  { node, life, notices, clients, timers, frames, volatile }: NodeImage,
-  { scripts, ordersTimers, recovers, memberships }: StepOptions,
-  tears: boolean,
-): readonly NodeEvent[] => {
-  const { joins, leaves } = memberships[node]!;
-  if (life === "unborn") return joins ? [{ kind: "join" }] : [];
-  if (life === "down") return recovers ? [{ kind: "recover" }] : [];
-  if (life !== "up") return [];
-  const crashes: NodeEvent[] = leaves ? [{ kind: "leave" }] : [];
-  for (let kept = 0; kept <= frames.length; kept++) {
-    crashes.push({ kind: "crash", kept, torn: 0 });
-    for (let torn = 1; tears && torn < (frames[kept]?.length ?? 0); torn++) crashes.push({ kind: "crash", kept, torn });
-  }
-  // A notice comes back at once: nothing else reaches the node before it, but its end may.
-  if (notices.length > 0) return [{ kind: "notice" }, ...crashes];
-  const events: NodeEvent[] = [];
-  for (const [at, { script, next, waits }] of clients.entries())
-    if (!waits && next < scripts[script]!.calls.length) events.push({ kind: "call", client: at });
-  for (const { path, name, args } of firable(timers, ordersTimers)) events.push({ kind: "timer", path, name, args });
-  if (frames.length > 0) events.push({ kind: "sync" });
-  if ((volatile as Volatile).settling.length > 0) events.push({ kind: "settle" });
-  return [...events, ...crashes];
 };

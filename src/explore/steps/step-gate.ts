@@ -1,6 +1,6 @@
 import { type Output, OutputGate } from "../../model/index.ts";
 
-/** A gate whose held outputs can be taken out, to be part of the state of a node, and put back. */
+/** An output gate that exposes its held outputs, so that they can be saved in a node's image. */
 export class StepGate extends OutputGate {
   readonly #leave: (output: Output) => void;
   #waiting: { readonly output: Output; readonly after: number }[] = [];
@@ -11,7 +11,7 @@ export class StepGate extends OutputGate {
     this.#leave = leave;
   }
 
-  /** What waits, in order of issue. */
+  /** The held outputs, in order of issue. */
   get waiting(): readonly { readonly output: Output; readonly after: number }[] {
     return this.#waiting;
   }

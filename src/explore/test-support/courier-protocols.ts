@@ -2,33 +2,33 @@ import { type AnyProperty, property } from "../../check/index.ts";
 import { type Links, type Module, network, seeded, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 
-/** What a process does at a word or at a tick of its clock, in a certain mood: all by numbers from 0 on. */
+/** A process's reaction to a word or a timer tick. A "mood" is a process's local state, a small integer. */
 export interface CourierRule {
   readonly mood: number;
-  /** At a word: whom it tells, and what; no process where it is null. */
+  /** On a word: the message to send, or null for none. */
   readonly tells: { readonly to: number; readonly says: number } | null;
-  /** At a tick: whether there will be another one. */
+  /** On a tick: whether to rearm the timer. */
   readonly again: boolean;
 }
 
-/** A protocol whose messages never get more, so that it goes round in the end. */
+/** A generated protocol. The number of messages in transit never grows, so its state space is finite. */
 export interface CourierTable {
   readonly processes: number;
-  /** By process, by mood: the rules at each word, then the one at a tick. */
+  /** By process and mood: one rule per word, followed by the rule for a tick. */
   readonly rules: readonly (readonly (readonly CourierRule[])[])[];
   readonly starts: readonly { readonly to: number; readonly says: number }[];
-  /** By process the mood that it wants to be in once, and who of them must. */
+  /** By process: its target mood. The processes in `waiting` must eventually reach theirs. */
   readonly wanted: readonly number[];
   readonly waiting: readonly number[];
-  /** By process whether it has a clock. */
+  /** By process: whether it arms a timer at boot. */
   readonly ticks: readonly boolean[];
 }
 
-/** Words and moods that there are. */
+/** The number of distinct words. */
 export const courierWords: number = 2;
 const moods = 3;
 
-/** The table of a seed. */
+/** Generates a protocol from a seed. */
 export const courierTable = (seed: number): CourierTable => {
   const draws = seeded(seed);
   const processes = 2 + draws.below("processes", 0, 0, 2);
@@ -109,11 +109,11 @@ const allOnce = (waiting: readonly number[]): AnyProperty =>
     },
   });
 
-/** A protocol with random rules that may or may not come to what every process wants. */
+/** A protocol with random rules, whose liveness property holds for some seeds only. */
 export const courierProtocol: AnyScenario = scenario({
   id: "test/courier",
   rows: [],
-  title: "A protocol that goes round by random rules",
+  title: "A finite protocol with random rules",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: { seed: integer("seed of the rules", 1, 0, 1_000_000) },
   setup: ({ seed }) => {
@@ -124,7 +124,7 @@ export const courierProtocol: AnyScenario = scenario({
       processes: Array.from({ length: table.processes }, (_, node) => ({ name: `p${node + 1}`, stack: one })),
       workload: () => [],
       properties: [allOnce(table.waiting)],
-      // What traitors may say, where there are any.
+      // The messages that traitors may send.
       vocabulary: Array.from({ length: courierWords }, (_, body) => ({ body })),
     };
   },

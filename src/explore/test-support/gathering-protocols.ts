@@ -2,20 +2,20 @@ import { type AnyProperty, property } from "../../check/index.ts";
 import { type Choices, type Links, type Module, network, seeded, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 
-/** What one process does with the voices that it receives: all is drawn once and for all. */
+/** The randomly generated behaviour of one process. */
 interface Gathering {
-  /** Whom it tells when it starts. */
+  /** The processes that it sends to at boot. */
   readonly starts: readonly number[];
-  /** How many voices it waits for, and how many it listens to. */
+  /** The size of its quorum. It ignores all messages after the first `heardMax`. */
   readonly wanted: number;
   readonly heardMax: number;
-  /** Whom it tells when it has them, and what it says of it to the outside; 0 for nothing. */
+  /** The processes that it sends to on reaching its quorum. It then indicates `shows`, unless that is 0. */
   readonly tells: readonly number[];
   readonly shows: number;
-  /** What else it tells, and whether that depends on the voice that was first, or last, or on none. */
+  /** Alternative receivers. `favours` says whether the sender of the first or the last message selects them. */
   readonly alsoTells: readonly number[];
   readonly favours: "none" | "first" | "last";
-  /** Whether it keeps the voices in the order in which they came, of which it makes nothing. */
+  /** Whether it stores the messages in arrival order, which never affects its behaviour. */
   readonly keepsOrder: boolean;
 }
 
@@ -70,7 +70,7 @@ const gatherer = (
   },
 });
 
-/** One process shows a value before another one does. */
+/** A property: process `then` gives no indication before process `first` has given one. */
 const before = (first: number, then: number): AnyProperty =>
   property<{ seen: boolean }>({
     id: "BEFORE",
@@ -85,11 +85,11 @@ const before = (first: number, then: number): AnyProperty =>
     },
   });
 
-/** Processes that wait for so many voices and then speak themselves, as most of the textbook does. */
+/** Generated processes that wait for a quorum of messages and then send their own, like most textbook protocols. */
 export const gatheringProtocol: AnyScenario = scenario({
   id: "test/gathering",
   rows: [],
-  title: "Processes that wait for so many voices",
+  title: "Processes that wait for a quorum",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: { seed: integer("seed of the numbers", 1, 0, 1_000_000), n: integer("processes", 3, 2, 5) },
   setup: ({ seed, n }) => {

@@ -7,7 +7,7 @@ interface Ends {
   readonly indications: { readonly done: () => void };
 }
 
-/** Each of some processes says `done` at least once, unless it stopped. */
+/** A liveness property: each of the given processes eventually indicates `done`, unless it crashes. */
 const allDone = (id: string, who: readonly NodeId[]): AnyProperty =>
   property<{ readonly open: NodeId[] }>({
     id,
@@ -26,7 +26,7 @@ const allDone = (id: string, who: readonly NodeId[]): AnyProperty =>
 
 type ForkMessage = "take" | "given" | "busy" | "back";
 
-/** Gives itself to a process that asks first, until it comes back. */
+/** A lock: grants itself to the first requester and refuses others until it is returned. */
 const fork = (): Module<{ provides: Ends; uses: { links: Links<ForkMessage> }; state: { holder: NodeId | null } }> => ({
   name: "fork",
   source: "Dijkstra 1971, Hierarchical Ordering of Sequential Processes",
@@ -47,7 +47,9 @@ const fork = (): Module<{ provides: Ends; uses: { links: Links<ForkMessage> }; s
   },
 });
 
-/** What a philosopher does who has one fork and cannot have the other: `waits` asks again, `polite` puts the first back. */
+/**
+ * What a philosopher does if the second fork is busy: `waits` retries, `polite` returns the first fork and starts over.
+ */
 type Manners = string;
 
 /** Takes one fork and then the other, eats once, and puts both back. */
@@ -81,14 +83,14 @@ const philosopher = (
   },
 });
 
-/** Two philosophers with two forks. Each takes the one at its side first, or both take the same one first. */
+/** Two philosophers and two forks. They take the forks in opposite orders, or in the same order if `ordered` is set. */
 export const philosophersScenario: AnyScenario = scenario({
   id: "test/philosophers",
   rows: [],
   title: "Philosophers who never eat, and some who do",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: {
-    manners: choice("what one does who cannot have the second fork", ["waits", "polite"], "waits"),
+    manners: choice("what a philosopher does if the second fork is busy", ["waits", "polite"], "waits"),
     ordered: toggle("whether both take the same fork first", false),
   },
   setup: ({ manners, ordered }) => {
@@ -109,7 +111,7 @@ export const philosophersScenario: AnyScenario = scenario({
   },
 });
 
-/** Says something until it is acknowledged; the other side acknowledges each time. */
+/** Retransmits a message until it is acknowledged. The receiver acknowledges every copy. */
 const insisting = (): Module<{
   provides: Ends;
   uses: { links: Links<"word" | "acknowledged"> };
@@ -142,11 +144,11 @@ const insisting = (): Module<{
   },
 });
 
-/** One process insists on being heard by another, over links that lose. */
+/** One process retransmits to another over fair-loss links. */
 export const insistingScenario: AnyScenario = scenario({
   id: "test/insisting",
   rows: [],
-  title: "Says it again until it is heard",
+  title: "Retransmits until acknowledged",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
   parameters: {},
   setup: () => {
@@ -160,7 +162,7 @@ export const insistingScenario: AnyScenario = scenario({
   },
 });
 
-/** Passes a token round the ring at each tick; a lazy one draws whether it does. */
+/** Passes the token to the next process on each tick. If `lazy` is set, a random draw decides whether it does. */
 const ringMember = (
   lazy: boolean,
 ): Module<{ provides: Ends; uses: { links: Links<"token"> }; state: { has: boolean }; timers: { tick: [] } }> => ({
@@ -189,7 +191,7 @@ const ringMember = (
   },
 });
 
-/** A token that goes round forever. */
+/** A token that circulates forever. */
 export const ringScenario: AnyScenario = scenario({
   id: "test/ring",
   rows: [],
@@ -208,7 +210,7 @@ export const ringScenario: AnyScenario = scenario({
   },
 });
 
-/** Is done at the third tick in a row between which no process said a word. */
+/** Indicates `done` after three consecutive ticks without a message. */
 const patient = (): Module<{
   provides: Ends;
   uses: { links: Links<"word"> };
@@ -239,7 +241,7 @@ const patient = (): Module<{
   },
 });
 
-/** One process waits for silence; the other may be a traitor, who can talk forever. */
+/** One process waits for silence. The other may be a traitor that sends forever. */
 export const pesteredScenario: AnyScenario = scenario({
   id: "test/pestered",
   rows: [],

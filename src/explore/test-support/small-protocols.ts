@@ -2,7 +2,7 @@ import { type AnyProperty, property } from "../../check/index.ts";
 import { type Choices, type Links, type Module, network, seeded, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario, toggle } from "../../simulate/index.ts";
 
-/** A message of a generated protocol: what it says, and how many more it may set off. */
+/** A message of a generated protocol: its value, and the remaining hops of the messages that it triggers. */
 interface Word {
   readonly says: number;
   readonly left: number;
@@ -11,7 +11,7 @@ interface Word {
 const valuesMax = 3;
 const wordsMax = 2;
 
-/** What a process does at a word, drawn once and for all. */
+/** A process's reaction to a message: its next value and the messages to send. */
 interface Rule {
   readonly next: number;
   readonly tells: readonly { readonly to: number; readonly says: number }[];
@@ -28,7 +28,7 @@ const ruleOf = (draws: Choices, which: number, n: number): Rule => {
   };
 };
 
-/** A process that goes from value to value and tells others of it, as its table has it. */
+/** A process that changes its value and sends messages according to a table of rules. */
 const walker = (
   rules: readonly Rule[],
   starts: readonly number[],
@@ -58,7 +58,7 @@ const walker = (
   },
 });
 
-/** Some process has one value while, later, another one takes a second. */
+/** A property over (process, value) pairs: `then` is never indicated after `first`. */
 const forbids = (first: readonly [number, number], then: readonly [number, number]): AnyProperty =>
   property<{ seen: boolean }>({
     id: "ORDER",
@@ -99,7 +99,7 @@ export const smallProtocol: AnyScenario = scenario({
   },
 });
 
-/** Whom a process of a symmetric protocol tells: the one that reported it, the first one, or every other process. */
+/** The receivers of a message in a symmetric protocol: the sender of the trigger, process 0, or all but process 0. */
 const audiences = ["teller", "first", "others"] as const;
 
 interface EqualRule {
@@ -118,7 +118,9 @@ const equalRuleOf = (draws: Choices, which: number): EqualRule => {
   };
 };
 
-/** As the walker, but no rule names a process other than the first. `biased` lets one process do otherwise. */
+/**
+ * Like `walker`, but its rules name no process except process 0. `biased` makes the last process behave differently.
+ */
 const equalWalker = (
   rules: readonly EqualRule[],
   biased: boolean,
@@ -154,7 +156,7 @@ const equalWalker = (
   },
 });
 
-/** No two processes but the first have a value at once, and no process has it twice. */
+/** A property of all processes except process 0: no two have `value` at once, and none indicates it twice. */
 const rare = (value: number): AnyProperty =>
   property<{ readonly having: number[]; readonly had: number[] }>({
     id: "RARE",
@@ -173,7 +175,7 @@ const rare = (value: number): AnyProperty =>
     },
   });
 
-/** A protocol of four processes of which three are alike, unless one of them is biased. */
+/** A protocol of four processes. Three of them are interchangeable, unless `biased` is set. */
 export const equalProtocol: AnyScenario = scenario({
   id: "test/equal",
   rows: [],
@@ -181,7 +183,7 @@ export const equalProtocol: AnyScenario = scenario({
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: {
     seed: integer("seed of the rules", 1, 0, 1_000_000),
-    biased: toggle("whether one process is unlike the others", false),
+    biased: toggle("whether one process behaves differently", false),
   },
   setup: ({ seed, biased }) => {
     const draws = seeded(seed);

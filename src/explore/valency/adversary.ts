@@ -5,42 +5,42 @@ import { raisedBetween } from "./repetition.ts";
 import { crashOf, type ScheduleStep, stepOf } from "./schedule.ts";
 import { Valency } from "./valency.ts";
 
-/** What an adversary may do. */
+/** The powers of the adversary. */
 export interface AdversaryOptions {
-  /** Steps after which delays are bounded: from then on it has no choice. Absent: they never are. */
+  /** The number of steps after which delays are bounded and the adversary loses control. Default: never. */
   readonly boundedAfter?: number | undefined;
-  /** Decide the random draws of the protocol, which the adversary can't foresee. */
+  /** The source of the protocol's random draws, which the adversary cannot predict. */
   readonly choices: Choices;
-  /** Processes of which one may crash. */
+  /** The adversary may crash one of these processes. */
   readonly candidates: readonly NodeId[];
-  /** Called now and then: the search is still at work. */
+  /** Called periodically to signal progress. */
   readonly beat?: (() => void) | undefined;
 }
 
 /** The schedule that an adversary chose. */
 export interface AdversarySchedule {
   readonly steps: readonly ScheduleStep[];
-  /** How many steps come before those that repeat forever; null if none do. */
+  /** The number of steps before the cycle, or null if there is no cycle. */
   readonly loopFrom: number | null;
-  /** For how many steps two decisions were possible. */
+  /** The number of steps for which the configuration stayed bivalent. */
   readonly bivalentFor: number;
 }
 
-/** Configurations that are tried for one pending event. */
+/** The maximum number of configurations to try for one pending event. */
 const triedMax = 300;
-/** A timer becomes due after so many other events, however slow the clock of its process is. */
+/** A timer waits for at most this many other events. */
 const timerWaitMax = 60;
-/** Steps of one run. */
+/** The maximum length of a run. */
 const stepsMax = 1_000;
 
-/** An event to take, and the outcome by random draws that the adversary hopes for. */
-interface Hope {
+/** A planned step: an event, and the random outcome that the adversary needs. */
+interface PlannedStep {
   readonly event: number;
   readonly outcome: number;
 }
 
 interface Reached {
-  readonly hopes: readonly Hope[];
+  readonly plan: readonly PlannedStep[];
   readonly configuration: Configuration;
 }
 
@@ -53,7 +53,7 @@ class AdversaryRun {
   readonly #all: Configurations;
   readonly #choices: Choices;
   readonly #visited: { readonly at: number; readonly configuration: Configuration }[] = [];
-  /** How many events were served while the oldest pending event, a timer, was left waiting. */
+  /** The number of steps for which the oldest pending event has been passed over. */
   #waited = 0;
 
   constructor(all: Configurations, choices: Choices, before?: Pick<AdversaryRun, "steps" | "here">) {
@@ -64,8 +64,8 @@ class AdversaryRun {
   }
 
   /**
-   * After how many steps the run was in this configuration before, but for higher numbers, if the steps since then can
-   * repeat forever; else null.
+   * Detects a cycle. Returns the step at which the run had the same configuration up to increased counters, provided
+   * that the steps since then can repeat fairly forever. Otherwise returns null.
    */
   repeats(): number | null {
     const { here, steps } = this;
@@ -79,7 +79,7 @@ class AdversaryRun {
     return same?.at ?? null;
   }
 
-  /** Takes a pending event, and gives the outcome that was drawn. */
+  /** Takes a pending event and returns the outcome that was drawn. */
   take(event: number): number {
     const outcomes = this.#all.outcomes(this.here, event);
     const which = this.steps.length;
@@ -96,7 +96,7 @@ class AdversaryRun {
     this.here = this.#all.crash(this.here, node).after;
   }
 
-  /** The event to serve next. Timers wait until no message is in transit, but not for long. */
+  /** The event to serve next: the oldest message, unless there is none or a local event has waited too long. */
   oldest(): number {
     const { pending } = this.here;
     const message = pending.find((event) => this.#all.kindOf(event) === "message");
@@ -104,8 +104,8 @@ class AdversaryRun {
   }
 
   /**
-   * Serves one event after the other until all processes have decided, or nothing is pending. Gives where the steps begin
-   * that repeat forever, if no process ever decides; else null.
+   * Serves the oldest events until all correct processes decide or nothing is pending. If the run can go on forever
+   * without a decision, returns the step at which its cycle starts. Otherwise returns null.
    */
   finish(): number | null {
     const { crashed } = this.here;
@@ -135,17 +135,17 @@ class Lookahead {
   }
 
   /**
-   * Lemma 3 of the paper: from a bivalent configuration, some schedule that ends with a given pending event leads to
-   * another bivalent one. Gives the shortest, or null if none was found.
+   * Lemma 3 of the FLP paper: from a bivalent configuration, some schedule that ends with a given pending event leads
+   * to another bivalent one. Searches breadth-first for that schedule, and returns null if none is found.
    */
-  hopesFor(oldest: number, from: Configuration): readonly Hope[] | null {
+  planFor(oldest: number, from: Configuration): readonly PlannedStep[] | null {
     const seen = new Set<string>();
-    let level: readonly Reached[] = [{ hopes: [], configuration: from }];
+    let level: readonly Reached[] = [{ plan: [], configuration: from }];
     for (let tried = 0; level.length > 0; ) {
       const next: Reached[] = [];
       for (const reached of level) {
         const [served] = this.#bivalentAfter(reached, oldest);
-        if (served !== undefined) return served.hopes;
+        if (served !== undefined) return served.plan;
         if (++tried >= triedMax) return null;
         for (const event of new Set(reached.configuration.pending)) {
           if (event === oldest) continue;
@@ -162,19 +162,19 @@ class Lookahead {
     return null;
   }
 
-  /** The bivalent configurations after one more event, one for each outcome by random draws. */
-  #bivalentAfter({ hopes, configuration }: Reached, event: number): readonly Reached[] {
+  /** The bivalent configurations after one more event, at most one per random outcome. */
+  #bivalentAfter({ plan, configuration }: Reached, event: number): readonly Reached[] {
     return Array.from({ length: this.#all.outcomes(configuration, event) }, (_, outcome) => ({
-      hopes: [...hopes, { event, outcome }],
+      plan: [...plan, { event, outcome }],
       configuration: this.#all.take(configuration, event, outcome),
     })).filter((after) => this.isBivalent(after.configuration));
   }
 }
 
 /**
- * Lets an adversary order the events of a consensus protocol so that no process decides: it always serves the oldest
- * pending event, at a moment after which two decisions are still possible. If there is no such moment, it tries the crash
- * of one process.
+ * The adversary of the FLP impossibility proof. It orders the events of a consensus protocol so that no process
+ * decides. It always serves the oldest pending event, which keeps the run fair, but first takes other steps so that the
+ * resulting configuration is still bivalent. If that fails, it tries to crash one process.
  *
  * Source: Fischer, Lynch, Paterson 1985, Impossibility of Distributed Consensus with One Faulty Process.
  */
@@ -188,9 +188,9 @@ export const scheduleOf = (
     beat?.();
     const loopFrom = run.repeats();
     if (loopFrom !== null) return { steps: run.steps, loopFrom, bivalentFor: run.steps.length };
-    const hopes = lookahead.hopesFor(run.oldest(), run.here);
-    if (hopes === null) break;
-    for (const { event, outcome } of hopes) if (run.take(event) !== outcome) break;
+    const plan = lookahead.planFor(run.oldest(), run.here);
+    if (plan === null) break;
+    for (const { event, outcome } of plan) if (run.take(event) !== outcome) break;
   }
   const bivalentFor = run.steps.length;
   for (const node of candidates) {

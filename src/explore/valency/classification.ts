@@ -1,6 +1,6 @@
 import type { Configuration, Configurations } from "./configuration.ts";
 
-/** How many configurations of a protocol can still lead to which decisions, if no process crashes. */
+/** The number of configurations of each valency, in runs without crashes. */
 export interface Classification {
   /** Configurations from which exactly one value can be decided, by value. */
   readonly univalent: ReadonlyMap<string, number>;
@@ -20,7 +20,7 @@ interface Node {
 const keyOf = ({ locals, pending, decisions }: Configuration): string =>
   `${locals.join()}/${pending.toSorted((a, b) => a - b).join()}/${decisions.join()}`;
 
-/** Every configuration with those that lead to it; null if there are more than `configurationsMax`. */
+/** The configuration graph, with edges to predecessors. Null if it has more than `configurationsMax` vertices. */
 const graphOf = (all: Configurations, configurationsMax: number): readonly Node[] | null => {
   const numbers = new Map<string, number>();
   const nodes: Node[] = [];
@@ -49,7 +49,7 @@ const graphOf = (all: Configurations, configurationsMax: number): readonly Node[
 export const classify = (all: Configurations, configurationsMax = 100_000): Classification | null => {
   const nodes = graphOf(all, configurationsMax);
   if (nodes === null) return null;
-  // A decision is reachable from everything that leads to it.
+  // Propagate the reachable decisions backwards to a fixed point.
   const changed = nodes.map((_, at) => at);
   for (let at = changed.pop(); at !== undefined; at = changed.pop()) {
     const { reachable, before } = nodes[at]!;

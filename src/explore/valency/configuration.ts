@@ -1,16 +1,16 @@
 import { type AnyProperty, property } from "../../check/index.ts";
 import { describe, type NodeId } from "../../model/index.ts";
 import type { Prepared } from "../../simulate/index.ts";
-import { type Exploration, partsOf } from "../exploration.ts";
-import { initialStates, type Origin } from "../states/initial-states.ts";
+import { createExploration, type Exploration } from "../exploration.ts";
+import type { Observed } from "../properties/monitor.ts";
+import { type InitialState, initialStates } from "../states/initial-states.ts";
 import type { NodeEvent } from "../states/node-image.ts";
-import type { Observed } from "../watch.ts";
 
-/** A configuration as in Fischer, Lynch and Paterson: the states of the processes, and what is pending. */
+/** A configuration in the sense of Fischer, Lynch and Paterson: the process states and the pending events. */
 export interface Configuration {
   /** Local states, by process. */
   readonly locals: readonly number[];
-  /** Everything that must happen in a fair run, oldest first: messages in transit, timers that are set, client calls. */
+  /** The events that a fair run must take, oldest first: messages in transit, armed timers and client calls. */
   readonly pending: readonly number[];
   /** What each process has decided, or null. */
   readonly decisions: readonly (string | null)[];
@@ -18,7 +18,7 @@ export interface Configuration {
   readonly crashed: readonly NodeId[];
 }
 
-/** Makes decisions visible to the search. It judges nothing. */
+/** A property that checks nothing. It makes the transition table record indications, including decisions. */
 const decisionsSeen: AnyProperty = property<null>({
   id: "decisions",
   kind: "safety",
@@ -27,61 +27,60 @@ const decisionsSeen: AnyProperty = property<null>({
   on: () => undefined,
 });
 
-/** The steps of a protocol from one configuration to the next, on the protocol's own code. */
+/** The transition relation between configurations, computed from the protocol's own code. */
 export class Configurations {
-  readonly parts: Exploration;
-  readonly origin: Origin;
+  readonly exploration: Exploration;
+  readonly origin: InitialState;
   readonly initial: Configuration;
   readonly #decides: string;
   readonly #kinds = new Map<number, "timer" | "call">();
   readonly #own = new Map<number, readonly number[]>();
   readonly #decisions = new Map<number, string | null>();
 
-  /** @param decides The indication that a process decides. Its first argument is the value. */
+  /** @param decides The name of the indication with which a process decides. Its first argument is the value. */
   constructor(prepared: Prepared, decides = "decide") {
     this.#decides = decides;
-    this.parts = partsOf(
+    this.exploration = createExploration(
       prepared,
       { timers: "free", network: "multiset", sync: "at once", settles: "at once", crashesMax: 1 },
       [decisionsSeen],
     );
-    this.origin = initialStates(this.parts)[0]!;
+    this.origin = initialStates(this.exploration)[0]!;
     const { locals, messages } = this.origin;
     const own = locals.flatMap((state) => this.#ownOf(state));
     this.initial = { locals, pending: [...own, ...messages], decisions: locals.map(() => null), crashed: [] };
   }
 
-  /** The process that takes a step with an event. */
+  /** The process at which an event occurs. */
   nodeOf(event: number): NodeId {
-    return this.parts.local.nodeOf(event);
+    return this.exploration.local.nodeOf(event);
   }
 
-  /** What an event is: a message that arrives, a timer that expires, or a client's call. */
   kindOf(event: number): "message" | "timer" | "call" {
-    if (this.parts.local.site.at(event) === 0) return "message";
+    if (this.exploration.local.site.at(event) === 0) return "message";
     let kind = this.#kinds.get(event);
     if (kind === undefined) {
-      kind = (this.parts.atoms.valueOf(event) as NodeEvent).kind === "call" ? "call" : "timer";
+      kind = (this.exploration.atoms.valueOf(event) as NodeEvent).kind === "call" ? "call" : "timer";
       this.#kinds.set(event, kind);
     }
     return kind;
   }
 
-  /** The sender of a message, or null for a process's own event. */
+  /** The sender of a message, or null for a local event. */
   senderOf(event: number): NodeId | null {
-    const { local } = this.parts;
+    const { local } = this.exploration;
     return local.site.at(event) > 0 ? null : local.sender.at(event) - 1;
   }
 
-  /** How many outcomes an event has by random draws. */
+  /** The number of random outcomes of an event. */
   outcomes({ locals }: Configuration, event: number): number {
-    const { local } = this.parts;
+    const { local } = this.exploration;
     return local.rowCount.at(local.row(locals[this.nodeOf(event)]!, event));
   }
 
   /** The configuration after a pending event. */
   take(before: Configuration, event: number, outcome = 0): Configuration {
-    const { local } = this.parts;
+    const { local } = this.exploration;
     const node = this.nodeOf(event);
     const from = before.locals[node]!;
     const row = local.row(from, event);
@@ -101,7 +100,7 @@ export class Configurations {
 
   /** The configuration after a crash. Messages to the process are lost. */
   crash(before: Configuration, node: NodeId): { readonly event: number; readonly after: Configuration } {
-    const { local } = this.parts;
+    const { local } = this.exploration;
     const event = local.eventOf(node, { kind: "crash", kept: 0, torn: 0 });
     const to = local.to.at(local.rowFirst.at(local.row(before.locals[node]!, event)));
     const pending = before.pending.filter((each) => this.nodeOf(each) !== node);
@@ -109,7 +108,7 @@ export class Configurations {
     return { event, after };
   }
 
-  /** A process's own events: those that remain keep their place, new ones are the youngest. */
+  /** Updates a process's pending local events: those still enabled keep their position, and new ones are appended. */
   #continued(pending: readonly number[], node: NodeId, to: number): readonly number[] {
     const own = this.#ownOf(to);
     const isOwn = (event: number): boolean => this.senderOf(event) === null && this.nodeOf(event) === node;
@@ -120,7 +119,7 @@ export class Configurations {
   #ownOf(state: number): readonly number[] {
     const known = this.#own.get(state);
     if (known !== undefined) return known;
-    const { local, atoms } = this.parts;
+    const { local, atoms } = this.exploration;
     const first = local.ownOf(state);
     const own = Array.from(local.own.data.subarray(first, first + local.ownCount.at(state))).filter(
       (event) => (atoms.valueOf(event) as NodeEvent).kind !== "crash",
@@ -137,7 +136,7 @@ export class Configurations {
   #decidedIn(observed: number): string | null {
     const known = this.#decisions.get(observed);
     if (known !== undefined) return known;
-    const seen = this.parts.atoms.valueOf(observed) as readonly Observed[];
+    const seen = this.exploration.atoms.valueOf(observed) as readonly Observed[];
     const decision = seen.find(({ kind, name }) => kind === "indication" && name === this.#decides);
     const value = decision === undefined ? null : describe(decision.args[0]);
     this.#decisions.set(observed, value);

@@ -2,25 +2,25 @@ import type { Configuration, Configurations } from "./configuration.ts";
 import { type Raised, raisedBetween } from "./repetition.ts";
 import { type ScheduleStep, takeStep } from "./schedule.ts";
 
-/** How often the end of a schedule is repeated to see whether it can go on forever. */
+/** How often a cycle is replayed to check that it can repeat. */
 const repetitions = 5;
 
-/** Why a schedule that repeats forever counts as a run of an asynchronous system. */
+/** The evidence that a cyclic schedule is a fair run of an asynchronous system. */
 export interface Fairness {
   /** Steps of each process in one repetition. */
   readonly steps: readonly number[];
   /** Messages that arrive in one repetition. */
   readonly messages: number;
-  /** The most steps for which a message was in transit, or a timer or call was pending. */
+  /** The longest time, in steps, for which a message, timer or call was pending. */
   readonly waitMax: number;
-  /** The numbers that are higher after each repetition. All else is the same. */
+  /** The counters that increase with each repetition. Everything else stays the same. */
   readonly raised: readonly Raised[];
   /** How often the steps were repeated for this check. */
   readonly repetitions: number;
 }
 
-/** Follows a schedule and keeps since when each pending event waits. */
-class WatchedRun {
+/** Follows a schedule and tracks how long each pending event has waited. */
+class TimedRun {
   here: Configuration;
   now = 0;
   messages = 0;
@@ -41,7 +41,7 @@ class WatchedRun {
     return this.now - Math.min(this.now, ...this.#since);
   }
 
-  /** Takes a step. Gives what is wrong with it, or null. */
+  /** Takes a step. Returns an error message if the step is impossible or a process decides, else null. */
   take(step: ScheduleStep): string | null {
     const taken = takeStep(this.#all, this.here, step);
     if (taken === null) return `step ${this.now + 1} is not possible`;
@@ -66,10 +66,10 @@ class WatchedRun {
   }
 }
 
-/** What is wrong at the end of all repetitions, or null. */
-const faultOf = ({ here, steps, wait }: WatchedRun, lap: number): string | null => {
+/** Why the run is unfair after all repetitions, or null if it is fair. */
+const faultOf = ({ here, steps, wait }: TimedRun, lap: number): string | null => {
   if (here.crashed.length > 1) return "more than one process crashes";
-  // Where nothing is pending, nothing more can happen.
+  // An empty cycle is fair only if no event is pending.
   if (lap === 0) return here.pending.length === 0 ? null : "events are still pending";
   const idle = steps.findIndex((count, node) => count === 0 && !here.crashed.includes(node));
   if (idle >= 0) return `process ${idle} takes no more steps`;
@@ -77,16 +77,16 @@ const faultOf = ({ here, steps, wait }: WatchedRun, lap: number): string | null 
 };
 
 /**
- * Checks that the last steps of a schedule can repeat forever in a fair run: no process decides; at most one crashes, and
- * all others keep taking steps; every message to them arrives, and no timer or call waits forever. Returns what is wrong
- * otherwise. The check does not rely on the adversary that made the schedule.
+ * Checks, independently of the adversary, that the steps from `loopFrom` on can repeat forever in a fair run without a
+ * decision. At most one process may crash, all others must keep taking steps, and no message, timer or call may wait
+ * forever. Returns the reason if the check fails.
  */
 export const fairnessOf = (
   all: Configurations,
   steps: readonly ScheduleStep[],
   loopFrom: number,
 ): Fairness | string => {
-  const run = new WatchedRun(all);
+  const run = new TimedRun(all);
   for (const step of steps.slice(0, loopFrom)) {
     const wrong = run.take(step);
     if (wrong !== null) return wrong;

@@ -1,7 +1,7 @@
 import { isMap, isSet } from "../../model/plain/realm.ts";
 import type { Configuration, Configurations } from "./configuration.ts";
 
-/** By how much the numbers of one name are higher later, such as all ballots by 3. */
+/** A counter that increases between two configurations: for example, every `ballot` field by 3. */
 export interface Raised {
   readonly name: string;
   readonly by: number;
@@ -12,7 +12,7 @@ class Comparison {
   readonly raised = new Map<string, number>();
   #isSame = true;
 
-  /** Whether the values are the same, but for numbers that are raised by the same amount wherever they have this name. */
+  /** Whether the values are equal, except that all numbers with the same field name may increase by the same amount. */
   compare(before: unknown, after: unknown, name: string): boolean {
     this.#walk(before, after, name);
     return this.#isSame;
@@ -46,8 +46,8 @@ class Comparison {
   }
 
   /**
-   * A negative number stands for none, such as the ballot of a process that has not proposed, and stays. So does a
-   * counter that never left zero: a broadcast stays in its first round while the rounds of Paxos below it rise.
+   * Records the increase of a counter. Unchanged values of at most 0 are exempt: a negative number means "none", such
+   * as the ballot of a process that has not proposed, and 0 is a counter that is not in use.
    */
   #note(name: string, before: number, by: number): void {
     if (before <= 0 && by === 0) return;
@@ -58,12 +58,12 @@ class Comparison {
 }
 
 /**
- * The numbers that are higher in a later configuration, if the two are the same in everything else: each process, and
- * each message, timer and call that is pending. Null if they differ in more. A counter of one process may stand still
- * while those of others rise, because not every process proposes.
+ * The counters that increased between two configurations, or null if the processes or the pending events differ in
+ * anything else. A counter may stay constant in one process while it increases in others, because not every process
+ * proposes.
  */
 export const raisedBetween = (
-  { parts: { atoms } }: Configurations,
+  { exploration: { atoms } }: Configurations,
   before: Configuration,
   after: Configuration,
 ): readonly Raised[] | null => {

@@ -2,12 +2,12 @@ import type { NodeId } from "../../model/index.ts";
 import type { Configuration, Configurations } from "./configuration.ts";
 
 /**
- * One step of a schedule as a number: the place of the event among those that are pending, and its outcome by random
- * draws. A negative number is the crash of a process.
+ * One step of a schedule, encoded as a number: the index of the event among the pending ones, and its random outcome. A
+ * negative number is the crash of a process.
  */
 export type ScheduleStep = number;
 
-/** Pending events that a step can tell apart. */
+/** The maximum number of pending events that the encoding supports. */
 const placesMax = 4_096;
 
 /** The step that takes a pending event. */
@@ -17,7 +17,7 @@ export const stepOf = ({ pending }: Configuration, event: number, outcome: numbe
 /** The step that crashes a process. */
 export const crashOf = (node: NodeId): ScheduleStep => -1 - node;
 
-/** What a step does. */
+/** A decoded step and the configuration after it. */
 export interface Taken {
   readonly event: number;
   readonly outcome: number;
@@ -25,7 +25,7 @@ export interface Taken {
   readonly after: Configuration;
 }
 
-/** Takes a step; null if nothing is pending at its place. */
+/** Takes a step, or returns null if it is not possible in this configuration. */
 export const takeStep = (all: Configurations, before: Configuration, step: ScheduleStep): Taken | null => {
   if (step < 0) {
     const node = -1 - step;

@@ -10,7 +10,7 @@ import { keepUndecided } from "./undecided.ts";
 const coordinated = (wanted: number): Prepared => prepare(coordinatedConsensus, { wanted });
 
 describe("the decisions that remain reachable", () => {
-  it("are two where the first proposal to arrive wins, and one where all are waited for", () => {
+  it("are two if the first proposal wins, and one if the coordinator waits for all", () => {
     expect(classify(new Configurations(coordinated(1)))).toMatchObject({ initial: ["0", "1"], undecided: 0 });
     expect(classify(new Configurations(coordinated(3)))).toMatchObject({ initial: ["0"], bivalent: 0, undecided: 0 });
   });
@@ -37,7 +37,7 @@ describe("an adversary that orders the events", () => {
   });
 });
 
-describe("a schedule does not count", () => {
+describe("a schedule is rejected", () => {
   const all = new Configurations(prepare(flpScenario));
   /** The timer of p0 expires again and again, and its messages never arrive. */
   const timeouts = (count: number): readonly number[] => {

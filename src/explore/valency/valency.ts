@@ -1,19 +1,19 @@
 import type { NodeId } from "../../model/index.ts";
 import type { Configuration, Configurations } from "./configuration.ts";
 
-/** One way to continue: messages first, then events of one process. A silent process takes no part. */
+/** A simple scheduling policy: deliver messages first, then take the leader's events. The silent process is ignored. */
 interface Continuation {
   readonly leader: NodeId;
   readonly silent: NodeId | null;
-  /** Whether the messages that are in transit at the beginning arrive, or stay in transit. */
+  /** Whether the messages that are already in transit are delivered or delayed indefinitely. */
   readonly keepsOld: boolean;
   /** Which of the leader's timers goes first. */
   readonly first: "oldest" | "newest";
-  /** What random draws give. */
+  /** The outcome of every random step. */
   readonly draw: 0 | 1;
 }
 
-/** Steps of one continuation. Two ballots of Paxos with three processes take about 40. */
+/** The maximum length of a continuation. Two ballots of Paxos with three processes take about 40 steps. */
 const stepsMax = 60;
 
 const distinct = ({ decisions }: Configuration): readonly string[] => [
@@ -21,20 +21,20 @@ const distinct = ({ decisions }: Configuration): readonly string[] => [
 ];
 
 /**
- * Finds decisions that remain reachable, by running simple continuations. What it finds is reachable, so two values prove
- * that a configuration is bivalent. It may miss some: one value alone proves nothing.
+ * Under-approximates the valency of a configuration by running a fixed set of simple continuations. Every decision that
+ * it finds is reachable, so two different values prove bivalence. A single value does not prove univalence.
  */
 export class Valency {
   readonly #all: Configurations;
-  /** Those that proved the latest bivalent configuration come first. */
+  /** Ordered so that those that last proved bivalence are tried first. */
   #continuations: readonly Continuation[];
   readonly #known = new Map<string, readonly string[]>();
-  /** Whether the protocol has drawn at random. */
+  /** Whether the protocol has made a random draw. */
   #draws = false;
 
   constructor(configurations: Configurations) {
     this.#all = configurations;
-    const { nodes } = configurations.parts.steps;
+    const { nodes } = configurations.exploration.steps;
     this.#continuations = ([0, 1] as const).flatMap((draw) =>
       [false, true].flatMap((keepsOld) =>
         (["newest", "oldest"] as const).flatMap((first) =>
@@ -83,7 +83,7 @@ export class Valency {
     this.#continuations = [...useful, ...this.#continuations.filter((continuation) => !useful.includes(continuation))];
   }
 
-  /** The first configuration of a continuation with a decision, or its last one. */
+  /** Runs a continuation until a process decides, no event is enabled, or `stepsMax` is reached. */
   #follow(start: Configuration, continuation: Continuation): Configuration {
     const { keepsOld, draw } = continuation;
     const all = this.#all;

@@ -4,7 +4,7 @@ import { flpScenario } from "../../textbook/consensus/flp.scenario.ts";
 import { keepUndecided } from "./undecided.ts";
 
 describe("an adversary that orders the events", () => {
-  it.each(["timing", "detector", "coin"])("loses against a %s", (wayOut) => {
+  it.each(["timing", "detector", "coin"])("cannot prevent a decision given: %s", (wayOut) => {
     const { fairness, decisions, bivalentFor } = keepUndecided(prepare(flpScenario, { wayOut }));
     expect(fairness).toBeNull();
     expect(bivalentFor).toBeGreaterThan(10);

@@ -1,0 +1,24 @@
+import type { Prepared } from "../../simulate/index.ts";
+import type { ResolvedOptions } from "../resolve-options.ts";
+
+/** Describes the bounds of a search for the user. Its verdicts hold only within them. */
+export const boundsOf = ({ model, setup }: Prepared, resolved: ResolvedOptions): readonly string[] => {
+  const { network, crashesMax, lossesMax, duplicatesMax, timeoutsMax, partitionsMax, sync, depthMax } = resolved;
+  const { forms, traitors, liesMax, forgeriesMax, settles } = resolved;
+  const bounds = [`network: ${network}`, `crashes: at most ${crashesMax}`];
+  if (network === "ordered") bounds.push(`losses: at most ${lossesMax}`);
+  if (network !== "set") bounds.push(`duplicates: at most ${duplicatesMax}`);
+  if (timeoutsMax !== null) bounds.push(`timeouts: at most ${timeoutsMax}`);
+  if (partitionsMax > 0) bounds.push(`partitions (${forms.join(", ")}): at most ${partitionsMax}, one at a time`);
+  if (settles === "at once") bounds.push("no batching: a process finishes all follow-up work before its next input");
+  if (crashesMax > 0 && sync === "at once") bounds.push("writes are durable at the end of their step");
+  if (depthMax !== Number.POSITIVE_INFINITY) bounds.push(`depth: at most ${depthMax}`);
+  if (model.nodes === "byzantine" || traitors > 0) bounds.push(`traitors: ${traitors}, any of the processes`);
+  if (traitors > 0)
+    bounds.push(`traitors send: ${liesMax === null ? "any" : `at most ${liesMax}`} messages of the vocabulary`);
+  if (model.network === "arbitrary" || forgeriesMax > 0) bounds.push(`forged messages: at most ${forgeriesMax}`);
+  const { dormant = [], limits = [] } = setup.bounds ?? {};
+  if (dormant.length > 0) bounds.push(`timers that never fire: ${dormant.join(", ")}`);
+  for (const { text } of limits) bounds.push(`each process: ${text}`);
+  return bounds;
+};

@@ -1,0 +1,103 @@
+import type { AnyProperty, PropertyKind, Verdict } from "../../check/index.ts";
+import type { Prepared } from "../../simulate/index.ts";
+import { type Exploration, safetyOf } from "../exploration.ts";
+import { unknownVerdict } from "../liveness/liveness-finding.ts";
+import type { ResolvedOptions } from "../resolve-options.ts";
+import type { Search } from "../search/search.ts";
+import type { Cut } from "../search/search-status.ts";
+import type { ExploredRun } from "./counterexample.ts";
+
+/** Downgrades a verdict to "unknown". */
+export const asUnknown = (verdict: Verdict, clause: string): Verdict => ({ ...verdict, verdict: "unknown", clause });
+
+type Judged = Pick<AnyProperty, "id" | "text"> & { readonly kind: PropertyKind };
+
+export const verdictsOf = (
+  exploration: Exploration,
+  search: Search,
+  counterexamples: ReadonlyMap<string, ExploredRun>,
+): Verdict[] => {
+  const { properties } = exploration.prepared.setup;
+  const monitored = safetyOf(properties);
+  const verdicts = properties.map((property) =>
+    verdictOn(exploration, search, property, monitored.indexOf(property), counterexamples.get(property.id)),
+  );
+  const thrown = counterexamples.get("protocol");
+  if (thrown === undefined) return verdicts;
+  const protocol: Judged = { id: "protocol", kind: "safety", text: "No handler throws." };
+  return [...verdicts, violation(protocol, thrown, 1)];
+};
+
+const violation = ({ id, kind, text }: Judged, { clause, events }: ExploredRun, exercised: number): Verdict => ({
+  property: id,
+  kind,
+  text,
+  verdict: "violated",
+  strength: { by: "counterexample", events },
+  exercised,
+  clause,
+});
+
+const verdictOn = (
+  { monitor, prepared, resolved, workloads, local, symmetry }: Exploration,
+  { cut, distinct, standsFor }: Search,
+  property: AnyProperty,
+  at: number,
+  counterexample: ExploredRun | undefined,
+): Verdict => {
+  const { id, kind, text } = property;
+  const exercised = at < 0 ? 0 : monitor.exercised(at);
+  const states = symmetry === null ? distinct : standsFor;
+  if (counterexample !== undefined) return violation({ id, kind, text }, counterexample, exercised);
+  const unknown = (clause: string): Verdict => unknownVerdict(property, clause, states, exercised);
+  if (at < 0) return unknown("liveness is not decided by this search");
+  if (monitor.readsTime(at)) return unknown("the property reads the time, but exhaustive search has no clock");
+  if (cut === "refusal")
+    return unknown(local.refusal ?? "the protocol needs something that exhaustive search does not support");
+  const untriedWorkloads = workloads.leftOut === undefined ? "" : `not every workload was tried: ${workloads.leftOut}`;
+  if (cut !== null)
+    return unknown([`the search is incomplete: ${cutText[cut]}`, untriedWorkloads].filter(Boolean).join("; "));
+  if (untriedWorkloads !== "") return unknown(untriedWorkloads);
+  const untried = untriedIn(prepared, resolved);
+  if (untried !== null) return unknown(untried);
+  const strength = { by: "exhaustive", states } as const;
+  if (exercised === 0) return { ...unknown("never checked: its premise did not occur"), strength };
+  return { property: id, kind, text, verdict: "holds", strength, exercised };
+};
+
+/** Whether the scenario's model allows crashes. */
+const mayCrash = ({ model, setup }: Prepared): boolean => {
+  if (setup.faults?.crashes !== undefined) return setup.faults.crashes > 0;
+  return model.nodes === "crash-recovery" || (model.nodes === "crash-stop" && setup.f !== 0);
+};
+
+/**
+ * Names a fault that the model allows but the search did not inject, or null. If there is one, no verdict is "holds".
+ */
+export const untriedIn = (prepared: Prepared, resolved: ResolvedOptions): string | null => {
+  const { model, setup } = prepared;
+  const { traitors, forgeriesMax, crashesMax, lossesMax, partitionsMax, network } = resolved;
+  if (crashesMax === 0 && mayCrash(prepared)) return "crashes were not tried";
+  if (network === "ordered" && lossesMax + partitionsMax === 0 && model.network !== "reliable")
+    return "losses were not tried";
+  const replayOnly =
+    (setup.vocabulary ?? []).length === 0 ? "only replayed messages, because the scenario has no vocabulary" : null;
+  if (model.nodes === "byzantine") {
+    if (traitors === 0) return "traitors were not tried";
+    if (replayOnly !== null) return `traitors ${replayOnly}`;
+  }
+  if (model.network !== "arbitrary") return null;
+  if (forgeriesMax === 0) return "forged messages were not tried";
+  return replayOnly === null ? null : `forgers ${replayOnly}`;
+};
+
+const cutText: { readonly [cut in Cut]: string } = {
+  depth: "depth limit",
+  states: "state limit",
+  memory: "memory limit",
+  time: "time limit",
+  violation: "it stopped at a violation",
+  refusal: "the protocol needs something that exhaustive search does not support",
+  asymmetry: "the processes are not interchangeable",
+  goal: "it stopped at its goal",
+};

@@ -1,0 +1,23 @@
+/** Why a search stopped before it had expanded every state. */
+export type Cut = "depth" | "states" | "memory" | "time" | "violation" | "refusal" | "asymmetry" | "goal";
+
+/** The counters and the stop flag that the parts of one search share. */
+export class SearchStatus {
+  /** The initial states plus one per step taken. */
+  generated = 0;
+  /** Steps that were skipped because they change nothing. */
+  noOps = 0;
+  /** States that no longer wait for expansion. */
+  expanded = 0;
+  /** With symmetry, the numbers of distinct and of generated states that a search without it would count. */
+  standsFor = 0;
+  standsForSteps = 0;
+  cut: Cut | null = null;
+  /** Set by `stop`. The current expansion then ends early. */
+  isOver = false;
+
+  stop(cut: Cut): void {
+    this.cut = cut;
+    this.isOver = true;
+  }
+}
