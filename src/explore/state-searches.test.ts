@@ -1,20 +1,25 @@
 import { describe, expect, it } from "vitest";
+import { isCampaign } from "../../test/support/scale.ts";
 import { scenarios } from "../lab/index.ts";
+import { searchOptions } from "../runners/tasks/mutant-states.ts";
 import { prepare, type Scenario } from "../simulate/index.ts";
 import { explore } from "./explore.ts";
 import { reach } from "./reach.ts";
 
-// What finds the mutants state by state must find nothing in the correct protocols; here with few states each.
+// The searches that find the known bugs must find nothing in the correct protocols. The campaign gives each search the
+// state limit that `quorate mutants` gives it. `npm test` only checks the first states, too few to reach most bugs.
 const searched = (scenarios as unknown as readonly Scenario[])
   .flatMap(({ stateSearches = [], ...scenario }) =>
     stateSearches.map((search, at) => ({ name: `${scenario.id} ${at + 1}`, scenario, search })),
   )
-  // Two scenarios of one protocol may share theirs.
+  // Two scenarios of one protocol may share a search.
   .filter(({ search }, at, all) => search.within === undefined || all.findIndex((one) => one.search === search) === at);
-const statesMax = 1_500;
+const smokeStatesMax = 1_500;
+const smokeArrivalsMax = 4;
+const budgetText = isCampaign ? "within the state limit of the known bugs" : `in the first ${smokeStatesMax} states`;
 
-describe("a correct protocol, searched state by state as its mutants are", () => {
-  it("is searched for at least Paxos, ABD, Bracha and two-phase commit", () => {
+describe("the exhaustive searches of correct protocols", () => {
+  it("exist for at least Paxos, Raft, ABD, Bracha and two-phase commit", () => {
     const ids = new Set(searched.map(({ scenario }) => scenario.id));
     for (const id of [
       "consensus/paxos-safety",
@@ -26,25 +31,24 @@ describe("a correct protocol, searched state by state as its mutants are", () =>
       expect(ids).toContain(id);
   });
 
-  it.each(searched)("breaks nothing: $name", ({ scenario, search }) => {
-    const { parameters = {}, stages, crashes, timeouts, sync, carries, arrivals, within = scenario, ...more } = search;
-    const { order, lies, liveness } = more;
+  it.each(searched)(`show no violation ${budgetText}: $name`, ({ scenario, search }) => {
+    const { parameters = {}, stages, arrivals, within = scenario } = search;
     const prepared = prepare(within as never, parameters);
-    const options = {
-      statesMax,
-      ...(crashes === undefined ? {} : { crashesMax: crashes }),
-      ...(timeouts === undefined ? {} : { timeoutsMax: timeouts }),
-      ...(sync === undefined ? {} : { sync }),
-      ...(order === undefined ? {} : { order }),
-      ...(lies === undefined ? {} : { liesMax: lies }),
-      ...(liveness === undefined ? {} : { liveness }),
-      ...(carries === undefined ? {} : { network: carries }),
-    };
-    if (stages === undefined)
-      expect(explore(prepared, options).verdicts.map(({ verdict }) => verdict)).not.toContain("violated");
-    else
-      expect(
-        reach(prepared, { ...options, stages, beyond: "violation", arrivalsMax: Math.min(arrivals ?? 4, 4) }).outcome,
-      ).not.toBe("violated");
+    const options = { ...searchOptions(search), ...(isCampaign ? {} : { statesMax: smokeStatesMax }) };
+    if (stages === undefined) {
+      const { verdicts, cut } = explore(prepared, options);
+      expect(verdicts.map(({ verdict }) => verdict)).not.toContain("violated");
+      expect([null, "states"]).toContain(cut);
+      return;
+    }
+    const arrivalsMax = isCampaign ? arrivals : Math.min(arrivals ?? smokeArrivalsMax, smokeArrivalsMax);
+    const found = reach(prepared, {
+      ...options,
+      ...(arrivalsMax === undefined ? {} : { arrivalsMax }),
+      stages,
+      beyond: "violation",
+    });
+    expect(found.outcome).not.toBe("violated");
+    for (const { cut } of found.stages) expect([null, "states", "goal"]).toContain(cut);
   });
 });

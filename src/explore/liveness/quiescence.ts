@@ -41,8 +41,8 @@ type ProcessStatus = "enabled" | "idle" | "down" | "traitor";
  * Enabled events are computed from the processes and ignore the search's bounds: a timer that `timeoutsMax` keeps from
  * firing still counts as enabled.
  *
- * Source: Lynch, Tuttle 1987, Hierarchical correctness proofs for distributed algorithms: a finite execution is fair
- * where it is quiescent, that is, no action under the control of the system is enabled at its end; lies are input.
+ * Source: Lynch, Tuttle 1987, Hierarchical correctness proofs for distributed algorithms (a finite execution is fair
+ * if it ends in a quiescent state).
  */
 export class Quiescence {
   found: QuiescentViolation | null = null;

@@ -9,7 +9,7 @@ import type { SearchInput } from "./search-input.ts";
  * deep bugs are found early. No state is skipped.
  *
  * Source: Qadeer, Rehof 2005, Context-bounded model checking of concurrent software; Musuvathi, Qadeer 2007, Iterative
- * context bounding, with processes for threads and an empty inbox for a thread that waits.
+ * context bounding. A process corresponds to a thread, and an empty inbox to a blocked thread.
  */
 export class Preemptions {
   readonly #in: SearchInput;
