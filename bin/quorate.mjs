@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-// In a clone the command sets itself up first; an installed package holds its build and no scripts folder.
+// In a clone, the command installs and builds first. An installed package is prebuilt and has no scripts folder.
 import { existsSync } from "node:fs";
 
-// Until `quorate serve` listens to it: SIGHUP would end a replica that is only starting.
+// Ignore SIGHUP until `quorate serve` installs its handler. Otherwise it would kill a replica during startup.
 if (process.argv[2] === "serve") process.on("SIGHUP", () => undefined);
 const setup = new URL("../scripts/build/setup.mjs", import.meta.url);
 if (existsSync(setup)) (await import(setup.href)).ensureReady();

@@ -1,5 +1,5 @@
-// `npm run bench -- NAME …`: compiles bench/ and runs one of its files in a process of its own, outside the test runner,
-// whose module wrapper would halve the figures. Without a name it measures all that docs/reference/performance.md shows.
+// `npm run bench -- NAME …`: compiles bench/ and runs one benchmark in a separate process. The test runner's module
+// wrapper would halve the results. Without a name, it measures everything in docs/reference/performance.md.
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ const args = process.argv.slice(2);
 const [name, ...rest] = args.length === 0 || args[0].startsWith("-") ? ["summary", ...args] : args;
 if (!names.includes(name)) refuse(64, `there is no bench "${name}": the benches are ${names.join(", ")}.`);
 ensureReady();
-if (!compile(["-p", "bench"])) refuse(70, "the benches do not compile, the errors stand above.");
+if (!compile(["-p", "bench"])) refuse(70, "the benchmarks do not compile: see the errors above.");
 const { status } = spawnSync(process.execPath, [join(root, ".cache", "bench", `${name}.js`), ...rest], {
   cwd: root,
   stdio: "inherit",

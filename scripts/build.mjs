@@ -1,5 +1,5 @@
-// `npm run build`, and `prepare`: npm runs it before it packs or publishes, and after a clone or a git dependency is installed.
-// With `--site` it also writes the studio as a static folder.
+// `npm run build`, and npm's `prepare` hook, which runs before packing and after an install in a clone or from git.
+// With `--site`, it also writes the studio as a static site.
 import { ensureReady } from "./build/setup.mjs";
 
 ensureReady();

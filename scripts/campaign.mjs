@@ -1,6 +1,6 @@
-// `npm run campaign`: the long part of the checks, for which `npm test` has no time. All tests with ten times the seeds,
-// the tests named *.long.test.ts, then faults on real processes.
-// `npm run campaign -- tests|chaos` runs one part; `--chaos-seconds N` says how long faults occur.
+// `npm run campaign`: the checks that are too slow for `npm test`. It runs all tests with more seeds, including
+// *.long.test.ts, and then the chaos run. `npm run campaign -- tests|chaos` runs one part, and `--chaos-seconds N` sets
+// how long faults are injected.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { ensureReady, refuse, root } from "./build/setup.mjs";
@@ -26,7 +26,7 @@ const run = {
   tests: () => node(join(root, "scripts", "test.mjs"), "all-tests"),
   chaos: () => node(join(root, "scripts", "chaos.mjs"), "--seconds", chaosSeconds),
 };
-// Every part runs, so that one long campaign tells all that is wrong.
+// Continue after a failed part, so that one campaign reports every failure.
 const failed = wanted.filter((name) => !run[name]());
 console.log(failed.length === 0 ? `PASSED: ${wanted.join(", ")}` : `FAILED: ${failed.join(", ")}`);
 process.exitCode = failed.length === 0 ? 0 : 1;

@@ -1,10 +1,10 @@
-// `npm run chaos -- …`: compiles test/chaos/harness/ and runs it. Its replicas are processes of their own that load what was compiled.
+// `npm run chaos -- …`: compiles test/chaos/harness/ and runs it. The replica processes load the compiled files too.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { compile, ensureReady, refuse, root } from "./build/setup.mjs";
 
 ensureReady();
-if (!compile(["-p", "test/chaos/harness"])) refuse(70, "the chaos run does not compile, the errors stand above.");
+if (!compile(["-p", "test/chaos/harness"])) refuse(70, "the chaos harness does not compile: see the errors above.");
 const { status } = spawnSync(process.execPath, [join(root, ".cache", "chaos", "main.js"), ...process.argv.slice(2)], {
   stdio: "inherit",
 });

@@ -1,5 +1,5 @@
-// `npm run known-seeds` searches again for the seeds that show known bugs and counterexamples, and writes them to
-// test/conformance/known-seeds.json. The tests look there first, which saves them thousands of runs.
+// `npm run known-seeds` searches for seeds that reveal the known bugs and counterexamples, and writes them to
+// test/conformance/known-seeds.json. The tests try these seeds first, which saves thousands of runs.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -6,7 +6,7 @@ import { join, relative, resolve } from "node:path";
 import { build, compile, ensureInstalled, ensureNode, refuse, root } from "./build/setup.mjs";
 
 const args = process.argv.slice(2);
-// npm runs scripts in the root, and tells where the user was.
+// npm runs scripts in the package root. INIT_CWD is the user's working directory.
 const paths = args.filter((arg) => arg !== "--list").map((path) => resolve(process.env.INIT_CWD ?? ".", path));
 const shown = (path) => relative(root, path);
 if (paths.length === 0) refuse(64, "name at least one file or folder: npm run quick -- src/textbook/links");

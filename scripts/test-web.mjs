@@ -1,4 +1,4 @@
-// `npm run test:web`: the tests that need a browser. They use the system's Chromium, since nothing is downloaded.
+// `npm run test:web`: runs the browser tests in the system's Chromium. No browser is downloaded.
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// `npm test`: sets the clone up, and runs the everyday checks. `npm test -- STAGE…` runs only the named stages.
+// `npm test`: installs, builds and runs the everyday checks. `npm test -- STAGE…` runs only the named stages.
 import { everydayStages, runStages } from "./test/stages.mjs";
 
 const named = process.argv.slice(2);

@@ -1,10 +1,10 @@
-// docs/guides/course.md, from the concepts of src/lab/course.
+// Generates docs/guides/course.md from the concepts in src/lab/course.
 import { type Concept, course } from "../../src/lab/course/index.ts";
 import { propertyTitle } from "../../src/search/text/property-title.ts";
 
 const cell = (text: string): string => text.replaceAll("|", "\\|");
 
-/** What a concept is shown by, without `npx quorate`; undefined where nothing shows it. */
+/** The command that demonstrates a concept, without `npx quorate`. Undefined if there is none. */
 export const commandOf = ({ scenarios: [first] = [], command }: Concept): string | undefined =>
   command ?? (first === undefined ? undefined : `run ${first}`);
 
@@ -20,7 +20,7 @@ const row = (concept: Concept): string => {
   return `| ${cell(concept.name)} | ${cell(concept.text + also)} | ${shown} | ${verdictOf(concept)} |`;
 };
 
-/** One row for each symbol of a diagram. */
+/** The legend of diagram symbols. */
 const legend = `  »         │     request          ├────────▸●     a message, sent and delivered
   «         │     indication       ├─▸       │     m1 is sent: it arrives in a later row
   ◇         │     timeout          │m1┄┄┄┄┄┄▸●     m1 arrives

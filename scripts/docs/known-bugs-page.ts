@@ -1,4 +1,4 @@
-// docs/reference/known-bugs.md, from the known bugs of the lab.
+// Generates docs/reference/known-bugs.md from the lab's known bugs.
 import { type KnownBug, knownBugs } from "../../src/lab/catalog/bugs.ts";
 import { mutants } from "../../src/lab/index.ts";
 

@@ -1,4 +1,4 @@
-// docs/reference/scenarios.md, from what the lab says of itself.
+// Generates docs/reference/scenarios.md from the output of `quorate lab --json`.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -19,18 +19,18 @@ export interface Scenario {
   readonly id: string;
   readonly title: string;
   readonly model: Model;
-  /** Further weakest models; absent where there is one. */
+  /** Further claimed models, if there is no single weakest one. */
   readonly alsoModels?: readonly Model[];
   readonly properties: readonly Property[];
-  /** What is not promised; absent where nothing need be said. */
+  /** Properties that the scenario explicitly doesn't guarantee. */
   readonly notClaimed?: readonly { readonly id: string; readonly text: string }[];
 }
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /**
- * The ids that are the textbook's own: modules of Cachin, Guerraoui, Rodrigues 2011. Of a module of the book every
- * property of the book is one; whatever else the lab calls by such letters is ours.
+ * The property ids of Cachin, Guerraoui, Rodrigues 2011, as a prefix and its highest number. A higher number with the
+ * same prefix is an id of this project.
  */
 const bookIds: readonly (readonly [letters: string, last: number])[] = [
   ["FLL", 3],
@@ -89,10 +89,10 @@ const row = ({ id, title, model, alsoModels = [], properties, notClaimed = [] }:
 
 const familyOf = ({ id }: Scenario): string => id.split("/")[0]!;
 
-/** The heading of the last section of docs/reference/scenarios.md, which lists the property ids that the book does not have. */
+/** The heading of the page's last section, which lists the property ids that aren't from the book. */
 export const idsHeading = "## Property ids";
 
-/** The properties whose ids are ours, each with all its wordings and the families that use it. */
+/** A table of this project's own property ids, with their texts and the scenario families that use them. */
 const ownProperties = (scenarios: readonly Scenario[]): string => {
   const own = new Map<string, { readonly texts: Set<string>; readonly families: Set<string> }>();
   for (const scenario of scenarios) {

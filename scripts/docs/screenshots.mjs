@@ -1,5 +1,5 @@
-// `npm run docs:screenshots [-- VIEW…]`: pictures of each view of the studio in the system's Chromium, in two sizes and
-// both themes, in .cache/screenshots. Those that the manual shows are also copied to docs/images.
+// `npm run docs:screenshots [-- VIEW…]`: writes screenshots of each studio view, in two sizes and both themes, to
+// .cache/screenshots. Those that the manual uses are also copied to docs/images.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, existsSync, mkdirSync } from "node:fs";
@@ -42,7 +42,7 @@ const comparison = async (page) => {
 const models = async (page) => {
   await page.getByRole("searchbox").fill("broadcast/");
   await page.locator(".cell").first().waitFor();
-  // Only the cells on the screen are searched.
+  // The page searches only the visible cells, so don't wait for the others.
   for (const cell of await page.locator(".cell").all()) {
     if ((await cell.boundingBox()).y >= sizes[""].height) break;
     await cell.filter({ hasNotText: "searching" }).waitFor();

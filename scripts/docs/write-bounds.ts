@@ -1,4 +1,4 @@
-// `npm run docs:bounds` writes docs/reference/bounds.md: the tables that `quorate bounds --markdown` prints, with what they depend on.
+// `npm run docs:bounds` writes docs/reference/bounds.md from the output of `quorate bounds --markdown`.
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
@@ -8,7 +8,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const seconds = 300;
 
-/** What `quorate bounds` prints. Every verdict has to agree with the theorems. */
+/** Returns the output of `quorate bounds`. Exits if a verdict disagrees with the theorems. */
 const bounds = (...args: readonly string[]): string => {
   const command = [join(root, "bin", "quorate.mjs"), "bounds", ...args];
   const { status, stdout } = spawnSync(process.execPath, command, {
@@ -16,7 +16,7 @@ const bounds = (...args: readonly string[]): string => {
     stdio: ["ignore", "pipe", "inherit"],
   });
   if (status === 0) return stdout.trim();
-  console.error(`docs:bounds: quorate bounds ${args.join(" ")} ended with ${status}; the page is as it was.`);
+  console.error(`docs:bounds: quorate bounds ${args.join(" ")} exited with ${status}; the page was not changed.`);
   process.exit(status ?? 70);
 };
 

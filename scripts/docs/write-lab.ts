@@ -1,4 +1,4 @@
-// `npm run docs:lab` writes what repeats the lab. Tests compare:
+// `npm run docs:lab` regenerates these pages, and tests check that they are current:
 // - docs/guides/course.md, from src/lab/course;
 // - docs/reference/scenarios.md, from what `quorate lab --json` prints;
 // - docs/reference/known-bugs.md, from the known bugs.

@@ -1,5 +1,5 @@
-// `npm run docs:matrix -- SECONDS` writes docs/reference/matrix.md: the tables of `quorate models` and `quorate matrix`, with what
-// they depend on (the code, the time, the machine). No test compares it: more time may find more.
+// `npm run docs:matrix -- SECONDS` writes docs/reference/matrix.md from `quorate models` and `quorate matrix`. No test
+// checks that the page is current, because the results depend on the time budget and the machine.
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { availableParallelism, cpus, loadavg } from "node:os";
@@ -9,7 +9,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const seconds = Number(process.argv[2] ?? 120);
 if (!(seconds > 0)) {
-  console.error("docs:matrix: say how many seconds the search may take, `npm run docs:matrix -- 120`.");
+  console.error("docs:matrix: give the search time in seconds, as in `npm run docs:matrix -- 120`.");
   process.exit(64);
 }
 
@@ -20,7 +20,7 @@ const search = (...command: readonly string[]): { readonly status: number; reado
     stdio: ["ignore", "pipe", "inherit"],
     maxBuffer: 64 * 1024 * 1024,
   });
-  // 0, 1 and 2 are verdicts; the page shows them.
+  // Exit codes 0, 1 and 2 are verdicts, not errors.
   if (status === null || status > 2) process.exit(status ?? 70);
   return { status, stdout };
 };

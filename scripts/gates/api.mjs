@@ -1,5 +1,5 @@
-// `npm run api` writes the report of the public API, one file a subpath, to api/; with --check it compares instead, so
-// that every change of what is public shows in a diff that someone reads.
+// `npm run api` writes one report per entry point to api/, so that every change to the public API appears in a diff.
+// With --check, it fails if a report is stale.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build, ensureInstalled, ensureNode, refuse, root } from "../build/setup.mjs";
@@ -7,7 +7,7 @@ import { build, ensureInstalled, ensureNode, refuse, root } from "../build/setup
 const checkOnly = process.argv.includes("--check");
 ensureNode();
 ensureInstalled();
-if (!build()) refuse(70, "the sources do not compile, the errors stand above.");
+if (!build()) refuse(70, "the sources do not compile: see the errors above.");
 const { CompilerState, Extractor, ExtractorConfig } = await import("@microsoft/api-extractor");
 
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
@@ -25,7 +25,7 @@ function configOf(path) {
   return ExtractorConfig.prepare({
     configObject: {
       projectFolder: root,
-      // Not the bundled ones, whose names for what entries share come from the bundler.
+      // Use the unbundled declarations, because the bundler renames what several entries share.
       mainEntryPointFilePath: join(root, path.replace("./dist/", ".cache/types/").replace(/\.js$/, ".d.ts")),
       compiler: { tsconfigFilePath: join(root, "tsconfig.api.json") },
       apiReport: { enabled: true, reportFileName: `${name}.api.md`, reportFolder: folder, reportTempFolder: temporary },
@@ -49,10 +49,10 @@ function configOf(path) {
 
 let compilerState;
 
-/** True when the report of this entry is as committed, or was just written. */
+/** Writes or checks one entry's report. Returns false only if --check finds it stale. */
 function report(path) {
   const config = configOf(path);
-  // Read once for all entries, which share most files: reading them was most of the time.
+  // All entries share one compiler state, because parsing their common files dominates the run time.
   compilerState ??= CompilerState.create(config, {
     additionalEntryPoints: entries.map((other) => configOf(other).mainEntryPointFilePath),
   });
@@ -65,7 +65,7 @@ function report(path) {
       message.handled = true;
     },
   });
-  if (errorCount > 0) refuse(70, `the API of ${path} could not be read, the errors stand above.`);
+  if (errorCount > 0) refuse(70, `the API of ${path} could not be read: see the errors above.`);
   return !apiReportChanged || !checkOnly;
 }
 

@@ -1,5 +1,5 @@
-// The gate for what the compiler and the linter do not measure. `tsx scripts/gates/check-style.ts [FOLDER…]` checks the files
-// of these folders, by default those of the whole project, prints one line a finding and exits with 1 if there is any.
+// Checks the style rules that the compiler and the linter can't. `tsx scripts/gates/check-style.ts [FOLDER…]` prints
+// one line per finding and exits with 1 if there is any. By default it checks the whole project.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -35,8 +35,8 @@ const hasTable = (literal: ts.ObjectLiteralExpression): boolean =>
   literal.properties.some(({ name }) => name?.getText() === "upon");
 
 /**
- * Whether a function is a handler of a module, in its `upon` table or beside it: such tables are long, their handlers are
- * not. Members of any other object literal count in full, or a class of any length could hide in one.
+ * Whether a function is a module's handler, inside or next to its `upon` table. Handlers are measured separately,
+ * because a table of short handlers can be long. Other object literals count in full, so they can't hide long code.
  */
 function isHandler(node: ts.Node): boolean {
   const member = ts.isObjectLiteralExpression(node.parent) ? node : node.parent;
@@ -44,7 +44,7 @@ function isHandler(node: ts.Node): boolean {
   return hasTable(member.parent) || isHandler(member.parent);
 }
 
-/** Lines of a function, each handler in it counted as the one line that names it. */
+/** The length of a function, counting each nested handler as one line. */
 function ownLines(source: ts.SourceFile, node: ts.Node): number {
   let lines = linesOf(source, node);
   const subtract = (inner: ts.Node): void => {
@@ -60,7 +60,7 @@ function* longFunctions(source: ts.SourceFile, node: ts.Node): Generator<Finding
     const lines = ownLines(source, node);
     const line = lineOf(source, node.getStart(source));
     if (lines > functionLinesMax) {
-      yield { line, text: `a function of ${lines} lines, at most ${functionLinesMax}: give a part of it a name` };
+      yield { line, text: `a function has ${lines} lines, the limit is ${functionLinesMax}: extract a part of it` };
     }
   }
   const inner: ts.Node[] = [];
@@ -93,7 +93,10 @@ const waivedBy = (node: ts.Node): string | undefined => {
 function* waivedTests(source: ts.SourceFile, node: ts.Node): Generator<Finding> {
   const waiver = waivedBy(node);
   if (waiver !== undefined) {
-    yield { line: lineOf(source, node.getStart(source)), text: `${waiver} in a test: a test runs, once, and counts` };
+    yield {
+      line: lineOf(source, node.getStart(source)),
+      text: `${waiver} in a test: tests must not be skipped, retried or expected to fail`,
+    };
   }
   const inner: ts.Node[] = [];
   ts.forEachChild(node, (child) => void inner.push(child));
@@ -127,7 +130,7 @@ const paths = folders.flatMap((folder) => [...typescriptFiles(join(root, folder)
 const findings = paths.flatMap((path) =>
   check(path).map(({ line, text }) => `${relative(root, path)}:${line} ${text}`),
 );
-// A wrong path must not pass: a gate that looked at nothing found nothing.
+// Fail if no file was checked, so that a mistyped path doesn't pass.
 if (paths.length === 0) findings.push(`no TypeScript file in ${folders.join(", ")}`);
 for (const finding of findings) console.error(finding);
 console.log(`style: ${paths.length} files, ${findings.length} findings`);

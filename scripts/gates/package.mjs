@@ -1,5 +1,5 @@
-// The shape of the package as npm would ship it: every export has its file and its types. An argument names another
-// folder to look at.
+// Checks that every export of the packed package resolves to a file and its types. An optional argument names another
+// package folder.
 import { spawnSync } from "node:child_process";
 import { join, resolve } from "node:path";
 import { root } from "../build/setup.mjs";

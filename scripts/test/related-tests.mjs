@@ -1,9 +1,9 @@
 // Finds the tests of source files by following imports.
 //
-// Nearly every test imports an index that leads to nearly every file, so "all tests that load it" would select the whole
-// suite. Instead an imported name is traced through re-exports to the file that declares it, and a file gets the tests
-// that reach it and are named after it, or else those that reach it in the fewest steps.
-// Imports of the build count as imports of its sources.
+// Selecting every test that loads a file would select the whole suite, because index files load almost everything. So
+// each imported name is traced through re-exports to the file that declares it. Of the tests that reach a file this
+// way, it gets those named after it, or else those with the shortest import path. An import of dist/ counts as an
+// import of the matching source.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { parseSync } from "rolldown/utils";
@@ -12,7 +12,7 @@ import { root } from "../build/setup.mjs";
 const { exports, imports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const dist = join(root, "dist") + sep;
 
-/** The source that a specifier means; undefined for other packages and for data. */
+/** Resolves an import specifier to a source file. Returns undefined for other packages and for data files. */
 function resolve(importer, specifier) {
   const target = imports[specifier] ?? exports[specifier.replace(/^quorate(?=\/|$)/, ".")]?.default;
   if (target === undefined && !specifier.startsWith(".")) return undefined;
@@ -30,7 +30,7 @@ const builtPaths = (text) =>
 const nameOf = ({ kind, name }) => (kind === "Name" ? name : undefined);
 const modules = new Map();
 
-/** `uses` and `reexports` have the file that they refer to, and its exported name; no name means all of them. */
+/** Parses a module's imports and re-exports as `{ file, name }` links. A link without a name covers all exports. */
 function moduleAt(path) {
   if (modules.has(path)) return modules.get(path);
   const text = readFileSync(path, "utf8");
@@ -54,7 +54,7 @@ function moduleAt(path) {
   return module;
 }
 
-/** The file that declares a name, and the files that re-export it on the way. */
+/** The file that declares a name, plus the files that re-export it on the way. */
 function filesOf({ file, name }) {
   const { reexports, declared } = moduleAt(file);
   if (name === undefined) return [file, ...reexports.flatMap(filesOf)];
@@ -73,7 +73,7 @@ function dependenciesOf(path) {
 
 const isHelper = (path) => path.startsWith(join(root, "test", sep));
 
-/** The number of imports from a test to each file that it reaches. Helpers in test/ count as part of the test. */
+/** The length of the import path from a test to each file that it reaches. Helpers in test/ have distance 0. */
 function distancesFrom(test) {
   const own = new Set([test]);
   for (const path of own) for (const next of dependenciesOf(path)) if (isHelper(next)) own.add(next);
@@ -88,9 +88,9 @@ const isNamedAfter = (test, file) =>
   [basename(file).split(".")[0], basename(dirname(file))].some((name) => basename(test).startsWith(name));
 
 /**
- * Selects the tests among `files`, and for each file that those do not reach, the tests of `allTests` that are named
- * after it. If `files` has no tests, a file without a namesake gets its nearest tests. `unreached` are the files with
- * code that no selected test reaches. All paths are absolute.
+ * Selects the tests among `files`. For each file that they don't reach, adds the tests named after it. If there are no
+ * such tests and `files` contains no test, adds the file's nearest tests instead. `unreached` lists the files with
+ * exports that no selected test reaches. All paths are absolute.
  */
 export function relatedTests(files, allTests) {
   const distances = new Map(allTests.map((test) => [test, distancesFrom(test)]));

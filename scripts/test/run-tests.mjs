@@ -1,5 +1,4 @@
-// Runs the tests of some tiers in two Vitest processes. Tests with sockets, disks and replicas mostly wait, so they run
-// beside those that only compute.
+// Runs tests in two parallel Vitest processes: one for I/O-bound tests, and one for CPU-bound tests.
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

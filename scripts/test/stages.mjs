@@ -7,7 +7,7 @@ import { runTests } from "./run-tests.mjs";
 const bin = (...path) => join(root, "node_modules", ...path);
 const node = (...args) => spawnSync(process.execPath, args, { cwd: root, stdio: "inherit" }).status === 0;
 
-/** Every stage, in order. `run` returns whether it passed, or that and a summary; `remedy` is printed if it fails. */
+/** All stages, in order. `run` returns a boolean or `{ ok, summary }`. `remedy` is printed on failure. */
 export const stages = [
   { name: "install", run: () => !ensureInstalled() },
   { name: "build", run: build, remedy: "fix the compile errors above." },
@@ -40,17 +40,17 @@ export const stages = [
   {
     name: "package",
     run: () => node("scripts/gates/package.mjs"),
-    remedy: "the shape of the package is wrong, see above.",
+    remedy: "fix the package problems above.",
   },
   { name: "tests", run: () => runTests(["fast"]) },
   { name: "slow-tests", run: () => runTests(["slow"]) },
   { name: "all-tests", run: () => runTests(["fast", "slow"]) },
 ];
 
-/** What `npm test` runs. The other stages take long and rarely fail, so they wait for `.ci/run`. */
+/** The stages of `npm test`. The others are slow and rarely fail, so `.ci/run` runs them. */
 export const everydayStages = ["install", "build", "types", "lint", "style", "tests"];
 
-/** Runs the stages of these names, prints one summary, and exits with 1 after the first failure. */
+/** Runs the named stages and prints one summary. Exits with 1 at the first failure. */
 export async function runStages(names) {
   ensureNode();
   const unknown = names.find((name) => stages.every((stage) => stage.name !== name));

@@ -16,7 +16,7 @@ const folders = [
   "store",
 ];
 
-/** Throws where the scenario, a setting or the known bug does not exist. */
+/** Throws if the command's scenario, a setting or the known bug does not exist. */
 const resolve = (command: string): void => {
   const { words, parameters, model, bug } = readCommand(command);
   const scenario = findScenario(words[1]!);
@@ -27,7 +27,7 @@ const resolve = (command: string): void => {
 };
 
 describe("the README of a folder of protocols", () => {
-  it.each(folders)("%s: its files exist, and its commands run something", (folder) => {
+  it.each(folders)("%s mentions only files, scenarios and bugs that exist", (folder) => {
     const text = readFileSync(`${source}/${folder}/README.md`, "utf8");
     const files = [...text.matchAll(/`([\w./-]+\.ts)`/g)].map(([, file]) => file!);
     expect(files.length).toBeGreaterThan(0);

@@ -8,7 +8,7 @@ const told = scenarios.flatMap((scenario) => {
   return tellingRun === undefined ? [] : [{ id, run: runStory(scenario, tellingRun) }];
 });
 
-/** What the processes tell their users, by the name of the process. */
+/** Formats the top-level indications of a scenario's example run. */
 const answersOf = (id: string): readonly string[] => {
   const { trace } = told.find((one) => one.id === id)!.run;
   return trace.events
@@ -16,7 +16,7 @@ const answersOf = (id: string): readonly string[] => {
     .map(({ node, name, data }) => `${trace.header.nodes[node!]!.name} ${name} ${JSON.stringify(data)}`);
 };
 
-describe("telling runs", () => {
+describe("scripted example runs", () => {
   it("number their scenes as the diagram does", () => {
     for (const { id, run } of told)
       expect([id, run.scenes.findLast(({ rows }) => rows !== null)?.rows?.last]).toEqual([

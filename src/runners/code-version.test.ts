@@ -14,7 +14,7 @@ const importsOf = (module: string): string[] =>
     ([, path]) => resolve(dirname(module), path!),
   );
 
-/** All modules that a module loads. */
+/** The transitive imports of a module, including itself. */
 const reached = (start: string): ReadonlySet<string> => {
   const modules = new Set([start]);
   for (const module of modules) for (const path of importsOf(module)) modules.add(path);
@@ -32,7 +32,7 @@ const modulesIn = (part: string): string[] =>
     .map((name) => join(sources, part, name));
 
 describe("the code version", () => {
-  it("is that of the sources of the build, the same in a copy of them elsewhere", () => {
+  it("is the hash of the sources, regardless of their location", () => {
     expect(codeVersion()).toMatch(/^[0-9a-f]{12}$/);
     expect(codeHash(sources)).toBe(codeVersion());
     cpSync(sources, copy, { recursive: true });
@@ -45,7 +45,7 @@ describe("the code version", () => {
     expect(codeHash(copy)).toBe(codeVersion());
   });
 
-  it("changes with what decides how a run goes, and not with what only shows it", () => {
+  it("changes with code that affects runs, but not with code that only displays them", () => {
     const version = codeHash(copy);
     const changed = (path: string): boolean => {
       const whole = readFileSync(join(copy, path));
@@ -65,11 +65,11 @@ describe("the code version", () => {
       expect([path, changed(path)]).toEqual([path, false]);
   });
 
-  it("names parts that are there", () => {
+  it("lists only paths that exist", () => {
     expect(codeParts.filter((part) => !existsSync(join(sources, part)))).toEqual([]);
   });
 
-  it("covers all that its parts load, but for what only the command says and draws", () => {
+  it("covers the transitive imports of its parts, except for presentation and host code", () => {
     const rooms = codeParts.filter((part) => statSync(join(sources, part)).isDirectory());
     const outside = (starts: readonly string[]): string[] =>
       [...new Set(starts.flatMap((module) => [...reached(module)]))].filter((module) => !isPart(module));

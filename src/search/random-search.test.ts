@@ -24,7 +24,7 @@ describe("randomSearch", () => {
     expect(eventsWith(500)).toBeLessThan(eventsWith(1));
   });
 
-  it("says of no property that it holds if a handler threw in some run", () => {
+  it("reports no property as holding if a handler threw in any run", () => {
     const scenario = links as unknown as Scenario;
     const throwsSometimes = {
       ...scenario,

@@ -42,23 +42,23 @@ describe("the order of broadcasts, from a recorded run", () => {
     ["gap-free", ["0<0a", "0<1c", "1<0a", "1<1c"], ["0<0a", "0<1c", "1<1c"]],
     ["RB3", ["1<0a"], ["1<2a"]],
     ["RB2", ["1<0a", "1<0b"], ["1<0a", "1<0a"]],
-  ])("%s", (id, has, hasNot) => {
+  ])("%s holds on a good trace, fails on a bad one, and is unknown on an empty one", (id, has, hasNot) => {
     expect(verdictOf(stopping(...sent, ...has), id)).toBe("holds");
     expect(verdictOf(stopping(...sent, ...hasNot), id)).toBe("violated");
     expect(verdictOf(stopping(), id)).toBe("unknown");
   });
 
-  it("what a crashed process delivered binds only the uniform form", () => {
+  it("the deliveries of a crashed process count only for uniform total order", () => {
     const trace = stopping(...sent, "0<0a", "0<1c", "0x", "1<1c", "1<0a");
     expect(checkTrace(trace, tracePropertiesOf(["order"])).map(({ verdict }) => verdict)).toEqual([
-      "unknown", // FRB5: nothing that came second was delivered
+      "unknown", // FRB5: no second message of a sender was delivered.
       "unknown",
       "holds",
       "violated",
     ]);
   });
 
-  it("names the processes and the events at fault", () => {
+  it("reports the processes and events of a violation", () => {
     expect(checkTrace(stopping(...sent, "1<0b"), tracePropertiesOf(["FRB5"]))).toEqual([
       {
         property: "FRB5",
@@ -72,7 +72,7 @@ describe("the order of broadcasts, from a recorded run", () => {
     ]);
   });
 
-  it("what is owed at the end is unknown, unless the run was fair", () => {
+  it("a pending delivery at the end is unknown, or violated if the run is declared fair", () => {
     const trace = stopping("0!a", "0<0a", "1<0a");
     expect(checkTrace(trace, tracePropertiesOf(["RB4"]))[0]).toMatchObject({
       verdict: "unknown",
@@ -86,25 +86,25 @@ describe("the order of broadcasts, from a recorded run", () => {
 });
 
 describe("the accuracy of detectors, from a recorded run", () => {
-  it("PFD2: nobody is detected before the crash", () => {
+  it("PFD2 is violated if a live process is detected as crashed", () => {
     expect(verdictOf(stopping("2x", "1d2"), "PFD2")).toBe("holds");
     expect(verdictOf(stopping("1d2", "2x"), "PFD2")).toBe("violated");
     expect(verdictOf(traceOf("crash-recovery", "2x", "2r", "1d2"), "PFD2")).toBe("violated");
   });
 
-  it("EPFD2: whoever is suspected to the end", () => {
+  it("EPFD2 is violated if a correct process stays suspected in a fair run", () => {
     expect(verdictOf(stopping("1?2"), "EPFD2")).toBe("unknown");
     expect(verdictOf(stopping("1?2"), "EPFD2", true)).toBe("violated");
     expect(verdictOf(stopping("1?2", "2x"), "EPFD2", true)).toBe("holds");
   });
 
-  it("traitors are not spoken of", () => {
+  it("the output of a Byzantine process is ignored", () => {
     expect(verdictOf(traceOf("byzantine", "1b", "1d2"), "PFD2")).toBe("unknown");
   });
 });
 
-describe("what cannot be checked", () => {
-  it("a property that nobody knows, and an event without arguments", () => {
+describe("input that cannot be checked", () => {
+  it("throws for an unknown property and for an event with malformed arguments", () => {
     expect(() => tracePropertiesOf(["PL9"])).toThrow('no property "PL9" can be checked from a trace');
     expect(tracePropertiesOf(tracePropertyNames).length).toBeGreaterThan(15);
     const trace = stopping("0!a");
@@ -112,7 +112,7 @@ describe("what cannot be checked", () => {
     expect(() => checkTrace(broken, tracePropertiesOf(["FRB5"]))).toThrow(HistoryError);
   });
 
-  it("other ports are passed over", () => {
+  it("ignores the events of inner ports unless that port is selected", () => {
     const trace = stopping("0!a", "0!b", "1<0b");
     const inner = trace.events.map(
       (event): TraceEvent => ({

@@ -2,10 +2,7 @@ import { type Prepared, runCampaign } from "../../src/simulate/index.ts";
 import { brokenAtKnownSeed, collectSeed } from "./known-seeds.ts";
 import { untilFound } from "./until-found.ts";
 
-/**
- * The first of some properties that random runs violate. The seed that an earlier search collected under this key is tried
- * first, which saves the others.
- */
+/** Returns the first of `properties` that a random run violates. Tries the known seed for `key` before searching. */
 export const firstViolated = (
   prepared: Prepared,
   key: string,

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { type Prepared, type RunSource, runOnce } from "../../src/simulate/index.ts";
 
 const file = fileURLToPath(new URL("known-seeds.json", import.meta.url));
-/** `npm run known-seeds` collects here what the searches find. */
+/** `npm run known-seeds` sets this to the file in which the searches record their seeds. */
 const collected = process.env["QUORATE_COLLECT_SEEDS"];
 
 const seeds = (collected === undefined && existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {}) as {
@@ -11,8 +11,8 @@ const seeds = (collected === undefined && existsSync(file) ? JSON.parse(readFile
 };
 
 /**
- * The first of some properties that breaks under the seed that an earlier search found. Undefined where none is known, or
- * where the code has changed so that it no longer breaks there: then the search has to find another one.
+ * Returns the first of `properties` that the known seed for `key` violates. Returns undefined if there is no such seed,
+ * or if it no longer causes a violation. The caller then has to search.
  */
 export const brokenAtKnownSeed = (
   prepared: Prepared,
@@ -27,7 +27,7 @@ const brokenAt = (prepared: Prepared, source: RunSource, properties: readonly st
   runOnce(prepared, source, { cover: "outside" }).violations.find(({ property }) => properties.includes(property))
     ?.property;
 
-/** Collects a seed that took many runs to find, if it alone shows the violation. */
+/** Records a seed that took many runs to find, provided that it reproduces the violation by itself. */
 export const collectSeed = (
   prepared: Prepared,
   key: string,

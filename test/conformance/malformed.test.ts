@@ -8,32 +8,32 @@ import { manualHost } from "../support/manual-host.ts";
 import { runsOf } from "../support/scale.ts";
 import { malformed, notPlain } from "./malformed.ts";
 
-/** What was sent in a few honest runs: the words that are then deformed. */
-interface Word {
+/** A message from an honest run, used as the template for malformed ones. */
+interface SampleMessage {
   readonly channel: string;
   readonly body: unknown;
 }
 
-const wordsMax = 400;
+const samplesMax = 400;
 const seeds = runsOf(40, 160);
 const liesMin = runsOf(125, 500);
 
-const wordsOf = (scenario: AnyScenario, model: Scenario["model"]): readonly Word[] => {
+const sampleMessages = (scenario: AnyScenario, model: Scenario["model"]): readonly SampleMessage[] => {
   const prepared = prepare(scenario, {}, model);
-  const words = [1, 2, 3].flatMap((seed) => {
+  const samples = [1, 2, 3].flatMap((seed) => {
     const { trace } = runOnce(prepared, { kind: "seed", seed, edits: [] }, { trace: true, eventsMax: 2_000 });
     return (trace?.events ?? []).flatMap(({ kind, path, data }) =>
       kind === "send" && path !== undefined ? [{ channel: path, body: data }] : [],
     );
   });
-  return words.slice(0, wordsMax);
+  return samples.slice(0, samplesMax);
 };
 
-/** A scenario whose traitors and whose network have nothing to say but nonsense. */
-const talkingNonsense = (scenario: Scenario, words: readonly Word[], seed: number): AnyScenario => {
+/** Changes a scenario so that its Byzantine processes and its network send only malformed messages. */
+const withMalformedMessages = (scenario: Scenario, samples: readonly SampleMessage[], seed: number): AnyScenario => {
   const below = drawing(seed);
   const vocabulary = Array.from({ length: 60 }, () => {
-    const { channel, body } = words[below(words.length)]!;
+    const { channel, body } = samples[below(samples.length)]!;
     return { channel, body: malformed(below, body) };
   }).filter(({ body }) => refusalOf(body, "word") === undefined);
   const setup: Scenario["setup"] = (...args): Setup => {
@@ -47,15 +47,15 @@ const talkingNonsense = (scenario: Scenario, words: readonly Word[], seed: numbe
   return { ...scenario, setup } as unknown as AnyScenario;
 };
 
-/** The scenarios in those of their claimed models in which somebody may lie. */
-const lied = (scenarios as unknown as readonly Scenario[]).flatMap((scenario) =>
+/** Each pair of a scenario and a claimed model that has Byzantine processes or an arbitrary network. */
+const byzantineCases = (scenarios as unknown as readonly Scenario[]).flatMap((scenario) =>
   [scenario.model, ...(scenario.alsoModels ?? [])]
     .filter(({ network, nodes }) => network === "arbitrary" || nodes === "byzantine")
-    .map((model) => ({ scenario, model, words: wordsOf(scenario as unknown as AnyScenario, model) })),
+    .map((model) => ({ scenario, model, words: sampleMessages(scenario as unknown as AnyScenario, model) })),
 );
 
-describe("a voice from outside the group", () => {
-  it("counts for nothing where the group alone makes the quorums", () => {
+describe("a message from a process outside the group", () => {
+  it("does not count toward a quorum", () => {
     const { setup } = prepare(doubleEchoScenario);
     const host = manualHost(among([0, 1, 2, 3], setup.processes[0]!.stack as Bound<never>), { nodes: [0, 1, 2, 3, 4] });
     host.machine.boot();
@@ -69,14 +69,14 @@ describe("a voice from outside the group", () => {
 });
 
 describe("malformed messages", () => {
-  it("there are scenarios that claim to bear them", () => {
-    expect(lied.length).toBeGreaterThanOrEqual(5);
-    for (const { words } of lied) expect(words.length).toBeGreaterThan(0);
+  it("are tested on at least five scenarios", () => {
+    expect(byzantineCases.length).toBeGreaterThanOrEqual(5);
+    for (const { words: samples } of byzantineCases) expect(samples.length).toBeGreaterThan(0);
   });
 
-  for (const { scenario, model, words } of lied) {
+  for (const { scenario, model, words: samples } of byzantineCases) {
     describe(`${scenario.id}, ${model.network} × ${model.nodes}`, () => {
-      it("make no handler throw, whatever is in them", () => {
+      it("never make a handler throw", () => {
         const { setup } = prepare(scenario as unknown as AnyScenario, {}, model);
         const below = drawing(1);
         const last = setup.processes.length - 1;
@@ -86,7 +86,7 @@ describe("malformed messages", () => {
           const host = manualHost(setup.processes[1]!.stack, { self: 1, nodes });
           host.machine.boot();
           for (let count = 0; count < 200; count++) {
-            const { channel, body } = words[below(words.length)]!;
+            const { channel, body } = samples[below(samples.length)]!;
             const nonsense = wire ? malformed(below, body) : malformed(below, body, notPlain());
             const from = below(20) === 0 ? last + 1 + below(3) : below(last + 1);
             host.deliver(channel, from, nonsense);
@@ -96,10 +96,10 @@ describe("malformed messages", () => {
         }
       });
 
-      it("break no property of those who are correct", () => {
+      it("violate no property of the correct processes", () => {
         let struck = 0;
         for (let seed = 1; seed <= seeds || (struck <= liesMin && seed <= 10 * seeds); seed++) {
-          const nonsense = talkingNonsense(scenario, words, 1 + Math.floor(seed / 4));
+          const nonsense = withMalformedMessages(scenario, samples, 1 + Math.floor(seed / 4));
           const prepared = prepare(nonsense, model.network === "arbitrary" ? { forgery: 0.5 } : {}, model);
           const run = runOnce(prepared, { kind: "seed", seed, edits: [] }, { eventsMax: 20_000 });
           expect(run.violations).toEqual([]);

@@ -4,7 +4,7 @@ const pick = <T>(below: Below, from: readonly T[]): T => from[below(from.length)
 
 const nested = (depth: number): unknown => (depth === 0 ? "deep" : [nested(depth - 1)]);
 
-/** Values that plain data can hold, so that a wire brings them. */
+/** Unusual plain-data values, all of which can arrive over the wire. */
 const strange = (): readonly unknown[] => [
   ...[undefined, null, true, 0, 1, -1, 0.5, 99, 2 ** 53, 1e308, -(2 ** 31), 7n, -1n],
   ...["", "x", "0", "length", "constructor", "__proto__", new Uint8Array(), new Uint8Array([1]), []],
@@ -12,12 +12,12 @@ const strange = (): readonly unknown[] => [
   ...[nested(40), Array.from({ length: 300 }, (_, at) => at), "x".repeat(20_000), { path: null, signatures: 3 }],
 ];
 
-/** Values that no wire brings, and a host without a wire might. */
+/** Values that can't be serialized, but that an in-process host could deliver. */
 export const notPlain = (): readonly unknown[] => [
   ...[Number.NaN, Number.POSITIVE_INFINITY, -0, Symbol("s"), () => 1, new Date(0), Object.create(null), new Array(5)],
 ];
 
-/** One part of a message exchanged for something strange: a value, a field left out, added, or a list cut short. */
+/** Corrupts one part of a message: replaces a value, adds or removes a field, or changes the length of a list. */
 export const malformed = (below: Below, value: unknown, others: readonly unknown[] = strange()): unknown => {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array || below(4) === 0)
     return pick(below, others);

@@ -4,10 +4,10 @@ import { runsOf } from "../support/scale.ts";
 import { firstViolated } from "./first-violated.ts";
 
 const seedsMax = 2_000;
-/** For a change that must not be reported. */
+/** The seed budget for an equivalent mutant, which must cause no violation. */
 const equivalentSeedsMax = runsOf(200, 2_000);
 
-/** The first property of a mutant that breaks, looked for with the scenario and the seeds of the correct protocol. */
+/** Runs a mutant in the scenario of the correct protocol, and returns the first property that it violates. */
 const firstBroken = (mutant: Mutant, scenarios: readonly AnyScenario[]): string | undefined => {
   const scenario = scenarios.find((one) => (one as unknown as Scenario).id === mutant.scenario);
   if (scenario === undefined) throw new Error(`mutant ${mutant.id} names scenario ${mutant.scenario}, which is none`);
@@ -19,7 +19,7 @@ const firstBroken = (mutant: Mutant, scenarios: readonly AnyScenario[]): string 
   return firstViolated(prepared, mutant.id, mutant.violates, runs);
 };
 
-/** What every mutant must do: be found, by a property that it names; one that is equivalent must not be reported. */
+/** Declares a test per mutant: it must violate one of its listed properties, or none if it is equivalent. */
 export const mutantsAreFound = (mutants: readonly Mutant[], scenarios: readonly AnyScenario[]): void => {
   describe("mutants", () => {
     for (const mutant of mutants) {

@@ -4,7 +4,7 @@ import { scenarios } from "../../src/lab/index.ts";
 import { type Prepared, prepare, runOnce, type Scenario } from "../../src/simulate/index.ts";
 import { saveRun } from "../../src/simulate/replay/saved-run.ts";
 
-/** The scenario with one property, which is violated once its indications are `all`. */
+/** Replaces the scenario's properties with one that is violated when the indications so far equal `all`. */
 const endingWith = (prepared: Prepared, all: string | null, seen: (text: string) => void): Prepared => {
   const watch = property<{ text: string }>({
     id: "SAME",

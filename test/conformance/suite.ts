@@ -12,17 +12,16 @@ import { isCampaign, runsOf } from "../support/scale.ts";
 import { brokenAtKnownSeed, collectSeed } from "./known-seeds.ts";
 import { untilFound } from "./until-found.ts";
 
-/** Seeds for each scenario in its claimed model, where its family does not say otherwise. */
+/** The default number of seeds per scenario and claimed model. */
 const seedsByDefault = runsOf(100, 1_000);
-/** Seeds that may be searched for a mark that the runs before did not reach. */
+/** The most seeds per scenario that are searched for coverage marks not yet reached. */
 const markSeedsMax = 1_000;
 const lawSeedsByDefault = runsOf(2, 20);
 const markSeeds = 100;
 
 /**
- * The rare paths that modules declare and that no run takes, over all scenarios together. Those of the modules named in
- * `elsewhere` are not asked for: a family of their own takes them. Nor are those that other runs of the same scenarios
- * have reached.
+ * Returns the coverage marks that no run of these scenarios reaches. Ignores the marks in `reached`, and those of the
+ * modules in `elsewhere`, which other scenarios cover.
  */
 export const unreachedMarks = (
   scenarios: readonly AnyScenario[],
@@ -35,7 +34,7 @@ export const unreachedMarks = (
       for (const mark of marksOf(stack)) if (!elsewhere.some((name) => mark.startsWith(`${name}: `))) left.add(mark);
   for (const mark of reached) left.delete(mark);
   for (const scenario of scenarios) {
-    // In parts: most marks are reached within some hundred seeds.
+    // Search in batches and stop early, because most marks are reached within a few hundred seeds.
     for (let seed = 1; seed <= markSeedsMax && left.size > 0; seed += markSeeds) {
       const { marks } = runCampaign(prepare(scenario), { seed, runs: markSeeds, cover: "outside", shrinkRunsMax: 0 });
       for (const mark of marks.keys()) left.delete(mark);
@@ -45,9 +44,9 @@ export const unreachedMarks = (
 };
 
 /**
- * What every scenario of the lab must do: hold in the model that it claims, with every premise and every declared fault
- * having occurred; break where it says that it breaks; and give the same run when nodes are rebuilt from plain data and
- * messages are frozen.
+ * Declares the tests that every lab scenario must pass. Its properties hold in each claimed model, with every property
+ * checked and every declared fault injected. Its counterexamples are found. Its runs stay the same when nodes are
+ * rebuilt from plain data and messages are frozen.
  */
 export const conformance = (
   scenarios: readonly AnyScenario[],
@@ -66,7 +65,7 @@ export const conformance = (
           const { verdicts, struck, marks } = runCampaign(prepared, {
             runs: seeds,
             cover: "outside",
-            // The next test freezes messages.
+            // The test for hidden state, below, covers frozen messages.
             laws: { rebuild: false, freeze: false },
           });
           for (const mark of marks.keys()) reached.add(mark);
@@ -81,7 +80,7 @@ export const conformance = (
         });
       }
 
-      it("is struck by every declared fault within ten runs", () => {
+      it("injects every declared fault within ten runs", () => {
         const prepared = prepare(scenario as unknown as AnyScenario);
         const { struck } = runCampaign(prepared, { runs: 10, cover: "outside", shrinkRunsMax: 0 });
         expect(declaredFaults(prepared).filter((fault) => !struck.has(fault))).toEqual([]);
@@ -107,7 +106,7 @@ export const conformance = (
           const prepared = prepare(scenario as unknown as AnyScenario, parameters ?? {}, model ?? {}, {
             rules: rules ?? {},
           });
-          // Shrinking takes most of the time: `npm run campaign` also checks the length of the counterexample.
+          // Shrinking is slow, so only `npm run campaign` checks the length of the counterexample.
           const checksLength = isCampaign && eventsMax !== undefined;
           const key = `${scenario.id}: ${name ?? change}`;
           let broken = checksLength ? undefined : brokenAtKnownSeed(prepared, key, [violates]);
@@ -129,7 +128,7 @@ export const conformance = (
     });
   }
 
-  // The last one: what the runs above reached need not be looked for again.
+  // This test must run last, so that it can skip the marks that the tests above reached.
   it("reaches every mark of the modules of its scenarios", () => {
     expect(unreachedMarks(scenarios, elsewhere, reached)).toEqual([]);
   });

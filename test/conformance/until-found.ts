@@ -1,6 +1,6 @@
 import type { CampaignOptions } from "../../src/simulate/index.ts";
 
-/** Options of a campaign that ends with the first run that breaks a property; nothing is shrunk. */
+/** Campaign options that stop at the first violation of `property`, without shrinking. */
 export const untilFound = (property: string): CampaignOptions => {
   let isFound = false;
   return {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { figure2Rules } from "../../src/consensus/raft/raft-rules.ts";
 import { lastWriterWinsRegister } from "../../src/textbook/convergence/last-writer-wins-register.ts";
-import { RaftByHand } from "../support/raft-by-hand.ts";
+import { ManualRaft } from "../support/manual-raft.ts";
 
 it("B15: with timestamps from a clock that is ahead, last writer wins loses the later write", () => {
   const { merge } = lastWriterWinsRegister<string>();
@@ -12,9 +12,9 @@ it("B15: with timestamps from a clock that is ahead, last writer wins loses the 
 
 describe("exam questions on Raft", () => {
   const all = [0, 1, 2, 3, 4];
-  /** Server 0 leads five, and then replicates "x" to some of them. */
-  const replicatedTo = (reached: readonly number[]): RaftByHand => {
-    const servers = new RaftByHand(5, { rules: figure2Rules });
+  /** Elects server 0 in a group of five, and replicates "x" to the servers in `reached`. */
+  const replicatedTo = (reached: readonly number[]): ManualRaft => {
+    const servers = new ManualRaft(5, { rules: figure2Rules });
     servers.elect(0, [1, 2, 3, 4]);
     servers.fire(0, "heartbeat");
     servers.exchange(all);
@@ -22,9 +22,9 @@ describe("exam questions on Raft", () => {
     servers.exchange(reached);
     return servers;
   };
-  const isCommitted = ({ committed }: RaftByHand): boolean => committed.some(({ command }) => command === "x");
+  const isCommitted = ({ committed }: ManualRaft): boolean => committed.some(({ command }) => command === "x");
 
-  it("a leader in a minority commits nothing, and one in a majority does", () => {
+  it("an entry commits on three of five servers, but not on two", () => {
     expect([replicatedTo([0, 1]), replicatedTo([0, 1, 2])].map(isCommitted)).toEqual([false, true]);
   });
 

@@ -13,16 +13,16 @@ describe("measurements of links", () => {
     expect(rows.map(([, formula]) => formula)).toEqual([22, 43, 87, 173, 347, 694, 1_250, 1_250]);
   });
 
-  it("a message is lost if one of its packets is", async () => {
+  it("the measured message loss matches the formula for its number of packets", async () => {
     const { rows } = (await tablesOf("packets", "--set", "runs=200"))[0]!;
     for (const [, formula, measured] of rows) expect(measured).toBeCloseTo(formula!, 1);
   });
 
-  it("a leader in Frankfurt waits for Virginia", async () => {
+  it("a leader in Frankfurt needs 65.5 ms, the round trip to its majority", async () => {
     expect((await tablesOf("regions"))[0]!.rows[0]).toEqual(["Frankfurt", 0.5, 11.5, 65.5, 93.5, 165.5, 65.5]);
   });
 
-  it("without a reply the client sees the same in three runs, of which one executes the call", async () => {
+  it("a client without a reply cannot distinguish three runs, although one executes the call", async () => {
     const [client, server] = await tablesOf<string>("no-reply");
     for (const run of [1, 2, 3])
       expect(client!.rows.map((row) => row[run])).toEqual(["calls like()", "sends call", "sends call", "call failed"]);

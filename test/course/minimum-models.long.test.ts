@@ -19,7 +19,7 @@ it("finds the weakest model of each problem, and each printed command breaks it"
     expect((await quorateHere([...command.split(" "), "--runs", "100"])).status, command).toBe(1);
 });
 
-it("names no model if the time suffices for a few runs only", { timeout: 600_000 }, async () => {
+it("reports no weakest model and exits with 2 if time runs out", { timeout: 600_000 }, async () => {
   const { stdout, status } = await quorateHere(["models", "--json", "--seconds", "0.001"]);
   expect(status).toBe(2);
   expect(JSON.parse(stdout).problems).toMatchObject(Array.from({ length: 8 }, () => ({ weakest: null })));

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { bugsOf } from "../../src/lab/catalog/bugs.ts";
 import { scenarios } from "../../src/lab/index.ts";
 
-// Nothing runs here: the tests of each folder find every counterexample and known bug that its scenarios list.
+// This only checks the catalog. Each folder's tests check that its counterexamples and known bugs are found.
 
 const rowsCount = 88;
 

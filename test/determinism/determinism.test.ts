@@ -8,7 +8,7 @@ const script = fileURLToPath(new URL("./print-hashes.mjs", import.meta.url));
 const hashesOf = (node: string, ...args: readonly string[]): readonly RunHash[] =>
   JSON.parse(execFileSync(node, [script, ...args], { encoding: "utf8", maxBuffer: 1 << 26 })) as RunHash[];
 
-/** Other versions of Node to compare with; the lane that has two names the other one. */
+/** The path of a second Node version to compare with, if the environment provides one. */
 const others = [process.env["QUORATE_OTHER_NODE"] ?? []].flat();
 
 describe("the same seed gives the same hash", () => {
@@ -16,11 +16,11 @@ describe("the same seed gives the same hash", () => {
 
   it("covers every scenario of the lab", () => {
     expect(new Set(here.map(({ scenario }) => scenario)).size).toBe(scenarios.length);
-    // Some scenarios leave nothing to chance, and their runs are the same under each seed; most do not.
+    // A few scenarios make no random choice and have the same hash for every seed.
     expect(new Set(here.map(({ hash }) => hash)).size).toBeGreaterThan(0.8 * here.length);
   });
 
-  it("in two processes, whatever each ran before", () => {
+  it("in two processes that run the scenarios in opposite orders", () => {
     expect(hashesOf(process.execPath, "backwards")).toEqual(here);
   });
 
@@ -29,13 +29,13 @@ describe("the same seed gives the same hash", () => {
   });
 });
 
-describe("the gate can fail", () => {
-  it.each(["map-in-arrival-order", "date", "math-random"])("on %s", (name) => {
+describe("the determinism check", () => {
+  it.each(["map-in-arrival-order", "date", "math-random"])("detects nondeterminism from %s", (name) => {
     const path = fileURLToPath(new URL(`./negative/${name}.mjs`, import.meta.url));
     expect(hashesOf(process.execPath, "backwards", path)).not.toEqual(hashesOf(process.execPath, "forwards", path));
   });
 
-  it("and names the first event in which two runs differ", () => {
+  it("reports the first event at which two runs differ", () => {
     const [scenario] = scenarios;
     expect(firstDifference(traceOf(scenario!, 1), traceOf(scenario!, 1))).toBe(null);
     expect(firstDifference(traceOf(scenario!, 1), traceOf(scenario!, 2))).toMatch(/^event \d+: here .+; there .+/);

@@ -6,7 +6,7 @@ import { runHashes } from "../../dist/entries/simulate.js";
 const [direction, path] = process.argv.slice(2);
 const lab = path === undefined ? scenarios : [(await import(path)).scenario];
 const seeds = [1, 2, 3];
-// Backwards: a process that has run other things before must give the same hashes.
+// Running in reverse order reveals state that leaks from one run to the next.
 const order = direction === "backwards" ? [...lab].reverse() : lab;
 const hashes = runHashes(order, direction === "backwards" ? seeds.reverse() : seeds);
 hashes.sort((a, b) => (a.scenario < b.scenario ? -1 : a.scenario > b.scenario ? 1 : a.seed - b.seed));

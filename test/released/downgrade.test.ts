@@ -7,10 +7,10 @@ import type { NodeId } from "../../src/model/index.ts";
 import { eventually } from "../e2e/processes/replica-processes.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 
-it("once the log needs this build, a replica of the release is refused, with a sentence", async () => {
+it("a 0.1.0 replica is refused with an explanation once the log uses newer features", async () => {
   await using cluster = await MixedCluster.of("0.1.0", "key-value");
   const directoryOf = (id: NodeId): string => join(cluster.cluster.directory, `replica-${id}`);
-  // As after the first entry that the release does not know; replica 2 was away meanwhile.
+  // Simulate that replicas 0 and 1 stored an entry unknown to 0.1.0 while replica 2 was down.
   for (const id of [0, 1]) {
     const identity = JSON.parse(readFileSync(join(directoryOf(id), "replica.json"), "utf8"));
     await needFeatures(nodeFiles, directoryOf(id), identity, ["features"]);
@@ -21,7 +21,10 @@ it("once the log needs this build, a replica of the release is refused, with a s
   await Promise.all([0, 1].map((id) => cluster.start(id, "current")));
   await cluster.start(2, "released");
   const sentence = /member 2 runs an older release, which cannot read the log/;
-  await eventually("replica 2 is told why", () => sentence.test(cluster.saidBy(2)) && sentence.test(cluster.saidBy(0)));
+  await eventually(
+    "replica 2 is told why",
+    () => sentence.test(cluster.outputOf(2)) && sentence.test(cluster.outputOf(0)),
+  );
   await cluster.stop(2);
   await cluster.start(2, "current");
 });

@@ -3,7 +3,7 @@ import type { NodeId } from "../../src/model/index.ts";
 import { eventually } from "../e2e/processes/replica-processes.ts";
 import type { Build, MixedCluster } from "./mixed-cluster.ts";
 
-/** A client that puts one key after the other, and remembers which were acknowledged. */
+/** A client that puts keys sequentially and records the acknowledged ones. */
 interface Writer {
   readonly name: Build;
   readonly client: KeyValueClient;
@@ -11,14 +11,14 @@ interface Writer {
   over: Promise<void>;
 }
 
-/** What a replica has of the load. */
+/** What a client reads back after the load. */
 export interface Found {
   readonly keys: readonly string[];
-  /** How many changes the store has had since the load began. */
+  /** The number of revisions since the load started. */
   readonly changes: number;
 }
 
-/** A client of each build, both of which write without a pause. A write that fails ends the test. */
+/** One client of each build, both writing continuously. A failed write fails the test. */
 export class Load implements AsyncDisposable {
   readonly #writers: readonly Writer[];
   readonly #startedAt: number;
@@ -37,22 +37,22 @@ export class Load implements AsyncDisposable {
     return new Load(writers, await writers[0]!.client.put("load", "begins"));
   }
 
-  /** Waits until each client has had more writes acknowledged. */
-  async goesOn(): Promise<void> {
+  /** Waits until each client has 20 more acknowledged writes. */
+  async awaitProgress(): Promise<void> {
     const before = this.#writers.map(({ acknowledged }) => acknowledged.length);
-    const goesOn = eventually("both clients write", () =>
+    const awaitProgress = eventually("both clients write", () =>
       this.#writers.every(({ acknowledged }, at) => acknowledged.length >= before[at]! + 20),
     );
-    await Promise.race([goesOn, ...this.#writers.map(({ over }) => over)]);
+    await Promise.race([awaitProgress, ...this.#writers.map(({ over }) => over)]);
   }
 
-  /** Makes a replica the leader, by the client of this build. */
-  async lead(id: NodeId): Promise<void> {
+  /** Transfers leadership to a replica, using the current client. */
+  async makeLeader(id: NodeId): Promise<void> {
     const { connection } = this.#writers[1]!.client;
     await eventually(`replica ${id} leads`, async () => {
       const leader = leaderIn([...(await connection.status()).values()])?.member;
       if (leader === id) return true;
-      // One that has just started may be behind, or another change of leader may be under way.
+      // The transfer can fail if the target is still catching up or another leader change is in progress.
       await connection.transferLeadership(id).catch((error: unknown) => {
         if (!(error instanceof OperatorError)) throw error;
       });
@@ -60,7 +60,7 @@ export class Load implements AsyncDisposable {
     });
   }
 
-  /** Ends the writing: all keys that were acknowledged, and what the client of each build finds. */
+  /** Stops writing. Returns the acknowledged keys, and what each client reads back. */
   async end(): Promise<{ readonly acknowledged: readonly string[]; readonly found: readonly Found[] }> {
     this.#isOver = true;
     await Promise.all(this.#writers.map(({ over }) => over));

@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { KeyValueClient } from "../../src/client/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { eventually } from "../e2e/processes/replica-processes.ts";
-import { type Release, type StoredCluster, settle, unpack } from "./release.ts";
+import { localizeCluster, type Release, type StoredCluster, unpack } from "./release.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -19,10 +19,10 @@ export type Build = "released" | "current";
 interface Running {
   readonly child: ChildProcess;
   readonly build: Build;
-  said: string;
+  output: string;
 }
 
-/** Replicas on data that a release stored, each a process of either build. */
+/** A cluster on data that a release stored. Each replica runs either that release or the current build. */
 export class MixedCluster implements AsyncDisposable {
   readonly cluster: StoredCluster;
   readonly #folder: string;
@@ -33,7 +33,7 @@ export class MixedCluster implements AsyncDisposable {
     this.cluster = cluster;
   }
 
-  /** Unpacks the data; no replica runs yet. */
+  /** Unpacks the release and its data without starting a replica. */
   static async of(release: Release, data: "key-value" | "bank" | "pbft"): Promise<MixedCluster> {
     const folder = mkdtempSync(join(tmpdir(), "quorate-released-"));
     unpack(release, "build", join(folder, "build"));
@@ -41,10 +41,10 @@ export class MixedCluster implements AsyncDisposable {
     // A state machine in the data imports the package.
     mkdirSync(join(folder, "node_modules"));
     symlinkSync(root, join(folder, "node_modules", "quorate"));
-    return new MixedCluster(folder, await settle(unpack(release, data, join(folder, "data"))));
+    return new MixedCluster(folder, await localizeCluster(unpack(release, data, join(folder, "data"))));
   }
 
-  /** Opens a client. The released one has the same types: exports.json sees to that. */
+  /** Opens a client. The released client has the same type, because released exports are kept. */
   async client(build: Build): Promise<KeyValueClient> {
     const released = pathToFileURL(join(this.#folder, "build", "dist", "client.js")).href;
     const entry = build === "current" ? { KeyValueClient } : await import(/* @vite-ignore */ released);
@@ -65,28 +65,28 @@ export class MixedCluster implements AsyncDisposable {
     await Promise.all([...this.cluster.replicaFiles.keys()].map((id) => this.start(id, build)));
   }
 
-  /** Starts a replica and waits until clients reach it. */
+  /** Starts a replica and waits until it accepts client connections. */
   async start(id: NodeId, build: Build): Promise<void> {
     const file = this.cluster.replicaFiles.get(id)!;
     const child = spawn(process.execPath, [this.commandOf(build), "serve", "--config", file]);
-    const running: Running = { child, build, said: "" };
+    const running: Running = { child, build, output: "" };
     this.#running.set(id, running);
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding("utf8").on("data", (text: string) => {
-        running.said += text;
+        running.output += text;
       });
     await eventually(`replica ${id} of the ${build} build serves clients`, () => {
-      if (child.exitCode !== null) throw new Error(`replica ${id} (${build}) ended: ${running.said}`);
+      if (child.exitCode !== null) throw new Error(`replica ${id} (${build}) ended: ${running.output}`);
       return this.#isReached(id);
     });
   }
 
-  /** What a running replica has printed. */
-  saidBy(id: NodeId): string {
-    return this.#running.get(id)!.said;
+  /** The output of a running replica so far. */
+  outputOf(id: NodeId): string {
+    return this.#running.get(id)!.output;
   }
 
-  /** Ends a replica; resolves with what it said. */
+  /** Stops a replica and returns its output. */
   async stop(id: NodeId, signal: "SIGTERM" | "SIGKILL" = "SIGTERM"): Promise<string> {
     const running = this.#running.get(id)!;
     this.#running.delete(id);
@@ -96,7 +96,7 @@ export class MixedCluster implements AsyncDisposable {
       child.kill(signal);
       await closed;
     }
-    return running.said;
+    return running.output;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

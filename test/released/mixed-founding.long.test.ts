@@ -6,7 +6,7 @@ import { readReplicaConfiguration } from "../../src/server/index.ts";
 import { eventually } from "../e2e/processes/replica-processes.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 
-it("replicas of this build found a cluster beside a released one, and stop if that one has data", async () => {
+it("current replicas bootstrap a cluster with a 0.1.0 replica, but stop after a wipe if that replica has data", async () => {
   await using cluster = await MixedCluster.of("0.1.0", "key-value");
   const loseDisk = (id: NodeId): void =>
     rmSync(readReplicaConfiguration(cluster.cluster.replicaFiles.get(id)!).directory, { recursive: true, force: true });
@@ -15,7 +15,7 @@ it("replicas of this build found a cluster beside a released one, and stop if th
   for (const id of [0, 2]) await cluster.start(id, "current");
   await using client = await KeyValueClient.open({ cluster: cluster.cluster.clusterFile, timeoutMs: 30_000 });
   await client.put("order", "paid");
-  // As a follower, replica 1 learns a moment later that the put is committed.
+  // A follower learns of the commit slightly later than the leader.
   await eventually("all replicas have applied the put", async () => {
     const applied = [...(await client.connection.status()).values()].map((report) => report?.applied);
     return new Set(applied).size === 1;
@@ -24,10 +24,10 @@ it("replicas of this build found a cluster beside a released one, and stop if th
     await cluster.stop(id, "SIGKILL");
     loseDisk(id);
   }
-  // It may have stopped before clients reach it.
+  // The replica may exit before it accepts connections.
   for (const id of [0, 2]) await cluster.start(id, "current").catch(() => undefined);
   for (const id of [0, 2])
-    await eventually(`replica ${id} stops`, () => /replica 1 knows it with another one/.test(cluster.saidBy(id)));
+    await eventually(`replica ${id} stops`, () => /replica 1 knows it with another one/.test(cluster.outputOf(id)));
   const [entry] = await client.list("order", { consistency: "serializable" });
   expect(Buffer.from(entry!.value).toString()).toBe("paid");
 });

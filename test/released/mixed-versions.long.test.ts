@@ -7,7 +7,7 @@ import { releases } from "./release.ts";
 const rounds = 60;
 
 it.each(releases)(
-  `${rounds} restarts and kills, each into %s or this build, lose no write of a client of either`,
+  `${rounds} restarts and kills, each into %s or this build, lose no write of either build's client`,
   async (release) => {
     await using cluster = await MixedCluster.of(release, "key-value");
     await cluster.startAll("released");
@@ -17,11 +17,11 @@ it.each(releases)(
       const id = draw(3);
       await cluster.stop(id, draw(2) === 0 ? "SIGTERM" : "SIGKILL");
       const writesMeanwhile: boolean = draw(2) === 0;
-      if (writesMeanwhile) await load.goesOn();
-      // Once all three are upgraded, there is no way back.
+      if (writesMeanwhile) await load.awaitProgress();
+      // Replica 0 stays on the release, because a downgrade is impossible once all three are upgraded.
       await cluster.start(id, id === 0 || draw(2) === 0 ? "released" : "current");
-      if (draw(2) === 0) await load.lead(id);
-      await load.goesOn();
+      if (draw(2) === 0) await load.makeLeader(id);
+      await load.awaitProgress();
     }
     const { acknowledged, found } = await load.end();
     const all = { keys: acknowledged, changes: acknowledged.length };

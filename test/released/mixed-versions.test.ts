@@ -3,32 +3,35 @@ import { Load } from "./load.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { releases } from "./release.ts";
 
-it.each(releases)("a rolling upgrade from %s, and back, loses no write of a client of either", async (release) => {
-  await using cluster = await MixedCluster.of(release, "key-value");
-  await cluster.startAll("released");
-  await using load = await Load.start(cluster);
-  await load.goesOn();
-  // Until the last replica is upgraded, any may go back.
-  for (const [id, build] of [
-    [0, "current"],
-    [1, "current"],
-    [0, "released"],
-    [2, "current"],
-    [0, "current"],
-  ] as const) {
-    await cluster.stop(id);
-    await cluster.start(id, build);
-    await load.lead(id);
-    await load.goesOn();
-  }
-  await cluster.stop(0);
-  await expect(cluster.start(0, "released")).rejects.toThrow(/newer/);
-  const { acknowledged, found } = await load.end();
-  expect(acknowledged.length).toBeGreaterThan(200);
-  // Each write took effect once.
-  const all = { keys: acknowledged, changes: acknowledged.length };
-  expect(found).toEqual([all, all]);
-});
+it.each(releases)(
+  "a rolling upgrade from %s, with a rollback midway, loses no write of either build's client",
+  async (release) => {
+    await using cluster = await MixedCluster.of(release, "key-value");
+    await cluster.startAll("released");
+    await using load = await Load.start(cluster);
+    await load.awaitProgress();
+    // A replica can be rolled back until the last one is upgraded.
+    for (const [id, build] of [
+      [0, "current"],
+      [1, "current"],
+      [0, "released"],
+      [2, "current"],
+      [0, "current"],
+    ] as const) {
+      await cluster.stop(id);
+      await cluster.start(id, build);
+      await load.makeLeader(id);
+      await load.awaitProgress();
+    }
+    await cluster.stop(0);
+    await expect(cluster.start(0, "released")).rejects.toThrow(/newer/);
+    const { acknowledged, found } = await load.end();
+    expect(acknowledged.length).toBeGreaterThan(200);
+    // Each write took effect once.
+    const all = { keys: acknowledged, changes: acknowledged.length };
+    expect(found).toEqual([all, all]);
+  },
+);
 
 it("a PBFT cluster of 0.2.0 keeps its keys, and takes writes of both clients, in a rolling upgrade", async () => {
   await using cluster = await MixedCluster.of("0.2.0", "pbft");
@@ -37,7 +40,7 @@ it("a PBFT cluster of 0.2.0 keeps its keys, and takes writes of both clients, in
   for (const id of [3, 2, 1, 0]) {
     await cluster.stop(id);
     await cluster.start(id, "current");
-    await load.goesOn();
+    await load.awaitProgress();
   }
   const { acknowledged, found } = await load.end();
   const all = { keys: acknowledged, changes: acknowledged.length };

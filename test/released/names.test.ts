@@ -51,20 +51,20 @@ describe("the exports of the released entries", () => {
   });
 });
 
-/** The command with these words, as the command line finds it. */
+/** Finds a subcommand by its path of names or aliases. */
 const commandOf = (words: readonly string[]): Command | undefined =>
   words.reduce<Command | undefined>(
     (command, word) => command?.commands.find((one) => one.name() === word || one.aliases().includes(word)),
     program,
   );
 
-it("a name that moved to another entry is marked as deprecated there, with the place to import it from", () => {
+it("a name that moved to another entry stays as a deprecated export that names the new entry", () => {
   const typings = readFileSync(join(root, "dist", "entries", "quorate.d.ts"), "utf8");
   expect(typings).toContain("/** @deprecated Import it from `quorate/model`. */ OutputGate,");
   expect(typings).toMatch(/[,{] stack,/);
 });
 
-describe("what a deprecated export names instead exists", () => {
+describe("the replacement that a deprecation notice names exists", () => {
   const typings = entries.map(([entry]) => entry.replace(/^quorate\/?/, "") || "quorate");
   const notices = typings.flatMap((name) => {
     const text = readFileSync(join(root, "dist", "entries", `${name}.d.ts`), "utf8");

@@ -4,13 +4,12 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { freePorts, readLocalCluster } from "../../src/server/local-cluster/local-cluster.ts";
 
-/** The releases that this build has to work with. */
+/** The releases that this build must stay compatible with. */
 export const releases = ["0.1.0", "0.2.0"] as const;
 
-/** A version of the package. */
 export type Release = (typeof releases)[number];
 
-/** A file that a release made. */
+/** The path of a file that was archived from a release. */
 export const releasedFile = (release: Release, name: string): string =>
   fileURLToPath(new URL(`${release}/${name}`, import.meta.url));
 
@@ -24,11 +23,10 @@ export const unpack = (release: Release, archive: string, folder: string): strin
 const change = (file: string, fields: object): void =>
   writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, "utf8")), ...fields }));
 
-/** The files of a cluster. */
 export type StoredCluster = ReturnType<typeof readLocalCluster>;
 
-/** Gives a cluster that was stored elsewhere ports that are free here, and takes its certificates away. */
-export const settle = async (directory: string): Promise<StoredCluster> => {
+/** Rewrites an unpacked cluster's config files to use free local ports and no TLS. */
+export const localizeCluster = async (directory: string): Promise<StoredCluster> => {
   const stored: { id: number }[] = JSON.parse(readFileSync(join(directory, "replica-0.json"), "utf8")).members;
   const ports = await freePorts(3 * stored.length);
   const at = (id: number, listener: number): string => `127.0.0.1:${ports[3 * id + listener]}`;

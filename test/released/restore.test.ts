@@ -5,7 +5,7 @@ import { expectEnded, holdAndWatch } from "../e2e/service/holder.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { releasedFile } from "./release.ts";
 
-it("a client of 0.2.0 runs through the loss of its cluster and an import into a new one", async () => {
+it("a 0.2.0 client keeps working after its cluster is lost and a backup is imported into a new one", async () => {
   await using mixed = await MixedCluster.of("0.2.0", "key-value");
   await mixed.startAll("released");
   await using kv = await mixed.client("released");
@@ -20,13 +20,13 @@ it("a client of 0.2.0 runs through the loss of its cluster and an import into a 
   expect(await kv.compareAndSet("colour", "blue", "red")).toBe(true);
 });
 
-it("a restore ends the sessions that a set-back log of 0.2.0 gave to two clients", async () => {
+it("a restore ends the session ids that a rolled-back 0.2.0 log issued twice", async () => {
   await using mixed = await MixedCluster.of("0.2.0", "key-value");
   const { directory } = mixed.cluster;
   cpSync(directory, `${directory}.copy`, { recursive: true });
   const clients = [];
   for (const build of ["released", "current"] as const) {
-    // Without the third replica, this build too takes the ids of sessions from the log.
+    // While the third replica is down, the current build also derives session ids from the log.
     await Promise.all([0, 1].map((id) => mixed.start(id, build)));
     for (let count = 0; count < 8; count++) {
       const kv = await mixed.client("current");
@@ -40,7 +40,7 @@ it("a restore ends the sessions that a set-back log of 0.2.0 gave to two clients
     cpSync(`${directory}.copy`, directory, { recursive: true });
   }
   await mixed.json("current", "kv", "import", releasedFile("0.2.0", "backup.jsonl"), "--overwrite", "--restore");
-  // On a slow machine a put is sent twice in its lost session, and fails with an unknown outcome.
+  // On a slow machine, a put can be retried in its lost session and fail with an unknown outcome.
   for (const [at, kv] of clients.entries()) await kv.put(`own/${at}`, "").catch(() => kv.put(`own/${at}`, ""));
   expect(await clients[0]!.list("own/")).toHaveLength(16);
 });

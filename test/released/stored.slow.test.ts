@@ -23,8 +23,8 @@ const expectReleasedFields = async (cluster: MixedCluster, commands: readonly st
   }
 };
 
-describe("what 0.1.0 stored", () => {
-  it("the client program of the release finds its keys in replicas of this build", async () => {
+describe("data stored by 0.1.0", () => {
+  it("the release's client program reads its keys from current replicas", async () => {
     await using cluster = await MixedCluster.of("0.1.0", "key-value");
     await cluster.startAll("current");
     const { stdout, stderr } = spawnSync(
@@ -39,7 +39,7 @@ describe("what 0.1.0 stored", () => {
     await expectReleasedFields(cluster, ["status", "kv get new", "member list"]);
   });
 
-  it("the bank has the money of each account", async () => {
+  it("the bank keeps the balance of each account", async () => {
     await using cluster = await MixedCluster.of("0.1.0", "bank");
     await cluster.startAll("current");
     await using bank = await ServiceConnection.open<never, never, string, number>({
@@ -50,7 +50,7 @@ describe("what 0.1.0 stored", () => {
   });
 });
 
-describe("what 0.2.0 stored", () => {
+describe("data stored by 0.2.0", () => {
   it("a store has its keys, history, leases and held lock", async () => {
     await using cluster = await MixedCluster.of("0.2.0", "key-value");
     await cluster.startAll("current");
@@ -107,8 +107,8 @@ describe("what 0.2.0 stored", () => {
   });
 });
 
-describe.each(releases)("what %s printed", (release) => {
-  it("scripts find every field of the JSON output", async () => {
+describe.each(releases)("output of %s", (release) => {
+  it("every JSON field is still printed", async () => {
     const outputs: { readonly [command: string]: { readonly status: number; readonly fields: readonly string[] } } =
       JSON.parse(readFileSync(releasedFile(release, "json-fields.json"), "utf8"));
     for (const [command, released] of Object.entries(outputs)) {
@@ -125,7 +125,7 @@ describe.each(releases)("what %s printed", (release) => {
     expect([status, stdout.length > 1_000]).toEqual([0, true]);
   });
 
-  it("a replay string is read: its run was made by other code, which --anyway accepts", async () => {
+  it("a replay string is refused as coming from other code, and replays with --anyway", async () => {
     const string = readFileSync(releasedFile(release, "replay.txt"), "utf8").trim();
     const refused = await quorateHere(["replay", string]);
     expect(refused).toMatchObject({ status: 64, stderr: expect.stringContaining("--anyway") });

@@ -32,7 +32,7 @@ it.each([
   expect(await once(startPod(settings), "exit")).toEqual([exitCode, null]);
 });
 
-it("an evicted pod leaves its result, and is retried", async () => {
+it("an evicted pod saves its partial result and exits with 1, so that it is retried", async () => {
   const pod = startPod({ SCENARIO: "holding.ts", RUNS: "100000000", JOB_COMPLETION_INDEX: "1" });
   await expect.poll(() => existsSync(join(folder, "running"))).toBe(true);
   pod.kill("SIGTERM");

@@ -24,7 +24,7 @@ describe("the changed lines of known bugs", () => {
     expect(same.map(([bug]) => bug)).toEqual([]);
   });
 
-  it("begin on one line only, so that the build can say which", () => {
+  it("each match exactly one source line, so that the build can locate them", () => {
     const linesOf = ({ file, text }: SourceText): readonly string[] =>
       read(file)
         .split("\n")

@@ -14,7 +14,7 @@ import { isCampaign, runsOf } from "../support/scale.ts";
 const page = readFileSync(new URL("../../docs/guides/course.md", import.meta.url), "utf8");
 const commands = [...page.matchAll(/`npx quorate (\w+ [^`]+|models)`/g)].map(([, command]) => command!);
 
-/** The verdicts of a `run` command, by the command's own driver, without shrinking. */
+/** Computes the verdicts of a `run` command with the shared search driver, without shrinking. */
 const verdictsOf = (command: string, runsMax: number, wanted: string | undefined) => {
   const { words, model, parameters, bug } = readCommand(command);
   const options = new Set(["--set", "--bug", "--network", "--nodes", "--timing", "--seed", "--runs"]);
@@ -40,7 +40,7 @@ const verdictsOf = (command: string, runsMax: number, wanted: string | undefined
   return searchAndReport(prepared, search, task).report.verdicts;
 };
 
-/** As many as the command makes. */
+/** The command's default for --runs. */
 const runsDefault = 1_000;
 
 const expectVerdict = (command: string, violates: string | undefined): void => {
@@ -49,7 +49,7 @@ const expectVerdict = (command: string, violates: string | undefined): void => {
     return expect(verdicts).toContainEqual(expect.objectContaining({ property: violates, verdict: "violated" }));
   }
   const few = verdictsOf(command, runsOf(20, runsDefault), undefined);
-  // The premise of a property may be rare.
+  // A short search may never check a rare property, so an undecided one is repeated in full.
   const verdicts = outcomeOf({ verdicts: few }) === "unknown" ? verdictsOf(command, runsDefault, undefined) : few;
   expect(verdicts.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
 };
@@ -72,7 +72,7 @@ describe("docs/guides/course.md", () => {
     expect(commands.length + page.split("not in the lab yet").length - 1).toBe(concepts.length + 1);
   });
 
-  // `models` takes long: course/minimum-models.long.test.ts runs it. Other long ones wait for the campaign.
+  // `models` runs in course/minimum-models.long.test.ts. The other slow commands run only in the campaign.
   const elsewhere = isCampaign ? /^(lab|models)/ : /^(lab|models|measure (gossip|sharding)|bounds --broadcasts)/;
   const lessons = course
     .flatMap((chapter) => chapter.concepts)

@@ -12,14 +12,14 @@ interface Block {
   readonly file: string;
   readonly line: number;
   readonly text: string;
-  /** A `text` block that shows what the commands in the block before it print. */
+  /** Whether this `text` block shows the output of the preceding `sh` block. */
   readonly isOutput: boolean;
 }
 
 function blocksOf(markdown: string): readonly Block[] {
   return [...markdown.matchAll(/^( *)```(.*)\n([\s\S]*?)^\1```$/gm)].map((match, index) => {
     const [, indent = "", info = "", indented = ""] = match;
-    // Those of a list stand further right.
+    // A block inside a list item is indented.
     const text = indented.replaceAll(new RegExp(`^${indent}`, "gm"), "");
     const [language = "", ...rest] = info.trim().split(" ");
     const named = /^name=([\w.-]+\.ts)$/.exec(rest.join(" "))?.[1];
@@ -33,7 +33,7 @@ function run(args: readonly string[], cwd: string): { readonly status: number | 
   return { status, output: stdout + stderr };
 }
 
-/** One folder for the blocks of one page, inside the package, where `quorate/…` means this very clone. */
+/** Creates a folder for a page's blocks. It is inside the package, so `quorate/…` resolves to this clone. */
 function folderFor(page: string): string {
   const folder = join(root, ".cache", "docs", basename(page, ".md"));
   rmSync(folder, { recursive: true, force: true });
@@ -72,7 +72,7 @@ const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as
 /** What the commands of the last `sh` block printed, for the `text output` block that follows it. */
 let printed = "";
 
-/** They run until Ctrl-C, or need a cluster: `test/e2e/service/readme.test.ts` runs those of the README. */
+/** These run until Ctrl-C or need a cluster. `test/e2e/service/readme.test.ts` runs those in the README. */
 const clusterCommands: ReadonlySet<string> = new Set([
   "up",
   "serve",
@@ -89,7 +89,7 @@ const clusterCommands: ReadonlySet<string> = new Set([
   "recover",
   "mark-restored",
 ]);
-/** Cluster commands whose first word names another command. */
+/** Cluster commands that have subcommands. */
 const commandGroups: ReadonlySet<string> = new Set(["kv", "lease", "member", "log"]);
 const helpTexts = new Map<string, ReturnType<typeof run>>();
 
@@ -102,15 +102,15 @@ const helpOf = (folder: string, args: readonly string[]): ReturnType<typeof run>
   return help;
 };
 
-/** That the command and its options exist. */
+/** Checks that the command and its options exist, without running it. */
 function checkClusterCommand(folder: string, command: string, args: readonly string[]): string | undefined {
   const { status, output } = helpOf(folder, args);
-  if (status !== 0) return `\`${command}\` is no command: ${output}`;
+  if (status !== 0) return `\`${command}\` is not a command: ${output}`;
   const unknown = args.find((word) => word.startsWith("--") && !output.includes(word));
   return unknown === undefined ? undefined : `\`${command}\`: there is no option ${unknown}`;
 }
 
-/** Runs the project's own command; of npm it checks that the script exists, since running the suite would not end. */
+/** Runs a `quorate` command. For npm, only checks that the script exists: `npm test` would recurse forever. */
 function checkCommand(folder: string, line: string): string | undefined {
   const [command = "", comment = ""] = line.split(" # ");
   const [tool, ...args] = command.trim().split(/\s+/);
@@ -124,7 +124,7 @@ function checkCommand(folder: string, line: string): string | undefined {
   const script = tool === "npm" && args[0] === "run" ? args[1] : args[0];
   if (tool === "npm" && script !== undefined && (script in manifest.scripts || script === "install")) return undefined;
   if (tool === "git" || tool === "cd" || tool === ".ci/run") return undefined;
-  return `\`${command}\` is no command that this test knows`;
+  return `\`${command}\` is not a command that this test knows`;
 }
 
 const plainLines = (text: string): string =>
@@ -134,7 +134,7 @@ const plainLines = (text: string): string =>
     .join("\n")
     .replace(/^\n+|\n+$/g, "");
 
-/** Shown output must stand in the real one; a "…" is where something was left out. */
+/** Checks that the documented output appears in the real output. "…" matches any text. */
 function checkOutput(text: string): string | undefined {
   const parts = plainLines(text).split("…");
   const pattern = parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("[\\s\\S]*?");
@@ -148,11 +148,11 @@ function checkJson(text: string): string | undefined {
     JSON.parse(text);
     return undefined;
   } catch (error) {
-    return `is no JSON: ${String(error)}`;
+    return `is not valid JSON: ${String(error)}`;
   }
 }
 
-/** Whether another block imports the file of this one, or a command loads it: then it runs there. */
+/** Whether another block or a command loads this block's file, in which case it isn't run separately. */
 const isLoadedBy = (blocks: readonly Block[], { file }: Block): boolean =>
   blocks.some(({ language, text }) => text.includes(language === "ts" ? `"./${file}"` : ` ${file}`));
 
@@ -177,13 +177,13 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
   }
 }
 
-/** Links to files of the repository that are not there. */
+/** Finds relative links whose target doesn't exist. */
 const brokenLinks = (page: string, markdown: string): readonly string[] =>
   [...markdown.matchAll(/\]\(([^)#\s]+)(?:#[^)\s]*)?\)/g)].flatMap(([, target = ""]) =>
     /^[a-z]+:/.test(target) || existsSync(join(root, dirname(page), target)) ? [] : [`${page} links to ${target}`],
   );
 
-/** Compiles and runs every code block of a page and follows its links; one line for each that is wrong, empty when all are right. */
+/** Compiles and runs a page's code blocks, and checks its links. Returns one line per problem. */
 export function checkPage(page: string): readonly string[] {
   const markdown = readFileSync(join(root, page), "utf8");
   const blocks = blocksOf(markdown);

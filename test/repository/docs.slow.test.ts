@@ -9,26 +9,26 @@ const pagesIn = (folder: string): string[] =>
 const pages = [...pagesIn(""), ...["guides", "reference", "internals"].flatMap((name) => pagesIn(`docs/${name}/`))];
 
 describe("the code blocks of the documentation", () => {
-  it.each(pages)("%s says nothing that does not work", (page) => {
+  it.each(pages)("%s has only working code blocks and links", (page) => {
     expect(checkPage(page)).toEqual([]);
   });
 
-  it("right blocks pass", () => {
+  it("the check passes correct blocks", () => {
     expect(checkPage("test/repository/gates/docs/right-blocks.md")).toEqual([]);
   });
 
-  it("each wrong block is named: the check can fail", () => {
+  it("the check reports each incorrect block", () => {
     const page = "test/repository/gates/docs/wrong-blocks.md";
     const findings = checkPage(page);
     expect(findings).toHaveLength(9);
     expect(findings[0]).toMatch(/does not compile[\s\S]*TS2322/);
     expect(findings[1]).toMatch(/:7 ended with 1[\s\S]*compiles, but fails/);
-    expect(findings[2]).toContain(":11 `npm run no-such-script` is no command");
-    expect(findings[3]).toContain(":11 `make all` is no command");
-    expect(findings[4]).toContain(":16 is no JSON");
+    expect(findings[2]).toContain(":11 `npm run no-such-script` is not a command");
+    expect(findings[3]).toContain(":11 `make all` is not a command");
+    expect(findings[4]).toContain(":16 is not valid JSON");
     expect(findings[5]).toContain(':20 has the language ""');
     expect(findings[6]).toContain(":28 is not what the commands before it print: quorate: there is no scenario");
-    expect(findings[7]).toContain("`npm run no-such-script-in-a-list` is no command");
+    expect(findings[7]).toContain("`npm run no-such-script-in-a-list` is not a command");
     expect(findings[8]).toContain("links to no-such-page.md");
   });
 });

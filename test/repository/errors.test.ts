@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 
-// Every error has a code and stands on the page with its cause and its remedy; so has every exit code.
+// docs/reference/errors.md must list every error class and exit code, with its cause and remedy.
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const page = readFileSync(join(root, "docs", "reference", "errors.md"), "utf8");
@@ -19,7 +19,7 @@ interface ErrorClass {
   readonly code: string | undefined;
 }
 
-/** The classes of a source that extend Error, or one of ours, with the text of their `code`. */
+/** Finds the exported error classes in a source text, with their `code`. */
 const errorClassesIn = (source: string): readonly ErrorClass[] =>
   [...source.matchAll(/^export class (\w+) extends \w*Error\b([\s\S]*?)^\}/gm)].map(([, name = "", body = ""]) => ({
     name,
@@ -32,7 +32,7 @@ const sources = readdirSync(join(root, "src"), { recursive: true, encoding: "utf
 const classes = sources.flatMap(errorClassesIn);
 
 describe("the page of errors", () => {
-  it("finds the classes that extend Error, however they are written", () => {
+  it("the source scan finds every class that extends an error class", () => {
     const written = sources.flatMap((source) => [...source.matchAll(/\bclass (\w+) extends \w*Error\b/g)]);
     expect(classes.map(({ name }) => name).sort()).toEqual(written.map(([, name]) => name).sort());
     expect(classes.length).toBeGreaterThan(5);
@@ -44,13 +44,13 @@ describe("the page of errors", () => {
     for (const cell of row?.slice(2) ?? []) expect(cell).not.toBe("");
   });
 
-  it("names no class that is gone, and no code twice", () => {
+  it("lists exactly the existing classes, each with a distinct code", () => {
     const listed = rows.flatMap(([first = ""]) => /^`(\w+Error)`$/.exec(first)?.[1] ?? []);
     expect(listed.sort()).toEqual(classes.map(({ name }) => name).sort());
     expect(new Set(classes.map(({ code }) => code)).size).toBe(classes.length);
   });
 
-  it("a class without a code is seen: the check can fail", () => {
+  it("the source scan detects a class without a code", () => {
     expect(errorClassesIn(`export class Bare extends Error {\n  readonly name = "Bare";\n}\n`)).toEqual([
       { name: "Bare", code: undefined },
     ]);

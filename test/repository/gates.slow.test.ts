@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
 import { importsOf } from "./import-graph.ts";
 
-// Each gate is run on an example that it must refuse: a gate that cannot fail is worth nothing.
+// Runs each gate on an example that it must reject, which shows that the gate can fail.
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const gates = join(root, "test", "repository", "gates");
@@ -31,8 +31,8 @@ function run(
   return { status, output: stdout + stderr };
 }
 
-/** The findings that a negative example announces at its line ends, as "file:line rule". */
-function announced(folder: string, file: string): readonly string[] {
+/** The findings that an example expects, taken from its `// ✗` comments, as "file:line rule". */
+function expectedFindings(folder: string, file: string): readonly string[] {
   const lines = readFileSync(join(folder, file), "utf8").split("\n");
   return lines.flatMap((line, index) => {
     const mark = /\/\/ ✗ ?(\S*)$/.exec(line);
@@ -44,12 +44,12 @@ describe("lint", () => {
   const biome = join(root, "node_modules/@biomejs/biome/bin/biome");
   const examples = readdirSync(join(gates, "lint"));
 
-  /** A small project with the real configuration, the examples standing in a room. */
-  function project(room: string): string {
+  /** Creates a small project with the real lint configuration, and the examples in one folder of src. */
+  function project(folderName: string): string {
     const folder = temporaryFolder();
     for (const file of ["biome.json", ".gitignore", "scripts/gates/determinism.grit"])
       cpSync(join(root, file), join(folder, file), { recursive: true });
-    cpSync(join(gates, "lint"), join(folder, "src", room), { recursive: true });
+    cpSync(join(gates, "lint"), join(folder, "src", folderName), { recursive: true });
     return folder;
   }
 
@@ -68,13 +68,13 @@ describe("lint", () => {
     );
   }
 
-  it("refuses in a pure room each line that the examples mark, and no other", () => {
-    const expected = examples.flatMap((file) => announced(join(gates, "lint"), file));
+  it("rejects exactly the marked lines in a pure folder", () => {
+    const expected = examples.flatMap((file) => expectedFindings(join(gates, "lint"), file));
     expect(expected.length).toBeGreaterThan(25);
     expect([...new Set(findings(project("model")))].sort()).toEqual([...expected].sort());
   });
 
-  it("refuses a protocol that imports a checker, the simulator or a scenario; a scenario may", () => {
+  it("rejects a protocol that imports a checker, the simulator or a scenario, but allows this in a scenario", () => {
     const folder = project("model");
     const topic = join(folder, "src", "textbook", "links");
     mkdirSync(topic, { recursive: true });
@@ -107,7 +107,7 @@ describe("lint", () => {
     expect(found.sort()).toEqual(imports.map((_, at) => `server.ts:${at + 1} lint/style/noRestrictedImports`));
   });
 
-  it("lets the rooms with a host use the clock and node: modules", () => {
+  it("allows the clock and node: modules in src/host", () => {
     const found = findings(project("host")).join("\n");
     expect(found).not.toMatch(/plugin|noRestrictedGlobals/);
     expect(found).toMatch(/imports\.ts:4 lint\/style\/noRestrictedImports/);
@@ -122,7 +122,7 @@ describe("lint", () => {
   });
 });
 
-describe("rooms", () => {
+describe("folder dependencies", () => {
   const tsc = join(root, "node_modules/@typescript/native/bin/tsc");
   const pure = [
     "model",
@@ -137,7 +137,7 @@ describe("rooms", () => {
     "search",
     "trace",
   ];
-  /** What a folder may import beside itself, written down a second time. */
+  /** The folders that each folder may import. This deliberately duplicates the tsconfig references. */
   const allowed: Readonly<Record<string, readonly string[]>> = {
     model: [],
     check: ["model"],
@@ -188,56 +188,59 @@ describe("rooms", () => {
       "runners",
     ],
   };
-  const rooms = Object.keys(allowed);
-  /** The compiler also lets a folder import what its references refer to; the linter refuses that where it matters. */
-  const reachable = (room: string): readonly string[] => [
-    ...new Set(allowed[room]!.flatMap((other) => [other, ...reachable(other)])),
+  const folderNames = Object.keys(allowed);
+  /** The compiler also allows transitive references. The linter forbids those where it matters. */
+  const reachable = (folderName: string): readonly string[] => [
+    ...new Set(allowed[folderName]!.flatMap((other) => [other, ...reachable(other)])),
   ];
 
-  /** Every room with its real project file and one file in it. */
-  function house(): string {
+  /** Creates a project in which each folder has its real tsconfig.json and one source file. */
+  function skeletonProject(): string {
     const folder = temporaryFolder();
     for (const file of ["tsconfig.base.json", "tsconfig.json", "package.json"])
       cpSync(join(root, file), join(folder, file));
     symlinkSync(join(root, "node_modules"), join(folder, "node_modules"), "junction");
-    for (const room of rooms) {
-      mkdirSync(join(folder, "src", room), { recursive: true });
-      cpSync(join(root, "src", room, "tsconfig.json"), join(folder, "src", room, "tsconfig.json"));
-      writeFileSync(join(folder, "src", room, "index.ts"), `export const here: string = ${JSON.stringify(room)};\n`);
+    for (const folderName of folderNames) {
+      mkdirSync(join(folder, "src", folderName), { recursive: true });
+      cpSync(join(root, "src", folderName, "tsconfig.json"), join(folder, "src", folderName, "tsconfig.json"));
+      writeFileSync(
+        join(folder, "src", folderName, "index.ts"),
+        `export const here: string = ${JSON.stringify(folderName)};\n`,
+      );
     }
     return folder;
   }
 
-  it("every room has its house rule here", () => {
+  it("every folder of src has a rule in this test", () => {
     const found = readdirSync(join(root, "src"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    expect(found.map(({ name }) => name).sort()).toEqual([...rooms, "entries"].sort());
+    expect(found.map(({ name }) => name).sort()).toEqual([...folderNames, "entries"].sort());
   });
 
-  it.each(rooms)("%s imports what it may and nothing else", (room) => {
-    const folder = house();
-    const others = rooms.filter((other) => other !== room);
+  it.each(folderNames)("%s can import only its allowed folders", (folderName) => {
+    const folder = skeletonProject();
+    const others = folderNames.filter((other) => other !== folderName);
     const lines = others.map((other) => `import { here as ${other} } from "../${other}/index.ts";`);
     const text = `${lines.join("\n")}\nexport const all: readonly string[] = [${others.join(", ")}];\n`;
-    writeFileSync(join(folder, "src", room, "imports.ts"), text);
-    const { output } = run(folder, tsc, "-b", `src/${room}`);
+    writeFileSync(join(folder, "src", folderName, "imports.ts"), text);
+    const { output } = run(folder, tsc, "-b", `src/${folderName}`);
     const refused = [...output.matchAll(/imports\.ts\((\d+),\d+\): error TS6307/g)].map(
       ([, line]) => others[Number(line) - 1],
     );
-    const forbidden = others.filter((other) => !reachable(room).includes(other));
+    const forbidden = others.filter((other) => !reachable(folderName).includes(other));
     expect(refused.sort(), output).toEqual([...forbidden].sort());
   });
 
-  it.each(pure)("%s knows no host", (room) => {
-    const folder = house();
-    cpSync(join(gates, "rooms", "impure.ts"), join(folder, "src", room, "impure.ts"));
-    const { output } = run(folder, tsc, "-b", `src/${room}`);
+  it.each(pure)("%s cannot use host APIs", (folderName) => {
+    const folder = skeletonProject();
+    cpSync(join(gates, "rooms", "impure.ts"), join(folder, "src", folderName, "impure.ts"));
+    const { output } = run(folder, tsc, "-b", `src/${folderName}`);
     const refused = [...output.matchAll(/impure\.ts\((\d+),\d+\): error/g)].map(([, line]) => `impure.ts:${line}`);
-    expect([...new Set(refused)], output).toEqual(announced(join(gates, "rooms"), "impure.ts"));
+    expect([...new Set(refused)], output).toEqual(expectedFindings(join(gates, "rooms"), "impure.ts"));
   });
 });
 
 describe("types", () => {
-  it("refuses a type error in a test, and an expected error that does not come", () => {
+  it("rejects a type error in a test, and an unused @ts-expect-error", () => {
     const { status, output } = run(
       root,
       join(root, "node_modules/@typescript/native/bin/tsc"),
@@ -255,24 +258,24 @@ describe("style", () => {
   const checkStyle = (folder: string) =>
     run(root, join(root, "node_modules/tsx/dist/cli.mjs"), "scripts/gates/check-style.ts", folder);
 
-  it("names each breach of the examples and passes what is fine", () => {
+  it("reports exactly the violations in the examples", () => {
     const { status, output } = checkStyle("test/repository/gates/style");
     expect(output.split("\n").filter((line) => line.includes("test/repository/gates"))).toEqual([
-      "test/repository/gates/style/src/hidden-class.ts:2 a function of 77 lines, at most 70: give a part of it a name",
-      "test/repository/gates/style/src/long-function.ts:2 a function of 74 lines, at most 70: give a part of it a name",
-      "test/repository/gates/style/waived.test.ts:3 .skip in a test: a test runs, once, and counts",
-      "test/repository/gates/style/waived.test.ts:4 .only in a test: a test runs, once, and counts",
-      "test/repository/gates/style/waived.test.ts:5 .todo in a test: a test runs, once, and counts",
-      "test/repository/gates/style/waived.test.ts:6 .skip in a test: a test runs, once, and counts",
-      "test/repository/gates/style/waived.test.ts:7 .skipIf in a test: a test runs, once, and counts",
-      "test/repository/gates/style/waived.test.ts:8 .fails in a test: a test runs, once, and counts",
-      "test/repository/gates/style/waived.test.ts:9 retry in a test: a test runs, once, and counts",
-      "test/repository/gates/style/waived.test.ts:10 .skip in a test: a test runs, once, and counts",
+      "test/repository/gates/style/src/hidden-class.ts:2 a function has 77 lines, the limit is 70: extract a part of it",
+      "test/repository/gates/style/src/long-function.ts:2 a function has 74 lines, the limit is 70: extract a part of it",
+      "test/repository/gates/style/waived.test.ts:3 .skip in a test: tests must not be skipped, retried or expected to fail",
+      "test/repository/gates/style/waived.test.ts:4 .only in a test: tests must not be skipped, retried or expected to fail",
+      "test/repository/gates/style/waived.test.ts:5 .todo in a test: tests must not be skipped, retried or expected to fail",
+      "test/repository/gates/style/waived.test.ts:6 .skip in a test: tests must not be skipped, retried or expected to fail",
+      "test/repository/gates/style/waived.test.ts:7 .skipIf in a test: tests must not be skipped, retried or expected to fail",
+      "test/repository/gates/style/waived.test.ts:8 .fails in a test: tests must not be skipped, retried or expected to fail",
+      "test/repository/gates/style/waived.test.ts:9 retry in a test: tests must not be skipped, retried or expected to fail",
+      "test/repository/gates/style/waived.test.ts:10 .skip in a test: tests must not be skipped, retried or expected to fail",
     ]);
     expect(status).toBe(1);
   });
 
-  it("fails when there is nothing to look at", () => {
+  it("fails for a folder without TypeScript files", () => {
     const { status, output } = checkStyle("test/repository/gates/graph");
     expect(output).toContain("no TypeScript file");
     expect(status).toBe(1);
@@ -280,7 +283,7 @@ describe("style", () => {
 });
 
 describe("imports at run time", () => {
-  it("follows re-exports and lazy imports down to what a pure entry may not reach", () => {
+  it("follows re-exports and dynamic imports to packages and node: modules", () => {
     const found = importsOf(join(gates, "graph", "index.js"));
     expect([...found.foreign].sort()).toEqual(["commander", "node:fs", "node:net"]);
     expect([...found.files].map((file) => file.slice(dirname(file).length + 1)).sort()).toEqual([
@@ -291,7 +294,7 @@ describe("imports at run time", () => {
   });
 });
 
-describe("the outside of the package", () => {
+describe("package gates and scripts", () => {
   const typedoc = join(root, "node_modules/typedoc/bin/typedoc");
 
   it("docs: an export without a docstring is refused", () => {
@@ -308,7 +311,7 @@ describe("the outside of the package", () => {
     expect(status).toBe(4);
   });
 
-  it("api: a report that differs is refused with the way to mend it", () => {
+  it("api: a stale report is refused, with the command that updates it", () => {
     const folder = temporaryFolder();
     cpSync(join(root, "api"), folder, { recursive: true });
     const report = join(folder, "model.api.md");
@@ -356,7 +359,7 @@ describe("the outside of the package", () => {
     expect(["20.19.0", "22.1.0", "24.21.0"].map(setup.nodeComplaint)).toEqual([undefined, undefined, undefined]);
   });
 
-  it("web: a browser that is not there is said in one sentence", () => {
+  it("web: a missing browser is reported in one sentence", () => {
     const { status, stderr } = spawnSync(process.execPath, ["scripts/test-web.mjs"], {
       cwd: root,
       encoding: "utf8",

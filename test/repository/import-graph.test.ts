@@ -9,7 +9,7 @@ const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as
   readonly exports: Readonly<Record<string, { readonly default: string }>>;
   readonly dependencies: Readonly<Record<string, string>>;
 };
-/** The server, its client and the test cluster have sockets. */
+/** These entries use sockets. */
 const withHost = ["./node", "./client", "./testing"];
 const entries = Object.entries(manifest.exports)
   .filter(([name]) => name !== "./package.json")
@@ -26,12 +26,14 @@ describe("the import graph of the built package", () => {
     expect(files.size).toBeGreaterThan(0);
   });
 
-  it.each(pure)("%s reaches no room with a host", (_name, path) => {
-    const rooms = [...importsOf(sourceOf(path)).files].map((file) => relative(join(root, "src"), file).split(sep)[0]);
-    expect(rooms.filter((room) => ["host", "wire", "client", "server", "runners", "cli"].includes(room!))).toEqual([]);
+  it.each(pure)("%s reaches no folder that uses host APIs", (_name, path) => {
+    const folders = [...importsOf(sourceOf(path)).files].map((file) => relative(join(root, "src"), file).split(sep)[0]);
+    expect(
+      folders.filter((folder) => ["host", "wire", "client", "server", "runners", "cli"].includes(folder!)),
+    ).toEqual([]);
   });
 
-  it("quorate/node reaches no package but the library that issues certificates, and that from one file, when asked", () => {
+  it("quorate/node imports only the certificate packages, lazily and from one file", () => {
     const { foreign, files } = importsOf(join(root, manifest.exports["./node"]!.default));
     expect([...foreign].filter((name) => !name.startsWith("node:")).sort()).toEqual([
       "@peculiar/x509",
@@ -58,7 +60,7 @@ describe("the import graph of the built package", () => {
     expect(packages.filter((name) => !(name in manifest.dependencies))).toEqual([]);
   });
 
-  it("the root entry exports nothing that no other entry has, but for the protocols under one name", async () => {
+  it("the root entry only re-exports names of other entries, apart from `protocols`", async () => {
     const names = async (path: string): Promise<string[]> => Object.keys((await import(join(root, path))) as object);
     const others = await Promise.all(
       ["model", "check", "simulate", "explore", "machines", "scenarios", "trace"].map((entry) =>

@@ -3,13 +3,13 @@ import { dirname, resolve } from "node:path";
 import ts from "typescript";
 
 export interface ImportGraph {
-  /** Absolute paths of the files reached, the entry among them. */
+  /** The absolute paths of the imported files, including the entry. */
   readonly files: ReadonlySet<string>;
-  /** Everything imported that is not a file of ours: packages and `node:` modules. */
+  /** The imported packages and `node:` modules. */
   readonly foreign: ReadonlySet<string>;
 }
 
-/** All that a built file imports, however far down, static and lazy imports alike. */
+/** Collects the transitive static and dynamic imports of a file. */
 export function importsOf(entry: string): ImportGraph {
   const files = new Set<string>();
   const foreign = new Set<string>();

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { knownBugsPage } from "../../scripts/docs/known-bugs-page.ts";
 import { idsHeading, isOfTheBook, lab, scenariosPage } from "../../scripts/docs/lab-pages.ts";
 
-// docs/reference/scenarios.md must be what the lab says today: `npm run docs:lab` writes it again.
+// If these tests report a stale page, regenerate it with `npm run docs:lab`.
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const page = readFileSync(join(root, "docs", "reference", "scenarios.md"), "utf8");
@@ -20,7 +20,7 @@ describe("docs/reference/scenarios.md", () => {
     expect(page).toBe(scenariosPage(scenarios));
   });
 
-  it("lists every property id that is not the book's, once", () => {
+  it("lists once each property id that is not from the textbook", () => {
     const listed = page
       .slice(page.indexOf(idsHeading))
       .split("\n")
@@ -32,7 +32,7 @@ describe("docs/reference/scenarios.md", () => {
     expect(listed.filter((id) => !used.has(id))).toEqual([]);
   });
 
-  it("a scenario that is missing, or an id that the book does not have, is seen: the check can fail", () => {
+  it("the check detects a missing scenario and an id that is not from the textbook", () => {
     expect(scenariosPage(scenarios.slice(1))).not.toBe(scenariosPage(scenarios));
     expect(["PL2", "FPL4", "NBAC5"].map(isOfTheBook)).toEqual([true, true, true]);
     expect(["PL4", "RB0", "LIN", "AC1", "gap-free"].map(isOfTheBook)).toEqual([false, false, false, false, false]);

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
 
-// The page of limits against the sources: each constant exists, in that file, with that value.
+// Checks that each constant in docs/reference/limits.md exists in the stated file with the stated value.
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const page = readFileSync(join(root, "docs", "reference", "limits.md"), "utf8");
@@ -12,10 +12,7 @@ const rows = [...page.matchAll(/^\| .+ \| ([\d,]+) \| .+ \| `(\w+)` in `(src\/[\
   ([, value = "", name = "", file = ""]) => ({ name, value: Number(value.replaceAll(",", "")), file }),
 );
 
-/**
- * The value of a constant, or of a field of one, that is a number or a product of numbers; undefined where the source has
- * none of the name.
- */
+/** Evaluates a numeric constant or field in a source text. Returns undefined if the name isn't found. */
 const valueIn = (source: string, name: string): number | undefined => {
   const written = new RegExp(`\\b${name}(?:: number =| =|:) ([\\dx_*+<-][\\dx_ *+<-]*?)(?:[;,]| \\})`).exec(
     source,
@@ -24,7 +21,7 @@ const valueIn = (source: string, name: string): number | undefined => {
 };
 
 describe("the page of limits", () => {
-  it("has rows, each constant once a file", () => {
+  it("lists each constant of a file once", () => {
     expect(rows.length).toBeGreaterThan(10);
     expect(new Set(rows.map(({ name, file }) => `${file} ${name}`)).size).toBe(rows.length);
     expect(page.match(/^\| /gm)).toHaveLength(rows.length + 2);
@@ -34,7 +31,7 @@ describe("the page of limits", () => {
     expect(valueIn(readFileSync(join(root, file), "utf8"), name)).toBe(value);
   });
 
-  it("a constant that is gone or has another value is seen: the check can fail", () => {
+  it("the source scan evaluates constants and detects a missing one", () => {
     expect(valueIn("const otherMax = 5;\n", "goneMax")).toBeUndefined();
     expect(valueIn("export const thereMax: number = 2 * 1_024;\n", "thereMax")).toBe(2_048);
     expect(valueIn("const limits = { otherMax: 5, thereMax: 1_024 };\n", "thereMax")).toBe(1_024);

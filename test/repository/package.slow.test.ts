@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ordinaryProject, ordinaryWords, writeFiles } from "../support/project.ts";
 import { runExamples } from "./readme-examples.ts";
 
-// The package as a user gets it: packed, installed in an empty folder, imported, compiled against, run.
+// Tests the package as a user receives it: packed, and installed in an empty folder.
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const tsc = join(root, "node_modules/@typescript/native/bin/tsc");
@@ -42,7 +42,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(consumer, { recursive: true }));
 
-/** Compiles one file that imports all these entries, under the strictest options that a user may have. */
+/** Compiles a file that imports these entries, with strict compiler options. */
 function compileConsumer(names: readonly string[], types: readonly string[]): string {
   const lines = names.map((name, index) => `import * as entry${index} from "${specifier(name)}";`);
   const used = names.map((_name, index) => `entry${index}`).join(", ");
@@ -66,7 +66,7 @@ function compileConsumer(names: readonly string[], types: readonly string[]): st
 }
 
 describe("the packed package", () => {
-  it("holds the licence and the build, and neither tests nor the notes of a build", () => {
+  it("contains the licence and the build, but no tests or build metadata", () => {
     expect(packed).toEqual(
       expect.arrayContaining(["LICENSE", "README.md", "CHANGELOG.md", "SECURITY.md", "package.json"]),
     );
@@ -106,7 +106,7 @@ describe("the packed package", () => {
     expect(sources.filter((source) => !packed.includes(source))).toEqual([]);
   });
 
-  it("leads from a declaration to its source", () => {
+  it("maps a declaration to its source", () => {
     const path = join(consumer, "node_modules/quorate/dist/entries/testing.d.ts");
     const lines = readFileSync(path, "utf8").split("\n");
     const line = lines.findIndex((text) => text.includes("const assertHolds"));
@@ -117,7 +117,7 @@ describe("the packed package", () => {
     );
   });
 
-  it("names the line of the source where a client fails", () => {
+  it("maps a client's stack trace to the source line", () => {
     const script = `import { KeyValueClient } from "quorate/client";
       await KeyValueClient.open({ cluster: "none.json" }).catch(({ stack }) => console.log(stack));`;
     const stack = run(process.execPath, ["--enable-source-maps", "--input-type=module", "-e", script], consumer);
@@ -159,13 +159,13 @@ describe("the packed package", () => {
     expect(run(process.execPath, [...flags, "-e", script], consumer)).toContain("quorate.cjs");
   });
 
-  it("loads a TypeScript project without tsx, and although no install script ran", () => {
+  it("loads a TypeScript project without tsx and without install scripts", () => {
     writeFiles(join(consumer, "project"), ordinaryProject);
     const command = join(consumer, "node_modules", "quorate", "bin", "quorate.mjs");
     expect(run(process.execPath, [command, "lab", "project/mine.ts"], consumer)).toContain(ordinaryWords);
   });
 
-  it("compiles for a consumer that has no types of any host, but for the entries with sockets", () => {
+  it("compiles without Node's types, except for the entries that use sockets", () => {
     const withHost = ["./node", "./client", "./testing"];
     compileConsumer(
       entries.filter((name) => !withHost.includes(name)),
@@ -174,7 +174,7 @@ describe("the packed package", () => {
     compileConsumer(entries, ["node"]);
   });
 
-  it("a wrong import does not compile: the consumer test can fail", () => {
+  it("the consumer check fails for a wrong import", () => {
     expect(() => compileConsumer(["./no-such-room"], [])).toThrow("TS2307");
   });
 
@@ -184,7 +184,7 @@ describe("the packed package", () => {
     expect(readdirSync(join(consumer, "node_modules", ".bin")).some((name) => name.startsWith("quorate"))).toBe(true);
   });
 
-  it("brings only what docs/reference/platforms.md lists, with its licence, and no install script but that of esbuild", () => {
+  it("installs only dependencies with documented licences, and no install script except esbuild's", () => {
     const lock = JSON.parse(readFileSync(join(consumer, "package-lock.json"), "utf8")) as {
       readonly packages: Readonly<
         Record<string, { readonly version: string; readonly license?: string; readonly hasInstallScript?: boolean }>
@@ -212,14 +212,14 @@ describe("the lock file", () => {
     readonly packages: Readonly<Record<string, Locked>>;
   };
 
-  /** Where Node would find this package from that one: in its own folder, or in one above. */
+  /** Whether the lock file has `name` where Node would resolve it from the package at `from`. */
   function isLocked(from: string, name: string): boolean {
     if (`${from === "" ? "" : `${from}/`}node_modules/${name}` in packages) return true;
     if (from === "") return false;
     return isLocked(from.slice(0, Math.max(from.lastIndexOf("/node_modules/"), 0)), name);
   }
 
-  it("names every package of every platform: npm ci refuses a lock that was written with some out of reach", () => {
+  it("lists the optional packages of every platform, as npm ci requires", () => {
     const missing = Object.entries(packages).flatMap(([path, { dependencies, optionalDependencies }]) =>
       Object.keys({ ...dependencies, ...optionalDependencies }).filter((name) => !isLocked(path, name)),
     );

@@ -9,7 +9,7 @@ const pages = ["../../README.md", "../../docs/guides/writing-a-service.md"]
   .join("\n");
 const blocks = [...pages.matchAll(/```ts(?: name=[\w.-]+)?\n([\s\S]*?)```/g)].map(([, text]) => text!);
 
-/** The example that exports this name, as plain JavaScript: the project has no compiler. */
+/** Returns the example that exports `name`, as JavaScript, because the test project has no compiler. */
 const exampleOf = (name: string): string => {
   const text = blocks.find((block) => block.includes(`export const ${name} =`));
   if (text === undefined) throw new Error(`the pages have no example that exports ${name}`);
@@ -54,8 +54,8 @@ const withCluster = async (
 };
 
 /**
- * Runs the examples of the README and of docs/guides/writing-a-service.md in a project that has quorate installed, with this Node: the simulation of a state machine,
- * and the two client programs against clusters. Returns what they print; throws where one fails.
+ * Runs the examples of the README and of docs/guides/writing-a-service.md in a project that has quorate installed: one
+ * simulation and two client programs. Returns their output, and throws if one fails.
  */
 export const runExamples = async (node: string, folder: string): Promise<string> => {
   for (const [name, text] of Object.entries(programs)) writeFileSync(join(folder, name), text);

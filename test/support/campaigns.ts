@@ -3,7 +3,7 @@ import type { SystemModel } from "../../src/model/index.ts";
 import { type Counterexample, prepare, runCampaign } from "../../src/simulate/index.ts";
 import { untilFound } from "../conformance/until-found.ts";
 
-/** What is changed of a scenario. */
+/** Overrides for a scenario. */
 export interface Change {
   readonly parameters?: { readonly [name: string]: number | string | boolean };
   readonly model?: Partial<SystemModel>;
@@ -16,7 +16,7 @@ const prepared = (id: string, { parameters = {}, model = {}, rules = {} }: Chang
   return prepare(scenario, parameters, model, { rules });
 };
 
-/** The shrunk run that the search finds; fails the test when it finds none. */
+/** Searches for a violation of `property` and returns the shrunk run. Throws if there is none. */
 export const findCounterexample = (id: string, property: string, change: Change = {}, runs = 2_000): Counterexample => {
   const { counterexamples } = runCampaign(prepared(id, change), {
     ...untilFound(property),
@@ -30,7 +30,7 @@ export const findCounterexample = (id: string, property: string, change: Change 
   return found;
 };
 
-/** Ids of the properties that so many runs violate, and of those that they never exercise. */
+/** Returns the ids of the properties that the runs violate, and of those that they never check. */
 export const runsOf = (
   id: string,
   runs: number,

@@ -10,7 +10,7 @@ export const drawing = (seed: number): Below => {
   };
 };
 
-/** Damages a few bytes, and often the length. */
+/** Corrupts a few bytes, and sometimes truncates the input or copies a range within it. */
 export const damaged = (bytes: Uint8Array, draw: Below): Uint8Array => {
   const copy = bytes.slice(0, draw(10) === 0 ? draw(bytes.length) : bytes.length);
   for (let count = draw(4); count >= 0 && copy.length > 0; count--) copy[draw(copy.length)] = draw(256);

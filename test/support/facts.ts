@@ -1,12 +1,12 @@
 import type { Module, Port } from "../../src/model/index.ts";
 
-/** Facts that a node knows; whoever asks later hears of those that are known. */
+/** A set of facts on one node. A user that joins later receives the facts already known. */
 export interface Facts extends Port {
   readonly requests: { readonly know: (fact: string) => void };
   readonly indications: { readonly fact: (fact: string) => void };
 }
 
-/** To be shared by all who use it in a node. */
+/** A module that is meant to be shared by all its users on a node. */
 export const facts = (): Module<{ provides: Facts; uses: Record<never, never>; state: { known: string[] } }> => ({
   name: "facts",
   source: "a test",

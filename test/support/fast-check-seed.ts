@@ -1,4 +1,4 @@
 import fc from "fast-check";
 
-// One seed for all random tests: a test that fails here fails everywhere, and passes nowhere by luck.
+// A fixed seed makes the property-based tests reproducible.
 fc.configureGlobal({ seed: 20_261_120 });

@@ -1,6 +1,6 @@
 import type { Files, LogFile } from "../../src/host/index.ts";
 
-/** A file of which some operations are others. */
+/** Wraps a file and overrides some of its operations. */
 export const fileWith = (file: LogFile, changed: Partial<LogFile>): LogFile => ({
   writeDurably: (bytes, offset) => file.writeDurably(bytes, offset),
   reserve: (offset, length) => file.reserve(offset, length),
@@ -12,7 +12,7 @@ export const fileWith = (file: LogFile, changed: Partial<LogFile>): LogFile => (
   ...changed,
 });
 
-/** Files of which some operations are others. */
+/** Wraps a file system and overrides some operations of each file that it opens. */
 export const filesWith = (files: Files, changed: (file: LogFile) => Partial<LogFile>): Files => ({
   ...files,
   open: async (path) => {

@@ -1,15 +1,15 @@
-// A process that writes numbers down until its disk kills it with SIGKILL, at a write that its starter chose. It prints
-// one line for each number that it acknowledged, and before that how many it found when it started.
+// A test process that appends numbers to a durable log and kills itself with SIGKILL at a chosen write. It prints how
+// many numbers it recovered at startup, and then each number that it acknowledges.
 
 import { type Files, holdingFiles, NodeHost, nodeFiles } from "../../src/host/index.ts";
 import type { Log, Module, Port } from "../../src/model/index.ts";
 import { stack } from "../../src/model/index.ts";
 import { filesWith } from "./files-with.ts";
 
-/** What the process is told. */
+/** The process's argument, passed as JSON. */
 export interface KilledJournalOrders {
   readonly directory: string;
-  /** The write to a file at which it is killed: after a part of a batch, when it is no multiple of `parts`. */
+  /** The number of the file write after which it dies. Unless this is a multiple of `parts`, a batch is torn. */
   readonly killAt: number;
   readonly parts: number;
   readonly lies: boolean;
@@ -19,7 +19,7 @@ export interface KilledJournalOrders {
 interface Journal extends Port {
   readonly requests: { readonly add: (value: number) => void };
   readonly indications: {
-    /** The number of values that were ever added, and whether those that are kept are the last of them. */
+    /** Reports the number of values ever added, and whether the recovered state is consistent. */
     readonly found: (count: number, isWhole: boolean) => void;
     readonly added: (value: number) => void;
   };
@@ -48,7 +48,7 @@ const journal: Module<{
   upon: {
     request: {
       add(_s, io, value) {
-        // Set once, so that it has to be said again before its segment can go.
+        // This value is written only once, so compaction must rewrite it before deleting its segment.
         if (value === 0) io.disk.identity.set("set once");
         io.disk.values.append(value);
         io.disk.last.set(value);
@@ -59,7 +59,7 @@ const journal: Module<{
   },
 };
 
-/** The log is cut now and then, so that its segments are freed. */
+/** The log is truncated every 100 values, so that old segments are deleted. */
 const firstKept = (end: number): number => Math.max(0, Math.floor(end / 100) * 100 - 300);
 
 const killing = (files: Files, killAt: number): Files => {

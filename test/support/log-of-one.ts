@@ -2,7 +2,7 @@ import type { ReplicatedLog } from "../../src/consensus/raft/index.ts";
 import type { Module } from "../../src/model/index.ts";
 import type { Entry, SnapshotChunk } from "../../src/replication/index.ts";
 
-/** The ideal log of one replica: what is proposed is committed at once. A test may look at each entry. */
+/** An ideal single-replica log that commits every proposal immediately. `onProposed` sees each entry. */
 export const logOfOne = (
   onProposed: (entry: Entry) => void = () => undefined,
 ): Module<{

@@ -14,7 +14,7 @@ import {
   type TimerBox,
 } from "../../src/model/index.ts";
 
-/** A host moved by hand: a test decides when a sync ends, when a timer fires, what is delivered. */
+/** A host that the test drives: it decides when syncs complete, timers fire and messages arrive. */
 export interface ManualHost {
   readonly machine: NodeMachine;
   readonly gate: OutputGate;
@@ -30,7 +30,7 @@ export interface ManualHost {
   deliver(channel: string, from: number, body: unknown, keys?: readonly number[]): boolean;
 }
 
-/** Puts a stack on a host moved by hand; it is not booted. */
+/** Creates a manual host for a stack. Call `machine.boot()` to start it. */
 export const manualHost = (
   stack: AnyBound,
   {

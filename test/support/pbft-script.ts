@@ -22,11 +22,11 @@ export const codes: Uint8Array = new Uint8Array([0]);
 export const signed = <T>(signer: number, body: T): Signed<T> => ({ signer, body, proof: new Uint8Array([1]) });
 export const digestOf = (value: unknown): string => JSON.stringify(value);
 
-/** The liar's view change. */
+/** A view change signed by the Byzantine replica. */
 export const changeOf = (view: number, fields: Partial<ViewChange> = {}): Signed<ViewChange> =>
   signed(liar, { view, stable: { sequence: 0, digest: "" }, proof: [], prepared: [], ...fields });
 
-/** An order of a request under number 1. */
+/** A pre-prepare (from the primary) or a prepare for a request at sequence number 1. */
 export const orderOf = (signer: number, view: number, request: Signed<Request<string>>): Signed<Order> =>
   signed(signer, {
     phase: signer === view % replicas.length ? "pre-prepare" : "prepare",
@@ -35,7 +35,7 @@ export const orderOf = (signer: number, view: number, request: Signed<Request<st
     digest: digestOf([request]),
   });
 
-/** What the liar can prove once replica 1 has prepared a request in view 0. */
+/** The certificate that the Byzantine replica can build once replica 1 has prepared a request in view 0. */
 export const certificateOf = (request: Signed<Request<string>>): PreparedCertificate => ({
   order: orderOf(0, 0, request),
   prepares: [orderOf(1, 0, request), orderOf(liar, 0, request)],
@@ -48,10 +48,10 @@ const viewOf = (body: Body): number | undefined => {
   return "view" in body ? body.view : undefined;
 };
 
-/** Three correct PBFT replicas. The test is the fourth, and chooses the order of deliveries and timeouts. */
+/** Three correct PBFT replicas. The test acts as the Byzantine fourth, and orders deliveries and timeouts. */
 export class PbftScript {
   readonly inFlight: Sent[] = [];
-  /** By replica, "number:operation". */
+  /** The operations that each replica executed, as "sequence:operation". */
   readonly executed: string[][] = correct.map(() => []);
   /** Replicas whose writes don't become durable. */
   readonly stalledDisks: Set<number> = new Set();
@@ -128,7 +128,7 @@ export class PbftScript {
     throw new Error(`the replicas still talk after ${deliveriesMax} messages`);
   }
 
-  /** A timely network: everything arrives, and lost messages are sent again. */
+  /** Simulates a synchronous period: delivers all messages and triggers retransmissions. */
   heal(): void {
     for (let round = 0; round < 5; round++) {
       this.fire("progress");
@@ -136,7 +136,7 @@ export class PbftScript {
     }
   }
 
-  /** The messages of one kind that were sent to the liar. */
+  /** The messages of one kind that were sent to the Byzantine replica. */
   seen<Kind extends Body["kind"]>(kind: Kind): Extract<Body, { kind: Kind }>[] {
     return this.inFlight
       .flatMap(({ to, body }) => (to === liar ? [body] : []))

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** Texts by their paths. */
+/** File contents by relative path. */
 export type Files = { readonly [path: string]: string };
 
 /** Writes files below a folder. */
@@ -31,7 +31,7 @@ export const mine: AnyScenario = scenario({ id: "my/words", title: words, parame
       report.premise(); if (kind === "indication") report.violated(words, event); } })] }) });
 `;
 
-/** A project as `npm init` and `tsc` users write it. Each way to import contributes one of `ordinaryWords`. */
+/** A typical TypeScript project. Each import style contributes one word of `ordinaryWords`. */
 export const ordinaryProject: Files = {
   "package.json": '{ "type": "commonjs", "imports": { "#own": "./lib/own.js" } }',
   "tsconfig.json": '{ "extends": "./base.json", /* a comment */ }',

@@ -1,7 +1,7 @@
 import type { Parameters } from "../../src/check/index.ts";
 import type { SystemModel } from "../../src/model/index.ts";
 
-/** A command that runs a scenario, taken apart as a shell and the command line do it. */
+/** The parsed form of a command line that runs a scenario. */
 export interface ReadCommand {
   readonly words: readonly string[];
   readonly model: Partial<SystemModel>;

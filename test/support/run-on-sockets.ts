@@ -27,21 +27,20 @@ export const freeAddresses = async (n: number): Promise<Address[]> => {
   return addresses;
 };
 
-/** How a run on sockets went. */
 export interface SocketRun {
   readonly violations: readonly Violation[];
   readonly exercised: ReadonlyMap<string, number>;
-  /** Requests that were made, indications that came: the run was not empty. */
+  /** The numbers of requests and indications, which show that the run did something. */
   readonly calls: number;
   readonly answers: number;
 }
 
-/** Either host, as this run uses it. */
+/** The common interface of the bare and the durable host. */
 interface Runnable {
   readonly start: () => Promise<void>;
   readonly request: (name: string, ...args: readonly unknown[]) => void;
   readonly stop: () => Promise<void>;
-  /** Whether it reaches all others; the bare host keeps what is sent until it does. */
+  /** Whether it is connected to all peers. Always true for the bare host, which buffers until it is. */
   readonly isLinked: () => boolean;
 }
 
@@ -86,9 +85,8 @@ const durable = (
 };
 
 /**
- * Runs a scenario, unchanged, on the bare host, or on the durable one: the same stacks, the same workload, the same
- * properties, on real TCP and real files. The only fault is the stop of `stopped` after a while, if one is named. What is
- * still owed when the time is over is a violation.
+ * Runs an unmodified scenario on real TCP sockets and files, using the bare or the durable host. The only fault is that
+ * node `stopped`, if given, stops after 300 ms. A liveness property still pending at the time limit is violated.
  */
 export const runOnSockets = async (
   prepared: Prepared,

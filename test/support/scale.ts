@@ -1,4 +1,4 @@
-/** Whether this is `npm run campaign`, which has time for the long searches; `npm test` runs a tenth of the seeds. */
+/** Whether the tests run in `npm run campaign`, which has time for long searches. */
 export const isCampaign: boolean = process.env["QUORATE_CAMPAIGN"] === "1";
 
 /** A count of runs: `short` in `npm test`, `long` in `npm run campaign`. */

@@ -15,7 +15,7 @@ import {
 } from "../../src/replication/index.ts";
 import { logOfOne } from "./log-of-one.ts";
 
-/** A replica by itself, whose timers fire only when a test says so. */
+/** A single replica whose timers fire only when the test calls `fire`. */
 export class SteppedReplica<State, Command, Answer, Query, Result> {
   readonly #replies = new Map<number, ToClient<Answer, Result>[]>();
   readonly #armed = new Map<TimerBox, number>();
@@ -51,7 +51,7 @@ export class SteppedReplica<State, Command, Answer, Query, Result> {
     return this.#replies.get(client)!;
   }
 
-  /** The whole results that a client has received. */
+  /** The query results that a client has received. */
   resultsOf(client: number): Result[] {
     return this.repliesTo(client).flatMap((reply) => (reply.kind === "results" ? reply.results : []));
   }
@@ -65,7 +65,7 @@ export class SteppedReplica<State, Command, Answer, Query, Result> {
     this.request("receive", client, { kind: "query", ids: [...queries.keys()], queries, consistency: "linearizable" });
   }
 
-  /** Sends new commands, or those from number `first` on. Returns the kind of each end, or the reason of a refusal. */
+  /** Sends commands, numbered from `first` if given. Returns each outcome's kind, or its reason if it was refused. */
   execute(
     client: number,
     commands: readonly Command[],

@@ -10,11 +10,11 @@ import {
 } from "../../src/store/index.ts";
 import { Random } from "../chaos/harness/random.ts";
 
-/** At most 12: beyond that, etcd's sort leaves ties in no particular order. */
+/** There are at most 12 keys, because etcd's sort isn't stable for longer lists. */
 const keys = ["\x01", "a", "a\0", "a/1", "a/2", "ab", "b", "b\xff", "c", "\x80", "\xff", "\xff\xff"];
 const values = ["", "1", "10", "2", "\0", "\xfe\xff", "long ".repeat(30)];
 
-/** A store with leases and history, and random requests that fit its state. */
+/** A store with leases and history, and a generator of random requests based on its state. */
 export class RandomStore {
   readonly random: Random;
   readonly machine: ReturnType<typeof storeMachine>;
@@ -31,7 +31,7 @@ export class RandomStore {
     return this.machine.apply(state, command, { index: 1, place: 0, timeMs: 0 });
   }
 
-  /** A state as a replica would restore it from a snapshot. */
+  /** Copies a state by taking a snapshot and restoring it. */
   restored(state: KeyValueState = this.state): KeyValueState {
     const { slicing, version, init } = this.machine;
     const view = slicing!.view(state);
@@ -45,7 +45,7 @@ export class RandomStore {
     return copy;
   }
 
-  /** A range, read in parts. */
+  /** Reads a range in parts and joins them. */
   read(request: RangeRequest): ReturnType<RandomStore["machine"]["query"]> {
     const { part, join } = this.machine.parts!;
     const parts = [part(this.state, request, null)];
@@ -57,12 +57,12 @@ export class RandomStore {
     return this.random.below(count) === 0;
   }
 
-  /** Mostly recent, sometimes in the future. */
+  /** A random revision: usually a recent one, sometimes a future one. */
   revision(): number {
     return Math.max(1, this.state.revision + 1 - this.random.below(this.random.pick([10, 40, 200])));
   }
 
-  /** Mostly alive. */
+  /** A random recent lease id, which is usually still alive. */
   lease(): number {
     return Math.max(1, (this.state.coordination?.lastLease ?? 0) - this.random.below(4));
   }
@@ -127,7 +127,7 @@ export class RandomStore {
     return { ...this.keys(), relation: random.pick(["=", "!=", "<", ">"] as const), ...wanted };
   }
 
-  /** Avoids the two known differences from etcd: a nested transaction comes first, and a deletion has an end. */
+  /** Avoids the two known differences from etcd by putting nested transactions first and bounding deletions. */
   #transaction(depth: number, readsPast: boolean): KeyValueOperation {
     const some = <T>(countMax: number, make: () => T): T[] =>
       Array.from({ length: this.random.below(countMax + 1) }, make);
@@ -135,7 +135,7 @@ export class RandomStore {
       ...(depth > 0 && this.oneIn(3) ? [this.#transaction(depth - 1, readsPast)] : []),
       ...some(3, (): KeyValueOperation => {
         if (this.oneIn(6)) return { kind: "delete", ...this.boundedKeys(), previous: this.oneIn(2) };
-        // With one kind of fault in a request, it does not matter which fault is reported first.
+        // A request gets either leases or past revisions, so the order in which errors are detected doesn't matter.
         return this.oneIn(2)
           ? ({ ...this.#put(!readsPast), key: this.random.pick(keys) } as KeyValueOperation)
           : { kind: "range", ...this.range(readsPast) };

@@ -10,7 +10,7 @@ import {
 } from "../../src/model/index.ts";
 import { type AnyScenario, type Script, type Setup, scenario } from "../../src/simulate/index.ts";
 
-/** Sends what it is told to, and indicates what it hears with its clocks; a write may come first. */
+/** A port for sending a message, writing to disk and setting a timer. Each has an indication for its result. */
 export interface Talk extends Port {
   readonly requests: {
     readonly tell: (to: number, text: string) => void;
@@ -25,7 +25,7 @@ export interface Talk extends Port {
   };
 }
 
-/** The module behind the tests of the simulator: it does nothing but what it is told. */
+/** A minimal module for testing the simulator. It acts only on requests. */
 export const talk = (): Module<{
   provides: Talk;
   uses: { links: Links<string> };
@@ -58,7 +58,7 @@ export const talk = (): Module<{
   },
 });
 
-/** A scenario of `n` talking processes. */
+/** A scenario of `n` processes that run `talk`. */
 export const talking = (
   model: SystemModel,
   scripts: readonly Script[],
@@ -84,7 +84,7 @@ export const talking = (
 
 const talkStack: AnyBound = stack(talk(), { links: network() });
 
-/** A script of calls, one after the other. */
+/** A script of sequential calls at one node. */
 export const calls = (node: number, ...all: readonly (readonly [request: string, ...args: unknown[]])[]): Script => ({
   node,
   calls: all.map(([request, ...args]) => ({ request, args })),

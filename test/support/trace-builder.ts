@@ -1,9 +1,9 @@
 import type { EventId, NodeId, Trace, TraceEvent, TraceHeader } from "../../src/model/index.ts";
 
-/** Fields of an event beside those that the builder fills in. */
+/** Overrides for the event fields that the builder fills in. */
 export type Extra = Partial<Omit<TraceEvent, "id">>;
 
-/** Writes traces by hand: each call is one event, one millisecond after the one before unless `at` says otherwise. */
+/** Builds a trace event by event. By default, each event other than a send advances the time by 1 ms. */
 export class TraceBuilder {
   readonly events: TraceEvent[] = [];
   readonly #names: readonly string[];
@@ -24,7 +24,7 @@ export class TraceBuilder {
     return this.add("send", from, { peer: to, data, at: this.#at, ...extra });
   }
 
-  /** Sends to each of `to`; the ids of the sends, in that order. */
+  /** Sends to each node in `to`, and returns the ids of the send events. */
   broadcast(from: NodeId, to: readonly NodeId[], data: unknown): EventId[] {
     return to.map((node) => this.send(from, node, data));
   }

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll } from "vitest";
 
-/** For tests that throw a hundred thousand errors: most of their time would be the traces. */
+/** Disables stack traces, which dominate the run time of tests that throw very many errors. */
 export const withoutStackTraces = (): void => {
   const traced = Error.stackTraceLimit;
   beforeAll(() => {

@@ -4,7 +4,7 @@ import { type Browser, type BrowserContextOptions, chromium, type Page } from "p
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import { command, type Finished } from "../e2e/cli/command.ts";
 
-/** A wait that takes this long will never end. */
+/** A timeout so long that only a hang reaches it. */
 export const hangMs = 300_000;
 
 const studios: ChildProcess[] = [];
@@ -22,7 +22,7 @@ afterAll(async () => {
   await browser.close();
 });
 
-/** Runs the command to its end. */
+/** Runs the command and waits for it to exit. */
 export const quorate = (args: readonly string[]): Finished =>
   spawnSync(process.execPath, [command, ...args], { encoding: "utf8", timeout: hangMs });
 
@@ -40,8 +40,8 @@ export const startStudio = async (...args: readonly string[]): Promise<string> =
 export const serve = (...args: readonly string[]): Promise<string> => startStudio(...args, "--port", "0");
 
 /**
- * The studio ends searches and runs by the clock. Without it, searches end by their number of runs however busy the
- * machine is, and the limit of a run expires when a test calls `expire()` in the page.
+ * Disables the studio's time limits, so that results don't depend on machine load. Searches then end by run count, and
+ * a run times out only when the test calls `expire()` in the page.
  */
 const stopClocks = async (page: Page): Promise<void> => {
   await page.route("**/engine/worker.js", async (route) => {
@@ -75,7 +75,7 @@ export const open = async (url: string, options: BrowserContextOptions = {}): Pr
 /** Waits until the page has nothing pending. */
 export const idle = (page: Page): Promise<void> => page.locator("main:not([aria-busy=true])").waitFor();
 
-/** Clicks buttons by their names, each when the one before has had its effect. */
+/** Clicks buttons by name, and waits for the page to be idle after each. */
 export const click = async (page: Page, ...names: readonly (string | RegExp)[]): Promise<void> => {
   for (const name of names) {
     await idle(page);

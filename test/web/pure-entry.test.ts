@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-/** Serves the built package as it is: the pure rooms are plain modules and need no bundler. */
+/** Serves dist/ unchanged, because the pure entries are ES modules that need no bundler. */
 const server = createServer((request, response) => {
   const path = normalize(new URL(request.url ?? "/", "http://localhost").pathname);
   if (path === "/")
@@ -40,7 +40,7 @@ describe("the pure entries in Chromium", () => {
       const page = await browser.newPage();
       await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`, { timeout: 0 });
       const path = `/entries/${room === "." ? "quorate" : room}.js`;
-      // As text: the test runner rewrites an import() in a function, and the page does not know what it writes instead.
+      // The script is a string, because the test runner would rewrite an import() inside a function.
       const names = await page.evaluate(`import(${JSON.stringify(path)}).then((room) => Object.keys(room).sort())`);
       const here = (await import(join(root, "dist", path))) as object;
       expect(names).toEqual(Object.keys(here).sort());

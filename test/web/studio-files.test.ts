@@ -61,7 +61,7 @@ describe("a scenario file", () => {
     expect(await hashOf(page)).toBe(await replayedHash(page));
   });
 
-  it("has no network, storage or chance, and what it throws is a sentence", async () => {
+  it("cannot use the network, storage or Math.random, and the error is shown", async () => {
     const url = await serve(scenarioWith(""));
     const page = await open(url);
     await click(page, run);
@@ -81,7 +81,7 @@ describe("a scenario file", () => {
     expect(await page.locator(".violation").textContent()).toContain("(receive.mts:3)");
   });
 
-  it("that loops is stopped, and the run before it still answers", async () => {
+  it("that loops is stopped, and the previous run stays usable", async () => {
     const page = await open(await serve(scenarioWith("while (odd);")));
     await click(page, run);
     await page.getByText("Parameters", { exact: true }).click();
@@ -131,13 +131,13 @@ const choose = async (page: Page, path: string): Promise<void> => {
 };
 
 describe("bad input", () => {
-  it("a foreign trace in UTF-16 opens, says that it shows less, and its text stays text", async () => {
+  it("a foreign trace in UTF-16 opens with a notice of reduced detail, and its markup is escaped", async () => {
     const page = await open(await serve(write("<u>.trace", Buffer.from(`\uFEFF${trace}`, "utf16le"))));
     expect(await page.locator(".outline").textContent()).toContain('b receives "hi" from <i>a</i>');
     expect(await page.locator("header").textContent()).toMatch(/<u>\.trace.*shows less/s);
   });
 
-  it("damaged links and files get a sentence each, and the page goes on", async () => {
+  it("damaged links and files each show an error, and the page stays usable", async () => {
     const url = await serve();
     const page = await open(`${url}#trace`);
     const says = (hasText: string): Promise<void> => page.getByRole("alert").filter({ hasText }).waitFor();

@@ -33,7 +33,7 @@ describe("the story", () => {
     },
   );
 
-  it("links to its run from the top of a low window, and Back returns to the same chapter", async () => {
+  it("shows the link to its run near the top of a short window, and Back returns to the same chapter", async () => {
     const page = await open(url, { reducedMotion: "reduce", viewport: { width: 1366, height: 768 } });
     await click(page, "Cut off the leader");
     await page.getByText("still believes").waitFor();
@@ -95,7 +95,7 @@ describe("a run", () => {
     expect(hashes.size).toBe(8);
   });
 
-  it("goes on step by step as the user chooses, and replays on the command line", async () => {
+  it("can be stepped manually, and replays on the command line", async () => {
     const page = await open(`${url}#broadcast/best-effort`);
     await hashOf(page);
     await page.getByLabel("Network").selectOption("fair-loss");
@@ -203,7 +203,7 @@ describe("accessibility", () => {
   });
 
   it.each(["", "#lab", "#models", "#consensus/paxos"])(
-    "%j fits a phone, and axe finds no serious fault",
+    "%j fits a phone screen, and has no serious axe violation",
     async (hash) => {
       const page = await open(url + hash, { reducedMotion: "reduce" });
       if (hash === "#models") await page.getByRole("searchbox").fill("links/");

@@ -5,7 +5,7 @@ import { cleanStopMs, StopRequest } from "./stop-request.ts";
 afterEach(() => void vi.restoreAllMocks());
 
 describe("a request to stop", () => {
-  it("is not cut short by a second signal, until the time for a clean stop is over", async () => {
+  it("ignores a second signal until the clean-stop timeout has elapsed", async () => {
     const kill = vi.spyOn(process, "kill").mockReturnValue(true);
     const clock = vi.spyOn(performance, "now").mockReturnValue(1_000);
     using stop = new StopRequest(["SIGUSR2"]);
@@ -22,7 +22,7 @@ describe("a request to stop", () => {
   });
 });
 
-describe("the program that runs the commands of packages", () => {
+describe("a package runner's command line", () => {
   it.each([
     "npm start",
     "npm exec quorate up",

@@ -17,7 +17,7 @@ interface Handles {
   readonly prototype: { connect: (request: ConnectRequest) => number };
 }
 
-/** What Node throws when the system reports the end of a connection attempt with this status. */
+/** Returns what Node throws when a connection attempt completes with this status, or null. */
 const thrownFor = async (status: number): Promise<unknown> => {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -44,8 +44,8 @@ const thrownFor = async (status: number): Promise<unknown> => {
   return thrown;
 };
 
-describe("an error of a connection attempt that Node cannot name", () => {
-  it("is told from all other errors", async () => {
+describe("a connect error whose status Node cannot name", () => {
+  it("is distinguished from other errors", async () => {
     expect(isUnnamedConnectError(await thrownFor(111))).toBe(true);
     expect(await thrownFor(-111)).toBeNull();
     expect(isUnnamedConnectError(new RangeError("Invalid array length"))).toBe(false);

@@ -4,18 +4,18 @@ import { ProgressLine } from "./progress.ts";
 
 const clear = "\r\u001b[K";
 
-/** A terminal, or a pipe, that keeps what is written to it. */
+/** A fake terminal or pipe that records what is written to it. */
 const fakeStream = (isTTY: boolean, columns: number): { readonly stream: WriteStream; readonly written: string[] } => {
   const written: string[] = [];
   const stream = { isTTY, columns, write: (text: string) => written.push(text) > 0 } as unknown as WriteStream;
   return { stream, written };
 };
 
-describe("a line of progress", () => {
+describe("the progress line", () => {
   beforeEach(() => void vi.useFakeTimers().stubEnv("NO_COLOR", "1").stubEnv("TERM", "xterm"));
   afterEach(() => void vi.useRealTimers().unstubAllEnvs());
 
-  it("is written again in place while the work goes on, and taken away at its end", () => {
+  it("is redrawn in place, and cleared when the work ends", () => {
     const { stream, written } = fakeStream(true, 80);
     let runs = 0;
     const line = new ProgressLine(() => `${++runs} runs`, stream);
@@ -29,7 +29,7 @@ describe("a line of progress", () => {
     expect(written).toHaveLength(before);
   });
 
-  it("stays on one line of a narrow terminal", () => {
+  it("is truncated to fit a narrow terminal", () => {
     const { stream, written } = fakeStream(true, 60);
     const line = new ProgressLine(() => "x".repeat(200), stream);
     vi.advanceTimersByTime(400);
@@ -37,7 +37,7 @@ describe("a line of progress", () => {
     line.end();
   });
 
-  it("is dim where there is colour", () => {
+  it("is dimmed if colour is enabled", () => {
     vi.stubEnv("NO_COLOR", "").stubEnv("TERM", "xterm");
     const { stream, written } = fakeStream(true, 80);
     const line = new ProgressLine(() => "text", stream);
@@ -46,7 +46,7 @@ describe("a line of progress", () => {
     line.end();
   });
 
-  it("says nothing of what is over at once, and nothing at all in a pipe or on a terminal that takes nothing back", () => {
+  it("is not shown for short work, in a pipe, or on a dumb terminal", () => {
     const terminal = fakeStream(true, 80);
     const short = new ProgressLine(() => "text", terminal.stream);
     vi.advanceTimersByTime(300);

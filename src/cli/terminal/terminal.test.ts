@@ -10,19 +10,19 @@ describe("text for a terminal", () => {
     expect(wrapText("a longerthanthewidth b", 6)).toBe("a\nlongerthanthewidth\nb");
   });
 
-  it("counts with thousands and the right number", () => {
+  it("formats counts with thousands separators and plurals", () => {
     expect(grouped(1234567)).toBe("1,234,567");
     expect(grouped(999)).toBe("999");
     expect(counted(1, "run")).toBe("1 run");
     expect(counted(2000, "run")).toBe("2,000 runs");
   });
 
-  it("paints only where colour is wanted", () => {
+  it("adds colour only if it is enabled", () => {
     expect(painter(false)("a", "red", "bold")).toBe("a");
     expect(painter(true)("a", "red")).toBe("\u001b[31ma\u001b[39m");
   });
 
-  it("says runs, rate and what is left, by whichever bound comes first", () => {
+  it("shows the runs, the rate and the time until the nearer limit", () => {
     expect(campaignProgress(250, 1, 1_000, undefined)).toBe("250 of 1,000 runs · 250 runs/s · 3 s left");
     expect(campaignProgress(250, 1, 1_000, 2)).toBe("250 of 1,000 runs · 250 runs/s · 1 s left");
     expect(campaignProgress(250, 1, undefined, undefined)).toBe("250 runs · 250 runs/s");

@@ -3,7 +3,7 @@ import { prepare, runOnce } from "../../simulate/index.ts";
 import { findScenario } from "../index.ts";
 import { bugsOf, knownBugs } from "./bugs.ts";
 
-/** A seed that reveals a bug, or undefined. The `known` seed is tried first, since runs of Raft are slow. */
+/** Returns a seed that reveals a bug, or undefined. Tries `known` first, because Raft runs are slow. */
 const seedThatShows = (id: string, bug: string, seedsMax: number, known: number): number | undefined => {
   const scenario = findScenario(id)!;
   const { rules, parameters = {}, model = {}, violates } = bugsOf(scenario).find(({ name }) => name === bug)!;

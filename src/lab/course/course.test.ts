@@ -26,7 +26,7 @@ describe("the course", () => {
   });
 });
 
-describe("words find what is meant", () => {
+describe("course search", () => {
   it.each([
     ["two generals", ["generals/two"]],
     ["Two-Generals", ["generals/two"]],
@@ -57,7 +57,7 @@ describe("words find what is meant", () => {
     expect(found("raft/course")).toContain("raft/course/figure-8");
   });
 
-  it("a concept without a scenario is known as well", () => {
+  it("a concept without a scenario is found too", () => {
     expect(findInCourse("hash ring")).toMatchObject({ scenarios: [], concepts: [{ name: "Consistent hashing" }] });
   });
 

@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { makePulse, pulseBeat, pulseOwn, pulseStop, WorkerLostError, WorkerPool } from "./worker-pool.ts";
 
-// A worker as text: what it is told to do is what it does.
+// An inline worker whose input selects its behaviour.
 const script = new URL(
   `data:text/javascript,${encodeURIComponent(`
     import { parentPort, threadId } from "node:worker_threads";
@@ -33,7 +33,7 @@ afterAll(async () => {
 const silenceMsMax = 20_000;
 
 describe("a pool of workers", () => {
-  it("answers more tasks than it has workers, each by one of them", async () => {
+  it("completes nine tasks on at most two threads", async () => {
     const pool = poolOf(2);
     const answers = await Promise.all(
       Array.from({ length: 9 }, (_, at) => pool.run(at, { silenceMsMax }) as Promise<readonly [number, number]>),
@@ -42,7 +42,7 @@ describe("a pool of workers", () => {
     expect(new Set(answers.map(([, thread]) => thread)).size).toBeLessThanOrEqual(2);
   });
 
-  it("hands over notes before the answer", async () => {
+  it("delivers a task's notes before its result", async () => {
     const notes: unknown[] = [];
     await poolOf(1).run("note", { silenceMsMax, onNote: (note) => notes.push(note) });
     expect(notes).toEqual(["half"]);
@@ -52,14 +52,14 @@ describe("a pool of workers", () => {
     ["loop", "silent"],
     ["exit", "exited"],
     ["throw", "failed"],
-  ])("a worker that is told to %s is lost, and replaced for the next task", async (what, reason) => {
+  ])("a task that makes its worker %s is rejected, and the next task gets a new worker", async (what, reason) => {
     const pool = poolOf(1);
     const lost = pool.run(what, { silenceMsMax: what === "loop" ? 300 : silenceMsMax });
     await expect(lost).rejects.toMatchObject({ name: "WorkerLostError", reason });
     expect(await pool.run("next", { silenceMsMax })).toEqual(["next", expect.any(Number)]);
   });
 
-  it("a worker that beats is left alone for as long as it takes, and stops when asked", async () => {
+  it("a worker that sends heartbeats is not timed out, and stops on request", async () => {
     const pulse = makePulse();
     const answer = poolOf(1).run("until stopped", { silenceMsMax: 1_500, pulse });
     await new Promise((resolve) => setTimeout(resolve, 2_500));
@@ -67,7 +67,7 @@ describe("a pool of workers", () => {
     expect(await answer).toEqual(["until stopped", expect.any(Number)]);
   });
 
-  it("closing rejects what has no answer yet", async () => {
+  it("closing rejects pending and later tasks", async () => {
     const pool = poolOf(1);
     const tasks = [pool.run("loop", { silenceMsMax }), pool.run("waiting", { silenceMsMax })];
     const ends = Promise.allSettled(tasks);

@@ -14,7 +14,7 @@ const scene = {
   },
 } as unknown as Scene;
 
-it("a cut at one moment is consistent, and has the messages on their way", () => {
+it("a cut at a single time is consistent, and counts the messages in transit", () => {
   expect(crossingOf(scene, straightCut(scene, 15))).toEqual({ orphans: new Set(), inTransit: 1 });
 });
 

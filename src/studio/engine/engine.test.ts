@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-// The engine would load the lab within the time limit of the first test.
+// Load the lab up front. Otherwise loading it would count against the first test's timeout.
 import "./catalogue.ts";
 import { Engine } from "./engine.ts";
 import { plainRequest, type RunRequest } from "./run-request.ts";
@@ -73,7 +73,7 @@ it("folding keeps equal messages that belong to different operations", async () 
   expect((await run("registers/abd")).scene.foldable).toBe(0);
 });
 
-it("a first run has no faults and decides every property, and its text names controls", async () => {
+it("a first run has no faults and decides every property, and the description mentions no command-line option", async () => {
   const id = "broadcast/best-effort";
   const { summary } = await run(id, await answers.faultFree({ request: plainRequest(id) }));
   expect(summary.untried).toContain("crash");
@@ -90,7 +90,7 @@ it("names the calls that minimizing removed", async () => {
   expect(summary.removedCalls).toEqual(['write("1") at s3']);
 });
 
-it("going back offers the choices that there were before an event", async () => {
+it("rewinding to an event offers the same choices as before that event", async () => {
   const after = async (path: readonly number[]): Promise<ShownRun["summary"]> =>
     (await run("broadcast/best-effort", { steps: { path, crashesMax: 1, lossesMax: 0 } })).summary;
   const seen = [await after([])];

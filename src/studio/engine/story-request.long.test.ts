@@ -4,7 +4,7 @@ import { cutStepMs, latestCutMs, startMs, storyRequest } from "./story-request.t
 
 const cuts = Array.from({ length: (latestCutMs - startMs) / cutStepMs + 1 }, (_, at) => startMs + at * cutStepMs);
 
-it.each(cuts)("a cut at %i ms gives a stale read after a completed write, and the rule prevents it", async (atMs) => {
+it.each(cuts)("a partition at %i ms causes a stale read, unless reads are confirmed", async (atMs) => {
   const { answers } = new Engine("test", () => 0);
   const { operations, marks } = (await answers.run({ request: storyRequest(atMs, false), layout: {} })).scene;
   const [write, read] = operations.filter(({ call }) => marks.some(({ event }) => event === call)).slice(-2);

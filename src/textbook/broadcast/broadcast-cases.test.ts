@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { firstViolated } from "../../../test/conformance/first-violated.ts";
-import { alsoAsks } from "../../../test/support/also-asks.ts";
 import { runsOf } from "../../../test/support/scale.ts";
+import { withProperties } from "../../../test/support/with-properties.ts";
 import { encode } from "../../model/index.ts";
 import { type AnyScenario, prepare, type RunResult, runOnce, type Scenario } from "../../simulate/index.ts";
 import { garbageCollectingCausalScenario, noWaitingCausalScenario, waitingCausalScenario } from "./causal.scenario.ts";
@@ -12,7 +12,7 @@ import { lamportTotalOrderScenario, sequencerScenario } from "./total-order.scen
 const timeout = 120_000;
 
 describe("total order by Lamport clocks", { timeout }, () => {
-  it("stays safe when a process falls silent, and blocks", () => {
+  it("stays safe but blocks if a process crashes", () => {
     const prepared = prepare(lamportTotalOrderScenario, { f: 1 });
     const broken = new Set<string>();
     for (let seed = 1; seed <= runsOf(100, 500); seed++) {
@@ -24,7 +24,7 @@ describe("total order by Lamport clocks", { timeout }, () => {
     expect([...broken].filter((property) => !["TOB1", "TOB4"].includes(property))).toEqual([]);
   });
 
-  it("delivers nothing at all when one process was silent from the start", () => {
+  it("delivers nothing if one process crashes at the start", () => {
     const definition = lamportTotalOrderScenario as unknown as Scenario;
     const silent = {
       ...definition,
@@ -51,7 +51,7 @@ describe("lazy reliable broadcast and its failure detector", { timeout }, () => 
       runs,
     );
 
-  it("the others get the message by relay when the detector is complete", () => {
+  it("a complete detector preserves RB4, because the message is relayed", () => {
     expect(broken("timeout", runsOf(100, 1_000))).toBeUndefined();
   });
 
@@ -59,7 +59,7 @@ describe("lazy reliable broadcast and its failure detector", { timeout }, () => 
     expect(broken("misses every crash", 1_000)).toBe("RB4");
   });
 
-  it("a detector that is complete but not accurate does not: it only costs messages", () => {
+  it("a complete but inaccurate detector preserves RB4, and only costs extra messages", () => {
     expect(broken("accuses everybody", runsOf(100, 1_000))).toBeUndefined();
     // Without crashes and with sufficient timeouts, so that nothing else is relayed.
     const sends = (detector: string): number => {
@@ -75,7 +75,7 @@ describe("lazy reliable broadcast and its failure detector", { timeout }, () => 
   });
 });
 
-describe("what causal broadcast costs by message", { timeout }, () => {
+describe("the message size of causal broadcast", { timeout }, () => {
   const run = (scenario: AnyScenario, messages: number): RunResult =>
     runOnce(
       // Roughly one message in transit at a time: delays are far shorter than the pauses.
@@ -102,7 +102,7 @@ describe("what causal broadcast costs by message", { timeout }, () => {
     expect(delivered(run(garbageCollectingCausalScenario, 10))).toEqual(all);
   });
 
-  it("grows with the past when nothing waits, with the number of processes when it does, and stays bounded when collected", () => {
+  it("grows with the history without waiting, but stays bounded with waiting or garbage collection", () => {
     const growth = (scenario: AnyScenario): number => largest(run(scenario, 40)) / largest(run(scenario, 10));
     expect(growth(noWaitingCausalScenario)).toBeGreaterThan(3);
     expect(growth(waitingCausalScenario)).toBeLessThan(1.2);
@@ -113,13 +113,13 @@ describe("what causal broadcast costs by message", { timeout }, () => {
   });
 });
 
-describe("what stands on total order claims no more than the broadcast below it", { timeout }, () => {
-  // The sequencer delivers and crashes before a lost message is retransmitted. This test ignores that the others then
-  // block.
+describe("sequencer-based total order is only as uniform as the broadcast below it", { timeout }, () => {
+  // The sequencer delivers and crashes before a lost message is retransmitted. The others then block, which this test
+  // ignores.
   const broken = (below: string, runs: number): string | undefined =>
     firstViolated(
       prepare(
-        alsoAsks(sequencerScenario, uniformBroadcastAgreement("UTOB4")),
+        withProperties(sequencerScenario, uniformBroadcastAgreement("UTOB4")),
         { below, sequencerMayCrash: true },
         { network: "fair-loss" },
       ),

@@ -68,7 +68,7 @@ const ordersOver = (broadcast: Bound<Broadcast<string>>): readonly string[] => {
   return [...orders].sort();
 };
 
-describe("legal orders of A's 1 and 3 and of B's 2, which answers 1", () => {
+describe("the delivery orders when A sends 1 and 3, and B sends 2 in reply to 1", () => {
   const below = <M>(): Bound<Broadcast<M>> => stack(bestEffortBroadcast<M>(), { links: network() });
 
   it("reliable broadcast: all six", () => {

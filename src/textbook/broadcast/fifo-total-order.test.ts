@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { alsoAsks } from "../../../test/support/also-asks.ts";
 import { runsOf } from "../../../test/support/scale.ts";
+import { withProperties } from "../../../test/support/with-properties.ts";
 import type { AnyProperty, Property, PropertyEvent } from "../../check/index.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { prepare, runCampaign } from "../../simulate/index.ts";
@@ -77,9 +77,7 @@ const holds = (
   return !broken && (property.pending?.(state, prospect) ?? null) === null;
 };
 
-/**
- * The possible sets of correct processes, at least one. If all crash, nothing is pending and no order can be violated.
- */
+/** Every non-empty set of correct processes. If all crash, no order can be violated. */
 const correctSets: readonly (readonly number[])[] = Array.from({ length: 8 }, (_, bits) =>
   everybody.filter((node) => (bits >> node) % 2 === 1),
 ).filter(({ length }) => length > 0);
@@ -104,7 +102,7 @@ const counterexamples = (premises: readonly AnyProperty[], conclusion: AnyProper
   return found;
 };
 
-describe("what FIFO and total order give together", () => {
+describe("the relation between FIFO, total and causal order", () => {
   const validity = broadcastValidity("TOB1");
   const agreement = broadcastAgreement("TOB4");
   const uniformAgreement = uniformBroadcastAgreement("UTOB4");
@@ -119,15 +117,15 @@ describe("what FIFO and total order give together", () => {
     expect(counterexamples([validity, agreement, fifo], causal)).toBeGreaterThan(0);
   });
 
-  it("FIFO-total order does not imply causal order where total order binds the correct", () => {
+  it("FIFO and non-uniform total order do not imply causal order", () => {
     expect(counterexamples([validity, agreement, fifo, totalOrder("TOB5")], causal)).toBeGreaterThan(0);
   });
 
-  it("nor where it binds all, but only those that deliver both messages", () => {
+  it("FIFO and uniform total order with gaps do not imply causal order", () => {
     expect(counterexamples([validity, uniformAgreement, fifo, uniformTotalOrder("UTOB5")], causal)).toBeGreaterThan(0);
   });
 
-  it("it does where uniform total order leaves no gap", () => {
+  it("FIFO and gap-free uniform total order imply causal order", () => {
     expect(counterexamples([validity, uniformAgreement, fifo, gapFreeTotalOrder("gap-free")], causal)).toBe(0);
   });
 
@@ -135,8 +133,8 @@ describe("what FIFO and total order give together", () => {
     ["FIFO over a sequencer", fifoTotalOrderScenario],
     ["Lamport clocks", lamportTotalOrderScenario],
   ] as const) {
-    it(`our own leave none, and so are causal: ${name}`, () => {
-      const { verdicts } = runCampaign(prepare(alsoAsks(of, causal, gapFreeTotalOrder("no gap"))), {
+    it(`the lab's FIFO total order is gap-free and causal: ${name}`, () => {
+      const { verdicts } = runCampaign(prepare(withProperties(of, causal, gapFreeTotalOrder("no gap"))), {
         runs: runsOf(300, 1_000),
         cover: "outside",
       });

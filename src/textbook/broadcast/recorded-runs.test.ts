@@ -33,7 +33,7 @@ const verdicts = (
   };
 };
 
-describe("a trace from a file gets the verdicts that the run got", () => {
+describe("checking a saved trace gives the same safety verdicts as the live run", () => {
   it.each(scenarios.map((scenario) => [scenario.id, scenario] as const))("%s", (_, scenario) => {
     let broken = 0;
     for (let which = -1; which < (scenario.counterexamples?.length ?? 0); which++) {

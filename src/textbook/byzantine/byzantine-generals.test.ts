@@ -13,7 +13,7 @@ const exhaustively = (scenario: AnyScenario, parameters: object) =>
 const verdictsOf = ({ verdicts }: ReturnType<typeof runCampaign>) =>
   Object.fromEntries(verdicts.map(({ property, verdict, strength }) => [property, `${verdict} by ${strength.by}`]));
 
-describe("oral messages, one traitor, everything that it may say to anybody in each round", () => {
+describe("oral messages with one traitor, over all its possible lies", () => {
   it("four generals: no counterexample", () => {
     const result = exhaustively(oralMessagesScenario, exactDelays);
     expect(verdictsOf(result)).toEqual({
@@ -21,8 +21,8 @@ describe("oral messages, one traitor, everything that it may say to anybody in e
       IC1: "holds by exhaustive",
       IC2: "holds by exhaustive",
     });
-    // Two orders. The traitor is the commander (ten messages to choose from for each of three receivers) or one of
-    // three lieutenants (for two).
+    // There are two orders. The traitor is the commander, with ten possible messages for each of three receivers, or
+    // one of three lieutenants, with two receivers.
     expect(result.runs).toBe(2 * (10 ** 3 + 3 * 10 ** 2));
   });
 
@@ -56,7 +56,7 @@ describe("n = 3f fails, n = 3f + 1 holds", () => {
 });
 
 describe("signed messages", () => {
-  it("three generals bear one traitor: everything that it may say in its turns", () => {
+  it("three generals tolerate one traitor, over all its possible lies", () => {
     expect(verdictsOf(exhaustively(signedMessagesScenario, { ...exactDelays, outOfTurn: false }))).toEqual({
       IC0: "holds by exhaustive",
       IC1: "holds by exhaustive",
@@ -64,7 +64,7 @@ describe("signed messages", () => {
     });
   });
 
-  it("four generals bear two traitors", () => {
+  it("four generals tolerate two traitors", () => {
     const { verdicts } = runCampaign(prepare(signedMessagesScenario, { n: 4, f: 2 }), { runs: 300, cover: "outside" });
     expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds", "holds", "holds"]);
   });

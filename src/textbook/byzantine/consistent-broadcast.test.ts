@@ -10,7 +10,7 @@ it("signed echoes make a certificate although a traitor first echoes another mes
   expect(result).toEqual({ violated: [], unexercised: [] });
 });
 
-it("in the telling run, the process that got the other message delivers nothing", () => {
+it("in the example run, the process that got the other message delivers nothing", () => {
   const { events } = runStory(consistentBroadcastScenario, equivocation).trace;
   expect(events.filter(({ kind }) => kind === "answer")).toMatchObject([{ node: 1, data: [0, "attack"] }]);
 });

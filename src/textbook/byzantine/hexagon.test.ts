@@ -3,7 +3,7 @@ import { runStory, type StoryResult } from "../../simulate/index.ts";
 import { hexagonRuns } from "./hexagon.story.ts";
 import { oralMessagesScenario } from "./oral-messages.scenario.ts";
 
-/** All that a general sees of a run. */
+/** The messages that a general receives in a run. */
 const viewOf = ({ trace }: StoryResult, general: number): readonly unknown[] =>
   trace.events.flatMap(({ kind, node, peer, data }) => (kind === "deliver" && node === general ? [[peer, data]] : []));
 
@@ -21,7 +21,7 @@ describe("the hexagon argument", () => {
     expect(viewOf(second, 2)).toEqual(viewOf(third, 2));
   });
 
-  it("so the protocol breaks one of them", () => {
+  it("oral messages with three generals violates IC2 in run 1", () => {
     expect([first, second, third].map(({ violated }) => violated)).toEqual([["IC2"], [], []]);
   });
 });

@@ -63,7 +63,7 @@ describe("happens-before", () => {
   const matrix = (isBefore: (a: number, b: number) => boolean): readonly string[] =>
     names.flatMap((a, at) => names.filter((_, to) => isBefore(at, to)).map((b) => a + b));
 
-  it("the closure by definition is the matrix of the figure; e is concurrent to a, b, c, d", () => {
+  it("the transitive closure gives exactly the ordered pairs of the figure", () => {
     const computation = emptyComputation<LamportStamp>();
     const numbers = new Map<number, number>();
     for (const { id, node, name, data } of answers(trace)) {
@@ -74,7 +74,7 @@ describe("happens-before", () => {
     expect(matrix((a, b) => happenedBefore(events[a]!, events[b]!))).toEqual(expected);
   });
 
-  it("the stamps that are derived from the trace give the same matrix", () => {
+  it("timestamps derived from the trace give the same pairs, and e is concurrent with a, b, c and d", () => {
     const causality = causalityOf(trace);
     const ids = byName(trace).map(({ id }) => id);
     expect(matrix((a, b) => causality.happensBefore(ids[a]!, ids[b]!))).toEqual(expected);
@@ -102,14 +102,14 @@ describe("the stamps of the figure", () => {
   });
 });
 
-describe("the notes against the theorem", () => {
+describe("incomplete clock rules", () => {
   const oneMessage = (rules: Partial<VectorRules>): readonly unknown[] => {
     const processes = stamping(2, vectorClock({ rules }));
     const workload = (): readonly Script[] => [{ node: 0, calls: [{ request: "send", args: [1, "m"] }] }];
     return stampsOf(exactly(5, { processes, workload }));
   };
 
-  it("0.2: without an increment at the receipt one message has one stamp at both ends, [1,0]", () => {
+  it("without an increment on receipt, a send and its receive both get the vector [1,0]", () => {
     const [sent, received] = oneMessage({ receive: mergeVectors }) as readonly VectorStamp[];
     expect([sent, received]).toEqual([
       [1, 0],
@@ -120,7 +120,7 @@ describe("the notes against the theorem", () => {
     expect(isVectorBefore(a!, b!)).toBe(true);
   });
 
-  it("0.3: counters alone leave ties, counters with processes none", () => {
+  it("Lamport counters alone have ties, which process ids break", () => {
     const stamps = stampsOf(figureOf(lamportClock())) as readonly LamportStamp[];
     expect(new Set(stamps.map(({ time }) => time)).size).toBeLessThan(stamps.length);
     expect(new Set(stamps.map(({ time, node }) => `${time},${node}`)).size).toBe(stamps.length);
@@ -199,15 +199,18 @@ describe("NTP", () => {
       all.find(([name]) => name === wanted)![1][place] as number;
     const namesOf = (all: ReturnType<typeof disciplined>): readonly string[] => all.map(([name]) => name);
 
-    it.each([-200, 200])("a timing of 50 ms reads 50 ms and the step: %d ms off", (byMs) => {
-      const all = disciplined(byMs);
-      expect(namesOf(all).filter((name) => name === "stepped")).toEqual(["stepped"]);
-      expect(argumentOf(all, "stepped", 0)).toBeCloseTo(-byMs, 1);
-      expect(argumentOf(all, "elapsed", 1)).toBeCloseTo(50 - byMs, 1);
-      expect(argumentOf(all, "elapsed", 2)).toBe(50);
-    });
+    it.each([-200, 200])(
+      "a 50 ms interval on the wall clock includes the step that corrects an offset of %d ms",
+      (byMs) => {
+        const all = disciplined(byMs);
+        expect(namesOf(all).filter((name) => name === "stepped")).toEqual(["stepped"]);
+        expect(argumentOf(all, "stepped", 0)).toBeCloseTo(-byMs, 1);
+        expect(argumentOf(all, "elapsed", 1)).toBeCloseTo(50 - byMs, 1);
+        expect(argumentOf(all, "elapsed", 2)).toBe(50);
+      },
+    );
 
-    it.each([-124, 124])("a timing of 50 ms reads 50 ms, give or take 25 µs, while it is slewed: %d ms off", (byMs) => {
+    it.each([-124, 124])("a 50 ms interval is accurate to 25 µs while an offset of %d ms is slewed", (byMs) => {
       const all = disciplined(byMs);
       expect(namesOf(all)).toContain("slewing");
       expect(namesOf(all)).not.toContain("stepped");
@@ -216,14 +219,14 @@ describe("NTP", () => {
       expect(Math.sign(gainedMs)).toBe(-Math.sign(byMs));
     });
 
-    it.each([-1_000_000, 1_000_100])("it panics once, and corrects nothing: %d ms off", (byMs) => {
+    it.each([-1_000_000, 1_000_100])("an offset of %d ms causes one panic and no correction", (byMs) => {
       const all = disciplined(byMs);
       expect(namesOf(all).toSorted()).toEqual(["elapsed", "panicked"]);
       expect(argumentOf(all, "elapsed", 1)).toBeCloseTo(50, 2);
     });
   });
 
-  it("a timing of 50 ms reads 50 ms and the step on the wall clock, and 50 ms on the monotonic one", () => {
+  it("a clock step distorts a 50 ms interval on the wall clock, but not on the monotonic clock", () => {
     const timing = (clock: "wall" | "monotonic", byMs: number): unknown => {
       const trace = exactly(1, {
         processes: [{ name: "p", stack: stack(stopwatch({ clock }), {}) }],
@@ -284,7 +287,7 @@ describe("the moon is made of cheese", () => {
   const question = "The moon is made of cheese!";
   const answer = "Oh no it isn't!";
 
-  it("C may hear the answer first, with a time of day before the question's; vectors put the question first", () => {
+  it("C can receive the reply first and with an earlier wall time, but vector clocks put the question first", () => {
     let inverted = 0;
     for (let seed = 1; seed <= 300; seed++) {
       const byTime = heard("time of day", seed);

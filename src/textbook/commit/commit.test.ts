@@ -36,12 +36,12 @@ const answersOf = (
   };
 };
 
-describe("the coordinator crashes when all have promised", () => {
+describe("the coordinator crashes after all participants have voted yes", () => {
   for (const [name, scenario] of [
     ["two-phase commit", twoPhaseCommitScenario],
     ["two-phase commit with cooperative termination", cooperativeTerminationScenario],
   ] as const) {
-    it(`${name}: all are in doubt, no transaction makes progress, and only non-blocking is broken`, () => {
+    it(`${name}: all participants block in doubt, which violates only NBAC1`, () => {
       const parameters = { participants: 3, coordinatorStopsAtMs: stopAtMs, nonBlocking: true };
       const { answers, broken } = answersOf(scenario, parameters);
       expect(answers.map(({ node, name: answer, data }) => [node, answer, data])).toEqual([
@@ -53,7 +53,7 @@ describe("the coordinator crashes when all have promised", () => {
     });
   }
 
-  it("votes through total-order broadcast: the same crash, and every participant decides both transactions", () => {
+  it("with votes sent by total-order broadcast, every participant decides both transactions", () => {
     const { answers, broken } = answersOf(totalOrderCommitScenario, { participants: 3, clientStopsAtMs: stopAtMs });
     const decided = answers.filter(({ name }) => name === "decide");
     expect(decided.map(({ node, data }) => `${node}: ${(data as readonly unknown[])[0]}`).sort()).toEqual([
@@ -72,7 +72,7 @@ describe("the coordinator crashes when all have promised", () => {
 type Frame = CommitFrame & { readonly transaction: number };
 
 /** A single participant, with manual input and recorded output. */
-class Bench {
+class ManualParticipant {
   readonly machine: NodeMachine;
   readonly #out: Output[] = [];
   readonly #timers = new Map<string, TimerBox>();
@@ -105,8 +105,8 @@ class Bench {
     this.machine.boot();
   }
 
-  /** Delivers a frame or fires a timer, and returns the output. */
-  hears(from: NodeId, { transaction, ...body }: Frame): readonly string[] {
+  /** Delivers a frame and returns the output. */
+  receives(from: NodeId, { transaction, ...body }: Frame): readonly string[] {
     const message: Message = {
       kind: "message",
       from,
@@ -119,25 +119,25 @@ class Bench {
       event: 0,
     };
     this.machine.deliver(message);
-    return this.#left();
+    return this.#takeOutput();
   }
 
   fires(timer: string): readonly string[] {
     const box = this.#timers.get(timer);
     if (box === undefined) throw new Error(`timer ${timer} is not set`);
     this.machine.fire(box);
-    return this.#left();
+    return this.#takeOutput();
   }
 
   votes(): readonly string[] {
     this.machine.request("vote", [1, "yes"]);
-    return this.#left();
+    return this.#takeOutput();
   }
 
   /** The frames sent after the last input. */
   sent: readonly { readonly to: NodeId; readonly frame: Frame }[] = [];
 
-  #left(): readonly string[] {
+  #takeOutput(): readonly string[] {
     const out = this.#out.splice(0);
     this.sent = out.flatMap((output) =>
       output.kind === "message"
@@ -155,26 +155,26 @@ class Bench {
 const prepareFrame: Frame = { kind: "prepare", transaction: 1, participants: [1, 2, 3] };
 
 /** Process 1 has voted yes, is in doubt, and has asked the coordinator without an answer. It asks process 2 next. */
-const inDoubt = (): Bench => {
-  const bench = new Bench(1);
-  bench.votes();
-  expect(bench.hears(0, prepareFrame)).toEqual(["vote to 0"]);
-  expect(bench.fires("doubt")).toEqual(["inDoubt", "ask to 0"]);
-  expect(bench.fires("doubt")).toEqual(["ask to 2"]);
-  return bench;
+const inDoubt = (): ManualParticipant => {
+  const participant = new ManualParticipant(1);
+  participant.votes();
+  expect(participant.receives(0, prepareFrame)).toEqual(["vote to 0"]);
+  expect(participant.fires("doubt")).toEqual(["inDoubt", "ask to 0"]);
+  expect(participant.fires("doubt")).toEqual(["ask to 2"]);
+  return participant;
 };
 
 const peers: readonly {
   readonly state: string;
-  readonly reach: (peer: Bench) => void;
+  readonly reach: (peer: ManualParticipant) => void;
   readonly outcome: readonly string[];
 }[] = [
   {
     state: "COMMIT",
     reach: (peer) => {
       peer.votes();
-      peer.hears(0, prepareFrame);
-      expect(peer.hears(0, { kind: "decide", transaction: 1, decision: "commit" })).toContain("decide commit");
+      peer.receives(0, prepareFrame);
+      expect(peer.receives(0, { kind: "decide", transaction: 1, decision: "commit" })).toContain("decide commit");
     },
     outcome: ["decide commit"],
   },
@@ -182,8 +182,8 @@ const peers: readonly {
     state: "ABORT",
     reach: (peer) => {
       peer.votes();
-      peer.hears(0, prepareFrame);
-      expect(peer.hears(0, { kind: "decide", transaction: 1, decision: "abort" })).toContain("decide abort");
+      peer.receives(0, prepareFrame);
+      expect(peer.receives(0, { kind: "decide", transaction: 1, decision: "abort" })).toContain("decide abort");
     },
     outcome: ["decide abort"],
   },
@@ -192,7 +192,7 @@ const peers: readonly {
     state: "READY",
     reach: (peer) => {
       peer.votes();
-      expect(peer.hears(0, prepareFrame)).toEqual(["vote to 0"]);
+      expect(peer.receives(0, prepareFrame)).toEqual(["vote to 0"]);
     },
     outcome: ["ask to 3"],
   },
@@ -201,20 +201,20 @@ const peers: readonly {
 describe("a participant in doubt asks another", () => {
   for (const { state, reach, outcome } of peers) {
     it(`that is in state ${state}: ${outcome.join()}`, () => {
-      const peer = new Bench(2);
+      const peer = new ManualParticipant(2);
       reach(peer);
-      peer.hears(1, { kind: "ask", transaction: 1 });
+      peer.receives(1, { kind: "ask", transaction: 1 });
       const reply = peer.sent.find(({ to }) => to === 1)?.frame;
       expect(reply).toBeDefined();
-      expect(inDoubt().hears(2, reply!)).toEqual(outcome);
+      expect(inDoubt().receives(2, reply!)).toEqual(outcome);
     });
   }
 
-  it("INIT aborts itself when it is asked, so that the answer cannot become wrong", () => {
-    const peer = new Bench(2);
+  it("in state INIT, which then aborts and later votes no", () => {
+    const peer = new ManualParticipant(2);
     peer.votes();
-    expect(peer.hears(1, { kind: "ask", transaction: 1 })).toEqual(["gaveUp", "decide abort", "decide to 1"]);
-    expect(peer.hears(0, prepareFrame)).toEqual(["vote to 0"]);
+    expect(peer.receives(1, { kind: "ask", transaction: 1 })).toEqual(["gaveUp", "decide abort", "decide to 1"]);
+    expect(peer.receives(0, prepareFrame)).toEqual(["vote to 0"]);
     expect(peer.sent[0]?.frame).toEqual({ kind: "vote", transaction: 1, vote: "no" });
   });
 });

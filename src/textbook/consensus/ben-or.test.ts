@@ -21,15 +21,15 @@ const histogram = (rounds: readonly number[]): readonly number[] =>
   Array.from({ length: Math.max(...rounds) }, (_, at) => rounds.filter((round) => round === at + 1).length);
 
 describe("how many rounds Ben-Or's algorithm takes", () => {
-  it("one, whenever all propose the same", () => {
+  it("one round if all propose the same value", () => {
     expect(histogram(roundsToDecide({ unanimous: true }, 300))).toEqual([300]);
   });
 
-  it("a number that falls off geometrically, otherwise", () => {
+  it("a geometrically distributed number otherwise", () => {
     const rounds = roundsToDecide({}, 1_000);
     const undecidedAfter = (round: number): number => rounds.filter((each) => each > round).length;
     expect(undecidedAfter(1)).toBeGreaterThan(0);
-    // Three coin flips agree with probability 1/4. A round in which they do is at most the last but one.
+    // Three coin flips agree with probability 1/4, and then the next round decides.
     for (let round = 1; undecidedAfter(round) >= 50; round++)
       expect(undecidedAfter(round + 1) / undecidedAfter(round)).toBeLessThan(0.75);
     expect(undecidedAfter(40)).toBe(0);

@@ -7,10 +7,10 @@ import { paxosSafetyScenario, paxosScenario } from "./paxos.scenario.ts";
 const broken = (rules: Partial<PaxosChanges>, model: Partial<SystemModel> = {}) =>
   prepare(paxosScenario, {}, model, { rules });
 
-describe("an acceptor that refuses a ballot greater or equal to what it promised", () => {
+describe("an acceptor that requires a ballot strictly above its promise", () => {
   const prepared = broken({ mayAccept: (promised, ballot) => ballot > promised });
 
-  it("terminates in no run, and agrees in every run", () => {
+  it("violates termination in every run, and never agreement", () => {
     for (let seed = 1; seed <= 200; seed++) {
       const { violations } = runOnce(
         prepared,
@@ -21,7 +21,7 @@ describe("an acceptor that refuses a ballot greater or equal to what it promised
     }
   });
 
-  it("lets nothing be chosen without loss either: the promisers refuse the accept that they promised", () => {
+  it("violates termination even without message loss or restarts", () => {
     const { violations } = runOnce(
       broken({ mayAccept: (promised, ballot) => ballot > promised }, { network: "reliable", nodes: "crash-stop" }),
       { kind: "seed", seed: 1, edits: [] },
@@ -40,11 +40,11 @@ describe("an acceptor that forgets its promise when it restarts", () => {
       shrinkRunsMax: 200,
     }).verdicts.find(({ property }) => property === "C4")?.verdict;
 
-  it("breaks C4 where processes recover", () => {
+  it("violates C4 under crash-recovery", () => {
     expect(outcome("crash-recovery")).toBe("violated");
   });
 
-  it("is harmless where processes only stop", () => {
+  it("is harmless under crash-stop", () => {
     expect(outcome("crash-stop")).toBe("holds");
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { findCounterexample } from "../../../test/support/campaigns.ts";
 import { type ObservedRemoveState, observedRemoveSet } from "./observed-remove-set.ts";
 
-describe("B6: A has x, B has not", () => {
+describe("B6: replica A has x, and replica B does not", () => {
   const set = observedRemoveSet<string>();
   const add = { kind: "add", value: "x" } as const;
   const remove = { kind: "remove", value: "x" } as const;
@@ -11,18 +11,18 @@ describe("B6: A has x, B has not", () => {
   const withX = set.update(set.initial, add, atA);
   const removed = set.update(withX, remove, atB);
 
-  it("the add was lost at B, or the remove at A: the elements alone cannot tell", () => {
+  it("the elements alone cannot distinguish a lost add from a lost remove", () => {
     const elements = (state: ObservedRemoveState<string>): unknown => state.entries;
     expect([elements(withX), elements(set.initial)]).toEqual([elements(withX), elements(removed)]);
   });
 
-  it("with tags and tombstones the merge can", () => {
+  it("with tags and tombstones, the merge distinguishes them", () => {
     expect(set.value(set.merge(withX, set.initial))).toEqual(["x"]);
     expect(set.value(set.merge(withX, removed))).toEqual([]);
     expect(set.value(set.merge(removed, withX))).toEqual([]);
   });
 
-  it("a retried add comes under its old tag and finds the tombstone", () => {
+  it("a retried add keeps its tag, so the tombstone suppresses it", () => {
     expect(set.value(set.merge(removed, set.update(set.initial, add, atA)))).toEqual([]);
     expect(set.value(set.merge(removed, set.update(set.initial, add, { node: 0, number: 2 })))).toEqual(["x"]);
   });
@@ -34,7 +34,7 @@ describe("B6: A has x, B has not", () => {
 });
 
 describe("replicas that converge", () => {
-  it("a register where the last writer wins drops a concurrent write in two calls", () => {
+  it("a last-writer-wins register loses one of two concurrent writes", () => {
     const found = findCounterexample("convergence/last-writer-wins", "CRDT1", {
       parameters: { claim: "no write is lost" },
     });

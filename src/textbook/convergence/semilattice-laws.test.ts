@@ -82,7 +82,7 @@ describe("the laws can fail", () => {
     expect(wrong.merge(one, one)).not.toEqual(one);
   });
 
-  it("signed counts do not go up: the state before a decrement undoes it", () => {
+  it("merging an older state undoes a decrement in a signed counter, but not in a PN-counter", () => {
     const before = signedCounter.update(signedCounter.initial, 5, { node: 0, number: 1 });
     const after = signedCounter.update(before, -2, { node: 0, number: 2 });
     expect(signedCounter.value(signedCounter.merge(after, before))).toBe(5);

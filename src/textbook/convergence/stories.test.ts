@@ -14,7 +14,7 @@ it.each([
   ["monotonic-reads", ["Lunch?", "Lunch?"]],
   ["monotonic-writes", [{ counter: 1 }, { counter: 2 }]],
   ["writes-follow-reads", ["Lunch?", { counter: 2 }]],
-])("the telling run of %s ends as its captions say", (name, last) => {
+])("the example run of %s ends as its captions say", (name, last) => {
   const scenario = convergenceScenarios.find(({ id }) => id === `convergence/${name}`)!;
   const { trace, violated } = runStory(scenario, scenario.tellingRun!);
   const shown = trace.events.flatMap(({ kind, data }) => (kind === "answer" ? [(data as unknown[])[0]] : []));

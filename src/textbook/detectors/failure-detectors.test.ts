@@ -16,8 +16,8 @@ const outcomes = (scenario: typeof perfectDetectorScenario, change: Partial<Syst
   return Object.fromEntries(verdicts.map(({ property, verdict }) => [property, verdict]));
 };
 
-describe("which failure detector exists where", () => {
-  it("P needs synchrony: its accuracy holds there and nowhere else", () => {
+describe("the system models in which each failure detector works", () => {
+  it("P is accurate only with synchronous timing", () => {
     expect(timings.filter((timing) => outcomes(perfectDetectorScenario, { timing })["PFD2"] === "holds")).toEqual([
       "synchronous",
     ]);
@@ -27,7 +27,7 @@ describe("which failure detector exists where", () => {
     expect(outcomes(perfectDetectorScenario, { network: "fair-loss" })["PFD2"]).toBe("violated");
   });
 
-  it("P needs nodes that stop for good: one that recovers is accused for ever", () => {
+  it("P is inaccurate under crash-recovery, because it suspects a recovered node forever", () => {
     expect(outcomes(perfectDetectorScenario, { nodes: "crash-recovery" })["PFD2"]).toBe("violated");
   });
 
@@ -41,7 +41,7 @@ describe("which failure detector exists where", () => {
 });
 
 describe("a timeout that grows in small steps", () => {
-  it("only needs longer: in its claimed model EPFD2 is never violated, and where the liveness timeout was too short it is undecided", () => {
+  it("leaves EPFD2 undecided, not violated, if a run ends before it has converged", () => {
     const prepared = prepare(eventuallyPerfectDetectorScenario, { stepMs: 10 });
     const { verdicts } = runCampaign(prepared, { runs: 100, cover: "outside", shrinkRunsMax: 0 });
     const verdict = verdicts.find(({ property }) => property === "EPFD2");

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { toldAnswers } from "../../../test/support/told-answers.ts";
+import { storyIndications } from "../../../test/support/story-indications.ts";
 import { phiOfDeviations } from "./normal-tail.ts";
 import { phiAccrualScenario } from "./phi-accrual.scenario.ts";
 
@@ -20,8 +20,8 @@ describe("φ", () => {
     expect(phiOfDeviations(1e6)).toBeLessThan(phiOfDeviations(1e6 + 1));
   });
 
-  it("deceives only the eager caller when one heartbeat is late", () => {
-    expect(toldAnswers(phiAccrualScenario)).toEqual([
+  it("one late heartbeat causes a false suspicion only at the eager threshold", () => {
+    expect(storyIndications(phiAccrualScenario)).toEqual([
       'p0 suspect [1,"eager"]',
       'p0 restore [1,"eager"]',
       'p0 suspect [1,"eager"]',

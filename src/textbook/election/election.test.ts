@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toldAnswers } from "../../../test/support/told-answers.ts";
+import { storyIndications } from "../../../test/support/story-indications.ts";
 import { runStory } from "../../simulate/index.ts";
 import { bullyScenario, changRobertsScenario } from "./election.scenario.ts";
 import { coordinatorCrashes } from "./election.story.ts";
@@ -12,9 +12,9 @@ it("B41 bully: 7 dies, 4 starts, 5 and 6 answer, 6 wins", () => {
     [6, { kind: "ok" }],
     [6, { kind: "coordinator" }],
   ]);
-  expect(toldAnswers(bullyScenario).slice(8)).toEqual([6, 0, 1, 2, 3, 4, 5].map((node) => `p${node} elected [6]`));
+  expect(storyIndications(bullyScenario).slice(8)).toEqual([6, 0, 1, 2, 3, 4, 5].map((node) => `p${node} elected [6]`));
 });
 
 it("B41 ring: two simultaneous initiators get the same winner", () => {
-  expect(toldAnswers(changRobertsScenario)).toEqual([3, 0, 1, 2].map((node) => `p${node} elected [3]`));
+  expect(storyIndications(changRobertsScenario)).toEqual([3, 0, 1, 2].map((node) => `p${node} elected [3]`));
 });

@@ -54,7 +54,7 @@ describe("the two generals", () => {
   });
 });
 
-describe("no finite protocol", () => {
+describe("no finite protocol solves the problem", () => {
   it.each(honest.map((protocol) => [protocol.name, protocol] as const))(
     "finds the messenger whose loss breaks %s",
     (_name, protocol) => {
@@ -64,7 +64,7 @@ describe("no finite protocol", () => {
       const { before, after, messenger } = failure;
       expect(before.attack).toEqual([true, true]);
       expect(after.attack[0]).not.toBe(after.attack[1]);
-      // The plays differ in one messenger, the last who arrived, and his sender acts the same in both.
+      // The two runs differ only in the last delivered message, and its sender decides the same in both.
       expect(after.arrived).toEqual(before.arrived.slice(0, -1));
       expect(before.arrived.at(-1)).toEqual(messenger);
       expect(after.attack[messenger.from]).toBe(before.attack[messenger.from]);
@@ -88,7 +88,7 @@ describe("no finite protocol", () => {
       const protocol = arbitrary(seed);
       const { kind } = failureOf(protocol);
       kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
-      // Protocols that attack together without losses, and don't attack without messages, break in some play.
+      // A protocol that attacks without losses, but not without messages, must disagree in some run.
       if (kind === "breaks") expect(breakingPlays(protocol).length).toBeGreaterThan(0);
       if (kind === "attacks unasked") expect(lastMessengerChain(protocol).at(-1)!.attack).toEqual([true, true]);
     }
@@ -100,7 +100,7 @@ describe("no finite protocol", () => {
     ]);
   });
 
-  it("refuses a protocol whose general decides by something that is not his view", () => {
+  it("throws for a protocol whose decision depends on more than the general's view", () => {
     let decisions = 0;
     const cheating: FiniteProtocol<number, number> = {
       name: "attacks twice and never again",
@@ -113,7 +113,7 @@ describe("no finite protocol", () => {
     expect(() => failureOf(cheating)).toThrow("acted on whether he arrived");
   });
 
-  it("goes back to nobody step by step: each neighbour is without the last messenger who arrived", () => {
+  it("builds the chain of runs by dropping the last delivered message until none is left", () => {
     const chain = lastMessengerChain(alternatingMessengers(5));
     expect(chain.map(({ arrived }) => arrived.length)).toEqual([5, 4, 3, 2, 1, 0]);
     expect(chain.at(-1)!.attack).toEqual([false, false]);
@@ -124,7 +124,7 @@ describe("no finite protocol", () => {
     ]);
   });
 
-  it("labels help against chance and never enough: the curve falls with each messenger and does not reach zero", () => {
+  it("each labelled messenger divides the risk by ten at 10 % loss, but it never reaches zero", () => {
     const curve = [1, 2, 3, 4, 5, 6].map((messengers) => disagreement(labelledMessengers(messengers), 0.1));
     curve.forEach((probability, at) => {
       expect(probability).toBeCloseTo(1 / [10, 100, 1_000, 10_000, 100_000, 1_000_000][at]!, 12);
@@ -132,8 +132,8 @@ describe("no finite protocol", () => {
   });
 });
 
-describe("generals/two runs what the tool says", () => {
-  it("in the simulator the same messengers caught give the same decisions", () => {
+describe("the scenario generals/two agrees with the analysis", () => {
+  it("the same lost messages give the same decisions in the simulator", () => {
     const protocol = alternatingMessengers(4);
     const prepared = prepare(twoGeneralsOf("two-generals/own", protocol), { loss: 0.3 }, { network: "fair-loss" });
     const results = new Set<string>();
@@ -155,7 +155,7 @@ describe("generals/two runs what the tool says", () => {
     expect(results.size).toBeGreaterThanOrEqual(2);
   });
 
-  it.each(generalsProtocols)("every loss of every messenger, exhaustively: %s", (protocol) => {
+  it.each(generalsProtocols)("an exhaustive search violates TG1 only with message loss: %s", (protocol) => {
     const set = { protocol, messengers: 4 };
     const prepared = prepare(twoGeneralsScenario, set, { network: "fair-loss" });
     const { verdicts } = runCampaign(prepared, { exhaustive: true, lossesMax: 8, first: "TG1" });

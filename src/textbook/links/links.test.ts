@@ -44,7 +44,7 @@ describe("FIFO link", () => {
     expect([...deliveries]).toEqual(["hello how are you ?"]);
   });
 
-  it("counts for each receiver by itself: every order of two streams", () => {
+  it("keeps a separate sequence per receiver, in every interleaving of two streams", () => {
     const prepared = prepare(fifoLinkScenario, { n: 3, messages: 4, f: 0 });
     const { verdicts, complete } = runCampaign(prepared, { exhaustive: true, crashesMax: 0 });
     expect(complete).toBe(true);
@@ -56,7 +56,7 @@ describe("FIFO link", () => {
     ]);
   });
 
-  it("exercise 5: the same code where processes recover breaks within 6 events; with durable counters it does not", () => {
+  it("exercise 5: violates PL1 within 6 events under crash-recovery, unless its counters are durable", () => {
     const volatile = prepare(fifoLinkScenario, { n: 2, messages: 2 }, { nodes: "crash-recovery" });
     const broken = runCampaign(volatile, { runs: 2_000, first: "PL1", cover: "outside" });
     const verdict = broken.verdicts.find(({ property }) => property === "PL1");
@@ -83,7 +83,7 @@ describe("links made stronger", () => {
     ]);
   });
 
-  it("authentication turns arbitrary links into fair-loss ones: nothing is forged, and they can still be cut", () => {
+  it("authentication prevents forgery on arbitrary links, but not loss", () => {
     const prepared = prepare(authenticatedLinkScenario, { retries: false });
     const { verdicts, struck } = runCampaign(prepared, { runs: 500, cover: "outside" });
     expect(struck.get("forgery")).toBeGreaterThan(0);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runsOf } from "../../../test/support/scale.ts";
-import { toldAnswers } from "../../../test/support/told-answers.ts";
+import { storyIndications } from "../../../test/support/story-indications.ts";
 import { prepare, runCampaign, runOnce } from "../../simulate/index.ts";
 import { detectionPeriods, expectedDetectionPeriods } from "./detection-time.ts";
 import { swimScenario } from "./swim.scenario.ts";
@@ -8,7 +8,7 @@ import { viewSynchronyScenario } from "./views.scenario.ts";
 
 describe("SWIM", () => {
   it("spreads a refutation to all members that had the suspicion", () => {
-    expect(toldAnswers(swimScenario)).toEqual([
+    expect(storyIndications(swimScenario)).toEqual([
       "p0 suspect [1,0]",
       "p2 suspect [1,0]",
       "p1 alive [1,1]",
@@ -37,7 +37,7 @@ describe("SWIM", () => {
 
 describe("view synchrony", () => {
   it("delivers the last message of a crashed sender before the new view", () => {
-    expect(toldAnswers(viewSynchronyScenario).slice(1)).toEqual([
+    expect(storyIndications(viewSynchronyScenario).slice(1)).toEqual([
       'p1 deliver [2,"c1"]',
       'p0 deliver [2,"c1"]',
       "p0 view [1,[0,1]]",

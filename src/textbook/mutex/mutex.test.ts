@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runsOf } from "../../../test/support/scale.ts";
-import { toldAnswers } from "../../../test/support/told-answers.ts";
+import { storyIndications } from "../../../test/support/story-indications.ts";
 import { prepare, runCampaign } from "../../simulate/index.ts";
 import { fencingScenario } from "./fencing.scenario.ts";
 import { lateWriteAccepted } from "./late-write.story.ts";
@@ -26,11 +26,11 @@ describe("the late write of a paused lock holder", () => {
   const isWrite = (answer: string): boolean => answer.startsWith("storage");
 
   it("is refused with fencing", () => {
-    expect(toldAnswers(fencingScenario).filter(isWrite)).toEqual(['storage stored [["b1"],2]']);
+    expect(storyIndications(fencingScenario).filter(isWrite)).toEqual(['storage stored [["b1"],2]']);
   });
 
   it("destroys an update without fencing", () => {
-    expect(toldAnswers(fencingScenario, lateWriteAccepted).filter(isWrite)).toEqual([
+    expect(storyIndications(fencingScenario, lateWriteAccepted).filter(isWrite)).toEqual([
       'storage stored [["b1"],2]',
       'storage stored [["a1"],1]',
     ]);

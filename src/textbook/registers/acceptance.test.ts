@@ -12,8 +12,8 @@ const history = ({ result, slice }: Counterexample): readonly string[] =>
 const countOf = ({ result, slice }: Counterexample, kind: TraceEvent["kind"]): number =>
   result.trace!.events.filter((event: TraceEvent) => slice.has(event.id) && event.kind === kind).length;
 
-describe("quorum reads are not linearizable", () => {
-  it("without the write-back three operations suffice: a write that reached one process, a read of it, a read that missed it", () => {
+describe("linearizability of quorum reads", () => {
+  it("without the write-back, one write and two reads violate it", () => {
     const found = findCounterexample("registers/abd-one-writer", "LIN", {
       parameters: { writes: 1 },
       rules: { writesBack: () => false },
@@ -28,13 +28,13 @@ describe("quorum reads are not linearizable", () => {
     expect(valueIn(reads[1]!)).not.toBe(valueIn(reads[0]!));
   });
 
-  it("with the write-back there is none", () => {
+  it("with the write-back, it holds", () => {
     expect(runsOf("registers/abd-one-writer", isCampaign ? 2_000 : 300).violated).toEqual([]);
   });
 });
 
-describe("regular is less than atomic", () => {
-  it("write(v) ‖ read → v, then read → what was before", () => {
+describe("a regular register is not atomic", () => {
+  it("during a write, one read returns the new value and a later read the old one", () => {
     const found = findCounterexample("registers/majority-voting", "ONAR3", {
       parameters: { claim: "atomic", writes: 1 },
     });

@@ -29,7 +29,7 @@ describe("Q1: every read quorum meets every write quorum", () => {
           expect(findDisjointQuorums(countedQuorums(read, write), n) === null).toBe(read + write > n);
   });
 
-  it("names the smallest pair that misses where R + W = n", () => {
+  it("returns the smallest disjoint pair if R + W = n", () => {
     expect(findDisjointQuorums(countedQuorums(1, 2), 3)).toEqual({ read: [0], write: [1, 2], common: [] });
     expect(findDisjointQuorums(countedQuorums(2, 2), 4)).toEqual({ read: [0, 1], write: [2, 3], common: [] });
   });
@@ -67,7 +67,7 @@ describe("Q1 with overlap", () => {
       }
   });
 
-  it("majorities meet in one process only, which may be the liar", () => {
+  it("two majorities can overlap in only one process, which may be Byzantine", () => {
     expect(findDisjointQuorums(majorityQuorums, 5, 2)?.common).toHaveLength(1);
   });
 });

@@ -28,7 +28,7 @@ describe("$1,000, +$100 ‖ +1 %", () => {
   });
 
   it.each(["sequencer", "Lamport clocks"])(
-    "with total order by %s both end with the same, whichever it is",
+    "with total order by %s, both replicas end with the same balance",
     (order) => {
       expect([...outcomes(order)].sort()).toEqual(["1110 | 1110", "1111 | 1111"]);
     },
@@ -36,7 +36,7 @@ describe("$1,000, +$100 ‖ +1 %", () => {
 });
 
 describe("compare-and-set on a register", () => {
-  it("two processes expect the untouched register, and both win", () => {
+  it("two concurrent calls that expect the initial value both succeed", () => {
     const { result, slice } = findCounterexample("replication/compare-and-set", "LIN", {
       parameters: { on: "register", workload: "race" },
     });

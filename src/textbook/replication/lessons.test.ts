@@ -9,7 +9,7 @@ import { capWaits } from "./cap.story.ts";
 import { chainScenario, craqScenario } from "./chain-replication.scenario.ts";
 import { primaryBackupScenario } from "./primary-backup.scenario.ts";
 
-it("telling runs end as their captions say", () => {
+it("the example runs end as their captions say", () => {
   expect(answersOfStory(primaryBackupScenario, "readReturn")).toEqual(['client 2 ["a1"]']);
   expect(answersOfStory(chainScenario, "appendReturn")).toEqual(["client 1"]);
   expect(answersOfStory(craqScenario, "readReturn")).toEqual(["client 2 []", 'client 2 ["a1"]']);

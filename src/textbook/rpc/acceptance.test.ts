@@ -35,7 +35,7 @@ describe("the like button", () => {
   const pressed = (service: string): readonly unknown[] =>
     answersOf(traceOf(atLeastOnceScenario, { clients: 1, calls: 1, service }, [lose(2, 0, 1, 0)]), 1);
 
-  it("a counter goes from 12,300 to 12,302 when the acknowledgement is lost and the client asks again", () => {
+  it("a counter goes from 12,300 to 12,302 if the acknowledgement is lost and the client retries", () => {
     expect(pressed("counter")).toEqual([["like", [1, 12_302]]]);
   });
 
@@ -45,22 +45,22 @@ describe("the like button", () => {
 });
 
 describe("add and remove", () => {
-  /** Client 1 adds x and its acknowledgement is lost. Client 2 removes x. Client 1 retries. */
+  /** The verdict on whether a retried add can bring back an element that another client removed. */
   const outcomes = (set: string): readonly unknown[] => {
     const prepared = prepare(addRemoveScenario, { crashes: 0, set }, { nodes: "crash-stop", timing: "asynchronous" });
     const { verdicts } = runCampaign(prepared, { runs: 1_000, first: "removed-stays-removed", shrinkRunsMax: 0 });
     return verdicts.filter(({ property }) => property === "removed-stays-removed").map(({ verdict }) => verdict);
   };
 
-  it("x is present again where elements alone are kept", () => {
+  it("a removed element comes back if only the elements are stored", () => {
     expect(outcomes("elements only")).toEqual(["violated"]);
   });
 
-  it("x is absent with timestamps and tombstones", () => {
+  it("a removed element stays removed with timestamps and tombstones", () => {
     expect(outcomes("timestamps and tombstones")).toEqual(["holds"]);
   });
 
-  it("'add lost at B' and 'remove lost at A' leave the same replicas, and other ones with timestamps", () => {
+  it("a lost add and a lost remove leave equal replicas, unless timestamps are stored", () => {
     const add = { method: "add", args: ["x", 1] };
     const remove = { method: "remove", args: ["x", 2] };
     const apply = <S>(
@@ -92,19 +92,19 @@ describe("no reply", () => {
       return { trouble, trace: runOnce(prepared, source, { trace: true, stopAtViolation: false }).trace! };
     });
 
-  it("the three runs are one for the client", () => {
+  it("a lost request, a crashed server and a lost reply look the same to the client", () => {
     const [first, ...others] = runs.map(({ trace }) => viewOf(trace, client));
     expect(first!.length).toBeGreaterThan(10);
     expect(answersOf(runs[0]!.trace, client).at(-1)).toEqual(["failed", [2, "deadline"]]);
     for (const other of others) expect(other).toEqual(first);
   });
 
-  it("and are three for the server", () => {
+  it("the three runs look different to the server", () => {
     const views = runs.map(({ trace }) => JSON.stringify(viewOf(trace, server)));
     expect(new Set(views).size).toBe(3);
   });
 
-  it("in one of them, the call that failed was executed", () => {
+  it("the failed call was executed only if the reply was lost", () => {
     const executed = runs.map(({ trouble, trace }) => [
       trouble,
       answersOf(trace, server).some((answer) => equal(answer, ["executed", [client, 2, "like", 0]])),
@@ -118,14 +118,14 @@ describe("no reply", () => {
 });
 
 describe("RPC1: the codec", () => {
-  it("refuses malformed bytes: every strict prefix and every longer one", () => {
+  it("rejects every truncated encoding, and one with a trailing byte", () => {
     const bytes = encode(["values", 1, { a: [1, "two", null] }]);
     for (let length = 0; length < bytes.length; length++)
       expect(marshallingRules.read(bytes.subarray(0, length))).toBeUndefined();
     expect(marshallingRules.read(Uint8Array.from([...bytes, 0]))).toBeUndefined();
   });
 
-  it("gives back what was written, and no drift on writing it again", () => {
+  it("round-trips values, and re-encodes them to the same bytes", () => {
     const values: readonly Plain[] = [Number.MAX_SAFE_INTEGER, 2n ** 64n, undefined, new Map([[1, new Set(["a"])]])];
     for (const value of values) {
       const bytes = marshallingRules.write(value);
@@ -138,7 +138,7 @@ describe("RPC1: the codec", () => {
 });
 
 describe("the same stack over bytes", () => {
-  it("typed stub, calls at most once and marshalling hold together, and nothing else travels but bytes", () => {
+  it("at-most-once calls through a typed stub hold with marshalling, and send only bytes", () => {
     const prepared = prepare(atMostOnceScenario, { wire: "bytes" });
     const { verdicts } = runCampaign(prepared, { runs: 300 });
     expect(verdicts.map(({ property, verdict }) => [property, verdict])).toEqual([

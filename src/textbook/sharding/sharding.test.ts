@@ -82,7 +82,7 @@ it("when a tenth group joins, consistent hashing moves a tenth of the shards, al
   expect(moved("hash").length / 1_000).toBeCloseTo(0.9, 1);
 });
 
-it("telling runs end as their captions say", () => {
+it("the example runs end as their captions say", () => {
   expect(answersOfStory(movingRangesScenario, "moved")).toEqual(["operator [2,2]"]);
   expect(answersOfStory(movingRangesScenario, "committed")).toHaveLength(1);
   expect(answersOfStory(shardedTransactionsScenario, "committed")).toHaveLength(1);

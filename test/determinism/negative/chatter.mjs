@@ -1,4 +1,4 @@
-// What the negative examples share: three processes, each sends what a broken rule tells it to.
+// The scenario shared by the nondeterministic examples: three processes send values to each other.
 import { noCreation } from "../../../dist/entries/check.js";
 import { network, stack } from "../../../dist/entries/model.js";
 import { scenario } from "../../../dist/entries/simulate.js";

@@ -1,4 +1,4 @@
-// A Map that outlives the run and is filled in the order of arrival: what a process sends depends on what ran before.
+// This Map outlives a run, so the values sent depend on which runs came before.
 import { chatter } from "./chatter.mjs";
 
 const met = new Map();

@@ -16,7 +16,7 @@ interface Report {
 const report = async (...args: readonly string[]): Promise<Report> =>
   JSON.parse((await quorateHere([...args, "--json"])).stdout) as Report;
 
-/** A diagram, which begins with its columns. */
+/** Extracts the diagram from a command's output. */
 const diagramIn = (text: string): string => /\n( +# +ms[\s\S]+?)\n\n/.exec(text)?.[1] ?? "";
 
 describe("an adversary that keeps Paxos undecided", () => {
@@ -32,7 +32,7 @@ describe("an adversary that keeps Paxos undecided", () => {
     expect(diagramIn(again.stdout)).toBe(diagramIn(stdout));
   });
 
-  it("loses against a failure detector, and that run is replayed too", async () => {
+  it("cannot prevent a decision with a failure detector, and that run replays too", async () => {
     const { adversary, verdicts } = await report("run", "consensus/flp", "--set", "wayOut=detector", "--runs", "5");
     expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds", "holds", "holds", "holds"]);
     expect(adversary!.text).toMatch(/^The adversary loses\..* p0, p1 and p2 decide 0 within \d+ steps\.$/);
@@ -40,7 +40,7 @@ describe("an adversary that keeps Paxos undecided", () => {
   });
 
   it.each(["consensus/paxos", "consensus/paxos-led", "consensus/raft-figure-2", "commit/total-order"])(
-    "is named beside the verdicts of %s where delays have no bound",
+    "is mentioned in the verdicts of %s only with asynchronous timing",
     async (id) => {
       const named = async (timing: string): Promise<readonly unknown[]> =>
         (await report("run", id, "--timing", timing, "--runs", "40")).verdicts.flatMap(

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { boundsCells } from "../../../src/lab/catalog/bounds.ts";
 import { quorateHere } from "./command.ts";
 
-/** The command of each cell, with fewer runs. It must find what the table says. */
+/** The command of each small cell, and the exit code that the table predicts for it. */
 const small = boundsCells([3, 4], [1]).map(({ command, system, n }) => ({
   command,
   exit: n < system.fewest(1) ? 1 : 0,

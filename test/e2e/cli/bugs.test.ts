@@ -4,7 +4,7 @@ import { quorate, quorateHere } from "./command.ts";
 const causal = "broadcast/causal-waiting";
 
 describe("quorate run --bug", () => {
-  it("shows the changed line as a diff, with its place, and the minimal counterexample", () => {
+  it("shows the changed line as a diff with its location, and the minimal counterexample", () => {
     const { status, stdout } = quorate(["run", causal, "--bug", "no-wait"]);
     expect(status).toBe(1);
     expect(stdout).toMatch(/^ {2}src\/textbook\/broadcast\/waiting-causal-broadcast\.ts:\d+$/m);
@@ -14,7 +14,7 @@ describe("quorate run --bug", () => {
     expect(quorate(replay.slice(1)).stdout).toContain("With a known bug: no-wait");
   });
 
-  it("has the bug as a field of the JSON", () => {
+  it("includes the bug in the JSON output", () => {
     const { bug } = JSON.parse(quorate(["run", causal, "--bug", "no-wait", "--json"]).stdout) as { bug: object };
     expect(bug).toMatchObject({
       id: "broadcast/causal-without-wait",
@@ -23,7 +23,7 @@ describe("quorate run --bug", () => {
     });
   });
 
-  it("lists the known bugs where no name is given", async () => {
+  it("lists the known bugs if no name is given", async () => {
     const { status, stdout } = await quorateHere(["run", causal, "--bug"]);
     expect(status).toBe(0);
     expect(stdout).toMatch(/ {2}no-wait\n[\s\S]* {2}stamped-after-increment\n/);
@@ -32,7 +32,7 @@ describe("quorate run --bug", () => {
   it.each([
     ["no-wiat", /has no known bug "no-wiat"\. Did you mean "no-wait"\? It has: no-wait, stamped-after-increment/],
     ["figure-8", /bug of another scenario: run `quorate run consensus\/raft-safety --bug figure-8`/],
-  ])("refuses %s, and says which there are", async (name, sentence) => {
+  ])("refuses %s and suggests an alternative", async (name, sentence) => {
     const { status, stderr } = await quorateHere(["run", causal, "--bug", name]);
     expect(status).toBe(64);
     expect(stderr).toMatch(sentence);
@@ -57,13 +57,13 @@ describe("quorate explore --bug", () => {
 });
 
 describe("quorate run --story", () => {
-  it("tells the story of a scenario that holds, and none in a pipe unless asked", () => {
+  it("prints the example run with --story, but not by default in a pipe", () => {
     const args = ["run", "generals/two", "--runs", "20"];
     expect(quorate([...args, "--story"]).stdout).toMatch(/The acknowledgement is lost\n {2}1 +General 1 sends/);
     expect(quorate(args).stdout).not.toContain("The acknowledgement is lost");
   });
 
-  it("shows a short run of a scenario that has no story: one request, and every process decides", () => {
+  it("shows a short run, with one request and three decisions, for a scenario without a story", () => {
     const { stdout } = quorate(["run", "consensus/paxos", "--runs", "20", "--story"]);
     const [, example = ""] = stdout.split("A short run:");
     expect(example.match(/request propose/g)).toHaveLength(1);
@@ -72,7 +72,7 @@ describe("quorate run --story", () => {
 });
 
 describe("quorate mutants ID", () => {
-  it("draws what it found, with the changed line and a replay string", () => {
+  it("prints the counterexample, the changed line and a replay string", () => {
     const { status, stdout } = quorate(["mutants", "broadcast/causal-without-wait", "--search", "seeds", "--no-cache"]);
     expect(status).toBe(0);
     expect(stdout).toMatch(/1 of 1 bug found[\s\S]*\+ mayDeliver: \(\) => true[\s\S]*npx quorate replay q1:/);

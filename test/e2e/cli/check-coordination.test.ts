@@ -20,7 +20,7 @@ it.each([
   [1, "held with token 2 until 9 ms", [held(2, 0), held(4, 5)]],
   [2, "has nothing to check it on", [held(2, 0), held(4, 10)]],
   [64, "line 2", [held(2, 0), { kind: "lock held" }]],
-])("records of locks in UTF-16 end with %i: %s", async (code, text, records) => {
+])("checking lock records in UTF-16 exits with %i: %s", async (code, text, records) => {
   const file = join(folder, "locks.jsonl");
   writeFileSync(file, `\ufeff${records.map((record) => JSON.stringify(record)).join("\r\n")}`, "utf16le");
   const { status, stdout, stderr } = await quorateHere(["check", file]);

@@ -16,7 +16,7 @@ const file = (name: string, ...lines: readonly string[]): string => {
 const event = (process: number, type: string, f: string, value: unknown, at: number): string =>
   JSON.stringify({ process, type, f, value, at });
 
-// A new value is read, then the old one, while the write is under way.
+// While a write is pending, one read returns the new value and a later read the old one.
 const inversion = [
   event(0, "invoke", "write", "<new>", 0),
   event(1, "invoke", "read", null, 1),
@@ -29,7 +29,7 @@ const stale = file("stale.jsonl", ...inversion);
 const good = file("good.jsonl", ...inversion.filter((line) => !line.includes('"process":2')));
 
 describe("quorate check", () => {
-  it("shows what is violated at 80 columns: the operations at fault, their order, the state carried in", async () => {
+  it("prints a violation in 80 columns, with its operations, the initial state and the longest valid order", async () => {
     const { status, stdout, stderr } = await quorateHere(["check", stale]);
     expect(stderr).toBe("");
     expect(status).toBe(1);
@@ -58,7 +58,7 @@ describe("quorate check", () => {
     });
   });
 
-  it("ends with 0, 1, 2 and 64, and reads stdin", async () => {
+  it("exits with 0, 1, 2 or 64 depending on the verdict, and reads stdin", async () => {
     const statusOf = async (...args: readonly string[]): Promise<number | null> =>
       (await quorateHere(["check", ...args])).status;
     expect(await statusOf(good)).toBe(0);
@@ -69,7 +69,7 @@ describe("quorate check", () => {
     expect(quorate(["check", "-"], { input: readFileSync(stale, "utf8") }).status).toBe(1);
   });
 
-  it("says in one sentence, with the line, what is wrong with the input", async () => {
+  it("reports invalid input in one sentence, with the line number", async () => {
     const cases: readonly (readonly [readonly string[], RegExp])[] = [
       [[join(folder, "none")], /there is no such file/],
       [[folder], /is a directory without history/],
@@ -94,7 +94,7 @@ describe("quorate check", () => {
     }
   });
 
-  it("reads files as they are kept: compressed, in other encodings, in the folder of a run, one a client", async () => {
+  it("reads gzip, other encodings, a run's folder and one file per client", async () => {
     const text = inversion.join("\n").replaceAll("<new>", "café");
     const bytes = (name: string, content: Uint8Array): string => {
       writeFileSync(join(folder, name), content);
@@ -132,7 +132,7 @@ describe("quorate check", () => {
     }
   });
 
-  it("calls clients by their names, and says what it left out", async () => {
+  it("shows client names, and notes the events that it ignored", async () => {
     const named = file(
       "named.jsonl",
       '{"process":"chaos","type":"info","f":"kill"}',
@@ -149,7 +149,7 @@ describe("quorate check", () => {
     });
   });
 
-  it("assumes of the keys of transactions what it is told", async () => {
+  it("finds a stale transactional read only with --linearizable-keys", async () => {
     const transaction = (process: number, ...parts: readonly (readonly unknown[])[]): readonly string[] => [
       JSON.stringify({
         process,
@@ -159,7 +159,7 @@ describe("quorate check", () => {
       }),
       JSON.stringify({ process, type: "ok", f: "txn", value: parts }),
     ];
-    // Two writes that nothing but their times put into an order.
+    // Only real time orders these two writes.
     const lost = file(
       "keys.jsonl",
       ...transaction(0, ["w", "x", 1]),
@@ -172,7 +172,7 @@ describe("quorate check", () => {
     expect(await statusOf("--linearizable-keys")).toBe(1);
   });
 
-  it("a model of your own, and the line where it throws", () => {
+  it("checks a custom model, and reports the history line at which it throws", () => {
     const source = (rule: string): readonly string[] => [
       'import { illegal, type RecordedSpecification } from "quorate/check";',
       "export const latch: RecordedSpecification = {",
@@ -198,7 +198,7 @@ describe("quorate check", () => {
     expect([none.status, isOneSentence(none)]).toEqual([64, true]);
   });
 
-  it("transactions: the cycle, step by step", async () => {
+  it("reports write skew as a cycle under serializability, and allows it under snapshot isolation", async () => {
     const transaction = (process: number, type: string, value: unknown): string =>
       JSON.stringify({ process, type, f: "txn", value });
     const skew = file(
@@ -234,7 +234,7 @@ describe("quorate check", () => {
     expect((await quorateHere(["check", skew, "--consistency", "snapshot-isolation"])).status).toBe(0);
   });
 
-  it("a recorded run of ours keeps the order of its broadcast", async () => {
+  it("checks FIFO delivery on a simulator trace", async () => {
     const trace = join(folder, "trace.jsonl");
     await quorateHere(["run", "broadcast/fifo", "--runs", "1", "--trace", trace]);
     expect(existsSync(trace)).toBe(true);
@@ -243,7 +243,7 @@ describe("quorate check", () => {
     expect(status).toBe(0);
   });
 
-  it("writes a page that needs nothing else, in which nothing of the history is markup", async () => {
+  it("writes a self-contained HTML page that escapes the history's values", async () => {
     const page = join(folder, "page.html");
     expect((await quorateHere(["check", stale, "--html", page])).status).toBe(1);
     const violated = readFileSync(page, "utf8");

@@ -27,7 +27,7 @@ const refusalOf = async (...args: readonly string[]): Promise<string> => {
   return finished.stderr;
 };
 
-describe("what a cluster command refuses before it does anything", () => {
+describe("cluster commands with invalid input", () => {
   it.each([
     [["kv", "cas", "key", "new"], /the new value is missing/],
     [["kv", "cas", "key", "old", "new", "--absent"], /--absent takes no expected value/],
@@ -56,7 +56,7 @@ describe("what a cluster command refuses before it does anything", () => {
     expect(isOneSentence({ status: 64, stdout: "", stderr: said })).toBe(true);
   });
 
-  it("and leaves nothing behind that a second try would meet", () => {
+  it("leave no files behind", () => {
     expect(readdirSync(full)).toEqual(["letter.txt"]);
     expect(readdirSync(join(folder, "new"))).toEqual([]);
   });
@@ -101,7 +101,7 @@ describe("what a cluster command refuses before it does anything", () => {
     [{ ...replica, quotaByte: 1 }, /unknown field quotaByte; the fields here are/],
     [{ ...replica, machine: "none.mjs" }, /none\.mjs cannot be loaded/],
     [{ ...replica, machine: "empty.mjs" }, /empty\.mjs exports no state machine/],
-  ])("the file of a replica: %j", async (content, sentence) => {
+  ])("replica config file: %j", async (content, sentence) => {
     const file = join(folder, "replica.json");
     writeFileSync(file, typeof content === "string" ? content : JSON.stringify(content));
     expect(await refusalOf("serve", "--config", file)).toMatch(sentence);

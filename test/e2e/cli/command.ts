@@ -6,28 +6,26 @@ import { fileURLToPath } from "node:url";
 import { vi } from "vitest";
 import { runCommandLine } from "../../../dist/cli/command-line.js";
 
-/** The command, as the tests call it: built, without the set-up of a clone. */
+/** The path of the built command. Unlike bin/quorate.mjs, it doesn't rebuild first. */
 export const command: string = fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.url));
 
-/** A folder outside the repository. */
+/** Creates a temporary folder outside the repository. */
 export const scratchFolder = (): string => mkdtempSync(join(tmpdir(), "quorate-cli-"));
 
-/** What a finished command left. */
 export interface Finished {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** How to run it. */
 export interface RunIn {
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
-  /** What comes from stdin. */
+  /** The text to send to stdin. */
   readonly input?: string;
 }
 
-/** Runs the command to its end. */
+/** Runs the command in a child process and waits for it to exit. */
 export const quorate = (args: readonly string[], { cwd, env = {}, input }: RunIn = {}): Finished => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [command, ...args], {
     cwd,
@@ -39,7 +37,7 @@ export const quorate = (args: readonly string[], { cwd, env = {}, input }: RunIn
   return { status, stdout, stderr };
 };
 
-/** Runs the command to its end in this process: for what has nothing to do with processes, a third of the time. */
+/** Runs the command in this process. This is faster than `quorate`, if the test doesn't need a real process. */
 export const quorateHere = async (args: readonly string[], { env = {} }: RunIn = {}): Promise<Finished> => {
   const texts = { stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((name) =>
@@ -58,7 +56,7 @@ export const quorateHere = async (args: readonly string[], { env = {} }: RunIn =
   }
 };
 
-/** Starts the command, with both streams as text. */
+/** Starts the command in the background and collects its output. */
 export const startQuorate = (
   args: readonly string[],
   nodeOptions: readonly string[] = [],
@@ -90,6 +88,6 @@ export const interruptedSearch = (args: readonly string[], signal: NodeJS.Signal
   return finished;
 };
 
-/** One complaint: a sentence behind the name of the command, no stack, the code of bad usage. */
+/** Whether stderr is one line of the form `quorate: SENTENCE`, without a stack trace. */
 export const isOneSentence = ({ stderr }: Finished): boolean =>
   /^quorate: \S.*[.!?`]\n$/.test(stderr) && !/\n\s+at /.test(stderr);

@@ -6,7 +6,7 @@ import { interruptedSearch, isOneSentence, quorateHere, scratchFolder } from "./
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A module that counts for ever, and one that never ends a step. */
+/** The source of a scenario that counts forever. `handler` is inserted into its message handler. */
 const endless = (handler: string): string => `
 import { type Links, type Module, network, property, scenario, stack } from "quorate";
 
@@ -72,7 +72,7 @@ interface Explored {
 }
 
 describe("quorate explore", () => {
-  it("prints the published counts of two-phase commit, all and one of each orbit, and says what is counted", async () => {
+  it("prints the published state counts of two-phase commit, with and without symmetry, and explains them", async () => {
     const { status, stdout, stderr } = await quorateHere([
       ...["explore", "reference/two-phase-commit", "--set", "managers=5"],
     ]);
@@ -84,7 +84,7 @@ describe("quorate explore", () => {
     for (const line of stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
   });
 
-  it("looks at several models at once, and prints JSON for programs", async () => {
+  it("explores several models in one command and prints JSON", async () => {
     const { status, stdout } = await quorateHere([
       ...[
         "explore",
@@ -113,7 +113,7 @@ describe("quorate explore", () => {
     }
   });
 
-  it("ends with 1 where something breaks, draws the run and keeps its trace", async () => {
+  it("exits with 1 on a violation, draws the run and writes its trace", async () => {
     const trace = join(folder, "stale.jsonl");
     const { status, stdout } = await quorateHere([
       ...["explore", "reference/single-copy", "--set", "servers=2", "--trace", trace],
@@ -125,13 +125,13 @@ describe("quorate explore", () => {
     expect(readFileSync(trace, "utf8").split("\n")[0]).toContain("quorate-trace");
   });
 
-  it("says unknown of a state space that never ends, and what kept growing", async () => {
+  it("reports an infinite state space as unknown, and names the growing field", async () => {
     const path = save("counting.ts", endless(""));
     const { status, stdout } = await quorateHere(["explore", path, "--memory-mb", "3", "--seconds", "20", "--json"]);
     expect(status).toBe(2);
     const { complete, growing, verdicts, distinct, depth, cut, open, lastLevel } = JSON.parse(stdout) as Explored;
     expect(complete).toBe(false);
-    // How far it came: the states that are open, the depth, and the share of the deepest level.
+    // The result says how far the search got.
     expect(cut).toBe("memory");
     expect(open).toBe(1);
     expect(depth).toBeGreaterThan(10);
@@ -142,7 +142,7 @@ describe("quorate explore", () => {
     expect(growing!.map(({ place }) => place)).toEqual(["sum"]);
   });
 
-  it("shows the run that leads to a goal; of one that is out of reach where it began, how far it came, and what was left out", async () => {
+  it("shows the run that reaches a goal, or how far the search got if the goal is not reached", async () => {
     const path = save("goals.ts", endless(""));
     const reached = await quorateHere(["explore", path, "--goal", "three"]);
     expect(reached.status).toBe(0);
@@ -154,7 +154,7 @@ describe("quorate explore", () => {
       expect(missed.stdout).toContain(words);
   });
 
-  it("says of a step that never ends that the protocol is at fault", async () => {
+  it("reports a handler that loops forever as a protocol violation", async () => {
     const path = save("looping.ts", endless("for (;;) { }"));
     const { status, stdout } = await quorateHere(["explore", path, "--step-seconds", "1"]);
     expect(status).toBe(1);
@@ -162,7 +162,7 @@ describe("quorate explore", () => {
     expect(stdout).toMatch(/\? [^?]*BIT\): undecided/);
   });
 
-  it("ends with 130 on Ctrl-C and prints what it has until then", async () => {
+  it("exits with 130 on Ctrl-C and prints the partial result", async () => {
     const { status, stdout, stderr } = await interruptedSearch(["explore", "consensus/paxos-safety", "--json"]);
     expect(status).toBe(130);
     expect(stderr).toContain("interrupted");
@@ -185,7 +185,7 @@ describe("quorate explore", () => {
     [["explore", "links/perfect", "links/fifo", "--goal", "x"], /--goal needs a single scenario/],
     [["explore", "links/perfect", "--mutant", "no/such"], /no known bug "no\/such"/],
     [["explore"], /missing required argument/],
-  ])("%j ends with 64, names the thing and the remedy", async (args, sentence) => {
+  ])("%j exits with 64 and explains the error", async (args, sentence) => {
     const finished = await quorateHere(args);
     expect(finished.status).toBe(64);
     expect(finished.stdout).toBe("");
@@ -193,7 +193,7 @@ describe("quorate explore", () => {
     expect(finished.stderr).not.toMatch(/\n\s+at /);
   });
 
-  it("finds known bugs state by state, and says what that takes in the middle", async () => {
+  it("finds known bugs by state search, and reports the median cost", async () => {
     const env = { XDG_CACHE_HOME: folder };
     const { status, stdout } = await quorateHere(
       ["mutants", "register/A3", "commit/nothing-presumed", "--search", "states", "--workers", "1", "--json"],
@@ -211,7 +211,7 @@ describe("quorate explore", () => {
     expect(medianCost).toEqual({ seeds: null, states: Math.round((mutants[0]!.cost + mutants[1]!.cost) / 2) });
   });
 
-  it("refuses a scenario that counts on bounds of time, with one sentence", async () => {
+  it("refuses a scenario that relies on time bounds, in one sentence", async () => {
     const finished = await quorateHere(["explore", "detectors/perfect"]);
     expect(finished.status).toBe(64);
     expect(isOneSentence(finished)).toBe(true);

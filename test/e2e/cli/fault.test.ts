@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Finished, scratchFolder } from "./command.ts";
 
-// A copy of the package in which one module after the other is broken.
+// The tests break one module at a time in a copy of the package.
 const folder = scratchFolder();
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const dist = join(folder, "quorate", "dist");
@@ -19,7 +19,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A module that cannot be loaded as it is, or a function that begins with another statement. */
+/** Either replaces a module's text, or inserts a statement at the start of a function. */
 type Broken =
   | { readonly module: string; readonly text: string }
   | { readonly called: string; readonly statement: string };
@@ -27,7 +27,9 @@ type Broken =
 const modules = (): string[] =>
   readdirSync(dist, { recursive: true, encoding: "utf8" }).filter((name) => /^(?!studio).*\.js$/.test(name));
 
-/** The file to change, and its text then. Functions are found by name, since the bundler chooses their files. */
+/**
+ * Returns the file to change and its new text. Functions are searched by name, because the bundler picks their file.
+ */
 const changeOf = (broken: Broken): readonly [path: string, text: string] => {
   if ("module" in broken) return [join(dist, broken.module), broken.text];
   const start = new RegExp(`^const ${broken.called} ?= ?(?:async ?)?(?:\\([^)]*\\)|\\w+) ?=> ?\\{`, "m");
@@ -102,7 +104,7 @@ describe("an internal error", () => {
       ["matrix", "links/perfect", "--no-cache"],
       /bad cell/,
     ],
-  ])("%s ends with 70, one sentence, and the request to report it", (_what, broken, args, sentence) => {
+  ])("%s gives exit code 70, one sentence and a request to report it", (_what, broken, args, sentence) => {
     const { status, stdout, stderr } = withBroken(broken, args);
     expect(status).toBe(70);
     expect(stdout).toBe("");
@@ -116,7 +118,7 @@ describe("an internal error", () => {
     expect(rest).toEqual([""]);
   });
 
-  it("and nothing is broken where nothing was: the copy runs", () => {
+  it("does not occur in the unmodified copy", () => {
     const main = join(dist, "cli", "main.js");
     expect(spawnSync(process.execPath, [main, ...run]).status).toBe(0);
   });

@@ -38,7 +38,7 @@ describe("quorate happened-before", () => {
     expect(JSON.parse((await ask(a, e, "--json")).stdout)).toMatchObject({ relation: "concurrent", chain: [] });
   });
 
-  it("judges cuts", async () => {
+  it("exits with 0 for a consistent cut and with 1 for an inconsistent one", async () => {
     expect(await ask("--cut", b, e)).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/in transit.*sends "m1"/),
@@ -46,7 +46,7 @@ describe("quorate happened-before", () => {
     expect(await ask("--cut", a, c)).toMatchObject({ status: 1, stdout: expect.stringMatching(/outside.*sends "m1"/) });
   });
 
-  it("has no verdict where deliveries do not name their sending", async () => {
+  it("exits with 2 if deliveries are not linked to their sends", async () => {
     const unlinked = join(folder, "unlinked.jsonl");
     const events = trace.events.map((event) => (event.kind === "deliver" ? { ...event, cause: undefined } : event));
     writeFileSync(unlinked, writeTrace({ ...trace, events }));

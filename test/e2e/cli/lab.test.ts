@@ -31,7 +31,7 @@ interface Listed {
   };
 }
 
-/** Whether a default is of the type of its parameter, and in its range. */
+/** Whether a parameter's default is within its range. */
 const isOf = (type: string, range: readonly unknown[], value: unknown): boolean => {
   if (type === "boolean" || type === "choice") return range.includes(value) && range.length > 1;
   const [min, max] = range as readonly [number, number];
@@ -43,7 +43,7 @@ describe("quorate lab", () => {
     expect((await quorateHere(["lab", "two", "generals"])).stdout).toContain("generals/two");
   });
 
-  it("lists every scenario for programs", async () => {
+  it("lists every scenario as JSON", async () => {
     const { scenarios: listed } = await json<{ scenarios: Listed[] }>("lab");
     expect(listed.map(({ id }) => id)).toEqual((scenarios as unknown as readonly Scenario[]).map(({ id }) => id));
     for (const scenario of listed) {
@@ -53,7 +53,7 @@ describe("quorate lab", () => {
       expect(scenario.properties.length).toBeGreaterThan(0);
       for (const property of scenario.properties)
         expect(Object.keys(property).filter((key) => key !== "name")).toEqual(["id", "kind", "text"]);
-      // Those of the dials are parameters as well: --set takes them.
+      // --set also accepts the simulator's dials, so they are listed as parameters.
       expect(Object.keys(scenario.parameters)).toEqual(expect.arrayContaining([...dialNames]));
       for (const [name, { type, text, range, default: value }] of Object.entries(scenario.parameters))
         expect([name, isOf(type, range, value), text.length > 0]).toEqual([name, true, true]);
@@ -75,7 +75,7 @@ describe("quorate lab", () => {
     });
   });
 
-  it("lists them for people, in 80 columns, and describes one", async () => {
+  it("lists every scenario in 80 columns, and describes a single one", async () => {
     const { status, stdout } = await quorateHere(["lab"]);
     expect(status).toBe(0);
     for (const { id } of scenarios as unknown as readonly Scenario[]) expect(stdout).toContain(`  ${id}`);
@@ -85,7 +85,7 @@ describe("quorate lab", () => {
     );
   });
 
-  it("ends quietly when its reader goes away", () => {
+  it("exits quietly if its output pipe is closed", () => {
     const { status, stderr } = spawnSync("sh", ["-c", `"${process.execPath}" "${path}" lab --json | head -c 10`], {
       encoding: "utf8",
     });
@@ -99,7 +99,7 @@ describe("help and version", () => {
     ...["up", "serve", "kv", "status", "member", "certs"],
   ];
 
-  it.each(["", ...commands])("quorate %s --help and --version end with 0, within 80 columns", async (command) => {
+  it.each(["", ...commands])("quorate %s --help and --version exit with 0, within 80 columns", async (command) => {
     const name = command === "" ? [] : [command];
     const help = await quorateHere([...name, "--help"]);
     expect([help.status, help.stderr]).toEqual([0, ""]);
@@ -112,7 +112,7 @@ describe("help and version", () => {
     });
   });
 
-  it("of a command that is not there is one sentence, and not the help of all", async () => {
+  it("help for an unknown command prints one sentence with a suggestion", async () => {
     expect(await quorateHere(["help", "statsu"])).toEqual({
       status: 64,
       stdout: "",
@@ -126,7 +126,7 @@ describe("help and version", () => {
     for (const name of commands) expect(stdout).toContain(`\n  ${name}`);
   });
 
-  it.each(["bash", "zsh", "fish"])("completes for %s: commands, scenarios, positions of the dials", async (shell) => {
+  it.each(["bash", "zsh", "fish"])("the %s completion includes commands, scenarios and model values", async (shell) => {
     const { status, stdout } = await quorateHere(["completion", shell]);
     expect(status).toBe(0);
     for (const word of [...commands, "links/perfect", "eventually-synchronous"]) expect(stdout).toContain(word);
@@ -159,7 +159,7 @@ describe("quorate export", () => {
 
   it.each([
     [
-      "what is no trace",
+      "text that is not a trace",
       "nonsense\n",
       /line 1: this is not a trace file: expected it to begin with \{"format":"quorate-trace"/,
     ],
@@ -181,7 +181,7 @@ describe("quorate export", () => {
     expect(isOneSentence(finished)).toBe(true);
   });
 
-  it("refuses a file that is not there, and a format that it does not know", async () => {
+  it("refuses an unusable path and an unknown format", async () => {
     expect((await quorateHere(["export", join(folder, "none"), "--to", "svg"])).stderr).toMatch(
       /there is no such file/,
     );
@@ -211,7 +211,7 @@ describe("quorate matrix", () => {
     readonly replay?: string;
   }
 
-  it("holds where it is claimed, and finds what breaks one step outside; kept by version of the code", async () => {
+  it("holds in the claimed model, finds violations in weaker ones, and caches by code version", async () => {
     const { cells } = await json<{ cells: Cell[] }>("matrix", "links/perfect", "--seconds", "200");
     expect(cells.map(({ model: { network, nodes, timing } }) => [network, nodes, timing].join(" "))).toEqual([
       "fair-loss crash-stop asynchronous",
@@ -231,7 +231,7 @@ describe("quorate matrix", () => {
     expect(again.cells).toEqual(cells);
   });
 
-  it("says unknown of every cell that it does not reach, and ends with 2", async () => {
+  it("reports cells that it had no time for as unknown, and exits with 2", async () => {
     const { status, stdout } = await quorateHere(["matrix", "--seconds", "0.001", "--no-cache", "--json"], { env });
     expect(status).toBe(2);
     const { cells } = JSON.parse(stdout) as { cells: Cell[] };
@@ -239,7 +239,7 @@ describe("quorate matrix", () => {
     expect(cells.some(({ verdict, strength }) => verdict === "unknown" && strength.runs === 0)).toBe(true);
   });
 
-  it("prints a table for pages", async () => {
+  it("prints a Markdown table with --markdown", async () => {
     const { stdout, status } = await quorateHere(["matrix", "links/perfect", "--markdown", "--seconds", "200"], {
       env,
     });
@@ -249,7 +249,7 @@ describe("quorate matrix", () => {
 });
 
 describe("quorate mutants", () => {
-  it("finds a known bug and does not report a change that is none", async () => {
+  it("finds a known bug and does not report an equivalent mutant", async () => {
     const bug = mutants.find(({ id }) => id === "paxos/P1")!;
     const none = mutants.find(({ id }) => id === "paxos/P5e")!;
     const { status, stdout } = await quorateHere(["mutants", bug.id, none.id, "--search", "seeds", "--json"], { env });
@@ -269,7 +269,7 @@ describe("quorate mutants", () => {
     ]);
   });
 
-  it("ends with 2 when time was over before a bug was found", async () => {
+  it("exits with 2 if time runs out before a bug is found", async () => {
     const { status, stdout } = await quorateHere(["mutants", "--seconds", "0.001", "--no-cache"], { env });
     expect(status).toBe(2);
     expect(stdout).toContain("not reached");
@@ -277,7 +277,7 @@ describe("quorate mutants", () => {
 });
 
 describe("a command in a clone", () => {
-  it("finds the build that is there, and does not build again", () => {
+  it("reuses an up-to-date build", () => {
     const root = fileURLToPath(new URL("../../..", import.meta.url));
     const bin = join(root, "bin", "quorate.mjs");
     const builtAt = (): number => statSync(join(root, "dist", ".stamp")).mtimeMs;

@@ -8,7 +8,7 @@ import { quorate, scratchFolder } from "./command.ts";
 const cwd = scratchFolder();
 afterAll(() => rmSync(cwd, { recursive: true }));
 
-/** Runs a command on a scenario whose property requires the reason of its violation. */
+/** Runs a command on a scenario that loads its violation text with `require` during the search. */
 const outputWith = (reason: string, command: string, ...options: string[]): string => {
   writeFiles(cwd, {
     "mine.ts": `import { createRequire } from "node:module"; const load = createRequire(import.meta.url);

@@ -12,7 +12,7 @@ const requiring = 'import { createRequire } from "node:module"; const require = 
 const asReplica = ["up", "--data", "data", "--machine"];
 let projects = 0;
 
-/** Loads the first file, which ends the command by throwing its `result`. */
+/** Appends a statement that throws `result` to the first file, loads that file, and returns stderr. */
 const messagesOf = (args: readonly string[], files: Files, env: NodeJS.ProcessEnv = {}): string => {
   const cwd = join(scratch, `${++projects}`);
   const [path, text] = Object.entries(files)[0]!;
@@ -112,7 +112,7 @@ describe("a replica's loader", () => {
     expect(messages).toContain("may run differently");
   });
 
-  it("does not take words for CommonJS, and imports names beyond ASCII", () => {
+  it("does not mistake an ES module that mentions `exports` for CommonJS, and imports non-ASCII names", () => {
     const files = {
       "main.ts": 'import "./a.ts"; import "./b.ts"; import { größe } from "./c.cjs"; const result = [mode, größe];',
       "a.ts": 'try { Object.freeze({ exports: 1 }).exports = 2; } catch { globalThis.mode = "strict"; }',

@@ -9,7 +9,7 @@ const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 
 describe("quorate play", () => {
-  it("lists the situations, in 80 columns and for programs", async () => {
+  it("lists the scripted scenarios in 80 columns and as JSON", async () => {
     const { status, stdout } = await quorateHere(["play"]);
     expect(status).toBe(0);
     for (const { name } of raftSituations) expect(stdout).toContain(`  raft/${name}\n`);
@@ -18,7 +18,7 @@ describe("quorate play", () => {
     expect(situations.length).toBe(raftSituations.length);
   });
 
-  it("plays one, line by line or as a diagram, and writes its trace", async () => {
+  it("runs a scripted scenario as text or as a diagram, and writes its trace", async () => {
     const file = join(folder, "prevote.jsonl");
     const { status, stdout } = await quorateHere(["play", "raft/prevote", "--trace", file]);
     expect(status).toBe(0);
@@ -30,7 +30,7 @@ describe("quorate play", () => {
     expect(broken).toEqual([]);
   });
 
-  it("refuses a name that is none in one sentence, with the nearest", async () => {
+  it("refuses an unknown name in one sentence, and suggests the closest", async () => {
     const finished = await quorateHere(["play", "prevot"]);
     expect(finished.status).toBe(64);
     expect(finished.stderr).toContain("Did you mean raft/prevote?");

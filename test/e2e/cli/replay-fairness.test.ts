@@ -3,7 +3,7 @@ import { findScenario } from "../../../src/lab/index.ts";
 import { prepare, replayString, runOnce } from "../../../src/simulate/index.ts";
 import { quorateHere } from "./command.ts";
 
-it("does not blame correct code for a message that the shrinker has put off forever", async () => {
+it("reports unknown, not violated, if the shrinker has delayed a message forever", async () => {
   const scenario = "broadcast/best-effort";
   const prepared = prepare(findScenario(scenario)!, { f: 0 }, { network: "reliable" });
   const source = { kind: "seed", seed: 1, edits: [{ name: "never", which: 1, count: 0, value: 1 }] } as const;

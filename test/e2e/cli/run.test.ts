@@ -27,7 +27,7 @@ const report = (...args: readonly string[]): Report => JSON.parse(quorate([...ar
 const forgetful = ["run", "links/perfect", "--nodes", "crash-recovery", "--runs", "200"];
 
 describe("quorate run", () => {
-  it("ends with 0 where all holds, and says so on one line a property, without colour in a pipe", () => {
+  it("exits with 0 if all properties hold, and prints one line for each, without colour in a pipe", () => {
     const { status, stdout, stderr } = quorate(["run", "links/perfect", "--runs", "60"]);
     expect(status).toBe(0);
     expect(stderr).toBe("");
@@ -37,7 +37,7 @@ describe("quorate run", () => {
     for (const line of stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
   });
 
-  it("prints the JSON that programs read", () => {
+  it("prints the documented JSON fields", () => {
     const { scenario, model, parameters, seed, runs, hash, verdicts, ...rest } = report(
       ...["run", "links/perfect", "--runs", "20", "--seed", "7", "--set", "n=2", "--set", "loss=0.3"],
     );
@@ -57,7 +57,7 @@ describe("quorate run", () => {
     ]);
     for (const verdict of verdicts) {
       const { kind } = verdict;
-      // Liveness in an asynchronous system says which schedules were not tried.
+      // A liveness verdict in an asynchronous model also lists the schedules that weren't tried.
       const beyond = kind === "liveness" ? ["notTried"] : [];
       expect(Object.keys(verdict)).toEqual(["property", "kind", "verdict", "strength", "exercised", ...beyond]);
       expect(verdict.strength).toEqual({ by: "seeds", runs: 20 });
@@ -65,13 +65,13 @@ describe("quorate run", () => {
     }
   });
 
-  it("gives the same hash for the same seed in two processes, and another for another", () => {
+  it("gives the same hash for the same seed in two processes, and a different one for another seed", () => {
     const hashes = [1, 1, 2].map((seed) => report("run", "links/perfect", "--runs", "3", "--seed", `${seed}`).hash);
     expect(hashes[0]).toBe(hashes[1]);
     expect(hashes[0]).not.toBe(hashes[2]);
   });
 
-  it("ends with 1 where something is violated: the sentence, the diagram, the string that shows it again", async () => {
+  it("exits with 1 on a violation, and prints its reason, a diagram and a replay string", async () => {
     const { status, stdout } = quorate(forgetful);
     expect(status).toBe(1);
     expect(stdout).toMatch(/✘ No duplication \(PL2\): violated, minimal counterexample with \d+ events/);
@@ -86,12 +86,12 @@ describe("quorate run", () => {
     expect(diagram(again.stdout)).toBe(diagram(stdout));
   });
 
-  it("says unknown of an enumeration that did not come to its end", () => {
+  it("reports an unfinished exhaustive search as unknown", () => {
     const { verdicts } = report("run", "links/perfect", "--exhaustive", "--seconds", "0.5");
     for (const { verdict, strength } of verdicts) expect([verdict, strength.by]).toEqual(["unknown", "budget"]);
   });
 
-  it("writes the shrunk violation to a trace, else the first run", async () => {
+  it("writes the shrunk violation to --trace, or the first run if there is none", async () => {
     for (const [args, nodes] of [
       [forgetful, "crash-recovery"],
       [["run", "links/perfect", "--runs", "2"], "crash-stop"],
@@ -108,7 +108,7 @@ describe("quorate run", () => {
     }
   });
 
-  it("ends with 130 on Ctrl-C and prints what it has until then", async () => {
+  it("exits with 130 on Ctrl-C and prints the partial result", async () => {
     const { status, stdout, stderr } = await interruptedSearch([
       "run",
       "links/perfect",
@@ -123,8 +123,8 @@ describe("quorate run", () => {
     expect(verdicts.map(({ property }) => property)).toEqual(["PL1", "PL2", "PL3"]);
   });
 
-  it("starts no further run when its seconds are over", () => {
-    // The first run is always made, and takes longer than a microsecond.
+  it("starts no further run after --seconds has elapsed", () => {
+    // The first run always happens, and takes longer than a microsecond.
     expect(report("run", "links/perfect", "--seconds", "0.000001").runs).toBe(1);
   });
 });
@@ -132,7 +132,7 @@ describe("quorate run", () => {
 describe("quorate replay", () => {
   const violated = report(...forgetful).verdicts.find(({ property }) => property === "PL2")!;
 
-  it("shows exactly the run: JSON of the same shape, same hash each time, same length", () => {
+  it("reproduces the original verdict, with the same hash each time", () => {
     const first = report("replay", violated.replay!);
     expect(first).toMatchObject({ scenario: "links/perfect", runs: 1 });
     const again = first.verdicts.find(({ property }) => property === "PL2")!;
@@ -140,7 +140,7 @@ describe("quorate replay", () => {
     expect(report("replay", violated.replay!).hash).toBe(first.hash);
   });
 
-  it("says when a string was made by other code, and runs it only anyway", async () => {
+  it("refuses a string from another code version, unless --anyway is given", async () => {
     const { parseReplay, replayString } = await import("../../../src/simulate/index.ts");
     const other = replayString({ ...parseReplay(violated.replay!), code: "0123456789ab" });
     const refused = await quorateHere(["replay", other]);
@@ -190,7 +190,7 @@ describe("bad input", () => {
     [["matrix", "links/perfect", "--set", "m=1"], /none of these scenarios has a parameter "m"/],
     [["mutants", "no/such"], /no known bug "no\/such"/],
     [["completion", "tcsh"], /bash, zsh, fish/],
-  ])("%j ends with 64, names the thing and the remedy", async (args, sentence) => {
+  ])("%j exits with 64 and explains the error", async (args, sentence) => {
     const { status, stdout, stderr } = await quorateHere(args);
     expect(status).toBe(64);
     expect(stdout).toBe("");

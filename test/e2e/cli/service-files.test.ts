@@ -7,14 +7,14 @@ import { permanentExitCodes } from "../../../src/runners/exit-code.ts";
 import { replicaNodeOptions } from "../../../src/server/config/replica-node-options.ts";
 import { scratchFolder } from "./command.ts";
 
-// The systemd unit and the container of docs/guides/operations.md, as an operator copies them.
+// Tests the systemd unit and the container file exactly as docs/guides/operations.md shows them.
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const page = readFileSync(join(root, "docs", "guides", "operations.md"), "utf8");
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** The block of the page that starts with a line. */
+/** Returns the page's code block that starts with `firstLine`. */
 const blockAt = (firstLine: string): string => {
   const start = page.indexOf(`\`\`\`text\n${firstLine}\n`);
   expect(start).toBeGreaterThan(0);
@@ -30,7 +30,7 @@ const settingOf = (text: string, name: string, separator: string): string => {
   return line?.slice(name.length + separator.length) ?? "";
 };
 
-/** Runs a documented command with this clone in place of the installed package, until it serves clients and is stopped. */
+/** Runs a documented command against this clone, sends SIGTERM once it serves clients, and returns its exit code. */
 const runAndStop = async ([program = "", ...rest]: readonly string[]): Promise<number | null> => {
   expect(program).toMatch(/^(\/usr\/bin\/)?node$/);
   expect(rest.slice(0, replicaNodeOptions.length)).toEqual(replicaNodeOptions);
@@ -61,20 +61,20 @@ describe("the documented systemd unit", () => {
     expect(await runAndStop(settingOf(unit, "ExecStart", "=").split(" "))).toBe(0);
   });
 
-  it("restarts a replica unless its exit code says that a person is needed", () => {
+  it("restarts a replica unless its exit code indicates a permanent error", () => {
     expect(settingOf(unit, "RestartPreventExitStatus", "=").split(" ").map(Number)).toEqual(permanentExitCodes);
     expect(settingOf(unit, "Restart", "=")).toBe("on-failure");
     expect(settingOf(unit, "StartLimitIntervalSec", "=")).toBe("0");
   });
 
-  it("starts at boot, after the network, in a working directory of its own", () => {
+  it("starts at boot, after the network, in a dedicated working directory", () => {
     expect(settingOf(unit, "After", "=")).toBe("network-online.target");
     expect(settingOf(unit, "Wants", "=")).toBe("network-online.target");
     expect(settingOf(unit, "WantedBy", "=")).toBe("multi-user.target");
     expect(settingOf(unit, "WorkingDirectory", "=")).toBe("/var/lib/orders");
   });
 
-  it("stands beside a table that has the same exit codes", () => {
+  it("matches the page's table of exit codes", () => {
     const rows = [...page.matchAll(/^\| (\d+) \| .* \| (leaves it stopped|starts it again) \|$/gm)];
     const stopped = rows.filter(([, , what]) => what === "leaves it stopped").map(([, code]) => Number(code));
     expect(stopped).toEqual([0, ...permanentExitCodes]);

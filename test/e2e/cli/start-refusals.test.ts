@@ -10,13 +10,13 @@ import { listenErrorOf } from "../../../src/host/transport/listen-error.ts";
 import { failureOf } from "../../../src/runners/cli-error.ts";
 import { quorateHere, scratchFolder } from "./command.ts";
 
-// A supervisor starts a replica again after 75, which may pass by itself, and not after 64 and 74, which cannot.
+// A supervisor restarts a replica after exit code 75 (temporary), but not after 64 or 74 (permanent).
 
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => void vi.useRealTimers());
 
-/** What `quorate serve` says and returns for a replica with these fields. */
+/** Runs `quorate serve` with these config fields, and returns its exit code and stderr. */
 const refusalOf = async (fields: object, peer = "127.0.0.1:0"): Promise<readonly [number | null, string]> => {
   const file = join(folder, "replica.json");
   const members = [{ id: 0, peer, client: "127.0.0.1:0" }];
@@ -29,7 +29,7 @@ const refusalOf = async (fields: object, peer = "127.0.0.1:0"): Promise<readonly
   return [status, stderr];
 };
 
-describe("a replica that cannot start yet ends with 75 and names the cause and the remedy", () => {
+describe("a replica that cannot start yet exits with 75 and names the cause and the remedy", () => {
   it("when another process has its port", async () => {
     const other = createServer().listen(0, "127.0.0.1");
     await once(other, "listening");
@@ -69,7 +69,7 @@ describe("a replica that cannot start yet ends with 75 and names the cause and t
   });
 });
 
-describe("the exit code for what the system says", () => {
+describe("system errors map to an exit code and a remedy", () => {
   const address = { host: "orders-0.internal", port: 600 };
   it.each([
     ["a name that does not resolve yet", listenErrorOf(address, { code: "EAI_AGAIN" }), 75, /Wait until the name/],

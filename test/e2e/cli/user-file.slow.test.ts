@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseReplay, replayString } from "../../../src/simulate/index.ts";
 import { type Finished, isOneSentence, quorate, quorateHere, scratchFolder } from "./command.ts";
 
-// A file of a user's own, outside the repository and without any package.json near it.
+// The scenario files are written outside the repository, with no package.json above them.
 const folder = scratchFolder();
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 
@@ -64,20 +64,20 @@ beforeAll(() => writeFileSync(join(folder, "words.ts"), 'export const greeting: 
 afterAll(() => rmSync(folder, { recursive: true }));
 
 describe("a protocol file outside the repository", () => {
-  it("runs, with what it imports from quorate and from beside it", () => {
+  it("runs, with imports from quorate and from a sibling file", () => {
     const { status, stdout, stderr } = quorate(["run", save(source("")), "--runs", "20"], { cwd: folder });
     expect(stderr).toBe("");
     expect(stdout).toMatch(/A ping\nmy\/ping[\s\S]*✔ .*PING\): no violation in 20 random runs/);
     expect(status).toBe(0);
   });
 
-  it("is enumerated to the end where it is small, and then the verdict is exact", async () => {
+  it("gets an exact verdict from --exhaustive if it is small", async () => {
     const { status, stdout } = await quorateHere(["run", save(source("")), "--exhaustive"]);
     expect(stdout).toMatch(/✔ .*PING\): holds in all \d+ runs?/);
     expect(status).toBe(0);
   });
 
-  it("whose property was never put to the test is unknown, which is no success", async () => {
+  it("is undecided, with exit code 2, if its property was never checked", async () => {
     const { status, stdout } = await run(save(source("return")));
     expect(stdout).toMatch(/\? .*PING\): undecided, no case in 20 random runs/);
     expect(status).toBe(2);
@@ -123,7 +123,7 @@ const list: Module<{
     }
   });
 
-  it("is not blamed for a property that takes too long to judge a run", async () => {
+  it("is undecided, not violated, if checking a property times out", async () => {
     const slow = source("").replace("init: () => ({}),", "init: () => ({}), end: () => { for (;;); },");
     const { status, stdout } = await quorateHere(["run", save(slow), "--step-seconds", "1"]);
     expect(stdout).toMatch(
@@ -133,7 +133,7 @@ const list: Module<{
     expect(status).toBe(2);
   });
 
-  it("with more workloads than can be listed in time is unknown to a search of states", async () => {
+  it("is undecided in a state search if its workloads cannot be enumerated in time", async () => {
     const args = 'args: [], afterMs: Array.from({ length: 100 }, () => draw.below("pause", 100))[0]';
     const many = source("").replace("workload: ()", "workload: (draw)").replace("args: []", args);
     const { status, stdout } = await quorateHere(["explore", save(many), "--seconds", "0.2"]);
@@ -150,13 +150,13 @@ const list: Module<{
       /waits until \["pung"\].*indications are pong/,
     ],
     ["a table of handlers", "links: {", "linsk: {", /handlers for "linsk".*Did you mean "links"/],
-  ])("with a misspelt name of %s is refused, with the right one", async (_what, right, wrong, sentence) => {
+  ])("is refused with a suggestion if it misspells %s", async (_what, right, wrong, sentence) => {
     const { status, stderr } = await run(save(source("").replace(right, wrong)));
     expect(stderr).toMatch(sentence);
     expect(status).toBe(64);
   });
 
-  it("saves what it violates as steps for a test", async () => {
+  it("saves its violation as test steps with --save-test", async () => {
     const path = join(folder, "saved.json");
     await run(save(source('return io.up.pong("bye")')), "--save-test", path);
     expect(JSON.parse(readFileSync(path, "utf8"))).toMatchObject({
@@ -166,10 +166,10 @@ const list: Module<{
     });
   });
 
-  it("shows the run of a replay string that a program made from its scenario", async () => {
+  it("replays a string that was created through the API", async () => {
     const path = save(source('return io.up.pong("bye")'));
     const [ofTheFile] = (await run(path)).stdout.match(/q1:\S+/)!;
-    // A program knows the id of the scenario, and neither the hash of the file nor the version of the command.
+    // A string from the API has the scenario's id, but neither the file's hash nor the code version.
     const ofTheProgram = replayString({ ...parseReplay(ofTheFile), scenario: "my/ping", code: "unknown" });
     const { status, stdout } = await quorateHere(["replay", ofTheProgram, path]);
     expect(stdout).toMatch(/✘ .*PING\): violated/);
@@ -177,14 +177,14 @@ const list: Module<{
     expect((await quorateHere(["replay", ofTheProgram])).stderr).toContain("pass its path too");
   });
 
-  it("whose declared fault never struck is unknown as well", async () => {
+  it("is undecided if a declared fault was never injected", async () => {
     const late = 'plan: [{ kind: "leap-second", at: 500_000 }],\n    workload:';
     const { status, stdout } = await run(save(source("").replace("workload:", late)));
     expect(stdout).toMatch(/\? .*PING\): undecided[\s\S]*faults that were never injected: leap-second/);
     expect(status).toBe(2);
   });
 
-  it("is shown again by its hash, and only while it is the same", async () => {
+  it("replays only while the file is unchanged, unless --anyway is given", async () => {
     const path = save(source("text = 'bye'"));
     const { status, stdout } = await run(path);
     expect(status).toBe(1);
@@ -209,7 +209,7 @@ const list: Module<{
     ["queueMicrotask(() => {})", /queueMicrotask is not available in protocols/],
     ["fetch('http://localhost')", /fetch is not available in protocols: .*ports/],
     ["throw new Error('boom')", /throws: boom/],
-  ])("%s in a handler is the protocol's fault: a verdict, no stack", async (body, sentence) => {
+  ])("%s in a handler is reported as a protocol violation, without a stack trace", async (body, sentence) => {
     const { status, stdout, stderr } = await run(save(source(body)));
     expect(status).toBe(1);
     expect(stderr).toBe("");
@@ -217,7 +217,7 @@ const list: Module<{
     expect(stdout.replaceAll("\n", " ")).toMatch(sentence);
   });
 
-  it("says what the run drew where the scenario draws part of its setup in each", async () => {
+  it("reports the setup values that a swarm run drew", async () => {
     const swarm = 'swarm: (draw) => ({ windowMs: draw.between("window", 300, 400) }), processes: Array';
     const path = save(source("text = 'bye'").replace("processes: Array", swarm));
     const { stdout } = await run(path);
@@ -229,7 +229,7 @@ const list: Module<{
     expect(verdicts[0]).toMatchObject({ property: "PING", drawn: { window: Number(window) } });
   });
 
-  it("a handler that never ends is ended: a verdict, with the seed to see it again", async () => {
+  it("reports a handler that loops forever as a violation, with a replay string", async () => {
     const path = save(source("while (true) {}"));
     const { status, stdout } = await run(path, "--step-seconds", "2");
     expect(status).toBe(1);
@@ -252,7 +252,7 @@ const list: Module<{
     expect(stdout).toMatch(/A step does not end[\s\S]*: a handler loops forever at protocol-\d+\.ts:\d+/);
   });
 
-  it("what a protocol prints does not end up among the verdicts", () => {
+  it("sends the protocol's console output to stderr", () => {
     const path = save(source("console.log('hello from inside')"));
     const { stdout, stderr } = quorate(["run", path, "--runs", "20", "--json"]);
     expect(stderr).toContain("hello from inside");
@@ -260,15 +260,15 @@ const list: Module<{
   });
 
   it.each([
-    ["draws by chance while it is loaded", "export const x = Math.random();", /cannot be loaded: Math\.random/],
+    ["calls Math.random while loading", "export const x = Math.random();", /cannot be loaded: Math\.random/],
     [
-      "takes chance from node:crypto",
+      "uses randomness from node:crypto",
       source("", 'import { randomUUID } from "node:crypto"; randomUUID();'),
       /randomUUID/,
     ],
-    ["never ends while it is loaded", "while (true) {}", /did not load within/],
-    ["is no TypeScript", "export const a: number = ;", /cannot be loaded/],
-    ["imports what is not there", 'import "./nothing.ts";', /cannot be loaded: Cannot find module/],
+    ["loops forever while loading", "while (true) {}", /did not load within/],
+    ["is not valid TypeScript", "export const a: number = ;", /cannot be loaded/],
+    ["imports a missing file", 'import "./nothing.ts";', /cannot be loaded: Cannot find module/],
     ["exports no scenario", "export const a = 1;", /exports no scenario: write/],
     ["ends the process", source("process.exit(3)"), /a scenario must not end the process/],
     [
@@ -287,17 +287,21 @@ const list: Module<{
       /^quorate: scenario \S*protocol-\d+\.ts: `processes` of its setup must be a list/,
     ],
     [
-      "has parameters that are none",
+      "has an invalid parameter",
       source("").replace('integer("processes", 2, 2, 3)', "2"),
       /parameter n must be created with integer/,
     ],
     [
-      "calls a process that there is not",
+      "calls a nonexistent process",
       source("").replace("{ node: 0,", "{ node: 4,"),
       /calls process 4, but the highest id is 1/,
     ],
-    ["has half a scenario", "export const scenario = { id: 'a', setup: () => ({}) };", /incomplete: model must be/],
-  ])("a file that %s gets one sentence and 64", async (_what, text, sentence) => {
+    [
+      "has an incomplete scenario",
+      "export const scenario = { id: 'a', setup: () => ({}) };",
+      /incomplete: model must be/,
+    ],
+  ])("a file that %s is refused in one sentence, with exit code 64", async (_what, text, sentence) => {
     const patience = text.startsWith("while") ? ["--step-seconds", "1"] : [];
     const finished = await run(save(text), ...patience);
     expect(finished.stderr).toMatch(sentence);
@@ -305,7 +309,7 @@ const list: Module<{
     expect(finished.status).toBe(64);
   });
 
-  it("that is not a module gets a list of the kinds that are", async () => {
+  it("is refused with a list of supported extensions if it is not a module", async () => {
     const path = join(folder, "settings.json");
     writeFileSync(path, "{}");
     const finished = await run(path);
@@ -316,7 +320,7 @@ const list: Module<{
     expect(finished.status).toBe(64);
   });
 
-  it("with several scenarios is asked for one by name", async () => {
+  it("needs #NAME if it exports several scenarios", async () => {
     const path = save(source("").concat("export const other: AnyScenario = pingScenario;\n"));
     expect((await run(path)).stderr).toMatch(
       /exports several scenarios: add #NAME to the path, one of other, pingScenario/,
@@ -325,7 +329,7 @@ const list: Module<{
   });
 });
 
-describe("a file where an ID may stand", () => {
+describe("a file in place of a scenario id", () => {
   it("quorate lab describes it", async () => {
     const path = save(source(""));
     const { status, stdout } = await quorateHere(["lab", path]);
@@ -339,7 +343,7 @@ describe("a file where an ID may stand", () => {
     expect(scenarios).toMatchObject([{ id: "my/ping", properties: [{ id: "PING", kind: "safety" }] }]);
   });
 
-  it("quorate matrix searches it, one of several by name, beside a module of plain JavaScript", async () => {
+  it("quorate matrix searches a named export together with a plain JavaScript module", async () => {
     const bye = save(
       `${source("if (io.self === 1) text = 'bye'")}export const other: AnyScenario = { ...pingScenario, id: "my/other" };`,
     );
@@ -364,7 +368,7 @@ describe("a file where an ID may stand", () => {
     expect(status).toBe(1);
   });
 
-  it("quorate matrix goes on where one cell cannot be searched: unknown, and why", async () => {
+  it("quorate matrix reports a cell that throws as unknown, with the error, and continues", async () => {
     const throws = 'if (model.nodes === "crash-recovery") throw new Error("not\\nhere");';
     const path = save(
       source("")
@@ -383,8 +387,8 @@ describe("a file where an ID may stand", () => {
     expect(status).toBe(2);
   });
 
-  it("quorate matrix ends a handler that never ends: a cell, not a hang, and the string shows it again", async () => {
-    // Nothing is weaker than this model: one cell.
+  it("quorate matrix reports a handler that loops forever as a violated cell, with a replay string", async () => {
+    // This is the weakest model, so the matrix has only one cell.
     const weakest = 'model: { network: "arbitrary", nodes: "byzantine"';
     const path = save(source("while (true) {}").replace('model: { network: "reliable", nodes: "crash-stop"', weakest));
     const { status, stdout } = await quorateHere(["matrix", path, "--json", "--no-cache", "--step-seconds", "2"]);
@@ -399,22 +403,22 @@ describe("a file where an ID may stand", () => {
     ["lab", "./no-such-file.ts", /no file \.\/no-such-file\.ts/],
     ["matrix", "./no-such-file.ts", /no file \.\/no-such-file\.ts/],
     ["matrix", join(folder, "words.ts"), /exports no scenario/],
-  ])("quorate %s %s gets one sentence and 64", async (command, path, sentence) => {
+  ])("quorate %s %s is refused in one sentence, with exit code 64", async (command, path, sentence) => {
     const finished = await quorateHere([command, path]);
     expect(finished.stderr).toMatch(sentence);
     expect(isOneSentence(finished)).toBe(true);
     expect(finished.status).toBe(64);
   });
 
-  it("a setting that the file cannot take gets one sentence and 64", async () => {
+  it("an out-of-range parameter is refused with exit code 64", async () => {
     const finished = await quorateHere(["matrix", save(source("")), "--set", "n=9"]);
     expect(finished.stderr).toMatch(/scenario my\/ping: parameter n must be from 2 to 3, not 9/);
     expect(finished.status).toBe(64);
   });
 });
 
-describe("where esbuild is missing", () => {
-  it("one sentence names the remedy, and the exit code is 69", () => {
+describe("without esbuild", () => {
+  it("the command names the remedy and exits with 69", () => {
     const installed = join(folder, "installed", "node_modules");
     mkdirSync(join(installed, "quorate"), { recursive: true });
     for (const part of ["dist", "package.json"])

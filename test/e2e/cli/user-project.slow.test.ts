@@ -34,7 +34,7 @@ describe("a user's project", () => {
     await expectChanged(replay, { ...ordinaryProject, "node_modules/common/inner.js": 'exports.common = "new";' });
   });
 
-  it("finds files beside each module at run time, and code that is loaded so is hashed too", async () => {
+  it("resolves run-time paths relative to each module, and hashes dynamically loaded code", async () => {
     const files = {
       "words.ts": 'export { words } from "./deep/words.ts";',
       "deep/words.ts": `#!/usr/bin/env tsx
@@ -58,7 +58,7 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
     await expectChanged(replay, { ...files, "deep/required.cjs": "module.exports = 1;" });
   });
 
-  it("warns once of a package that draws a number while it loads", () => {
+  it("warns once about a package that calls Math.random while loading", () => {
     const path = project({
       "words.ts": 'export { words } from "@some/dice";',
       "node_modules/@some/dice/index.js": "exports.words = String(Math.random() + Math.random());",
@@ -81,7 +81,7 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
     expect(stdout).not.toMatch(/[^\P{Cc}\n]/u);
   });
 
-  it("on a terminal only its own escape sequences are escaped, not the colours of the report", () => {
+  it("on a terminal, escapes the project's escape sequences but keeps the report's colours", () => {
     const env = {
       NODE_OPTIONS: "--import=data:text/javascript,process.stdout.isTTY=true",
       NO_COLOR: "",
@@ -123,7 +123,7 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
     ['await import("gone");', "gone"],
     ['import "quorate/gone";', '"quorate/gone" is not an entry of quorate'],
     ["const = import.meta;", "(words.ts:2)"],
-  ])("%s gets one short sentence", async (line, sentence) => {
+  ])("%s is refused in one short sentence", async (line, sentence) => {
     const finished = await quorateHere(["run", project({ "words.ts": `export const words = "";\n${line}` })]);
     expect(finished.stderr).toContain(sentence);
     expect([finished.status, isOneSentence(finished), finished.stderr.length < 300]).toEqual([64, true, true]);

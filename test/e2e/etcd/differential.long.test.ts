@@ -13,7 +13,7 @@ import { answerOfEtcd, eventsOfEtcd, leaseOfEtcd } from "./translation.ts";
 const rounds = 400;
 const operationsPerRound = 250;
 
-/** Gives a command to both stores. Returns its kind and outcome. */
+/** Sends a command to both stores and compares the responses. Returns its kind and outcome. */
 const compareAnswers = async (etcd: EtcdGateway, store: RandomStore, command: StoreCommand): Promise<string> => {
   const theirs = await answerOfEtcd(etcd, command, store.state.coordination!.lastLease + 1);
   const { kind, ...fields } = command;
@@ -37,10 +37,10 @@ const compareWatches = async (etcd: EtcdGateway, store: RandomStore): Promise<st
   const keys = store.oneIn(2) ? { key: "\x01", end: "\0" } : store.boundedKeys();
   const only = store.random.pick([undefined, undefined, "put", "delete"] as const);
   const from = store.revision();
-  // etcd 3.4 drops the deletions and previous values of the very revision at which it was compacted.
+  // etcd 3.4 drops the deletions and previous values at exactly the compacted revision.
   const after = from === store.state.coordination!.compacted ? from : from - 1;
   const request: ChangesRequest = { kind: "changes", keys, after, previous: store.oneIn(2), ...(only && { only }) };
-  // One of these two marks the end of etcd's stream.
+  // etcd's stream doesn't end, so one of these two events marks where to stop reading.
   await compareAnswers(etcd, store, { kind: "put", key: keys.key, value: "" });
   await compareAnswers(etcd, store, { kind: "delete", key: keys.key });
   const theirs = await eventsOfEtcd(etcd, request, store.state.revision - (only === "put" ? 1 : 0));

@@ -87,7 +87,7 @@ const callOf = (command: StoreCommand, nextLease: number): [path: string, body: 
   return [`kv/${names[command.kind].replace("_", "")}`, requestOf(command)];
 };
 
-/** What etcd answers, in the form of the store. Its refusals have no revision. */
+/** Returns etcd's response in the store's format. etcd's errors carry no revision. */
 export const answerOfEtcd = async (etcd: EtcdGateway, command: StoreCommand, nextLease = 0): Promise<object> => {
   const whole = await etcd.call(...callOf(command, nextLease));
   if (whole.error !== undefined)
@@ -108,7 +108,7 @@ export const leaseOfEtcd = async (etcd: EtcdGateway, lease: number): Promise<obj
   return TTL === "-1" ? null : { ttlMs: grantedTTL * 1_000, keys: keys.map(atob).sort() };
 };
 
-/** The events of a watch up to one of the revision `last`, or the revision of the compaction that prevents it. */
+/** Returns a watch's events up to revision `last`, or the compaction revision if the watch starts too early. */
 export const eventsOfEtcd = async (
   etcd: EtcdGateway,
   { keys, after, previous, only }: ChangesRequest,

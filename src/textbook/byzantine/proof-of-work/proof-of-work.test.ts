@@ -8,7 +8,10 @@ import { proofOfWorkScenario } from "./proof-of-work.scenario.ts";
 
 mutantsAreFound(proofOfWorkMutants, [proofOfWorkScenario]);
 
-/** The race as a random walk: the attacker finds each block with probability q, and wins once it leads after a confirmation. */
+/**
+ * The attacker's chance as a random walk. It mines each block with probability q, and wins if it leads once the honest
+ * chain has enough confirmations.
+ */
 const chanceToWin = (q: number, confirmations: number, heightMax: number): number => {
   const from = (honest: number, own: number): number => {
     if (honest === heightMax) return 0;
@@ -18,7 +21,7 @@ const chanceToWin = (q: number, confirmations: number, heightMax: number): numbe
   return from(0, 0);
 };
 
-it.each([1, 1_000])("an attacker with %i names wins as often as its share of the work predicts", (sybils) => {
+it.each([1, 1_000])("an attacker with %i identities wins as often as its share of the work predicts", (sybils) => {
   const runs = runsOf(100, 3_000);
   const wins = failuresIn(prepare(proofOfWorkScenario, { sybils, attackerPercent: 35, confirmations: 3 }), runs).length;
   const chance = chanceToWin(0.35, 3, 6);

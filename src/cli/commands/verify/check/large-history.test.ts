@@ -12,7 +12,7 @@ const isLarge = (paths: readonly string[], stdin?: Buffer, memoryMb = 1_024): bo
   isLargeHistory({ paths, stdin, memoryMb });
 const megabytes = 25 * 1024 * 1024;
 
-it("a history over 24 MB gets a process of its own, in whatever form it comes", () => {
+it("a history over 24 MB is checked in a separate process, whether it is a file, a folder, gzip or stdin", () => {
   const [small, large] = [join(folder, "small.jsonl"), join(folder, "large.jsonl")] as const;
   for (const path of [small, large]) writeFileSync(path, "{}\n");
   truncateSync(large, megabytes);
@@ -26,6 +26,6 @@ it("a history over 24 MB gets a process of its own, in whatever form it comes", 
   expect([Buffer.alloc(megabytes), readFileSync(packed)].map((stdin) => isLarge(["-"], stdin))).toEqual([true, true]);
 });
 
-it("so does a check that may take more memory than usual", () => {
+it("a small history is checked in a separate process if the memory limit is raised", () => {
   expect(isLarge(["-"], Buffer.from("{}"), 4_096)).toBe(true);
 });

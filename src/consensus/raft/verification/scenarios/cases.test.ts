@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { RaftByHand } from "../../../../../test/support/raft-by-hand.ts";
+import { ManualRaft } from "../../../../../test/support/manual-raft.ts";
 import { hasQuorum } from "../../configuration.ts";
 import type { RaftOptions } from "../../raft-options.ts";
 import { figure2Rules, majorityAmong, type RaftRules } from "../../raft-rules.ts";
@@ -10,8 +10,8 @@ import { oneAtATime } from "../scripted/single-server.ts";
 const [s1, s2, s3, s4, s5] = [0, 1, 2, 3, 4] as const;
 
 /** A cluster that s1 leads, with an entry of its term committed everywhere. */
-const ledByS1 = (n: number, options: RaftOptions<string>): RaftByHand => {
-  const servers = new RaftByHand(n, options);
+const ledByS1 = (n: number, options: RaftOptions<string>): ManualRaft => {
+  const servers = new ManualRaft(n, options);
   const others = Array.from({ length: n - 1 }, (_, at) => at + 1);
   servers.elect(s1, others);
   servers.fire(s1, "heartbeat");
@@ -65,7 +65,7 @@ describe("the three scripted variants of the single-server change bug", () => {
 
 describe("adding one server and removing another, message by message", () => {
   /** S1 adds S5 in term 1, which reaches only S5. Then S3 and S4 elect S2 for term 2, and S2 is asked to remove S1. */
-  const addedAndRemoved = (rules: Partial<RaftRules>): RaftByHand => {
+  const addedAndRemoved = (rules: Partial<RaftRules>): ManualRaft => {
     const servers = ledByS1(5, { rules: { ...oneAtATime, ...rules }, voters: [s1, s2, s3, s4] });
     servers.request(s1, "changeMembers", 1, { voters: [s5] });
     for (let message = 0; message < 100 && servers.terms(s1).length < 3; message++)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { RaftByHand } from "../../../../../test/support/raft-by-hand.ts";
+import { ManualRaft } from "../../../../../test/support/manual-raft.ts";
 import { figure2Rules, type RaftRules, raftRules } from "../../raft-rules.ts";
 
 const endsOf = (terms: readonly number[]) => ({ index: terms.length, term: terms.at(-1) ?? 0 });
@@ -23,7 +23,7 @@ describe("figure 7: the leader of term 8", () => {
 
 /** Runs figure 8 from empty logs. Returns the terms of all entries that were committed at index 2. */
 const figure8 = (rules: Partial<RaftRules>): ReadonlySet<number> => {
-  const servers = new RaftByHand(5, { rules: { ...figure2Rules, ...rules }, entriesPerMessageMax: 1 });
+  const servers = new ManualRaft(5, { rules: { ...figure2Rules, ...rules }, entriesPerMessageMax: 1 });
   const [s1, s2, s3, s4, s5] = [0, 1, 2, 3, 4] as const;
   // Term 1: S1 commits an entry everywhere.
   servers.elect(s1, [s2, s3, s4, s5]);

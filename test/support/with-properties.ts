@@ -1,8 +1,8 @@
 import type { AnyProperty } from "../../src/check/index.ts";
 import type { AnyScenario, Scenario } from "../../src/simulate/index.ts";
 
-/** The same scenario, asked for more than it claims. */
-export const alsoAsks = (of: AnyScenario, ...more: readonly AnyProperty[]): AnyScenario => {
+/** Returns the scenario with additional properties. */
+export const withProperties = (of: AnyScenario, ...more: readonly AnyProperty[]): AnyScenario => {
   const definition = of as unknown as Scenario;
   return {
     ...definition,

@@ -9,23 +9,23 @@ interface RaftBody {
 
 const votes: readonly string[] = ["RequestPreVote", "RequestPreVoteReply", "RequestVote", "RequestVoteReply"];
 
-/** What a server indicated as committed: its place, its term, its command. */
-export interface CommittedByHand {
+/** An entry that a server reported as committed. */
+export interface CommittedEntry {
   readonly server: number;
   readonly index: number;
   readonly term: number;
   readonly command: unknown;
 }
 
-/** Servers of Raft moved by hand: a test says who stands, who hears whom, and who crashes. Disks lose nothing here. */
-export class RaftByHand {
+/** Raft servers that the test drives: it chooses elections, deliveries and crashes. Disks never lose writes. */
+export class ManualRaft {
   readonly #options: RaftOptions<string>;
   readonly #n: number;
   readonly #hosts: ManualHost[] = [];
   readonly #disks: DiskImage[] = [];
   readonly #lives: number[] = [];
-  /** Everything that was indicated as committed, crashes included. */
-  readonly committed: CommittedByHand[] = [];
+  /** All commit indications, including those from before a crash. */
+  readonly committed: CommittedEntry[] = [];
 
   constructor(n: number, options: RaftOptions<string>) {
     this.#n = n;
@@ -37,7 +37,7 @@ export class RaftByHand {
     }
   }
 
-  /** Crashes a server, which comes back at once with its disk and says nothing until it is asked. */
+  /** Restarts a server from its disk, and drops the messages that it sends on startup. */
   restart(server: number): void {
     const one = stack(raft<string, string>(this.#options), {
       sessions: stack(bareSessions(), { links: network("raft") }),
@@ -54,24 +54,23 @@ export class RaftByHand {
     host.messages.length = 0;
   }
 
-  /** A request at a server, as its user makes it. */
+  /** Sends a request to a server's top-level port. */
   request(server: number, name: string, ...args: readonly unknown[]): void {
     this.#hosts[server]!.machine.request(name, args);
     this.#sync(server);
   }
 
-  /** What a server answered to its user by this name. */
+  /** The arguments of a server's indications with this name. */
   answers(server: number, name: string): readonly (readonly unknown[])[] {
     return this.#hosts[server]!.answers.filter((answer) => answer.name === name).map(({ args }) => args);
   }
 
-  /** The terms of the entries in the log of a server, from its first one on. */
+  /** The term of each entry in a server's log. */
   terms(server: number): readonly number[] {
     const log = this.#disks[server]!.get("")?.logs.get("entries");
     return (log?.entries ?? []).map((entry) => (entry as { readonly term: number }).term);
   }
 
-  /** A timer of a server goes off. */
   fire(server: number, timer: string): void {
     const host = this.#hosts[server]!;
     const box = host.machine.at("")!.timers.get(timer);
@@ -81,13 +80,15 @@ export class RaftByHand {
     this.#sync(server);
   }
 
-  /** A server stands for election, and only these others hear of it and answer; nothing else leaves anybody. */
+  /**
+   * Starts an election. Delivers only vote messages among the candidate and `voters`, and drops their other messages.
+   */
   elect(server: number, voters: readonly number[]): void {
     this.fire(server, "election");
     this.exchange([server, ...voters], votes);
   }
 
-  /** These servers hear each other until all is said, by messages of these kinds or any; all others are cut off. */
+  /** Delivers messages among `servers` until none is left. Drops those to other servers or not in `kinds`. */
   exchange(servers: readonly number[], kinds: readonly string[] | null = null, messagesMax = 1_000): void {
     for (let passed = 0; passed < messagesMax; passed++) {
       const message = this.#next(servers, kinds);
@@ -108,7 +109,7 @@ export class RaftByHand {
     return undefined;
   }
 
-  /** What a server has at hand goes on: batches leave, writes are durable, and it hears of that. */
+  /** Runs a server until it is idle: flushes its batches, completes its syncs and records its commits. */
   #sync(server: number): void {
     const host = this.#hosts[server]!;
     for (let rounds = 0; rounds < 20 && (host.settledWanted > 0 || host.frames.length > 0); rounds++) {
