@@ -4,7 +4,7 @@ import { stack } from "../model/index.ts";
 import { serviceClient } from "../replication/index.ts";
 import { ClientHost, sessionsOfClient } from "./connection/client-host.ts";
 
-/** A client of replica 0, on a connection that only takes. */
+/** A client of replica 0, on a fake connection that records what is sent. */
 const client = () => {
   const sent: { readonly kind: string; readonly token?: number }[] = [];
   const ended: (readonly unknown[])[] = [];
@@ -34,7 +34,7 @@ const client = () => {
 };
 
 describe("a call that is cancelled", () => {
-  it("certainly did not happen before it was sent, and is not sent then", async () => {
+  it("before it is sent fails with happened: no, and is never sent", async () => {
     const { host, sent, ended, open } = client();
     host.requests.execute(1, "never");
     host.requests.cancel(1);
@@ -46,7 +46,7 @@ describe("a call that is cancelled", () => {
     host.stop();
   });
 
-  it("may have happened when it was sent; an answer that comes later is nobody's, and the others get theirs", async () => {
+  it("after it is sent fails with happened: maybe, and its late response does not affect other calls", async () => {
     const { host, sent, ended, open } = client();
     host.requests.execute(1, "sent");
     host.requests.execute(2, "too");

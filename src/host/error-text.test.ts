@@ -3,7 +3,7 @@ import { connect, createServer } from "node:net";
 import { expect, it } from "vitest";
 import { errorText } from "./error-text.ts";
 
-it("an error has a text with its reason, also where a host name has several addresses and none answers", async () => {
+it("errorText gives a reason for each failed address of a host name, and falls back to the error code", async () => {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as { port: number };

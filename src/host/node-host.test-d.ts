@@ -1,7 +1,7 @@
 import { type AnyBound, type Bound, type Port, stack } from "../model/index.ts";
 import { NodeHost, type NodeHostOptions } from "./index.ts";
 
-// What a host offers is inferred from its stack. Checked by the compiler, never run.
+// Type tests: a host's requests and indications are inferred from its stack. This file is compiled, never run.
 
 interface Tally extends Port {
   readonly requests: { readonly add: (text: string) => void };
@@ -19,7 +19,7 @@ const host: NodeHost<Tally> = await NodeHost.start({
     added(text, count) {
       text.toUpperCase();
       count.toFixed();
-      // @ts-expect-error a count is no text
+      // @ts-expect-error a count is not a string
       count.toUpperCase();
     },
   },
@@ -34,7 +34,7 @@ host.requests.subtract("text");
 // @ts-expect-error there is no such indication
 await NodeHost.start({ ...rest, stack: tally, on: { removed: () => undefined } });
 
-// A host of any stack, as programs for 0.1.0 name it.
+// Programs written for 0.1.0 use `NodeHost` without a type argument.
 const any: NodeHost = host;
 const byName: NodeHost = await NodeHost.start({
   ...rest,

@@ -32,7 +32,7 @@ interface Journal extends Port {
   };
 }
 
-/** Writes each text down, then tells its user and everybody else: durable before visible. */
+/** Appends each text to disk, indicates it, and sends it to all peers. The host holds outputs until it is durable. */
 const journal = (): Module<{
   provides: Journal;
   uses: { sessions: Sessions<string> };
@@ -107,12 +107,12 @@ describe("the Node host", () => {
     const heard = said.filter(({ node, name }) => node === 1 && name === "heard").map(({ args }) => args[1]);
     expect(heard).toEqual(Array.from({ length: 1_000 }, (_, n) => `text ${n}`));
     expect(said.filter(({ name }) => name === "added")).toHaveLength(1_000);
-    // One turn gave all of it: one batch, and one write a peer.
+    // All requests arrived in one event loop turn, so syncs and socket writes are batched.
     expect(a!.metrics().syncs).toBeLessThan(10);
     expect(a!.metrics().socketWrites).toBeLessThan(30);
   });
 
-  it("ends sessions with larger numbers to come, and starts again with all that was acknowledged", async () => {
+  it("restarts with all acknowledged writes, and gets a higher session number", async () => {
     const options = await three();
     const [a, b] = await Promise.all(options.map(start));
     await until(() => a?.metrics().sessionsOpen === 2);
@@ -141,13 +141,13 @@ describe("the Node host", () => {
     host.request("add", "last words");
     expect(host.close()).toBe(host.close());
     await host.close();
-    // What was asked before was done before it closed.
+    // Requests made before `close` are completed.
     expect(said.map(({ name, args }) => [name, args[0]])).toEqual([["added", "last words"]]);
     expect(() => host.request("add", "late")).toThrow(HostClosedError);
     await (await NodeHost.start(options)).close();
   });
 
-  it("links members over mutual TLS, takes renewed certificates while it runs, and refuses to start with another's", async () => {
+  it("connects members over mutual TLS, reloads renewed certificates, and refuses another member's", async () => {
     const certificates = join(directory, "certificates");
     const issued = await issueCertificates({ cluster: "test", directory: certificates, members: [0, 1, 2] });
     const events: HostEvent[] = [];
@@ -168,12 +168,12 @@ describe("the Node host", () => {
     await a?.reloadCertificates();
     expect(events.some(({ kind }) => kind === "certificates reloaded")).toBe(true);
     await c?.close();
-    // New connections are made with the new ones.
+    // New connections use the renewed certificates.
     await start(options[2]!);
     await until(() => a?.metrics().sessionsOpen === 2);
     const wrong = { ...options[1]!, self: 3, directory: join(directory, "3"), listen: { host: "127.0.0.1", port: 0 } };
     await expect(NodeHost.start(wrong)).rejects.toBeInstanceOf(CertificateError);
-    // What failed to start holds nothing.
+    // A failed start releases its directory.
     await (await NodeHost.start({ ...wrong, security: { kind: "open" } })).close();
   });
 
@@ -185,7 +185,7 @@ describe("the Node host", () => {
     await expect(NodeHost.start({ ...one!, cluster: "shop" })).rejects.toBeInstanceOf(DirectoryRefusedError);
   });
 
-  it("names a feature in its directory before it stores the first value that needs it", async () => {
+  it("records a feature in its identity file before it stores the first value that needs it", async () => {
     const identity = join(directory, "0", "replica.json");
     const order: string[] = [];
     const writeSmall = async (path: string, bytes: Uint8Array): Promise<void> => {
@@ -206,7 +206,7 @@ describe("the Node host", () => {
     }
     expect(order).toEqual(["format 2", "old stored", "format 3", "new stored"]);
     expect(JSON.parse(readFileSync(identity, "utf8"))).toMatchObject({ features: ["features"] });
-    // A member of a release without the feature could not read what it is sent.
+    // A member that lacks the feature is refused, because it couldn't read the log.
     const refused: string[] = [];
     const onEvent = (event: HostEvent) =>
       void (event.kind === "connection refused" && refused.push(event.error.message));
@@ -217,7 +217,7 @@ describe("the Node host", () => {
     await start(options!);
   });
 
-  it("holds back what waits for a disk that is stuck, and says that it is", async () => {
+  it("holds outputs while its disk is stalled, and reports the stall and the recovery", async () => {
     const events: string[] = [];
     let release = (): void => {};
     let isStuck = false;
@@ -244,7 +244,7 @@ describe("the Node host", () => {
     expect(said.map(({ args }) => args[0])).toEqual(["slow"]);
   });
 
-  it("waits while its disk is full, and acknowledges nothing that is not there", async () => {
+  it("waits while its disk is full, and acknowledges only durable writes", async () => {
     let isFull = false;
     const failures: Error[] = [];
     const events: string[] = [];
@@ -277,7 +277,7 @@ describe("the Node host", () => {
     expect(said[2]?.args).toEqual(["next", 3]);
   });
 
-  it("shows its log line by line, and refuses to start when a byte of it that was synced is damaged", async () => {
+  it("dumps its log, and refuses to start if a synced byte is corrupt", async () => {
     const options = (await three())[0]!;
     const host = await start(options);
     for (const text of ["first", "second"]) {
@@ -303,13 +303,13 @@ describe("the Node host", () => {
     expect(refused).toBeInstanceOf(LogCorruptError);
     expect(refused).toMatchObject({ code: "LOG_CORRUPT", file });
     await expect(readLog(options.directory).next()).rejects.toBeInstanceOf(LogCorruptError);
-    // Nothing was changed: who mends the byte can start again.
+    // The refused start changed nothing, so repairing the byte is enough to start again.
     bytes[bytes.indexOf("recond")]! ^= 1;
     writeFileSync(file, bytes);
     await (await NodeHost.start(options)).close();
   });
 
-  it("keeps its latest events in the one trace format, without bodies", async () => {
+  it("keeps its latest events as a trace, without message bodies", async () => {
     const [a, b] = await Promise.all(
       (await three()).slice(0, 2).map((options) => start({ ...options, traceEventsMax: 64 })),
     );
@@ -325,7 +325,7 @@ describe("the Node host", () => {
     expect(events.at(-1)?.cause).toBeLessThan(events.at(-1)!.id);
   });
 
-  it("does not start when its signal is aborted meanwhile, whenever that is, and gives the directory back", async () => {
+  it("rejects the start and releases the directory if its signal is aborted at any startup step", async () => {
     const [options] = (await three()) as [NodeHostOptions];
     const abortedBy = async (files: (abort: () => void) => Files, at: number): Promise<void> => {
       const stop = new AbortController();
@@ -345,7 +345,7 @@ describe("the Node host", () => {
         }),
         at,
       );
-    // The second write counts the start, and then nothing but the network is left to do.
+    // The second write stores the incarnation number, which is the last disk step of startup.
     await abortedBy((abort) => {
       let writes = 0;
       return filesWith(nodeFiles, (file) => ({
@@ -368,7 +368,7 @@ describe("the Node host", () => {
   });
 });
 
-/** The real file system, with a gate before each write of a batch. */
+/** The real file system, with each durable write waiting for `gate`. */
 const gatedWrites = (gate: () => Promise<void>): Files =>
   filesWith(nodeFiles, (file) => ({
     writeDurably: async (bytes, offset) => {

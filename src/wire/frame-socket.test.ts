@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import { describe, expect, it } from "vitest";
 import { FrameSocket } from "./frame-socket.ts";
 
-/** One end of a connection between two objects; each direction can be cut. */
+/** One end of an in-memory connection. Each direction can be cut. */
 class Wire extends EventEmitter {
   readonly writableLength = 0;
   readonly keepAliveMs: number[] = [];
@@ -58,7 +58,7 @@ const connection = () => {
 };
 
 describe("a connection between client and replica", () => {
-  it("stays open without requests, because both ends send signs of life", () => {
+  it("stays open without requests, because both ends send heartbeats", () => {
     const { ends, values, client, replica, tend } = connection();
     replica.allowHeartbeats();
     client.startHeartbeats();
@@ -79,7 +79,7 @@ describe("a connection between client and replica", () => {
     expect(ends[from]).toEqual([expect.objectContaining({ code: "ETIMEDOUT" })]);
   });
 
-  it("stays open while one end reads nothing, because it waits for its user", () => {
+  it("stays open while the client has paused reading", () => {
     const { ends, client, replica, tend } = connection();
     replica.allowHeartbeats();
     client.startHeartbeats();
@@ -90,7 +90,7 @@ describe("a connection between client and replica", () => {
     expect(ends).toEqual([[], []]);
   });
 
-  it("sends no signs to a client that sends none, which would end the connection; the kernel watches it", () => {
+  it("sends no heartbeats to a client that sends none, and uses TCP keepalive instead", () => {
     const { wires, ends, replica, tend } = connection();
     replica.allowHeartbeats();
     tend(100);
@@ -99,7 +99,7 @@ describe("a connection between client and replica", () => {
     expect(ends).toEqual([[], []]);
   });
 
-  it("refuses a frame without content before the client is known", () => {
+  it("refuses an empty frame before heartbeats are allowed", () => {
     const { wires, ends } = connection();
     wires[0].write(new Uint8Array(4));
     expect(ends[1]).toEqual([expect.objectContaining({ message: "a frame is not plain data" })]);

@@ -7,7 +7,7 @@ import { stack } from "../../src/model/index.ts";
 import { filesWith } from "./files-with.ts";
 
 /** The process's argument, passed as JSON. */
-export interface KilledJournalOrders {
+export interface KilledJournalOptions {
   readonly directory: string;
   /** The number of the file write after which it dies. Unless this is a multiple of `parts`, a batch is torn. */
   readonly killAt: number;
@@ -74,7 +74,7 @@ const killing = (files: Files, killAt: number): Files => {
 
 const say = (...words: readonly unknown[]): void => void process.stdout.write(`${words.join(" ")}\n`);
 
-const main = async ({ directory, killAt, parts, lies, segmentBytes }: KilledJournalOrders): Promise<void> => {
+const main = async ({ directory, killAt, parts, lies, segmentBytes }: KilledJournalOptions): Promise<void> => {
   let next = 0;
   const host = await NodeHost.start({
     stack: stack(journal, {}),
@@ -99,4 +99,4 @@ const main = async ({ directory, killAt, parts, lies, segmentBytes }: KilledJour
   }, 1);
 };
 
-await main(JSON.parse(process.argv[2] ?? "") as KilledJournalOrders);
+await main(JSON.parse(process.argv[2] ?? "") as KilledJournalOptions);

@@ -20,12 +20,12 @@ const replicas = [0, 1, 2, 3] as const;
 const roundsMax = 40;
 const deliveriesMax = 5_000;
 
-/** As a network changes it: nothing is shared with the sender. */
+/** Copies a message through the codec, so that the receiver shares no object with the sender. */
 const wired = (body: unknown): unknown => decode(encode(body));
 
-/** Four replicas of a store on PBFT with their real keys, and a client, in one process. Time passes when a test says so. */
+/** Four PBFT replicas of the store and one client, with real keys, in one process. Timers fire only in `pass`. */
 export class PbftGroup {
-  /** Every message that a replica sent, in the order in which they came. */
+  /** All messages that the replicas have sent, in order. */
   readonly sent: Message[] = [];
   readonly authenticators: readonly Authenticator[];
   readonly #hosts: readonly ManualHost[];
@@ -72,17 +72,17 @@ export class PbftGroup {
     }
   }
 
-  /** Delivers a message to a replica, as another one sent it. */
+  /** Delivers a message as if replica `from` had sent it. */
   deliver(from: NodeId, to: NodeId, body: unknown): void {
     this.#hosts[to]!.deliver("pbft", from, wired(body));
   }
 
-  /** A client sends something over its connection to a replica. */
+  /** Sends a client message to a replica. */
   ask(to: NodeId, message: unknown): void {
     this.#hosts[to]!.machine.request("receive", [1, wired(message)]);
   }
 
-  /** Delivers what was sent until nothing is left. */
+  /** Delivers messages until none is left. */
   run(): void {
     for (let count = 0; count < deliveriesMax; count++) {
       const messages = this.#hosts.flatMap((host) => {
@@ -99,7 +99,7 @@ export class PbftGroup {
     throw new Error(`the replicas still talk after ${deliveriesMax} rounds`);
   }
 
-  /** Lets all timers fire that are set now. */
+  /** Fires all armed timers, and delivers the resulting messages. */
   pass(): void {
     for (const host of this.#hosts)
       for (const box of host.armed.splice(0)) {

@@ -2,13 +2,13 @@ import { expect, it } from "vitest";
 import { drawing } from "../../../test/support/drawing.ts";
 import { CallTable } from "./call-table.ts";
 
-it("calls are found by their numbers and end once, however many are open and in whatever order they end", () => {
+it("each call can be taken exactly once by its number, with thousands pending and in any order", () => {
   const draw = drawing(11);
   const table = new CallTable<string>();
   const open = new Map<number, string>();
   let last = 0;
   for (let round = 0; round < 16_000; round++) {
-    // So many are open at times that two of them want one slot.
+    // Keep enough calls pending that their slots collide.
     if (draw(12_000) > open.size) {
       const number = ++last;
       table.set(number, `call ${number}`);

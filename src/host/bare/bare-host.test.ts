@@ -41,7 +41,7 @@ interface Readings extends Port {
   readonly indications: { readonly were: (...readings: readonly number[]) => void };
 }
 
-/** Takes milliseconds between two readings of each clock. */
+/** Reads each clock twice, with a 5 ms busy wait in between. */
 const slowReader: Module<{ provides: Readings; uses: Record<never, never>; state: Record<never, never> }> = {
   name: "slow reader",
   source: "a test",
@@ -93,7 +93,7 @@ describe("the bare host", () => {
     expect(lines.reduce((sum, each) => sum + each)).toBeLessThan(300);
   });
 
-  it("stamps its clocks on events: a step that takes time reads the same at its end", async () => {
+  it("keeps its clocks constant during a step", async () => {
     const heard: (readonly unknown[])[] = [];
     const failures: unknown[] = [];
     const host = new BareHost({
@@ -116,7 +116,7 @@ describe("the bare host", () => {
     expect(next).toBeGreaterThanOrEqual(monotonic! + 5);
   });
 
-  it("lets a timer of 60 days fire after 60 days, though Node's own take 24.8 at most", async () => {
+  it("fires a 60-day timer on time, although Node's timers are limited to 24.8 days", async () => {
     vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
     try {
       const heard: string[] = [];

@@ -14,7 +14,7 @@ import { SocketFileLock } from "./socket-file-lock.ts";
 
 const textOf = (files: MemoryFiles, path: string): string => new TextDecoder().decode(files.contents.get(path)?.bytes);
 
-/** A process that holds a directory and says its id, started by a command before it. */
+/** Spawns a process that locks a directory and prints its pid. `before` is a command prefix. */
 const holding = (before: readonly string[], directory: string): ChildProcess => {
   const module = new URL("./directory-lock.ts", import.meta.url).href;
   const code = `import("${module}").then(({ DirectoryLock }) => DirectoryLock.take(process.argv[1])).then(() => {
@@ -23,7 +23,7 @@ const holding = (before: readonly string[], directory: string): ChildProcess => 
   return spawn(command!, args, { stdio: ["ignore", "pipe", "inherit"] });
 };
 
-/** A socket file on which nobody listens, as a killed process leaves it. */
+/** Leaves a stale socket file, as a killed process would. */
 const leaveSocket = async (path: string): Promise<void> => {
   const code = `require("node:net").createServer().listen(process.argv[1], () => process.kill(process.pid, "SIGKILL"))`;
   await once(spawn(process.execPath, ["-e", code, path]), "exit");
@@ -36,7 +36,7 @@ describe("the lock on a data directory", () => {
   });
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it("is held by one, names the process, and can be had again", async () => {
+  it("is exclusive, names its holder's pid, and can be taken again after release", async () => {
     const lock = await DirectoryLock.take(directory);
     const refused = await DirectoryLock.take(directory).catch((error: unknown) => error);
     expect(refused).toBeInstanceOf(DirectoryLockedError);
@@ -45,7 +45,7 @@ describe("the lock on a data directory", () => {
     await (await DirectoryLock.take(directory)).release();
   });
 
-  it("is one for all paths to a directory", async () => {
+  it("also applies through a symlink to the directory", async () => {
     const real = join(directory, "real");
     mkdirSync(real);
     symlinkSync(real, join(directory, "other"));
@@ -54,7 +54,7 @@ describe("the lock on a data directory", () => {
     await lock.release();
   });
 
-  it("vanishes with a process that is killed", async () => {
+  it("is released when its holder is killed", async () => {
     const holder = holding([], directory);
     await once(holder.stdout!, "data");
     await expect(DirectoryLock.take(directory)).rejects.toMatchObject({ processId: holder.pid });
@@ -73,7 +73,7 @@ describe("the lock on a data directory, as a file", () => {
 
   const socketsIn = (folder: string): string[] => readdirSync(folder).filter((name) => name.startsWith("lock-"));
 
-  it("is held by one at most, whoever comes at once, and in the end by one", async () => {
+  it("goes to exactly one of twelve concurrent contenders", async () => {
     const attempts = Array.from({ length: 12 }, () => SocketFileLock.take(directory).catch((error: unknown) => error));
     const ends = await Promise.all(attempts);
     const held = ends.filter((end) => end instanceof SocketFileLock);
@@ -85,7 +85,7 @@ describe("the lock on a data directory, as a file", () => {
     expect(socketsIn(directory)).toEqual([]);
   });
 
-  it("is had in a directory whose path is longer than that of a socket may be", async () => {
+  it("works in a directory whose path exceeds the socket path limit", async () => {
     const deep = join(directory, "d".repeat(60), "e".repeat(60));
     mkdirSync(deep, { recursive: true });
     const lock = await SocketFileLock.take(deep);
@@ -95,7 +95,7 @@ describe("the lock on a data directory, as a file", () => {
     expect(socketsIn(deep)).toEqual([]);
   });
 
-  it("is had there on systems without /proc too, by a link that is gone afterwards", async () => {
+  it("works with such a path without /proc, through a temporary symlink that it removes", async () => {
     const { existsSync } = fs;
     const temporary = (): string[] => readdirSync(tmpdir()).filter((name) => /^quorate-.{6}$/.test(name));
     const before = temporary();
@@ -117,7 +117,7 @@ describe("the lock on a data directory, as a file", () => {
     }
   });
 
-  it("what killed processes left is removed, finished or not, and nothing else", async () => {
+  it("removes the stale sockets of killed processes, and no other files", async () => {
     const keep = ["lock-1.wal", "lock-me", "replica.json"];
     for (const name of keep) writeFileSync(join(directory, name), "");
     for (const name of ["lock-1.socket", "lock-2.socket", "lock-3.socket.new"])
@@ -128,11 +128,11 @@ describe("the lock on a data directory, as a file", () => {
     expect(readdirSync(directory).sort()).toEqual(keep);
   });
 
-  it("is seen from another network namespace, where the abstract one is not, and vanishes with a kill", async () => {
+  it("is visible from another network namespace, unlike the abstract socket, and is released by a kill", async () => {
     const unshare = ["unshare", "--user", "--map-root-user", "--net"];
     const [command, ...probe] = [...unshare, "true"];
     const { status, stderr } = spawnSync(command!, probe, { encoding: "utf8" });
-    // Without namespaces the file alone is asked for, as one in another namespace would see nothing else.
+    // If namespaces are unavailable, the holder runs in this one. The file lock is still tested directly below.
     const isPermitted = status === 0;
     if (!isPermitted) expect(`${status} ${stderr}`).toMatch(/null|not permitted|denied|not found|No space/i);
     const holder = holding(isPermitted ? unshare : [], directory);
@@ -154,14 +154,14 @@ describe("the lock on a data directory, as a file", () => {
   });
 });
 
-describe("whose a data directory is", () => {
+describe("the identity file of a data directory", () => {
   it("is written once and found again", async () => {
     const files = new MemoryFiles();
     const identity = await identify(files, "data", "bank", 2);
     expect(await identify(files, "data", "bank", 2)).toEqual(identity);
   });
 
-  it("another cluster, another member, a newer format, damage: refused, nothing changed", async () => {
+  it("is refused and left unchanged for another cluster, another member, a newer format or corruption", async () => {
     const files = new MemoryFiles();
     await identify(files, "data", "bank", 2);
     const before = textOf(files, "data/replica.json");
@@ -176,7 +176,7 @@ describe("whose a data directory is", () => {
     }
   });
 
-  it("data that needs a feature is opened by releases that know it", async () => {
+  it("is accepted if this release supports the features that it needs, and refused otherwise", async () => {
     const files = new MemoryFiles();
     const identity = await identify(files, "data", "bank", 2);
     await needFeatures(files, "data", identity, ["features"]);
@@ -187,13 +187,13 @@ describe("whose a data directory is", () => {
     );
   });
 
-  it("a log without an identity is not taken over", async () => {
+  it("is not created for an existing log that has none", async () => {
     const files = new MemoryFiles();
     files.contents.set("data/log", { bytes: new Uint8Array(1) });
     await expect(identify(files, "data", "bank", 2)).rejects.toBeInstanceOf(DirectoryRefusedError);
   });
 
-  it("an older format is migrated, and a copy of the file kept", async () => {
+  it("in an older format is migrated, and a copy is kept", async () => {
     const files = new MemoryFiles();
     const old = '{"format":0,"name":"bank","member":2,"directory":"d"}';
     files.contents.set("data/replica.json", { bytes: new TextEncoder().encode(old) });
@@ -208,7 +208,7 @@ describe("whose a data directory is", () => {
     expect(await identify(files, "data", "bank", 2)).toEqual(identity);
   });
 
-  it("a directory of format 1 is taken over as it is", async () => {
+  it("in format 1 is migrated with its fields unchanged", async () => {
     const files = new MemoryFiles();
     const old = '{"format":1,"cluster":"bank","member":2,"directory":"d"}';
     files.contents.set("data/replica.json", { bytes: new TextEncoder().encode(old) });

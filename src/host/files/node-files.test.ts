@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { nodeFiles } from "./node-files.ts";
 
-describe("the names of files on this computer", () => {
+describe("directory entries", () => {
   const { fsync } = fs;
   let synced: number[] = [];
   let directory = "";
@@ -24,7 +24,7 @@ describe("the names of files on this computer", () => {
     rmSync(directory, { recursive: true });
   });
 
-  it("are durable for every folder that is made, in the one around it", async () => {
+  it("are synced in the parent of each newly created folder", async () => {
     await nodeFiles.makeDirectory(join(directory, "state", "orders", "log"));
     const around = [join(directory, "state", "orders"), join(directory, "state"), directory];
     expect(synced).toEqual(around.map((folder) => statSync(folder).ino));
@@ -33,14 +33,14 @@ describe("the names of files on this computer", () => {
     expect(synced).toEqual([]);
   });
 
-  it("are made durable by a removal, also of a file that does not exist", async () => {
+  it("are synced by a removal, even if the file does not exist", async () => {
     await nodeFiles.remove(join(directory, "nothing"));
     expect(synced).toEqual([statSync(directory).ino]);
   });
 });
 
 it("an existing directory without write permission is refused, with the remedy", async () => {
-  // Permissions do not bind root, which runs the tests in containers.
+  // The error is mocked, because tests in containers run as root, which ignores permissions.
   const access = vi.spyOn(fs.promises, "access").mockRejectedValue({ code: "EACCES", message: "permission denied" });
   syncBuiltinESMExports();
   try {
@@ -56,7 +56,7 @@ it("a log file that is closed twice closes no other file", async () => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-files-"));
   const first = await nodeFiles.open(join(directory, "first"));
   await first.close();
-  // It gets the descriptors that have just become free.
+  // This file reuses the descriptors that were just freed.
   const second = await nodeFiles.open(join(directory, "second"));
   await first.close();
   expect(await second.size()).toBe(0);

@@ -10,7 +10,7 @@ import {
   type ReachedVoter,
 } from "./founding.ts";
 
-/** A disk of a voter: what is on it survives a crash, and is gone when the disk is lost. */
+/** A voter's durable state. It survives a crash, but not a disk loss. */
 interface Disk {
   readonly directory: string;
   record: FoundingRecord | null;
@@ -20,14 +20,14 @@ interface Disk {
 interface Voter {
   disk: Disk;
   isUp: boolean;
-  /** How often it was started: what was sent to an earlier process is lost. */
+  /** The number of starts. Messages to an earlier incarnation are dropped. */
   starts: number;
   hasStopped: boolean;
-  /** What each peer said when the connection was made; a view may be older than the peer's disk. */
+  /** Each peer's greeting from connection time, which may be stale by now. */
   reached: Map<NodeId, ReachedVoter>;
 }
 
-/** The same numbers for the same seed. */
+/** A seeded random generator. */
 const randomOf = (seed: number): ((below: number) => number) => {
   let state = seed * 2_654_435_761 + 1;
   return (below) => {
@@ -37,13 +37,13 @@ const randomOf = (seed: number): ((below: number) => number) => {
 };
 
 /**
- * Voters of one cluster on disks that can be lost. Raft is reduced to what matters here: any majority of voters that
- * take each other's directories commits commands, and serves what the newest of them has.
+ * A model of voters whose disks can be lost. Raft is abstracted: any majority that accepts each other's directories
+ * serves the union of their commands, and commits a new one.
  */
 class Cluster {
   readonly voters: Voter[];
   readonly #random: (below: number) => number;
-  /** Greetings under way: each was true when it was sent. */
+  /** Greetings in flight. Each describes its sender's disk at the time of sending. */
   #greetings: { readonly from: NodeId; readonly to: NodeId; readonly says: ReachedVoter; readonly starts: number }[] =
     [];
   #drawn = 0;
@@ -85,7 +85,7 @@ class Cluster {
       this.#greetings.push({ from, to, says: this.#greetingOf(from), starts: this.voters[to]!.starts });
   }
 
-  /** Some greeting arrives. */
+  /** Delivers a random greeting. */
   hear(): void {
     const [greeting] = this.#greetings.splice(this.#random(this.#greetings.length), 1);
     if (greeting === undefined) return;
@@ -94,12 +94,12 @@ class Cluster {
     if (!voter.isUp || voter.starts !== starts) return;
     if (this.#knows(voter, from, says.directory) !== false) voter.reached.set(from, says);
     const { record } = voter.disk;
-    // Only what the disk has is said: the voter learns of it by the next greeting.
+    // The late voter learns of its admission from a later greeting, once the record is durable.
     if (says.state.kind !== "silent" && record !== null && admitsLateVoter(record, to, from, says.state))
       voter.disk.record = { ...record, directories: new Map([...record.directories, [from, says.directory]]) };
   }
 
-  /** A voter with a new directory takes its next step; it may crash right before or after it is stored. */
+  /** Runs the next founding step of a voter that has no founding record yet. */
   step(id: NodeId, founds = false): void {
     const voter = this.voters[id]!;
     if (!voter.isUp || voter.hasStopped || voter.disk.record !== null) return;
@@ -118,7 +118,7 @@ class Cluster {
     this.#disconnect(id);
   }
 
-  /** A majority that has what is needed commits a command, after it served what it has. */
+  /** If a quorum exists, checks that it serves every surviving command, and commits a new one. */
   serve(): void {
     const running = [...this.voters.keys()].filter((id) => {
       const { isUp, hasStopped, disk } = this.voters[id]!;
@@ -141,7 +141,7 @@ class Cluster {
     return this.#knows(this.voters[id]!, peer, this.voters[peer]!.disk.directory) !== false;
   }
 
-  /** Whether a founded voter knows this directory; null where it knows none. */
+  /** Whether `directory` matches the voter's record of `peer`. Null if it has no record of that peer. */
   #knows({ disk }: Voter, peer: NodeId, directory: string): boolean | null {
     const known = disk.record?.directories.get(peer);
     return known === undefined ? null : known === directory;
@@ -155,7 +155,7 @@ class Cluster {
 
   #disconnect(id: NodeId): void {
     this.voters[id]!.reached = new Map();
-    // The others learn it at once or later: some go on with what they heard.
+    // Some peers notice the disconnect at once. The others keep their stale view.
     for (const { reached } of this.voters) if (this.#random(2) === 0) reached.delete(id);
   }
 
@@ -165,7 +165,7 @@ class Cluster {
   }
 }
 
-/** Ends every fault: all voters run and hear each other. */
+/** Ends all faults: restarts every voter and delivers all greetings. */
 const calmDown = (cluster: Cluster): void => {
   const ids = [...cluster.voters.keys()];
   for (let round = 0; round < 4; round++) {
@@ -223,7 +223,7 @@ describe("the founding of a cluster", () => {
     expect(Math.min(founded, waited)).toBeGreaterThan(50);
   });
 
-  it("hides no data that a survivor has, whichever disks are lost and whoever crashes", () => {
+  it("never hides a survivor's data, under any disk losses and crashes", () => {
     let served = 0;
     let stopped = 0;
     for (let seed = 0; seed < runs; seed++) {
@@ -235,7 +235,7 @@ describe("the founding of a cluster", () => {
     expect([served > runs / 10, stopped > runs / 10]).toEqual([true, true]);
   });
 
-  it("ends once all voters are up, after any crashes", () => {
+  it("completes once all voters are up, after any crashes", () => {
     for (let seed = 0; seed < runs; seed++) {
       const cluster = runFaults(seed, false);
       calmDown(cluster);
@@ -243,7 +243,7 @@ describe("the founding of a cluster", () => {
     }
   });
 
-  it("takes voters without an operator only if none is missing, and a missing one once if an operator founds", () => {
+  it("needs an operator if a voter is missing, and then admits that voter only once", () => {
     const cluster = new Cluster(3, randomOf(1));
     const hearAll = (): void => {
       for (let count = 0; count < 50; count++) cluster.hear();
@@ -262,7 +262,7 @@ describe("the founding of a cluster", () => {
     meet(0, 1);
     cluster.step(0);
     expect(cluster.voters[0]!.disk.record?.founder).toBe(1);
-    // The late one is taken by the founder alone, and only with its first directory.
+    // Only the founder admits the late voter, and only with its first directory.
     cluster.start(2);
     meet(0, 2);
     cluster.step(2);

@@ -23,7 +23,7 @@ const securityOf = (member: number, over: object = {}) => ({
 });
 
 describe("certificates", () => {
-  it("name their cluster and bearer, and are issued by the authority", () => {
+  it("name their cluster and holder, and are signed by the CA", () => {
     const authority = new X509Certificate(readFileSync(issued.authorityFile));
     for (const [member, { certificateFile }] of issued.members) {
       const certificate = new X509Certificate(readFileSync(certificateFile));
@@ -37,7 +37,7 @@ describe("certificates", () => {
     expect(client.keyUsage).toEqual(["1.3.6.1.5.5.7.3.2"]);
   });
 
-  it("come with keys that only their owner reads", () => {
+  it("have keys that only their owner can read", () => {
     const keys = [issued.authorityKeyFile, ...[...issued.members.values()].map(({ keyFile }) => keyFile)];
     for (const key of keys) expect(statSync(key).mode & 0o777).toBe(0o600);
   });
@@ -68,11 +68,11 @@ describe("certificates", () => {
       "was not issued by",
     ],
     [
-      "a key that is none",
+      "an invalid key",
       () => readCredentials(securityOf(0, { keyFile: securityOf(0).certificateFile }), "a/b, c", 0),
       "is not a PEM private key",
     ],
-  ])("are refused for %s, by a sentence that names the file", async (_, attempt, sentence) => {
+  ])("are refused for %s, with a reason and without leaking the key", async (_, attempt, sentence) => {
     const error: unknown = await attempt().catch((thrown: unknown) => thrown);
     expect(error).toBeInstanceOf(CertificateError);
     expect((error as Error).message).toContain(sentence);
@@ -97,7 +97,7 @@ describe("certificates", () => {
     await expect(readCredentials({ kind: "tls", ...members.get(0)! }, "old", 0)).rejects.toThrow("so it has expired");
   });
 
-  it("are not issued by a damaged authority, nor to names that are no file", async () => {
+  it("are not issued by a damaged CA, or for a name that is not a valid file name", async () => {
     await expect(issueCertificates({ cluster: "x", directory, members: [], clients: ["../up"] })).rejects.toThrow(
       "is not a valid client name",
     );
@@ -113,7 +113,7 @@ describe("certificates", () => {
     );
   });
 
-  it("of new clusters carry a host name; those of clusters with other names still fit them", async () => {
+  it("work for any cluster name, although only host names are valid for new clusters", async () => {
     for (const name of ["orders", "orders-2", "a.b", "Shop", "7", "a--b", "x".repeat(63)])
       expect([name, isClusterName(name)]).toEqual([name, true]);
     for (const name of [
@@ -137,7 +137,7 @@ describe("certificates", () => {
     }
   });
 
-  it("name nobody when they name two, or somebody that is no number", () => {
+  it("give no identity if they have two quorate URIs or a malformed one", () => {
     const uri = uriOf({ kind: "member", cluster: "c", member: 1 });
     expect(nameIn(`DNS:localhost, URI:${uri}`)).toEqual({ kind: "member", cluster: "c", member: 1 });
     for (const bad of [

@@ -29,7 +29,9 @@ describe("the text for a handshake that failed", () => {
   });
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  /** What each end says when a caller comes with one pair and trusts an authority; null where it sees no error. */
+  /**
+   * The server's and the client's error texts for a client certificate and a trusted CA. Null if the client sees none.
+   */
   const textsFor = async (caller: string, trusts: string): Promise<readonly [string, string | null]> => {
     const server = createServer({ ...credentials.get("own")!, requestCert: true, minVersion: "TLSv1.3" });
     server.listen(0, "127.0.0.1");
@@ -49,7 +51,7 @@ describe("the text for a handshake that failed", () => {
     return [handshakeFailureText(error, door), atCaller];
   };
 
-  it("names the other authority, at the end that refuses", async () => {
+  it("names the foreign CA on the side that rejects the certificate", async () => {
     expect(await textsFor("foreign", "own")).toEqual(["its certificate was issued by another CA", null]);
     expect(await textsFor("own", "foreign")).toEqual([
       "the peer closed the connection during the handshake: it may reject this certificate",
@@ -57,7 +59,7 @@ describe("the text for a handshake that failed", () => {
     ]);
   });
 
-  it("knows a member that is down from one that refuses", () => {
+  it("distinguishes an unreachable member from a failed handshake", () => {
     expect(isUnreachable(new AggregateError([refused("127.0.0.1:7700"), refused("::1:7700")]))).toBe(true);
     expect(
       isUnreachable(Object.assign(new Error("wrong version number"), { code: "ERR_SSL_WRONG_VERSION_NUMBER" })),
@@ -65,13 +67,13 @@ describe("the text for a handshake that failed", () => {
   });
 });
 
-describe("why a connection failed", () => {
-  it("is said for each address of a name that has several", () => {
+describe("the reason for a failed connection", () => {
+  it("is given for each address of a host name", () => {
     const error = new AggregateError([refused("127.0.0.1:7700"), refused("::1:7700")]);
     expect(handshakeFailureText(error)).toBe("connect ECONNREFUSED 127.0.0.1:7700; connect ECONNREFUSED ::1:7700");
   });
 
-  it("is the fault of the certificate, where the socket knows it and the error does not", () => {
+  it("is the socket's certificate error, if it has one", () => {
     const error = new Error("socket hang up");
     const texts = ["CERT_HAS_EXPIRED", "UNABLE_TO_VERIFY_LEAF_SIGNATURE", "HOSTNAME_MISMATCH"].map((fault) =>
       handshakeFailureText(error, { authorizationError: fault }),

@@ -13,7 +13,7 @@ class Attempt extends EventEmitter {
 
 const address = { host: "192.0.2.1", port: 1 };
 
-/** Attempts that hang, but for the one with this number. */
+/** Fake connection attempts that all hang, except that attempt `number` emits `event`. */
 const attemptsBut = (number: number, event: string, value?: unknown) => {
   const attempts: Attempt[] = [];
   const start = (): Socket => {
@@ -26,7 +26,7 @@ const attemptsBut = (number: number, event: string, value?: unknown) => {
 };
 
 describe("opening a connection", () => {
-  it("starts another attempt beside one that hangs, and ends the others when one succeeds", async () => {
+  it("starts a second attempt while one hangs, and destroys the loser", async () => {
     const { attempts, start } = attemptsBut(2, "connect");
     const socket = await openSocket(address, new AbortController().signal, 5_000, start);
     expect(socket).toBe(attempts[1]);
@@ -39,7 +39,7 @@ describe("opening a connection", () => {
     expect(attempts.every(({ isDestroyed }) => isDestroyed)).toBe(true);
   });
 
-  it("ends all attempts when it is given up", async () => {
+  it("destroys all attempts when it is aborted", async () => {
     const { attempts, start } = attemptsBut(0, "connect");
     const giving = new AbortController();
     const opening = openSocket(address, giving.signal, 5_000, start);

@@ -75,7 +75,7 @@ const loopback = { host: "127.0.0.1", port: 0 };
 const refusals = ({ events }: Seen): string[] =>
   events.flatMap((event) => (event.kind === "connection refused" ? [event.error.reason] : []));
 
-/** Two that are linked, the second one with other numbers for its channels. */
+/** Two connected transports that number their channels differently. */
 const pair = async (over: Partial<ConstructorParameters<typeof Transport>[0]> = {}) => {
   const one = makeTransport(0, over);
   const other = makeTransport(1, { channels: ["b", "unknown", "a"], ...over });
@@ -91,7 +91,7 @@ afterEach(async () => {
 });
 
 describe("the transport", () => {
-  it("carries messages by the names of their channels, in order, in one write a turn", async () => {
+  it("routes messages by channel name, in order, with one socket write per flush", async () => {
     const { one, other } = await pair();
     const writes = one.transport.counts.socketWrites;
     for (let n = 0; n < 500; n++) one.transport.send(1, 0, null, { n });
@@ -103,7 +103,7 @@ describe("the transport", () => {
     expect(one.transport.counts.socketWrites).toBe(writes + 1);
   });
 
-  it("what arrives of a session is a first part of it, and both ends hear of the end", async () => {
+  it("delivers a prefix of a session's messages, reports its end, and reconnects with a higher number", async () => {
     const { one, other, address } = await pair();
     for (let n = 0; n < 2_000; n++) one.transport.send(1, 0, null, [n, "x".repeat(500)]);
     one.transport.flush();
@@ -123,23 +123,23 @@ describe("the transport", () => {
     expect(second![2]).toBeGreaterThan(first![2]);
   });
 
-  it("ends a session that the other end does not drain, instead of waiting without bound", async () => {
+  it("ends a session whose send queue overflows", async () => {
     const { one } = await pair();
     for (let n = 0; n < 100 && one.transport.sessionsOpen === 1; n++) {
       one.transport.send(1, 0, null, "y".repeat(100_000));
-      // Without a turn of the loop in between nothing drains.
+      // The queue can't drain, because the event loop never runs in between.
       one.transport.flush();
     }
     expect(one.transport.sessionsOpen).toBe(0);
     expect(one.seen.events.some(({ kind }) => kind === "queue overflow")).toBe(true);
   });
 
-  it("notices a peer that is silent, and does not take a quiet one for it", async () => {
+  it("keeps an idle session open, but ends one whose peer sends no heartbeats", async () => {
     const { one, other } = await pair();
     await sleep(1_000);
     expect(one.transport.sessionsOpen).toBe(1);
     expect(other.seen.sessions).toHaveLength(1);
-    // A member that answers the call, and says nothing ever after.
+    // A peer that completes the handshake and then sends nothing.
     const server = createServer((socket: Socket) => {
       socket.on("error", () => undefined);
       socket.once("data", () => socket.write(helloFrom(6, 5, 0)));
@@ -158,7 +158,7 @@ describe("the transport", () => {
     server.close();
   });
 
-  it("a port that is taken is a typed error", async () => {
+  it("listening on a port in use throws ListenError", async () => {
     const { address } = await pair();
     await expect(makeTransport(3).transport.listen(address)).rejects.toBeInstanceOf(ListenError);
   });
@@ -207,7 +207,7 @@ const helloFrom = (from: NodeId, to: NodeId, session: number, over: Partial<Hell
     ...over,
   });
 
-describe("strangers", () => {
+describe("connections before the handshake", () => {
   const listening = async () => {
     const { transport, seen } = makeTransport(1);
     const address = await transport.listen(loopback);
@@ -227,9 +227,9 @@ describe("strangers", () => {
     ["another cluster", "cluster", helloFrom(0, 1, 0, { cluster: "shop" })],
     ["another protocol", "protocol", helloFrom(0, 1, 0, { protocol: 1 })],
     ["a newer protocol without this one", "protocol", helloFrom(0, 1, 0, { protocol: 4, protocolMin: 3 })],
-    ["somebody who looks for another member", "member", helloFrom(0, 2, 0)],
-    ["a member that nobody knows", "member", helloFrom(7, 1, 0)],
-    ["one that calls itself this member", "member", helloFrom(1, 1, 0)],
+    ["a caller that expects another member", "member", helloFrom(0, 2, 0)],
+    ["an unknown member", "member", helloFrom(7, 1, 0)],
+    ["a caller with this member's own id", "member", helloFrom(1, 1, 0)],
     ["a frame that is too long", "protocol", new Uint8Array([0, 0, 0, 1])],
     ["noise", "protocol", new TextEncoder().encode("GET / HTTP/1.1\r\n\r\n")],
   ])("%s is refused", async (_, reason, bytes) => {
@@ -241,7 +241,7 @@ describe("strangers", () => {
     expect(seen.sessions).toEqual([]);
   });
 
-  it("a member of a newer release that still speaks this protocol is no stranger", async () => {
+  it("a newer release that still supports this protocol version is accepted", async () => {
     const { seen, call } = await listening();
     const hello = { protocol: 4, protocolMin: 2, zone: "north" };
     await call(helloFrom(0, 1, 0, hello));
@@ -249,7 +249,7 @@ describe("strangers", () => {
     expect(refusals(seen)).toEqual([]);
   });
 
-  it("a member that comes back with another disk is refused, and so is an old session number", async () => {
+  it("a member with a different disk is refused, and so is a reused session number", async () => {
     const { seen, call } = await listening();
     await call(helloFrom(0, 1, 5));
     await until(() => seen.sessions.length === 1);
@@ -260,7 +260,7 @@ describe("strangers", () => {
     expect(seen.sessions).toHaveLength(1);
   });
 
-  it("a member that is called and has another disk hears why it is refused", async () => {
+  it("a listening member with a different disk learns why the caller refused it", async () => {
     const { transport, seen } = makeTransport(1);
     const address = await transport.listen(loopback);
     transport.setAddresses(new Map([[0, loopback]]));
@@ -274,7 +274,7 @@ describe("strangers", () => {
     expect(caller.seen.sessions).toEqual([]);
   });
 
-  it("have little time, and are few", async () => {
+  it("are limited in number and time out", async () => {
     const { seen, call } = await listening();
     const quiet = await Promise.all([call(null), call(null), call(null)]);
     const fourth = await call(null);
@@ -284,7 +284,7 @@ describe("strangers", () => {
     expect(refusals(seen).sort()).toEqual(["full", "timeout", "timeout", "timeout"]);
   });
 
-  it("that knock without end are counted, and told of now and then", async () => {
+  it("are all counted when refused, but their events are rate-limited", async () => {
     const { transport, seen, call } = await listening();
     const started = performance.now();
     for (let count = 0; count < 60; count++) {
@@ -296,7 +296,7 @@ describe("strangers", () => {
     expect(refusals(seen).length).toBeLessThanOrEqual(20 * (seconds + 1));
   });
 
-  it("a malformed frame ends a session and nothing else", async () => {
+  it("a malformed frame ends the session without delivering a message", async () => {
     const { transport, seen, call } = await listening();
     const socket = await call(helloFrom(0, 1, 0));
     await until(() => transport.sessionsOpen === 1);
@@ -328,7 +328,7 @@ describe("mutual TLS", () => {
     return { ...made, address };
   };
 
-  it("links members whose certificates name them, also after they were renewed", async () => {
+  it("connects members with matching certificates, and presents a renewed one without closing sessions", async () => {
     const { transport, seen, address } = await server();
     const caller = makeTransport(0, { credentials: await credentialsOf(issued, "bank", 0) });
     caller.transport.setAddresses(new Map([[1, address]]));
@@ -353,7 +353,7 @@ describe("mutual TLS", () => {
     probe.destroy();
   });
 
-  it("refuses nobody when the news of a member change during a handshake", async () => {
+  it("refuses no connection if the greeting changes during a handshake", async () => {
     const { transport, seen, address } = await server();
     const caller = makeTransport(0, { credentials: await credentialsOf(issued, "bank", 0) });
     caller.transport.setAddresses(new Map([[1, address]]));
@@ -391,7 +391,7 @@ describe("mutual TLS", () => {
     expect(transport.sessionsOpen).toBe(0);
   });
 
-  it("does not talk to a server that is another member, or no member", async () => {
+  it("opens no session with a server that is a different member", async () => {
     const { address } = await server();
     const caller = makeTransport(0, { credentials: await credentialsOf(issued, "bank", 0) });
     caller.transport.setAddresses(new Map([[2, address]]));

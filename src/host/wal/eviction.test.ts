@@ -30,7 +30,7 @@ const drawWrite = (draw: (below: number) => number, image: DiskImage): Write => 
 };
 
 it.each([1, 2, 3, 4])(
-  "evicted entries are those that were written, through cuts and compaction: seed %i",
+  "evicted entries read back as written, across truncation and compaction: seed %i",
   async (seed) => {
     const files = new MemoryFiles();
     const log = await open(files);

@@ -15,7 +15,7 @@ const mutations = 100_000;
 
 withoutStackTraces();
 
-/** A log of three batches, and the images that its beginnings amount to. */
+/** A log of three batches, and the disk image after each prefix of them. */
 const threeBatches = async (): Promise<{ bytes: Uint8Array; end: number; images: readonly string[] }> => {
   const files = new MemoryFiles();
   const log = await WriteAheadLog.open({
@@ -48,7 +48,7 @@ const imageOf = (bytes: Uint8Array): string => {
   return Buffer.from(encode(replay.image())).toString("latin1");
 };
 
-/** What became of damaged bytes: how many batches were read, or that they were refused. */
+/** Reads a damaged log. Returns the number of recovered batches, or "refused". */
 const fateOf = (bytes: Uint8Array, images: readonly string[]): number | "refused" => {
   try {
     const batches = images.indexOf(imageOf(bytes));
@@ -61,7 +61,7 @@ const fateOf = (bytes: Uint8Array, images: readonly string[]): number | "refused
 };
 
 describe("the reader of segments", () => {
-  it(`takes ${mutations} damaged logs for damage or for the beginning of the log, and for nothing else`, async () => {
+  it(`either refuses each of ${mutations} damaged logs or recovers a prefix of it`, async () => {
     const { bytes, end, images } = await threeBatches();
     const draw = drawing(1);
     const fates = new Map<number | "refused", number>();
@@ -72,12 +72,12 @@ describe("the reader of segments", () => {
       const fate = fateOf(damaged, images);
       fates.set(fate, (fates.get(fate) ?? 0) + 1);
     }
-    // A log that was cut may be any beginning; most of the time later batches are there and say that it is damage.
+    // Truncation can leave any prefix. Most often, though, a later batch proves that the damage is corruption.
     for (const batches of [0, 1, 2, 3]) expect(fates.get(batches)).toBeGreaterThan(100);
     expect(fates.get("refused")).toBeGreaterThan(mutations / 2);
   });
 
-  it(`takes ${mutations} bodies with a right checksum and wrong content for damage, or for what they say`, async () => {
+  it(`decodes or cleanly rejects ${mutations} corrupt bodies that have a valid checksum`, async () => {
     const { bytes, end } = await threeBatches();
     const header = readSegmentHeader(bytes) as SegmentHeader;
     const start = 64;

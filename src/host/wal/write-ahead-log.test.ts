@@ -46,7 +46,7 @@ const openOn = async (files: MemoryFiles, options: Partial<WriteAheadLogOptions>
   return opened;
 };
 
-/** What a machine does: its image first, then the log. */
+/** Writes a frame as a node does: first to the image, then to the log. */
 const write = (log: WriteAheadLog, frame: Frame, position: number): void => {
   applyFrame(log.image, frame);
   log.write(frame, position);
@@ -69,9 +69,9 @@ const turns = async (count = 20): Promise<void> => {
 const set = (name: string, value: unknown, path = "raft"): Write => ({ kind: "set", path, name, value });
 const append = (value: unknown, path = "raft"): Write => ({ kind: "append", path, name: "log", value });
 
-/** A disk on which a new name is durable only once its folder is synced, as a removal does and a finished rename. */
+/** A disk on which a new file name is durable only after a directory sync, which `rename` and `remove` perform. */
 class UnsyncedNames extends MemoryFiles {
-  /** The kill comes here, before the folder is synced. */
+  /** A hook between the rename and its directory sync, where a test can simulate a kill. */
   afterRename: (to: string) => Promise<never> | undefined = () => undefined;
   #durable = new Map<string, { bytes: Uint8Array }>();
 
@@ -92,7 +92,7 @@ class UnsyncedNames extends MemoryFiles {
   }
 }
 
-/** Six batches, one a frame; `images[k]` is what the first k amount to. */
+/** Writes six batches of one frame each. `images[k]` is the disk image after the first k. */
 const sixBatches = async (close: boolean): Promise<{ files: MemoryFiles; images: DiskImage[]; ends: number[] }> => {
   const files = new MemoryFiles();
   const { log } = await openOn(files);
@@ -111,7 +111,7 @@ const sixBatches = async (close: boolean): Promise<{ files: MemoryFiles; images:
 };
 
 describe("the write-ahead log", () => {
-  it("gives back what was written, over records, logs, cuts and forgotten paths", async () => {
+  it("recovers records, appends, truncations and forgotten paths", async () => {
     const files = new MemoryFiles();
     const { log } = await openOn(files);
     write(log, [set("vote", 3), append("a"), append("b"), append("c"), set("x", 1, "slot[4]")], 1);
@@ -125,7 +125,7 @@ describe("the write-ahead log", () => {
     expect(again.log.image.has("slot[4]")).toBe(false);
   });
 
-  it("puts all that waits while a sync runs into one batch", async () => {
+  it("batches all frames that are written during a sync", async () => {
     const files = new MemoryFiles();
     const opened = await openOn(files);
     let release = (): void => {};
@@ -153,7 +153,7 @@ describe("the write-ahead log", () => {
     expect(opened.log.counts.syncs).toBe(2);
   });
 
-  it("frees segments, says again what is still needed of them, and begins again from what is left", async () => {
+  it("compacts old segments, and recovers the same image from the remaining ones", async () => {
     const files = new MemoryFiles();
     let { log } = await openOn(files);
     const draw = drawing(7);
@@ -212,7 +212,7 @@ describe("the write-ahead log", () => {
     }
   });
 
-  it("cut at any byte: the batches that are whole are there, and the log goes on", async () => {
+  it("recovers the complete batches after truncation at any byte, and accepts new writes", async () => {
     const { files, images, ends } = await sixBatches(false);
     const { bytes } = files.contents.get(first)!;
     for (let length = 64; length <= ends[6]!; length++) {
@@ -220,7 +220,7 @@ describe("the write-ahead log", () => {
       cut.contents.get(first)!.bytes = bytes.slice(0, length);
       const opened = await openOn(cut);
       const whole = ends.findLastIndex((end) => end <= length);
-      // The zeros that align a batch are no part of it.
+      // A batch is complete without its alignment padding.
       const known = contentOf(opened.log.image);
       const expected = [whole, whole + 1]
         .filter((k) => k <= 6 && ends[k]! < length + 8)
@@ -236,7 +236,7 @@ describe("the write-ahead log", () => {
     ["not closed", false],
     ["closed", true],
   ])(
-    "a bit flipped at any byte is damage where a later batch vouches for it, else a torn tail: %s",
+    "treats a flipped bit as corruption if a later batch shows that it was synced, otherwise as a torn write: %s",
     async (_, close) => {
       const { files, images, ends } = await sixBatches(close);
       const { bytes } = files.contents.get(first)!;
@@ -262,7 +262,7 @@ describe("the write-ahead log", () => {
         else seen.cut++;
         if (k === 5) expect(torn).toBeGreaterThan(0);
       }
-      // Only the zeros that align batches are nobody's.
+      // Only a flip in the alignment padding is harmless.
       expect(seen.harmless).toBeLessThan(8 * 7);
       expect(seen.refused).toBeGreaterThan(200);
       expect(seen.cut > 0).toBe(!close);
@@ -272,30 +272,33 @@ describe("the write-ahead log", () => {
   it.each([
     ["ENOSPC", DiskFullError],
     ["EIO", StorageFailedError],
-  ])("a write that fails with %s ends the log with a typed error, and nothing after it counts", async (code, type) => {
-    const files = new MemoryFiles();
-    const opened = await openOn(files);
-    write(opened.log, [set("n", 1)], 1);
-    opened.log.flush();
-    await turns();
-    files.before = async () => {
-      throw Object.assign(new Error(code), { code });
-    };
-    write(opened.log, [set("n", 2)], 2);
-    opened.log.flush();
-    await turns();
-    expect(opened.failure).toBeInstanceOf(type);
-    expect(opened.durable).toBe(1);
-    files.before = async () => {};
-    write(opened.log, [set("n", 3)], 3);
-    opened.log.flush();
-    await turns();
-    await opened.log.close();
-    expect(opened.durable).toBe(1);
-    expect((await openOn(files)).log.image.get("raft")?.records.get("n")).toBe(1);
-  });
+  ])(
+    "a write that fails with %s stops the log with a typed error, and no later write is stored",
+    async (code, type) => {
+      const files = new MemoryFiles();
+      const opened = await openOn(files);
+      write(opened.log, [set("n", 1)], 1);
+      opened.log.flush();
+      await turns();
+      files.before = async () => {
+        throw Object.assign(new Error(code), { code });
+      };
+      write(opened.log, [set("n", 2)], 2);
+      opened.log.flush();
+      await turns();
+      expect(opened.failure).toBeInstanceOf(type);
+      expect(opened.durable).toBe(1);
+      files.before = async () => {};
+      write(opened.log, [set("n", 3)], 3);
+      opened.log.flush();
+      await turns();
+      await opened.log.close();
+      expect(opened.durable).toBe(1);
+      expect((await openOn(files)).log.image.get("raft")?.records.get("n")).toBe(1);
+    },
+  );
 
-  it("keeps what it acknowledged when a kill came between a segment's name and its sync, and then the power fails", async () => {
+  it("keeps acknowledged writes after a kill between a segment's rename and its sync, followed by a power failure", async () => {
     const files = new UnsyncedNames();
     let isKilled = false;
     files.afterRename = (to) => {
@@ -320,7 +323,7 @@ describe("the write-ahead log", () => {
     expect(last.log.image.get("raft")?.records.get("acknowledged")).toBe(true);
   });
 
-  it("says that space is low while what is reserved still takes writes", async () => {
+  it("reports low space while it can still write to reserved space", async () => {
     const files = new MemoryFiles();
     let isFull = true;
     let backs = 0;
@@ -336,14 +339,14 @@ describe("the write-ahead log", () => {
     expect(opened.spaceLow).toBeInstanceOf(DiskFullError);
     expect(opened.failure).toBeNull();
     expect(opened.durable).toBe(19);
-    // It asks again by itself: whoever heard that space is low may write nothing until it is back.
+    // The log must retry by itself, because its user may stop writing until space is reported back.
     expect(backs).toBe(0);
     isFull = false;
     for (let tries = 0; tries < 6_000 && backs === 0; tries++) await sleep(10);
     expect(backs).toBe(1);
   });
 
-  it.each([100, 5_000])("says that space is back once a batch of %i bytes has stopped waiting", async (bytes) => {
+  it.each([100, 5_000])("reports that space is back once a waiting batch of %i bytes is written", async (bytes) => {
     const files = new MemoryFiles();
     let backs = 0;
     const opened = await openOn(files, { onSpaceBack: () => void backs++ });
@@ -359,7 +362,7 @@ describe("the write-ahead log", () => {
   });
 });
 
-/** Small numbers from a seed. */
+/** A seeded generator of integers below a bound. */
 function drawing(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {

@@ -38,7 +38,7 @@ const tally = (): Module<{
 const tallies = byKey(stack(tally(), { links: network() }));
 
 describe("families", () => {
-  it("are refused where two of one stack would hear the same channel: each would get the other's messages", () => {
+  it("are refused if two in one stack would receive on the same channel", () => {
     const two = (): Module<{
       provides: Nothing;
       uses: { one: Many<Links<string>>; other: Many<Links<string>> };
@@ -57,27 +57,30 @@ describe("families", () => {
 });
 
 describe("byKey", () => {
-  it.each([false, true])("asks one member, and says which one indicates (freeze: %s)", (freeze) => {
-    const host = manualHost(tallies, { freeze });
-    host.machine.request("add", [7, 2, "anna"]);
-    host.machine.request("add", [8, 3, "berta"]);
-    host.machine.request("add", [7, 4, "anna"]);
-    expect(host.deliver("each[].links", 2, "four", [9])).toBe(true);
-    host.gate.advance(3);
-    expect(host.answers.map(({ name, args }) => [name, args])).toEqual([
-      ["total", [7, 2]],
-      ["total", [8, 3]],
-      ["total", [7, 6]],
-      ["total", [9, 4]],
-    ]);
-    expect(host.messages.map(({ keys, body }) => [keys, body])).toEqual([
-      [[7], "anna added 2"],
-      [[8], "berta added 3"],
-      [[7], "anna added 4"],
-    ]);
-  });
+  it.each([false, true])(
+    "routes a request to the member with its key, and tags indications with that key (freeze: %s)",
+    (freeze) => {
+      const host = manualHost(tallies, { freeze });
+      host.machine.request("add", [7, 2, "anna"]);
+      host.machine.request("add", [8, 3, "berta"]);
+      host.machine.request("add", [7, 4, "anna"]);
+      expect(host.deliver("each[].links", 2, "four", [9])).toBe(true);
+      host.gate.advance(3);
+      expect(host.answers.map(({ name, args }) => [name, args])).toEqual([
+        ["total", [7, 2]],
+        ["total", [8, 3]],
+        ["total", [7, 6]],
+        ["total", [9, 4]],
+      ]);
+      expect(host.messages.map(({ keys, body }) => [keys, body])).toEqual([
+        [[7], "anna added 2"],
+        [[8], "berta added 3"],
+        [[7], "anna added 4"],
+      ]);
+    },
+  );
 
-  it("brings members back from their records, each of which says what it knows", () => {
+  it("restores members from their disk records at boot", () => {
     const before = manualHost(tallies);
     before.machine.request("add", [7, 2, "anna"]);
     const after = manualHost(tallies, { disk: before.machine.disk, incarnation: 1 });
@@ -95,7 +98,7 @@ describe("byKey", () => {
     expect(left).toEqual(["total", "anna added 2"]);
   });
 
-  it("stands below a module like any port", () => {
+  it("can be used by another module like any port", () => {
     const doubling = (): Module<{
       provides: ByKey<Tally>;
       uses: { tallies: ByKey<Tally> };

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { type Choices, type Decision, edited, following, harmless, Odometer, recording, seeded } from "./choices.ts";
 
 describe("seeded choices", () => {
-  it("are a function of seed, name and identity alone: a draw in one place does not move the others", () => {
+  it("depend only on seed, name and identity, not on other draws", () => {
     const one = seeded(7);
     const other = seeded(7);
     for (let count = 0; count < 100; count++) other.below("something else", 3, count, 10);
@@ -23,7 +23,7 @@ describe("seeded choices", () => {
     expect(new Set(rows.map((values) => values.join())).size).toBe(rows.length);
   });
 
-  it("are even: each of ten alternatives comes about a tenth of the time, over counts and over seeds", () => {
+  it("are uniform over ten alternatives, across counts and across seeds", () => {
     const overCounts = new Array<number>(10).fill(0);
     const overSeeds = new Array<number>(10).fill(0);
     for (let at = 0; at < 50_000; at++) {
@@ -54,13 +54,13 @@ describe("edits", () => {
     expect(forced.below("delay", 1, 3, 1_000)).toBe(base.below("delay", 1, 3, 1_000));
   });
 
-  it("take decisions that no source takes by itself", () => {
+  it("can force decisions that a random source never makes", () => {
     expect(seeded(3).forced("omit-call", 0, 0)).toBe(0);
     expect(harmless.forced("omit-call", 0, 0)).toBe(0);
     expect(edited(seeded(3), [{ name: "omit-call", which: 0, count: 0, value: 1 }]).forced("omit-call", 0, 0)).toBe(1);
   });
 
-  it("are what a recording gives back: replayed decisions give the same run", () => {
+  it("replay the decisions of a recording", () => {
     const decisions: Decision[] = [];
     const recorded = recording(seeded(11), decisions);
     const first = [recorded.below("a", 0, 0, 50), recorded.chance("b", 0, 0, 0.5), recorded.below("a", 1, 0, 50)];
@@ -91,7 +91,7 @@ describe("the odometer", () => {
     expect(odometer.next()).toBe(false);
   });
 
-  it("names a program that depends on something outside its choices", () => {
+  it("throws if the program depends on something other than its choices", () => {
     const odometer = new Odometer();
     odometer.below("a", 0, 0, 2);
     odometer.next();

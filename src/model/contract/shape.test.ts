@@ -18,7 +18,7 @@ const greeting: Shape = fieldsOf<{ to: number; words: string[]; seal?: Uint8Arra
 });
 
 describe("the shape of a message", () => {
-  it("takes what has every field, and each of its shape", () => {
+  it("accepts a value whose fields all match", () => {
     expect(greeting({ to: 0, words: [] })).toBe(true);
     expect(greeting({ to: 3, words: ["a"], seal: new Uint8Array() })).toBe(true);
   });
@@ -34,7 +34,7 @@ describe("the shape of a message", () => {
     ["no number", { to: Number.NaN, words: [] }],
     ["a number that is not exact", { to: 2 ** 53, words: [] }],
     ["a text that looks like a number", { to: "0", words: [] }],
-    ["bytes that are none", { to: 0, words: [], seal: "x" }],
+    ["text instead of bytes", { to: 0, words: [], seal: "x" }],
     ["a field too many", { to: 0, words: [], more: 1 }],
     ["a Map", new Map<string, unknown>([["to", 0]])],
     ["a list", [0, []]],
@@ -49,14 +49,14 @@ describe("the shape of a message", () => {
     expect([order({ kind: "go", at: 1, more: 1 }), order({ kind: "went", at: 1 })]).toEqual([true, false]);
   });
 
-  it("tells kinds apart, and knows no kind by the name of what every object inherits", () => {
+  it("distinguishes kinds, and rejects inherited property names as kinds", () => {
     const order = kindsOf<{ kind: "go"; at: number } | { kind: "stay" }>({ go: { at: wholeNumber }, stay: {} });
     expect([{ kind: "go", at: 1 }, { kind: "stay" }].every(order)).toBe(true);
     for (const wrong of [{ kind: "go" }, { kind: "stay", at: 1 }, { kind: "constructor" }, { kind: ["go"] }, {}, null])
       expect(order(wrong)).toBe(false);
   });
 
-  it("looks into what is signed, not at whether the proof is good", () => {
+  it("checks the structure of a signed value, but does not verify its proof", () => {
     const vote = signedOf(wholeNumber);
     expect(vote({ signer: 1, body: 7 })).toBe(true);
     expect(vote({ signer: 1, body: 7, proof: new Uint8Array([9]) })).toBe(true);

@@ -109,7 +109,7 @@ describe("decode", () => {
     expect(() => decode(Uint8Array.from(bytes))).toThrow(sentence);
   });
 
-  it("refuses mutated encodings, or takes them for exactly what they say", () => {
+  it("either rejects a mutated encoding or decodes it to a value that re-encodes to the same bytes", () => {
     const draw = drawing(20_240_601);
     const encodings = samples.flatMap((value) => [encode(value), encodeCompact(value)]);
     const count = { taken: 0, refused: 0 };
@@ -123,7 +123,7 @@ describe("decode", () => {
     expect(count.refused).toBeGreaterThan(mutations / 3);
   });
 
-  it("refuses strings of random bytes, or takes them for exactly what they say", () => {
+  it("either rejects random bytes or decodes them to a value that re-encodes to the same bytes", () => {
     const draw = drawing(7);
     for (let round = 0; round < mutations / 5; round++) {
       isTaken(Uint8Array.from({ length: 1 + draw(40) }, (_, at) => (at === 0 ? 1 + (round & 1) : draw(256))));
@@ -138,7 +138,7 @@ describe("decode", () => {
     }
   });
 
-  it("is not fooled by __proto__", () => {
+  it("rejects a __proto__ key without polluting the prototype", () => {
     const bytes = Uint8Array.from([1, 0xe1, 9, ...Buffer.from("__proto__"), 0xe1, 1, 0x61, 0x41]);
     expect(() => decode(bytes)).toThrow(PlainDataError);
     expect(Reflect.get({}, "a")).toBeUndefined();
@@ -171,7 +171,7 @@ describe("decode", () => {
     }
   });
 
-  it("reads a part of a larger array, nothing beyond it, and shares its memory only where that is asked for", () => {
+  it("decodeWithin reads only its range, and shares memory only on request", () => {
     const inside = encode(["a", new Uint8Array([1, 2])]);
     const bytes = Buffer.concat([Buffer.from([9, 9]), inside, inside]);
     const to = 2 + inside.length;

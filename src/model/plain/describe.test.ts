@@ -43,7 +43,7 @@ suite("describe", () => {
     expect(describe(value)).toBe(shown);
   });
 
-  it("cuts at the limit with …, never within a pair of surrogates", () => {
+  it("truncates at the limit with …, never inside a surrogate pair", () => {
     expect(describe({ body: "x".repeat(1_000) })).toBe(`{body: "${"x".repeat(51)}…`);
     expect(describe("abcdef", 6)).toBe('"abcd…');
     expect(describe("abcd", 6)).toBe('"abcd"');
@@ -52,7 +52,7 @@ suite("describe", () => {
     expect(describe([1, 2], 0)).toBe("…");
   });
 
-  it("ends on a cycle and on a huge value", () => {
+  it("terminates on a cycle and on a huge value", () => {
     expect(describe(cycle, 1_000_000)).toMatch(/^\{list: \[\{list: .*….*\]\}$/);
     expect(describe(new Array(1_000_000).fill(0))).toHaveLength(60);
     expect(describe("y".repeat(10_000_000))).toHaveLength(60);

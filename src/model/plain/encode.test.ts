@@ -80,7 +80,7 @@ describe("encode", () => {
     expect(decode(encode([1, "two"]))).toEqual([1, "two"]);
   });
 
-  it("leaves symbol keys and names beside the contents to refusalOf", () => {
+  it("refusalOf detects symbol keys and extra properties of arrays and Sets", () => {
     expect(refusalOf({ a: [{ [Symbol("tag")]: 1 }] }, "state")).toMatch(
       /^state\.a\[0\]\[Symbol\(tag\)\]: a symbol as key/,
     );
@@ -88,7 +88,7 @@ describe("encode", () => {
     expect(refusalOf(Object.assign(new Set([1]), { size2: 1 }), "state")).toMatch(/^state\.size2: a named property/);
   });
 
-  it("takes values at the edges", () => {
+  it("round-trips boundary values", () => {
     const edges = [
       Number.MAX_SAFE_INTEGER,
       Number.MIN_SAFE_INTEGER,
@@ -134,17 +134,17 @@ describe("encode", () => {
       for (const write of [encode, encodeCompact]) expect(decode(write(edge))).toStrictEqual(edge);
   });
 
-  it("gives back what looks like a built-in name as a plain key", () => {
+  it("round-trips keys such as constructor and toString", () => {
     const value = { constructor: 1, toString: "x", hasOwnProperty: null, "": 0, "01": 1, "-1": 2, "1.5": 3 };
     expect(decode(encode(value))).toStrictEqual(value);
   });
 
-  it("takes an object without a prototype for an ordinary one", () => {
+  it("treats an object without a prototype as an ordinary one", () => {
     const bare: unknown = Object.assign(Object.create(null), { a: 1 });
     expect(decode(encode(bare))).toStrictEqual({ a: 1 });
   });
 
-  it("keeps its format: these bytes are on disks and wires", () => {
+  it("keeps its byte format, which is stored and sent", () => {
     const value = { seq: 300, body: "é", rest: [undefined, null, true, -2, 1.5, 5n, new Uint8Array([9])] };
     const hex = Array.from(encode(value), (byte) => byte.toString(16).padStart(2, "0")).join(" ");
     expect(hex).toBe(
@@ -154,7 +154,7 @@ describe("encode", () => {
     expect(Array.from(encode(new Map([[-1n, new Set([0])]])))).toEqual([1, 0x0c, 1, 0x08, 0, 0x0d, 1, 0x40]);
   });
 
-  it("keeps its compact format: these bytes are on disks and wires", () => {
+  it("keeps its compact byte format, which is stored and sent", () => {
     const value = [{ a: 1, é: "\xff" }, { a: "€", é: { a: 2, é: {} } }, {}, "y".repeat(64)];
     const hex = Array.from(encodeCompact(value).subarray(0, -64), (byte) => byte.toString(16).padStart(2, "0"));
     expect(hex.join(" ")).toBe("02 c4 e2 01 61 02 c3 a9 41 81 ff 20 0f 03 e2 82 ac 20 42 e0 21 09 40");
@@ -162,14 +162,14 @@ describe("encode", () => {
     expect(encodeCompact(bytes)).toHaveLength(256 + 4);
   });
 
-  it("says in the compact format only so many lists of names by number", () => {
+  it("refers to at most 32 lists of field names by number in the compact format", () => {
     const objects = Array.from({ length: 33 }, (_, index) => ({ [`k${index}`]: 0 }));
     const once = encodeCompact(objects).length;
     expect(encodeCompact([...objects, { k31: 0 }]).length).toBe(once + 2);
     expect(encodeCompact([...objects, { k32: 0 }]).length).toBe(once + 6);
   });
 
-  it("looks for accessors in the compact format too, where nobody vouches for the value", () => {
+  it("rejects accessors in the compact format too", () => {
     const accessor = {
       get leader() {
         return 1;
@@ -181,7 +181,7 @@ describe("encode", () => {
     expect(decode(encodeCompact([{ leader: 1 }]))).toStrictEqual([{ leader: 1 }]);
   });
 
-  it("joins values into one array, which grows, and is as before after one that is refused", () => {
+  it("encodeInto appends to a growing buffer, and a rejected value leaves it unchanged", () => {
     const target: EncodeTarget = { bytes: new Uint8Array(4), at: 1 };
     encodeInto(target, ["a", 300]);
     expect(() => encodeInto(target, { bad: () => 0 }, "message")).toThrow("message.bad: a function");

@@ -12,7 +12,7 @@ describe("freeze", () => {
     }).toThrow(TypeError);
   });
 
-  it("T2: a sender that changes what it sent throws at that line", () => {
+  it("makes a sender throw if it mutates what it sent", () => {
     const state = { delivered: [0, 0] };
     freeze({ past: state.delivered, body: "m" });
     expect(() => {
@@ -20,7 +20,7 @@ describe("freeze", () => {
     }).toThrow(TypeError);
   });
 
-  it("T2: also when the sender froze the message itself, which stops at the first level", () => {
+  it("freezes nested values of an object that is already shallowly frozen", () => {
     const delivered = [0, 0];
     freeze(Object.freeze({ past: delivered }));
     expect(() => {
@@ -28,7 +28,7 @@ describe("freeze", () => {
     }).toThrow(TypeError);
   });
 
-  it("makes every change of a Map or Set throw a sentence, and leaves reading alone", () => {
+  it("makes every mutation of a Map or Set throw, and still allows reads", () => {
     const map = freeze(
       new Map<unknown, unknown>([
         ["a", [1]],
@@ -60,7 +60,7 @@ describe("freeze", () => {
     ).toBe(true);
   });
 
-  it("may be called again, on parts too, and on what needs no freezing", () => {
+  it("is idempotent, and returns primitives and byte arrays unchanged", () => {
     const map = new Map([["a", 1]]);
     const bytes = new Uint8Array([1]);
     freeze({ map });

@@ -70,7 +70,7 @@ const distinct: readonly unknown[] = [
 ];
 
 describe("the names of fields", () => {
-  it("hash to the same whatever was hashed before, also where one pushes another out of what is remembered", () => {
+  it("hash the same regardless of earlier hashes and cache evictions", () => {
     const names = Array.from({ length: 2_000 }, (_, at) => `field${at % 7}${String.fromCharCode(97 + (at % 26))}${at}`);
     const hashes = names.map((name) => hashPlain(3, { [name]: 1, kind: name }));
     expect(new Set(hashes).size).toBe(names.length);
@@ -93,7 +93,7 @@ describe("hashPlain", () => {
     expect(new Set(distinct.map((value) => hashPlain53(value))).size).toBe(distinct.length);
   });
 
-  it("rolls: the hash so far counts, and so does the order", () => {
+  it("depends on the previous hash and on the order of values", () => {
     const roll = (values: readonly unknown[]): number => values.reduce<number>(hashPlain, 0);
     expect(roll(["a", "b"])).not.toBe(roll(["b", "a"]));
     expect(hashPlain(1, "a")).not.toBe(hashPlain(2, "a"));
@@ -109,7 +109,7 @@ describe("hashPlain", () => {
     }
   });
 
-  it("is the same on every platform: these hashes stand in recorded runs", () => {
+  it("returns pinned values, which recorded runs depend on", () => {
     const value = {
       past: [1, 2, 3],
       body: "m12é",
@@ -155,7 +155,7 @@ describe("hashPlain", () => {
     expect(() => hashPlain(0, cycle)).toThrow(PlainDataError);
   });
 
-  it("offers its steps: words and strings", () => {
+  it("hashWord, hashText and the hex formatters give the expected values", () => {
     expect(hashWord(1, 2)).not.toBe(hashWord(2, 1));
     expect(hashText(0, "a")).toBe(hashPlain(0, "a"));
     expect(toHex(-1)).toBe("ffffffff");

@@ -61,7 +61,7 @@ const sameBytes = (a: Uint8Array, b: Uint8Array): boolean =>
   a.length === b.length && a.every((byte, at) => byte === b[at]);
 
 describe("plain data", () => {
-  it("comes back from its bytes as it was, and so does its encoding", () => {
+  it("round-trips through both encodings, and re-encodes to the same bytes", () => {
     fc.assert(
       fc.property(plain, (value) => {
         const bytes = encode(value);
@@ -79,7 +79,7 @@ describe("plain data", () => {
     );
   });
 
-  it("is equal exactly when the bytes are, then has equal hashes, and differs nowhere", () => {
+  it("is equal exactly if the encodings and hashes are equal and the diff is empty", () => {
     const seen = { equal: 0, different: 0 };
     fc.assert(
       fc.property(small, small, (a, b) => {
@@ -98,7 +98,7 @@ describe("plain data", () => {
     expect(seen.different).toBeGreaterThan(30);
   });
 
-  it("has equal copies with equal hashes, frozen or not, that share nothing", () => {
+  it("keeps its encoding and hashes when it is cloned or frozen", () => {
     fc.assert(
       fc.property(plain, (value) => {
         const before = encode(value);
@@ -116,7 +116,7 @@ describe("plain data", () => {
     );
   });
 
-  it("D5: keeps the insertion order of keys, Maps and Sets, and takes two orders for two values", () => {
+  it("keeps the insertion order of keys, Maps and Sets, and treats different orders as different values", () => {
     const pairs: readonly (readonly [Plain, Plain])[] = [
       [
         { a: 1, b: 2 },

@@ -20,7 +20,7 @@ interface Slots extends Port {
   readonly indications: { readonly heard: (slot: number, text: string) => void };
 }
 
-/** Writes and sends what it is told. Text that starts with "fact" is passed to the shared facts module. */
+/** Stores and sends the requested text. Text that starts with "fact" goes to the shared facts module instead. */
 const slot = (): Module<{
   provides: Slot;
   uses: { facts: Facts; links: Links<string> };
@@ -70,7 +70,7 @@ const bound = (): AnyBound => {
 const channel = "slot[].links";
 
 describe("a family that forgets", () => {
-  it("runs nothing more of a forgotten member, also not what was queued for it in the same step", () => {
+  it("drops the events of a forgotten member, even those queued in the same step", () => {
     const host = manualHost(bound());
     host.machine.boot();
     host.machine.request("sayAndForget", [3, "x"]);
@@ -81,7 +81,7 @@ describe("a family that forgets", () => {
     expect(host.messages).toEqual([]);
   });
 
-  it("still has forgotten after a crash: a late message does not make a member anew", () => {
+  it("drops late messages for forgotten members after a crash", () => {
     const host = manualHost(bound());
     host.machine.boot();
     host.machine.request("say", [3, "x"]);
@@ -93,7 +93,7 @@ describe("a family that forgets", () => {
     expect(again.deliver(channel, 2, "fine", [5])).toBe(true);
   });
 
-  it("still has forgotten when it is made again from state and disk", () => {
+  it("drops late messages for forgotten members after a restore from state and disk", () => {
     const host = manualHost(bound());
     host.machine.boot();
     host.machine.request("say", [3, "nothing"]);
@@ -104,7 +104,7 @@ describe("a family that forgets", () => {
     expect(encode(again.machine.volatile())).toEqual(encode(host.machine.volatile()));
   });
 
-  it("is made again in the order in which its members were made, not that of their records", () => {
+  it("restores its members in creation order, not in the order of their records", () => {
     const host = manualHost(bound());
     host.machine.boot();
     host.machine.request("say", [7, "nothing"]);
@@ -116,7 +116,7 @@ describe("a family that forgets", () => {
     expect(encode(again.machine.volatile())).toEqual(encode(host.machine.volatile()));
   });
 
-  it("tells a new member what holds, also when all who knew are forgotten", () => {
+  it("gives a new member the shared module's facts, even if all earlier members are forgotten", () => {
     const host = manualHost(bound());
     host.machine.boot();
     host.machine.request("say", [1, "fact a"]);

@@ -49,7 +49,7 @@ describe("timers (T3)", () => {
     host.machine.fire(box);
   };
 
-  it("may be as many in the course of time as a long life needs: only those that run count", () => {
+  it("are removed once they have fired, so 150,000 in sequence use bounded memory", () => {
     const host = manualHost(stack(retrying(), {}));
     for (let number = 0; number < 150_000; number++) {
       host.machine.request("retry", [number]);
@@ -58,7 +58,7 @@ describe("timers (T3)", () => {
     expect(host.machine.at("")!.timers.size).toBeLessThan(5_000);
   });
 
-  it("that went off make room for others, however many they were at once; those that run have a limit", () => {
+  it("are limited to 400,000 pending ones, not counting those that have fired", () => {
     const host = manualHost(stack(retrying(), {}));
     const setUntil = (end: number, first: number): void => {
       for (let number = first; host.armed.length < end; number++) host.machine.request("retry", [number]);

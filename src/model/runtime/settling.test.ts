@@ -5,7 +5,7 @@ import type { Links, Module } from "../contract/module.ts";
 import { network, stack } from "../contract/stack.ts";
 
 describe("settled", () => {
-  it("tells the modules that were touched, once, when the host has no more input", () => {
+  it("is called once for a module that handled events, when the host has no more input", () => {
     const batching = (): Module<{
       provides: Echo;
       uses: { links: Links<readonly string[]> };
@@ -33,7 +33,7 @@ describe("settled", () => {
 });
 
 describe("idle", () => {
-  it("spares the host an event as long as there is nothing to send; what was wanted before stays wanted", () => {
+  it("suppresses the request for `settled` while it is true, but does not cancel an earlier one", () => {
     const batching = (): Module<{
       provides: Echo;
       uses: { links: Links<readonly string[]> };

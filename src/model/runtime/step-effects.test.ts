@@ -76,7 +76,7 @@ describe("durable before visible", () => {
     expect(frames.map(({ position }) => position)).toEqual([1, 2]);
   });
 
-  it("an early send waives its module's logs, never its records", () => {
+  it("an early send skips the wait for its module's log writes, but not for its records", () => {
     const { machine, gate, messages } = manualHost(stack(voter(), { links: network() }));
     machine.request("append", ["x"]);
     expect(messages.map(({ body }) => body)).toEqual(["early x"]);
@@ -103,7 +103,7 @@ describe("durable before visible", () => {
     expect(messages.length).toBe(1);
   });
 
-  it("tells a module that what it wrote is durable", () => {
+  it("notifies a module when its writes are durable", () => {
     const { machine, gate, notices, answers } = manualHost(stack(voter(), { links: network() }));
     machine.request("append", ["x"]);
     expect(notices.length).toBe(0);
@@ -116,7 +116,7 @@ describe("durable before visible", () => {
 });
 
 describe("volatile state", () => {
-  it("is all that the next step depends on: a node made again from state and disk goes on", () => {
+  it("restored together with the disk, lets a node continue as before", () => {
     const bound = stack(voter(), { links: network() });
     const first = manualHost(bound);
     first.machine.request("vote", []);
@@ -127,7 +127,7 @@ describe("volatile state", () => {
     expect(again.messages.map(({ body }) => body)).toEqual(["my vote is me"]);
   });
 
-  it("T2: a message that is changed after it was sent throws at the faulty line", () => {
+  it("throws when it is mutated after being sent in a message", () => {
     const leaky = (): Module<{ provides: Echo; uses: { links: Links<string[]> }; state: { list: string[] } }> => ({
       name: "leaky",
       source: "a test",

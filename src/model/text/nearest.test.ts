@@ -17,7 +17,7 @@ describe("the nearest id", () => {
     expect(nearest(word, ids)).toBe(id);
   });
 
-  it("takes no time for a word of any length", () => {
+  it("returns undefined for a word of a million characters", () => {
     expect(nearest("x".repeat(1_000_000), ids)).toBeUndefined();
   });
 });

@@ -3,7 +3,7 @@ import type { StateMachine } from "../../replication/index.ts";
 import { keyValueMachine } from "../../store/index.ts";
 import { watchedMachine } from "./watched-machine.ts";
 
-it("a watched machine lacks nothing that the machine has", () => {
+it("a watched state machine has all members of the original", () => {
   const machine: Required<StateMachine<unknown, unknown, unknown, unknown, unknown>> = {
     ...(keyValueMachine() as Required<StateMachine<unknown, unknown, unknown, unknown, unknown>>),
   };

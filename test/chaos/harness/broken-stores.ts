@@ -1,5 +1,5 @@
 import { type KeyValueOperation, keyValueMachine } from "quorate/machines";
-import type { Broken } from "./orders.ts";
+import type { Broken } from "./replica-ipc.ts";
 
 type Store = ReturnType<typeof keyValueMachine>;
 

@@ -6,16 +6,16 @@ import type { Space } from "./filling-files.ts";
 import { type Member, MemberFiles } from "./member-files.ts";
 import { Namespaces } from "./namespaces.ts";
 import type { Network, NetworkKind } from "./network.ts";
-import type { Consensus, ReplicaCommand, ReplicaOrders, ReplicaReportLine, Standing } from "./orders.ts";
 import { Proxies } from "./proxies.ts";
+import type { Consensus, ConsensusStatus, ReplicaCommand, ReplicaMessage, ReplicaOptions } from "./replica-ipc.ts";
 import { Sessions } from "./sessions.ts";
 import type { ExitStatus, Tally } from "./tally.ts";
 
 /** The settings that all replicas of a run share. */
-export type ReplicaSettings = Omit<ReplicaOrders, "file" | "routes" | "lies"> & {
+export type ReplicaSettings = Omit<ReplicaOptions, "file" | "routes" | "lies"> & {
   readonly consensus: Consensus;
   /** How each Byzantine replica lies, indexed by replica id. */
-  readonly liars: readonly ReplicaOrders["lies"][];
+  readonly liars: readonly ReplicaOptions["lies"][];
 };
 
 interface Process {
@@ -35,7 +35,7 @@ export class Cluster {
   readonly #settings: ReplicaSettings;
   readonly #tally: Tally;
   readonly #processes = new Map<number, Process>();
-  readonly #statuses = new Map<number, Standing>();
+  readonly #statuses = new Map<number, ConsensusStatus>();
   readonly #network: Network;
   #members: readonly number[];
 
@@ -83,7 +83,7 @@ export class Cluster {
   }
 
   /** The latest status that each running replica reported. */
-  get statuses(): ReadonlyMap<number, Standing> {
+  get statuses(): ReadonlyMap<number, ConsensusStatus> {
     return this.#statuses;
   }
 
@@ -214,14 +214,14 @@ export class Cluster {
   }
 
   #spawn(id: number): Process {
-    const orders: ReplicaOrders = {
+    const options: ReplicaOptions = {
       file: this.#files.pathOf(id),
       routes: this.#network.routesOf(id),
       lies: this.#settings.liars[id] ?? null,
       ...this.#settings,
     };
     const [execPath, ...execArgv] = [...this.#network.prefixOf(id), process.execPath];
-    const child = fork(replica, [JSON.stringify(orders)], {
+    const child = fork(replica, [JSON.stringify(options)], {
       execPath: execPath!,
       execArgv,
       stdio: ["ignore", "inherit", "inherit", "ipc"],
@@ -230,7 +230,7 @@ export class Cluster {
     const serving = new Promise<void>((resolve) => {
       serves = resolve;
     });
-    child.on("message", (line: ReplicaReportLine) => {
+    child.on("message", (line: ReplicaMessage) => {
       if (line.kind === "serving") serves();
       else this.#onReport(id, line);
     });
@@ -248,7 +248,7 @@ export class Cluster {
     return started;
   }
 
-  #onReport(id: number, line: ReplicaReportLine): void {
+  #onReport(id: number, line: ReplicaMessage): void {
     if (line.kind === "session") return this.sessions.update(id, line.peer, line.isOpen);
     if (line.kind !== "standing") return this.#tally.report(id, line);
     // A report can arrive after the process has exited.

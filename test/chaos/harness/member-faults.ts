@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { KeyValueClient, OperatorError, setClusterMember } from "#internals";
 import { awaitLeader, type Fault, type FaultContext, pickFollower, waitUntil } from "./fault-context.ts";
 import type { Member } from "./member-files.ts";
-import { exitRefused } from "./orders.ts";
+import { exitRefused } from "./replica-ipc.ts";
 
 type Connection = KeyValueClient["connection"];
 

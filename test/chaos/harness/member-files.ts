@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { issueCertificates } from "quorate/node";
 import { freePorts, makeLocalCluster, setClusterMember } from "#internals";
 import type { Network } from "./network.ts";
-import type { Consensus } from "./orders.ts";
+import type { Consensus } from "./replica-ipc.ts";
 
 const clusterName = "chaos";
 

@@ -1,5 +1,5 @@
 import type { NetworkKind } from "./network.ts";
-import { type Broken, brokenBuilds, type Consensus } from "./orders.ts";
+import { type Broken, brokenBuilds, type Consensus } from "./replica-ipc.ts";
 
 export interface ChaosOptions {
   readonly seconds: number;

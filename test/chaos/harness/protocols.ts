@@ -2,8 +2,8 @@ import { bootstrapSlowly } from "./bootstrap.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Fault } from "./fault-context.ts";
 import { crashesAndCuts, faults, overlapping } from "./faults.ts";
-import type { Consensus, ReplicaOrders } from "./orders.ts";
 import type { Random } from "./random.ts";
+import type { Consensus, ReplicaOptions } from "./replica-ipc.ts";
 import { type Counted, raftCounted, type Tally } from "./tally.ts";
 
 /** The fault plan for one consensus protocol, and the events that a run must cover. */
@@ -15,7 +15,7 @@ export interface Protocol {
   readonly gapMs: readonly [number, number];
   readonly counted: readonly Counted[];
   /** How each Byzantine replica lies, indexed by replica id. */
-  readonly liars: readonly ReplicaOrders["lies"][];
+  readonly liars: readonly ReplicaOptions["lies"][];
   /** Starts the replicas of a new cluster. */
   readonly bootstrap: (cluster: Cluster, random: Random, tally: Tally) => Promise<void>;
 }

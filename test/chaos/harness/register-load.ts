@@ -2,9 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { bytesOf, type KeyValueAnswer, type KeyValueOperation } from "quorate/machines";
 import { type CommandError, KeyValueClient } from "#internals";
 import type { HistoryRecorder, Input, Outcome } from "./history-recorder.ts";
-import type { Consensus } from "./orders.ts";
 import type { Random } from "./random.ts";
 import { openReleased } from "./released-client.ts";
+import type { Consensus } from "./replica-ipc.ts";
 import type { Tally } from "./tally.ts";
 
 const connectionCount = 5;

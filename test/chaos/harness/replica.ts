@@ -1,5 +1,5 @@
-// One replica of a chaos run, as a process of its own: the server that `quorate serve` runs, on a disk that loses what was
-// not synced when the process is killed, and that can be filled.
+// One replica process of a chaos run. It runs the same server as `quorate serve`, on a disk that can be filled and that
+// loses unsynced writes when the process is killed.
 
 import { replicatedService } from "quorate/machines";
 import { DirectoryRefusedError, type HostEvent, holdingFiles, nodeFiles } from "quorate/node";
@@ -16,39 +16,39 @@ import {
 } from "#internals";
 import { storeOf } from "./broken-stores.ts";
 import { fillingFiles, type Space } from "./filling-files.ts";
-import { exitRefused, type ReplicaCommand, type ReplicaOrders, type ReplicaReportLine } from "./orders.ts";
+import { exitRefused, type ReplicaCommand, type ReplicaMessage, type ReplicaOptions } from "./replica-ipc.ts";
 import { followRoutes, setRoutes } from "./routes.ts";
 
 const lyingStacks = { "to all": lyingStack, "to clients": wrongAnswersStack } as const;
 const exitFault = 70;
-const standingMs = 50;
+const statusIntervalMs = 50;
 
-/** Without the run there is no channel, and this process ends too. */
-const tell = (line: ReplicaReportLine): void => {
+/** The IPC channel closes when the harness exits, and this process then exits too. */
+const report = (line: ReplicaMessage): void => {
   if (process.connected) process.send!(line);
 };
 
 const end = (error: Error): void => {
   const { code = error.name } = error as { readonly code?: string };
   const exitCode = error instanceof DirectoryRefusedError ? exitRefused : exitFault;
-  const line: ReplicaReportLine = { kind: "failed", code, message: error.stack ?? error.message };
+  const line: ReplicaMessage = { kind: "failed", code, message: error.stack ?? error.message };
   if (process.connected) process.send!(line, () => process.exit(exitCode));
   else process.exit(exitCode);
 };
 
-const lineOf = (event: HostEvent | ReplicaEvent): ReplicaReportLine => {
+const lineOf = (event: HostEvent | ReplicaEvent): ReplicaMessage => {
   if (event.kind === "diverged") return { kind: "diverged", index: event.index };
   if (event.kind === "session opened" || event.kind === "session ended")
     return { kind: "session", isOpen: event.kind === "session opened", peer: event.peer };
   return { kind: "event", name: event.kind };
 };
 
-const main = async (orders: ReplicaOrders): Promise<void> => {
-  const { file, broken, lies, syncMs, parts, snapshotEvery, entriesKept, routes } = orders;
+const main = async (replicaOptions: ReplicaOptions): Promise<void> => {
+  const { file, broken, lies, syncMs, parts, snapshotEvery, entriesKept, routes } = replicaOptions;
   setRoutes(routes);
   followRoutes();
   const disk = fillingFiles(nodeFiles);
-  // A replica that starts without space ends, as documented; these are to run on.
+  // A replica exits if its disk is full at startup, so a full-disk fault takes effect only once it is serving.
   let isServing = false;
   let space: Space = "enough";
   process.on("disconnect", () => process.exit(0));
@@ -62,15 +62,15 @@ const main = async (orders: ReplicaOrders): Promise<void> => {
     service: replicatedService(storeOf(broken), { hashEvery: 64, replica: { snapshotEvery } }) as AnyService,
     raft: {
       entriesKept,
-      // It answers reads without asking whether it still leads, and never looks whether a quorum follows it.
+      // The leader serves reads without confirming its leadership, and doesn't step down when it loses its quorum.
       ...(broken === "stale-reads" ? { rules: { readsAskQuorum: () => false, checksQuorum: () => false } } : {}),
     },
     storage: {
       files: holdingFiles(disk.files, { syncMs, parts, lies: broken === "no-sync" }),
       segmentBytes: 256 * 1024,
     },
-    onMark: (_module, name) => tell({ kind: "mark", name }),
-    onEvent: (event) => tell(lineOf(event)),
+    onMark: (_module, name) => report({ kind: "mark", name }),
+    onEvent: (event) => report(lineOf(event)),
     onFailure: end,
   };
   const buildStack = lies === null ? pbftStack : lyingStacks[lies];
@@ -81,14 +81,14 @@ const main = async (orders: ReplicaOrders): Promise<void> => {
   );
   isServing = true;
   disk.setSpace(space);
-  tell({ kind: "serving" });
+  report({ kind: "serving" });
   setInterval(() => {
     // The state of the store always has a hash.
     const { role, term, commit, hashedAt, stateHash, configuration } = server.status();
-    tell({ kind: "standing", standing: { role, term, commit, hashedAt, stateHash: stateHash!, ...configuration } });
-  }, standingMs);
+    report({ kind: "standing", standing: { role, term, commit, hashedAt, stateHash: stateHash!, ...configuration } });
+  }, statusIntervalMs);
 };
 
 process.on("uncaughtException", end);
 process.on("unhandledRejection", (reason) => end(reason as Error));
-await main(JSON.parse(process.argv[2]!) as ReplicaOrders);
+await main(JSON.parse(process.argv[2]!) as ReplicaOptions);

@@ -11,10 +11,10 @@ import { HistoryRecorder } from "./history-recorder.ts";
 import type { NetworkKind } from "./network.ts";
 import { OnlineChecker } from "./online-checker.ts";
 import type { ChaosOptions } from "./options.ts";
-import type { Consensus } from "./orders.ts";
 import { type Protocol, protocols } from "./protocols.ts";
 import { Random } from "./random.ts";
 import { Load } from "./register-load.ts";
+import type { Consensus } from "./replica-ipc.ts";
 import { type Counted, Tally } from "./tally.ts";
 import { type FinalState, type Findings, guaranteeTexts, verdictOf } from "./verdict.ts";
 

@@ -1,4 +1,4 @@
-import { exitRefused, type ReplicaReportLine } from "./orders.ts";
+import { exitRefused, type ReplicaMessage } from "./replica-ipc.ts";
 
 /** The faults and code paths that a run must cover. These names are keys of the JSON result. */
 const counted = [
@@ -107,7 +107,7 @@ export class Tally {
     this.#refusing.add(id);
   }
 
-  report(id: number, line: ReplicaReportLine): void {
+  report(id: number, line: ReplicaMessage): void {
     if (line.kind === "mark") {
       const name = countedMarks[line.name];
       if (name !== undefined) this.add(name);

@@ -5,19 +5,19 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { KilledJournalOrders } from "../../support/killed-journal.ts";
+import type { KilledJournalOptions } from "../../support/killed-journal.ts";
 
 const script = fileURLToPath(new URL("../../support/killed-journal.ts", import.meta.url));
 
 interface Life {
-  /** How many values were there at its start; null if it did not come so far. */
+  /** The number of values recovered at startup. Null if the process was killed before reporting it. */
   readonly found: number | null;
   readonly isWhole: boolean;
   readonly added: readonly number[];
   readonly wasTorn: boolean;
 }
 
-const live = async (orders: KilledJournalOrders): Promise<Life> => {
+const live = async (orders: KilledJournalOptions): Promise<Life> => {
   const child = spawn(process.execPath, ["--import", "tsx", script, JSON.stringify(orders)], {
     stdio: ["ignore", "pipe", "inherit"],
   });
@@ -36,22 +36,22 @@ const live = async (orders: KilledJournalOrders): Promise<Life> => {
   };
 };
 
-describe("a host that is killed with SIGKILL, on a disk that loses what was not synced", () => {
+describe("a host killed with SIGKILL, on a disk that loses unsynced writes", () => {
   let directory = "";
   beforeEach(() => {
     directory = mkdtempSync(join(tmpdir(), "quorate-killed-"));
   });
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it("has everything that it acknowledged, in order, also when its last batch was torn", async () => {
+  it("recovers every acknowledged value in order, even after a torn write", async () => {
     let acknowledged = 0;
     let torn = 0;
     const lives = [
-      // One segment, however long the batches get on a slow disk: a kill in a new header would tear no batch.
+      // The segment is large enough for the whole run, so that the kill tears a batch and not a new segment header.
       { killAt: 4 * 30 + 2, segmentBytes: 67_108_864 },
       { killAt: 4 * 20 + 1, segmentBytes: 67_108_864 },
       { killAt: 4 * 25, segmentBytes: 262_144 },
-      // Segments are begun and freed all the time.
+      // With tiny segments, the log rotates and compacts constantly.
       { killAt: 4 * 80 + 3, segmentBytes: 4_096 },
     ];
     for (const { killAt, segmentBytes } of lives) {
@@ -62,11 +62,11 @@ describe("a host that is killed with SIGKILL, on a disk that loses what was not 
       acknowledged = Math.max(...life.added) + 1;
       if (life.wasTorn) torn++;
     }
-    // Those of the first two kills at least: the third came between two batches.
+    // The first two kills tear a batch. The third falls between two batches.
     expect(torn).toBeGreaterThanOrEqual(2);
   });
 
-  it("loses what it acknowledged if the disk lies about syncs: this test can fail", async () => {
+  it("loses acknowledged values if the disk lies about syncs, which shows that the test can fail", async () => {
     const orders = { directory, killAt: 4 * 20 + 2, parts: 4, lies: true, segmentBytes: 262_144 };
     const { added } = await live(orders);
     const { found } = await live(orders);

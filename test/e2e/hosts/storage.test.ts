@@ -16,17 +16,17 @@ import {
 import { SimulatedDisk } from "../../../src/simulate/engine/simulated-disk.ts";
 import { drawing } from "../../support/drawing.ts";
 
-/** One storage between two crashes. */
+/** A storage instance from its start until its crash. */
 interface Life {
   readonly storage: Storage;
-  /** Lets syncs go on for a while; the position that is durable now. */
+  /** Lets pending syncs make progress, and returns the durable position. */
   readonly durable: () => Promise<number>;
   readonly crash: () => Promise<void>;
 }
 
 interface Disk {
   readonly name: string;
-  /** What it holds, after each crash anew. */
+  /** Opens the storage, recovering whatever survived the last crash. */
   readonly boot: (directory: string) => Promise<Life>;
 }
 
@@ -89,7 +89,7 @@ const frameFor = (draw: (below: number) => number, image: DiskImage, value: numb
   return [...writes, { kind: "append", ...at, value: { value, text: "x".repeat(draw(80)) } }];
 };
 
-/** Two disks keep paths and names in an order of their own. */
+/** Serializes an image in sorted order, because disks differ in their order of paths and names. */
 const contentOf = (image: DiskImage): string =>
   JSON.stringify(
     [...image]
@@ -109,7 +109,7 @@ describe.each([
   });
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it("after a crash it is the beginning of what was written, whole steps, none missing that were durable", async () => {
+  it("recovers a prefix of whole frames that includes every durable one", async () => {
     const draw = drawing(5);
     let value = 0;
     let lostSteps = 0;
@@ -135,7 +135,7 @@ describe.each([
       lostSteps += 40 - survived;
       await next.crash();
     }
-    // A disk that loses nothing would not test its user.
+    // Unless some crash lost writes, the test would be vacuous.
     expect(lostSteps).toBeGreaterThan(0);
   });
 });

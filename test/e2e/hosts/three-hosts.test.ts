@@ -3,7 +3,7 @@ import { findScenario } from "../../../src/lab/index.ts";
 import { prepare, runCampaign, runOnce } from "../../../src/simulate/index.ts";
 import { runOnSockets } from "../../support/run-on-sockets.ts";
 
-/** The eight protocols that differ most, each small enough for the odometer. */
+/** Eight dissimilar protocols. `small` holds parameters that are small enough for an exhaustive search. */
 const eight: readonly {
   readonly id: string;
   readonly small: Readonly<Record<string, number>>;
@@ -19,7 +19,7 @@ const eight: readonly {
   { id: "commit/two-phase", small: {} },
 ];
 
-describe.each(eight)("one contract, four hosts: $id", ({ id, small, stop }) => {
+describe.each(eight)("$id runs unchanged on four hosts", ({ id, small, stop }) => {
   const scenario = findScenario(id)!;
 
   it("the simulator", () => {
@@ -28,7 +28,7 @@ describe.each(eight)("one contract, four hosts: $id", ({ id, small, stop }) => {
     expect(result.events).toBeGreaterThan(0);
   });
 
-  it("the odometer over Choices", () => {
+  it("the exhaustive search", () => {
     const prepared = prepare(scenario, small);
     const { verdicts, runs } = runCampaign(prepared, {
       exhaustive: true,
@@ -41,13 +41,13 @@ describe.each(eight)("one contract, four hosts: $id", ({ id, small, stop }) => {
     expect(verdicts.filter(({ verdict }) => verdict === "violated")).toEqual([]);
   });
 
-  it("the bare host of TCP and files", async () => {
+  it("the bare host, on TCP and files", async () => {
     const run = await runOnSockets(prepare(scenario), stop === undefined ? 8_000 : 2_500, stop);
     expect(run.violations).toEqual([]);
     expect(run.answers).toBeGreaterThan(0);
   });
 
-  it("the durable host of sessions and a log", async () => {
+  it("the durable host, with sessions and a write-ahead log", async () => {
     const kind = id === "consensus/paxos" || id === "registers/abd" ? "durable, over TLS" : "durable";
     const run = await runOnSockets(prepare(scenario), stop === undefined ? 8_000 : 2_500, stop, kind);
     expect(run.violations).toEqual([]);

@@ -30,7 +30,7 @@ const open = (port: number, { authorityFile, certificateFile, keyFile }: Certifi
     checkServerIdentity: () => undefined,
   });
 
-/** The serial number of the certificate that a replica shows. */
+/** The serial number of the certificate that a replica presents. */
 const serialOf = async (port: number, files: CertificateFiles): Promise<string> => {
   const socket = open(port, files);
   await once(socket, "secureConnect");
@@ -39,14 +39,14 @@ const serialOf = async (port: number, files: CertificateFiles): Promise<string> 
   return serialNumber;
 };
 
-/** Connects with a certificate that nobody looked at before, until the replica ends it. */
+/** Connects without the client's own certificate check, and waits until the replica closes the connection. */
 const untilRefused = async (port: number, files: CertificateFiles): Promise<void> => {
   const socket = open(port, files);
   await once(socket, "close");
 };
 
-describe("certificates of replicas and clients that are processes", () => {
-  it("are refused, with the reason, when they are another cluster's, another member's, expired, or of a foreign authority", async () => {
+describe("certificates of replica processes and their clients", () => {
+  it("are refused with a reason if they have the wrong cluster, member or CA, or have expired", async () => {
     await using processes = await ReplicaProcesses.start();
     const { clusterFile, directory } = processes.cluster;
     const cluster = readClusterFile(clusterFile);
@@ -55,7 +55,7 @@ describe("certificates of replicas and clients that are processes", () => {
     const own = join(directory, "certificates");
     const issue = (folder: string, name: string, days = 1) =>
       issueCertificates({ directory: folder, cluster: name, members: [2], clients: ["caller"], days });
-    // Each in a folder of its own, so that the files of those that run stay.
+    // A separate folder gives a different CA, and leaves the running replicas' files alone.
     const foreign = await issue(join(processes.folder, "foreign"), "test");
     const whyOf = async (files: CertificateFiles): Promise<string> => {
       try {
@@ -73,7 +73,7 @@ describe("certificates of replicas and clients that are processes", () => {
     await processes.end(2, "SIGTERM");
     const refusalWith = async (files: CertificateFiles): Promise<string> => {
       processes.change(2, inFile(files));
-      const { code, said } = await processes.refusal(processes.fileOf(2));
+      const { code, output: said } = await processes.refusal(processes.fileOf(2));
       expect(code).toBe(64);
       return said;
     };
@@ -85,24 +85,24 @@ describe("certificates of replicas and clients that are processes", () => {
     };
     expect(await refusalWith(memberOne)).toContain("not member 2");
     const another = await issue(own, "another");
-    // What does not look at its own certificate is told by the replica, which ends the connection and says why.
+    // If the client skips its own check, the replica closes the connection and logs the reason.
     await untilRefused(cluster.members[0]!.client.port, another.clients.get("caller")!);
-    await eventually("a replica refuses it", () => processes.saidBy(0).includes("for cluster another, not test"));
+    await eventually("a replica refuses it", () => processes.outputOf(0).includes("for cluster another, not test"));
     expect(await whyOf(another.clients.get("caller")!)).toMatch(/^CERTIFICATE: .* not a client of "test"/);
     expect(await refusalWith(another.members.get(2)!)).toContain('not member 2 of "test"');
     const expired = await issue(own, "test", -0.01);
     expect(await whyOf(expired.clients.get("caller")!)).toMatch(/^CERTIFICATE: .*so it has expired/);
     expect(await refusalWith(expired.members.get(2)!)).toContain("so it has expired");
 
-    // A replica that trusts itself starts, and is alone: the others do not know its authority.
+    // A replica with a foreign CA starts, but the others refuse its connections.
     processes.change(2, inFile(foreign.members.get(2)!));
     await processes.startOne(2);
     await eventually("a replica that runs refuses it", () =>
-      /connection refused: .*certificate/i.test(processes.saidBy(0)),
+      /connection refused: .*certificate/i.test(processes.outputOf(0)),
     );
     expect((await client.connection.status()).get(2)).toBeNull();
 
-    // Once it has a good one it takes part again; the others go on with new ones of their own, without a new start.
+    // With a valid certificate it rejoins. A running replica loads its renewed certificate on SIGHUP.
     await processes.end(2, "SIGTERM");
     const renewed = await issueCertificates({ directory: own, cluster: "test", members: [0, 2], clients: ["caller"] });
     processes.change(2, inFile(renewed.members.get(2)!));

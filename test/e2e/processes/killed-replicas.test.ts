@@ -7,20 +7,20 @@ import { quorate, ReplicaProcesses, reportsAtOneIndex } from "./replica-processe
 
 const writers = 8;
 
-/** Puts unique keys until it is told to stop; gives those that were acknowledged. */
+/** Puts unique keys until `isOver`, and returns the acknowledged ones. */
 const putAll = async (client: KeyValueClient, writer: number, isOver: () => boolean): Promise<string[]> => {
   const acknowledged: string[] = [];
   for (let count = 0; !isOver(); count++) {
     const key = `${writer}/${count}`;
     await client.put(key, `value of ${key}`);
     acknowledged.push(key);
-    // So that a fast machine does not write what the test then has to read for seconds.
+    // Throttle, so that a fast machine doesn't write more than the test can read back quickly.
     await sleep(3);
   }
   return acknowledged;
 };
 
-/** Damages a byte in the middle of what was synced. */
+/** Flips a bit in the middle of the synced log. */
 const damage = (directory: string): void => {
   const folder = join(directory, "log");
   const segment = join(folder, readdirSync(folder).find((name) => readFileSync(join(folder, name)).length > 4_096)!);
@@ -38,7 +38,7 @@ beforeAll(async () => {
 afterAll(() => processes[Symbol.asyncDispose]());
 
 describe("replicas as processes", () => {
-  it("lose nothing that was acknowledged when any of them is killed under load, and come back with one state", async () => {
+  it("lose no acknowledged write when each is killed in turn under load, and converge to one state", async () => {
     await using client = await processes.client();
     let isOver = false;
     const written = Array.from({ length: writers }, (_, writer) => putAll(client, writer, () => isOver));
@@ -58,7 +58,7 @@ describe("replicas as processes", () => {
     expect(new Set(reports.map(({ stateHash }) => stateHash)).size).toBe(1);
   });
 
-  it("that are paused are said not to be reached", () => {
+  it("are shown as unreachable by `status` while paused", () => {
     const { directory } = processes.cluster;
     const paused = processes.pidOf(2);
     process.kill(paused, "SIGSTOP");
@@ -70,10 +70,10 @@ describe("replicas as processes", () => {
     }
   });
 
-  it("do not start where one runs already, nor on the disk of another one or another cluster", async () => {
+  it("refuse a data directory that is in use, or belongs to another member or cluster", async () => {
     const second = await processes.refusal(processes.fileOf(0));
     expect(second).toMatchObject({ code: 75 });
-    expect(second.said).toContain(`is in use by process ${processes.pidOf(0)}`);
+    expect(second.output).toContain(`is in use by process ${processes.pidOf(0)}`);
     const { directory } = processes.cluster;
     expect(JSON.parse(quorate("up", "--json", "--data", directory).output)).toMatchObject({ alreadyRunning: true });
 
@@ -83,32 +83,32 @@ describe("replicas as processes", () => {
     processes.change(2, { directory: "replica-1" });
     const locked = await processes.refusal(file);
     expect(locked).toMatchObject({ code: 75 });
-    expect(locked.said).toContain(`is in use by process ${processes.pidOf(1)}`);
+    expect(locked.output).toContain(`is in use by process ${processes.pidOf(1)}`);
     await processes.end(1, "SIGTERM");
     const foreign = await processes.refusal(file);
     expect(foreign).toMatchObject({ code: 64 });
-    expect(foreign.said).toMatch(/member 1/);
+    expect(foreign.output).toMatch(/member 1/);
     await processes.startOne(1);
     writeFileSync(file, own);
     processes.change(2, { cluster: "another", security: { kind: "open" } });
     const other = await processes.refusal(file);
     expect(other).toMatchObject({ code: 64 });
-    expect(other.said).toMatch(/cluster "?test"?/);
+    expect(other.output).toMatch(/cluster "?test"?/);
     writeFileSync(file, own);
   });
 
-  it("do not start on bytes that were synced and are damaged, and are not let in with an empty disk", async () => {
+  it("refuse to start with a corrupt log or a wiped directory", async () => {
     const directory = join(processes.cluster.directory, "replica-2");
     damage(directory);
     const damaged = await processes.refusal(processes.fileOf(2));
     expect(damaged).toMatchObject({ code: 74 });
-    expect(damaged.said).toMatch(/byte \d+/);
-    expect(damaged.said).toContain("Restore the directory");
+    expect(damaged.output).toMatch(/byte \d+/);
+    expect(damaged.output).toContain("Restore the directory");
 
     rmSync(directory, { recursive: true });
     const empty = await processes.refusal(processes.fileOf(2));
     expect(empty).toMatchObject({ code: 64 });
-    expect(empty.said).toMatch(/replica 2 has a new data directory, .* but replica [01] knows it with another one/);
+    expect(empty.output).toMatch(/replica 2 has a new data directory, .* but replica [01] knows it with another one/);
     await using client = await processes.client();
     expect((await client.get("before"))?.value).toBeDefined();
   });

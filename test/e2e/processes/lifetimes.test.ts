@@ -7,7 +7,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { makeLocalCluster, readLocalCluster, replicasThatRun } from "../../../src/server/index.ts";
 import { eventually } from "./replica-processes.ts";
 
-// Which processes end with which, and which signals a replica survives.
+// Tests that replicas exit with their parent process, and that they survive SIGHUP.
 
 const command = fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), "quorate-lifetimes-"));
@@ -19,7 +19,7 @@ writeFileSync(
   JSON.stringify({ scripts: { start: `node ${command} up --replicas 1 --data data --json` } }),
 );
 
-/** Starts a program, and waits until it has printed this. */
+/** Starts a program and waits until its output contains `printed`. */
 const startUntil = async (file: string, args: readonly string[], printed: string): Promise<ChildProcess> => {
   const child = spawn(file, args, { cwd: folder, stdio: ["ignore", "pipe", "pipe"] });
   let text = "";
@@ -39,7 +39,7 @@ describe("the replicas of `quorate up`", () => {
   it.each([
     ["quorate up", "SIGKILL", process.execPath, [command, ...args]],
     ["npm start", "SIGTERM", "npm", ["start"]],
-  ] as const)("end when `%s` ends by %s", async (_, signal, file, words) => {
+  ] as const)("exit when `%s` is killed with %s", async (_, signal, file, words) => {
     const child = await startUntil(file, words, '"replicas"');
     expect(await replicasThatRun(readLocalCluster(data))).toEqual([0]);
     child.kill(signal);
@@ -48,11 +48,11 @@ describe("the replicas of `quorate up`", () => {
 });
 
 describe("SIGHUP while a replica starts", () => {
-  it("does not end it, and has the certificates read again once it is up", async () => {
+  it("does not kill it, and reloads the certificates once it is up", async () => {
     const directory = join(folder, "hang-up");
     const machine = join(folder, "machine.mjs");
     const certificate = join(directory, "certificates", "member-0.crt");
-    // The state is made after the certificates were read and before the replica serves clients.
+    // `init` runs after the certificates are read and before the replica serves clients.
     writeFileSync(
       machine,
       `import { rmSync } from "node:fs";

@@ -9,7 +9,7 @@ const snapshotEvery = 50;
 const missed = 300;
 const together = 3;
 
-/** The file of a replica that joins: a certificate and an id of its own, all members, and that it is no voter yet. */
+/** Writes the certificate and config file of a joining replica, and returns its addresses. */
 const prepareMember = async (
   processes: ReplicaProcesses,
   id: number,
@@ -38,7 +38,7 @@ const prepareMember = async (
 };
 
 describe("members of a cluster of processes", () => {
-  it("are sent a snapshot when they were away for too long, come as learners, vote, and go", async () => {
+  it("catch up by snapshot, join as learners, are promoted, and are removed", async () => {
     await using processes = await ReplicaProcesses.start({ snapshotEvery });
     const member = (...args: readonly string[]) => quorate("member", ...args, "--data", processes.cluster.directory);
     await using client = await processes.client();
@@ -46,10 +46,10 @@ describe("members of a cluster of processes", () => {
     const [leader, report] = [...(await client.connection.status())].find(([, one]) => one?.role === "leader")!;
     const away = (leader + 1) % 3;
     await processes.end(away);
-    // Commands that come together are one entry: some at a time, so that there are many.
+    // Concurrent commands are batched into one entry, so send only a few at a time to get many entries.
     for (let count = 0; count < missed; count += together)
       await Promise.all(Array.from({ length: together }, (_, at) => client.put(`key ${count + at}`, "value")));
-    // What it lacks lies before what the others still have in their logs.
+    // Wait until the leader has compacted the entries that the stopped replica lacks.
     await eventually("the log is compacted", async () => {
       const now = (await client.connection.status()).get(leader);
       return (now?.snapshot ?? 0) - snapshotEvery / 2 > report!.commit;
@@ -62,7 +62,7 @@ describe("members of a cluster of processes", () => {
     expect(member("add", "3", "--peer", addresses.peer, "--client", addresses.client)).toMatchObject({ status: 0 });
     await processes.startOne(3);
     expect(member("list").output).toBe("0\tvoter\n1\tvoter\n2\tvoter\n3\tlearner\n");
-    // Not a second time: it would have another address, and a voter would not vote any more.
+    // Adding an existing member is refused, because it would change its address and demote it.
     const again = member("add", "0", "--peer", addresses.peer, "--client", addresses.client);
     expect(again).toEqual({ status: 64, stdout: "", output: expect.stringContaining("replica 0 is already a member") });
     expect(member("promote", "3")).toMatchObject({ status: 0 });
@@ -71,7 +71,7 @@ describe("members of a cluster of processes", () => {
     expect(member("list").output).toContain("3\tvoter\n");
     expect(member("list").output).not.toContain(`${away}\t`);
 
-    // A client that began before all this knows where the new one is, and follows it when it leads.
+    // A client that connected before the changes must learn the new member's address and follow it as leader.
     expect(member("lead", "3")).toMatchObject({ status: 0 });
     // A follower may forward the put before the client has the address, and a busy machine may cause another election.
     const endpoints = async () => {
@@ -81,7 +81,7 @@ describe("members of a cluster of processes", () => {
     };
     await expect.poll(endpoints, { timeout: 60_000 }).toEqual([0, 1, 2, 3].filter((id) => id !== away));
 
-    // Of the three that vote now one is killed: a majority is there only with the one that joined.
+    // After one of the three voters is killed, a majority needs the new member.
     await processes.end([0, 1, 2].find((id) => id !== away && id !== leader)!);
     await using later = await processes.client();
     await later.put("last", "2");

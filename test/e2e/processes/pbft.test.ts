@@ -28,7 +28,7 @@ const termsOf = async (client: KeyValueClient): Promise<readonly number[]> =>
   [...(await client.connection.status()).values()].flatMap((report) => report?.term ?? []);
 
 describe("four replicas on PBFT, as processes", () => {
-  it("change no answer if one of them lies, and replace it as the primary", async () => {
+  it("give correct answers with a Byzantine primary, and replace that primary", async () => {
     const options: ReplicaServerOptions = {
       configuration: readReplicaConfiguration(processes.fileOf(0)),
       service: replicatedService(keyValueMachine()) as AnyService,
@@ -45,7 +45,7 @@ describe("four replicas on PBFT, as processes", () => {
     expect(Math.max(...(await termsOf(client)))).toBeGreaterThan(0);
   });
 
-  it("keep every acknowledged put when the primary is killed, and take it back", async () => {
+  it("keep every acknowledged put when the primary is killed, and let it rejoin", async () => {
     await processes.startOne(0);
     await using client = await processes.client();
     // Replica 0 has restarted, which may begin a view change.

@@ -11,21 +11,21 @@ import type { ReplicaReport } from "../../../src/wire/index.ts";
 
 const command = fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.url));
 
-/** How a process of `quorate serve` ended, and what it said. */
+/** The exit status and output of a `quorate serve` process. */
 export interface ServeEnd {
   readonly code: number | null;
   readonly signal: string | null;
-  readonly said: string;
+  readonly output: string;
 }
 
 interface Running {
   readonly child: ChildProcess;
   readonly ended: Promise<ServeEnd>;
-  /** What it said so far. */
-  readonly said: () => string;
+  /** Its output so far. */
+  readonly output: () => string;
 }
 
-/** Runs `quorate` to its end. */
+/** Runs `quorate` and waits for it to exit. */
 export const quorate = (
   ...args: readonly string[]
 ): { readonly status: number | null; readonly stdout: string; readonly output: string } => {
@@ -36,7 +36,7 @@ export const quorate = (
   return { status, stdout, output: stdout + stderr };
 };
 
-/** Waits until something holds; at most so long. */
+/** Polls until the condition holds. Throws after `msMax`. */
 export const eventually = async (
   what: string,
   holds: () => Promise<boolean> | boolean,
@@ -60,7 +60,7 @@ export class ReplicaProcesses implements AsyncDisposable {
     this.cluster = cluster;
   }
 
-  /** Makes the files of a cluster, changes fields of those of replicas, and starts all but those in `later`. */
+  /** Creates a cluster, merges `fields` into each replica's config, and starts all replicas except those in `later`. */
   static async start(
     fields: object = {},
     replicas = 3,
@@ -79,7 +79,7 @@ export class ReplicaProcesses implements AsyncDisposable {
     return join(this.cluster.directory, `replica-${id}.json`);
   }
 
-  /** Changes fields of the file of a replica. */
+  /** Merges fields into a replica's config file. */
   change(id: NodeId, fields: object): void {
     const file = this.fileOf(id);
     writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, "utf8")), ...fields }));
@@ -95,10 +95,10 @@ export class ReplicaProcesses implements AsyncDisposable {
       });
     });
     const end = await Promise.race([serves, running.ended]);
-    if (end !== null) throw new Error(`replica ${id} ended with ${end.code}: ${end.said}`);
+    if (end !== null) throw new Error(`replica ${id} ended with ${end.code}: ${end.output}`);
   }
 
-  /** Starts a replica that must refuse to. */
+  /** Starts a replica that is expected to refuse to start, and waits for its exit. */
   async refusal(file: string): Promise<ServeEnd> {
     const { child, ended } = this.#spawn(file);
     const late = setTimeout(() => child.kill("SIGKILL"), 20_000);
@@ -107,16 +107,16 @@ export class ReplicaProcesses implements AsyncDisposable {
     return end;
   }
 
-  /** What a replica that runs said so far. */
-  saidBy(id: NodeId): string {
-    return this.#running.get(id)!.said();
+  /** The output of a running replica so far. */
+  outputOf(id: NodeId): string {
+    return this.#running.get(id)!.output();
   }
 
   pidOf(id: NodeId): number {
     return this.#running.get(id)!.child.pid!;
   }
 
-  /** Sends a signal that ends it, and waits for the end. */
+  /** Kills a replica and waits for its exit. */
   async end(id: NodeId, signal: "SIGKILL" | "SIGTERM" = "SIGKILL"): Promise<ServeEnd> {
     const { child, ended } = this.#running.get(id)!;
     this.#running.delete(id);
@@ -135,19 +135,19 @@ export class ReplicaProcesses implements AsyncDisposable {
 
   #spawn(file: string): Running {
     const child = spawn(process.execPath, [command, "serve", "--config", file], { stdio: ["ignore", "pipe", "pipe"] });
-    let said = "";
+    let output = "";
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding("utf8").on("data", (text: string) => {
-        said += text;
+        output += text;
       });
     const ended = new Promise<ServeEnd>((resolve) => {
-      child.once("close", (code, signal) => resolve({ code, signal, said }));
+      child.once("close", (code, signal) => resolve({ code, signal, output }));
     });
-    return { child, ended, said: () => said };
+    return { child, ended, output: () => output };
   }
 }
 
-/** The reports of all replicas once they stand at one index; they must be up. */
+/** Waits until all replicas respond and have hashed the same index, and returns their reports. */
 export const reportsAtOneIndex = async (client: KeyValueClient): Promise<readonly ReplicaReport[]> => {
   let reports: readonly (ReplicaReport | null)[] = [];
   await eventually("all replicas stand at one index", async () => {

@@ -8,8 +8,8 @@ import { eventually, ReplicaProcesses } from "./replica-processes.ts";
 
 const machine = fileURLToPath(new URL("session-machine.mjs", import.meta.url));
 
-/** Carries what a client says to a replica, and can keep the answers back, or everything. */
-class AnswerHold {
+/** A TCP proxy between a client and a replica that can drop the responses, or all traffic. */
+class DroppingProxy {
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
   readonly port: number;
@@ -20,17 +20,17 @@ class AnswerHold {
     this.port = port;
   }
 
-  static open(target: number): Promise<AnswerHold> {
+  static open(target: number): Promise<DroppingProxy> {
     return new Promise((resolve) => {
       const server = createServer().listen(0, "127.0.0.1", () => {
-        const hold = new AnswerHold(server, (server.address() as { readonly port: number }).port);
-        server.on("connection", (client) => hold.#carry(client, target));
-        resolve(hold);
+        const proxy = new DroppingProxy(server, (server.address() as { readonly port: number }).port);
+        server.on("connection", (client) => proxy.#carry(client, target));
+        resolve(proxy);
       });
     });
   }
 
-  /** Ends all connections and takes no other until everything goes through again. */
+  /** Closes all connections, and refuses new ones until `lets` is changed. */
   cut(): void {
     this.lets = "nothing";
     for (const socket of this.#sockets) socket.destroy();
@@ -63,33 +63,33 @@ class AnswerHold {
   }
 }
 
-describe("the session of a client that was silent for too long", () => {
-  it("has expired: a command of which nobody knows fails with its own error and is not applied again", async () => {
+describe("an expired client session", () => {
+  it("fails a command whose response was lost with an unknown outcome, and does not apply it again", async () => {
     await using processes = await ReplicaProcesses.start({ machine });
     const cluster = readClusterFile(processes.cluster.clusterFile);
-    const holds = await Promise.all(cluster.members.map(({ client }) => AnswerHold.open(client.port)));
+    const proxies = await Promise.all(cluster.members.map(({ client }) => DroppingProxy.open(client.port)));
     const members = cluster.members.map((member, at) => ({
       ...member,
-      client: { host: "127.0.0.1", port: holds[at]!.port },
+      client: { host: "127.0.0.1", port: proxies[at]!.port },
     }));
     await using direct = await processes.client();
     await using client = await KeyValueClient.open({ cluster: { ...cluster, members }, timeoutMs: 20_000 });
     await client.put("a", "1");
 
-    for (const hold of holds) hold.lets = "questions";
+    for (const proxy of proxies) proxy.lets = "questions";
     const failure = client.put("a", "2").then(
       () => null,
       (error: CommandError) => error,
     );
     await eventually("the command is applied", async () => (await direct.get("a"))?.version === 2);
-    for (const hold of holds) hold.cut();
+    for (const proxy of proxies) proxy.cut();
     await sleep(1_800);
-    for (const hold of holds) hold.lets = "all";
+    for (const proxy of proxies) proxy.lets = "all";
 
     expect(await failure).toMatchObject({ code: "COMMAND", why: "session expired", happened: "maybe" });
     expect((await direct.get("a"))?.version).toBe(2);
     await client.put("a", "3");
     expect((await direct.get("a"))?.version).toBe(3);
-    for (const hold of holds) hold.close();
+    for (const proxy of proxies) proxy.close();
   });
 });

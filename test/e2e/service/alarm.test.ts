@@ -6,7 +6,7 @@ import { quorateHere } from "../cli/command.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
-it("a state machine that is not deterministic raises the alarm, in the log of a replica and in the status", async () => {
+it("a nondeterministic state machine raises the divergence alarm, as an event and in the status", async () => {
   const machine = {
     name: "dice",
     version: 1,

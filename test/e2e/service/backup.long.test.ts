@@ -8,7 +8,7 @@ import { LocalReplicas } from "./local-replicas.ts";
 const values = 200;
 const valueBytes = 1_000_000;
 
-it("a replica makes the parts of a long answer only as fast as they are read", async () => {
+it("a replica produces the parts of a long response only as fast as they are read", async () => {
   let made = 0;
   await using local = await LocalReplicas.start({
     replicas: 1,
@@ -23,7 +23,7 @@ it("a replica makes the parts of a long answer only as fast as they are read", a
   let read = 0;
   for await (const { entries, revision } of streamRange(reader, { key: "1", end: "\0" }, "linearizable")) {
     if (read === 0) {
-      // Until nothing more is made: what was is in the buffers between.
+      // Wait until back-pressure stops the replica. The parts produced so far are in the buffers.
       for (let before = -1; before !== made; await sleep(1_000)) before = made;
       expect(made).toBeLessThan(values / 2);
       await client.put("1000", "later");

@@ -49,7 +49,7 @@ describe("a backup of the key-value store", () => {
       exportBackup({ ...options, cluster: readClusterFile(local.cluster.clusterFile) }, output),
     );
 
-  it("is of one revision while others write, and comes back whole in an empty store", async () => {
+  it("is a consistent snapshot under concurrent writes, and restores completely into an empty store", async () => {
     const odd: (readonly [string | Uint8Array, string | Uint8Array])[] = [
       ['\u00e9\n\t"\\', "\ufeffmark"],
       [new Uint8Array([255, 0, 1]), new Uint8Array([128, 10, 13])],
@@ -85,13 +85,13 @@ describe("a backup of the key-value store", () => {
         restored.filter(({ key }) => Buffer.from(key).toString() === name).map(({ value }) => Buffer.from(value))[0] ??
           0,
       );
-    // One moment: the last key is written after the first one, in the same round.
+    // In each round "first" is written before "zlast", so a consistent snapshot has it at most one round ahead.
     expect([0, 1]).toContain(numberOf("first") - numberOf("zlast"));
     const isSteady = ({ key }: Entry): boolean => !["first", "zlast"].includes(Buffer.from(key).toString());
     expect(contentOf(restored.filter(isSteady))).toEqual(contentOf((await client.list("")).filter(isSteady)));
   });
 
-  it("can be a listing too, which is one JSON document however it is read", async () => {
+  it("can also be read from the JSON output of `kv get --prefix`", async () => {
     const { clusterFile } = local.cluster;
     const entries = await client.list("");
     const printed = await printedBy(() => get("", { cluster: clusterFile, prefix: true, json: true }));
@@ -112,7 +112,7 @@ describe("a backup of the key-value store", () => {
     expect(two.split("\n").map((line) => line.slice(0, 5))).toEqual(["k1\t0 ", "k10\t0", ""]);
   });
 
-  it("of one value is its bytes, from a file and into a file", async () => {
+  it("of a single value keeps its bytes with --file, --out and --raw", async () => {
     const { clusterFile: cluster } = local.cluster;
     const bytes = Buffer.from([0, 255, 10, 13, 10]);
     const [from, to] = [join(folder, "value"), join(folder, "copy")];
@@ -125,7 +125,7 @@ describe("a backup of the key-value store", () => {
     await expect(put("binary", undefined, { cluster, file: folder })).rejects.toThrow("cannot be read");
   });
 
-  it("is refused before anything is written when it is cut off, changed, or no backup", async () => {
+  it("is refused on opening if it is truncated, corrupt, or not a backup", async () => {
     const path = join(folder, "whole");
     await save(path);
     const whole = readFileSync(path, "latin1");
@@ -146,7 +146,7 @@ describe("a backup of the key-value store", () => {
     await expect(openBackup(folder)).rejects.toThrow("not a regular file");
   });
 
-  it("does not bring back a lock, which would never expire", async () => {
+  it("does not restore a lock, which would never expire", async () => {
     await client.deleteRange({ prefix: "" });
     const lock = await client.lock("job", { ttlMs: 600_000 });
     await lock.put("kept", "");

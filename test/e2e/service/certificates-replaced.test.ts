@@ -6,7 +6,7 @@ import { KeyValueClient } from "../../../src/client/index.ts";
 import { issueCertificates } from "../../../src/host/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
-it("certificate files that are replaced between two readings leave the old pair in use for clients", async () => {
+it("a half-written key during a reload leaves the previous certificate in use for clients", async () => {
   const events: string[] = [];
   let onReloaded = (): void => undefined;
   await using local = await LocalReplicas.start({
@@ -21,7 +21,7 @@ it("certificate files that are replaced between two readings leave the old pair 
   const { members } = await issueCertificates({ cluster: "test", directory, members: [0] });
   const { keyFile } = members.get(0)!;
   const key = readFileSync(keyFile);
-  // The port for members has read the new pair; now the next key is being written.
+  // Corrupt the key after the peer listener has reloaded it, but before the client listener does.
   onReloaded = () => writeFileSync(keyFile, "half a key");
   const server = local.servers.get(0)!;
   await server.reloadCertificates().catch(() => undefined);

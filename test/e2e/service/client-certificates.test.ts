@@ -12,7 +12,7 @@ type Files = Extract<Security, { readonly kind: "tls" }>;
 
 const filesOf = (cluster: string): Files => readClusterFile(cluster).security as Files;
 
-/** Restarts the replica: connections end, and certificates count again. */
+/** Restarts the replica, which forces clients to make a new TLS handshake. */
 const restart = async (replicas: LocalReplicas): Promise<void> => {
   await replicas.stopOne(0);
   await replicas.startOne(0);
@@ -29,7 +29,7 @@ describe("the certificate of a client", () => {
     await restart(replicas);
     await client.put("a", "2");
 
-    // All pairs anew, from another authority: nothing that the client has in memory is of use.
+    // Replace all certificates and the CA, so that the client's cached ones no longer work.
     const directory = dirname(authorityFile);
     const other = `${directory}-other`;
     const names = { cluster: readClusterFile(cluster).cluster, members: [0], clients: ["client"] };
@@ -39,7 +39,7 @@ describe("the certificate of a client", () => {
     expect(await client.put("a", "3")).toBe(4);
   });
 
-  it("from another authority is refused, and the replica says why", async () => {
+  it("from another CA is refused, and the replica reports the reason", async () => {
     const events: ReplicaEvent[] = [];
     const onEvent = (event: object): void => void events.push(event as ReplicaEvent);
     await using replicas = await LocalReplicas.start({ replicas: 1, open: false, onEvent });
@@ -47,7 +47,7 @@ describe("the certificate of a client", () => {
     const { authorityFile } = file.security as Files;
     const directory = `${dirname(authorityFile)}-other`;
     await issueCertificates({ directory, cluster: file.cluster, members: [], clients: ["client"] });
-    // It takes the replica's certificate, and shows one that the replica does not take.
+    // The client trusts the replica's CA, but presents a certificate that the replica doesn't trust.
     const both = `${directory}/both.crt`;
     writeFileSync(both, readFileSync(`${directory}/authority.crt`, "utf8") + readFileSync(authorityFile, "utf8"));
     const pair = { certificateFile: `${directory}/client-client.crt`, keyFile: `${directory}/client-client.key` };

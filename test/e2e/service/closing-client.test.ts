@@ -10,7 +10,7 @@ import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 describe("a client that closes", () => {
-  it("gives its session back, so that short-lived clients lock nobody out", async () => {
+  it("releases its session, so that short-lived clients do not exhaust the session limit", async () => {
     const service = replicatedService(keyValueMachine(), { limits: { sessionsMax: 2 } }) as AnyService;
     await using replicas = await LocalReplicas.start({ replicas: 1, service });
     const { clusterFile: cluster } = replicas.cluster;
@@ -23,7 +23,7 @@ describe("a client that closes", () => {
     expect(await steady.put("steady", "2")).toBe(23);
   });
 
-  it("says of each pending command whether it was sent, and takes no new one", async () => {
+  it("reports for each pending command whether it may have happened, and rejects new ones", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     const { clusterFile: cluster } = replicas.cluster;
     const client = await KeyValueClient.open({ cluster });
@@ -40,7 +40,7 @@ describe("a client that closes", () => {
     expect([await other.get("kept"), await other.get("late")]).toEqual([null, null]);
   });
 
-  it("lets pending calls end if it is given time, and ends where no replica answers", async () => {
+  it("lets pending calls finish within drainMs, and still closes if no replica answers", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     const { clusterFile: cluster } = replicas.cluster;
     const client = await KeyValueClient.open({ cluster });
@@ -67,7 +67,7 @@ it("calls that share a signal share one listener: Node warns of more than ten", 
   expect(await Promise.all(calls)).toEqual(Array(20).fill(null));
 });
 
-it("a client finds a leader that is not where its own file says", async () => {
+it("a client finds a leader whose address in the cluster file is wrong", async () => {
   await using replicas = await LocalReplicas.start();
   const { clusterFile } = replicas.cluster;
   const file = readClusterFile(clusterFile);

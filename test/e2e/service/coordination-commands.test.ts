@@ -25,7 +25,7 @@ const txn = (content: string | Buffer) => {
 };
 
 describe("the command line", () => {
-  it("runs one branch of a transaction, from a file as Windows saves it", async () => {
+  it("runs one branch of a transaction from a UTF-16 file", async () => {
     const claim = `{ "if": [{ "key": "owner", "exists": false }],\r
       "then": [{ "put": "owner", "value": "ä" }],\r
       "else": [{ "if": [{ "key": "owner", "version": 2, "is": "<" }], "then": [{ "get": "o", "prefix": true }] }] }`;
@@ -35,7 +35,7 @@ describe("the command line", () => {
     expect(status).toBe(1);
   });
 
-  it("applies nothing of a wrong transaction", async () => {
+  it("applies nothing of an invalid transaction", async () => {
     const put = '{ "put": "a", "value": "" }';
     for (const [content, cause] of [
       [`{ "iff": [], "then": [${put}] }`, /unknown field iff/],

@@ -118,7 +118,7 @@ describe("leases, locks and elections", () => {
     expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
   });
 
-  it("a lock passes to the next waiter, past one that gave up", async () => {
+  it("a lock passes to the next waiter, skipping one that aborted", async () => {
     const first = await kv.lock("m", long);
     const quit = new AbortController();
     const second = kv.lock("m", { ...long, signal: quit.signal });
@@ -142,7 +142,7 @@ describe("leases, locks and elections", () => {
     expect(inner.signal.reason).toMatchObject({ code: "LOCK_LOST" });
   });
 
-  it("observers follow an election, and closing a client releases all that it has", async () => {
+  it("observers follow an election, and closing a client ends its leadership, watches and waits", async () => {
     const leaders = kv.observe("e")[Symbol.asyncIterator]();
     const next = async () => text((await leaders.next()).value?.value);
     expect(await next()).toBe("-");

@@ -22,7 +22,7 @@ it("deleteRange deletes the first keys up to its limit, at one revision", async 
   expect(await kv.list("")).toHaveLength(1);
 });
 
-it("deleteRange keeps its limit and ends, although new keys always come between those that it has read", async () => {
+it("deleteRange respects its limit and terminates while new keys keep appearing in the range", async () => {
   await using cluster = await testCluster({ replicas: 1 });
   const kv = cluster.client;
   for (const key of ["a", "b"]) await kv.put(key, "");

@@ -10,7 +10,7 @@ import { LocalReplicas } from "./local-replicas.ts";
 
 const limitedNode = ["-c", 'ulimit -n 128 && exec "$0" "$@"', process.execPath];
 
-it("a replica with 128 descriptors refuses connections on every listener, and its log goes on", async () => {
+it("a replica with 128 descriptors refuses excess connections on every listener, and keeps writing its log", async () => {
   await using local = await LocalReplicas.start({ replicas: 1, open: false, only: [] });
   const file = local.cluster.replicaFiles.get(0)!;
   const replica = spawn("sh", [...limitedNode, "bin/quorate.mjs", "serve", "--config", file]);
@@ -29,7 +29,7 @@ it("a replica with 128 descriptors refuses connections on every listener, and it
     ),
   );
   await eventually("the replica names the limit", () => said.includes("limit of 128 open files"));
-  // More than one segment of the log.
+  // Write more than one segment, so that the log has to open a new file.
   for (let at = 0; at < 48; at++) await kv.put("a", new Uint8Array(1_500_000));
   for (const socket of sockets) socket.destroy();
   replica.kill();

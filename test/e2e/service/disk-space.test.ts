@@ -8,14 +8,14 @@ import { LocalReplicas } from "./local-replicas.ts";
 
 const segmentBytes = 64 * 1024;
 
-/** A disk on which no space can be reserved while `isFull`; what is reserved takes writes. */
+/** While `isFull`, reserving space fails, but writes to reserved space succeed. */
 const disk = { isFull: false };
 const files = filesWith(nodeFiles, (file) => ({
   reserve: (offset, length) => (disk.isFull ? Promise.reject(new DiskFullError("full")) : file.reserve(offset, length)),
 }));
 
 describe("a replica whose disk is nearly full", () => {
-  it("refuses writes before they could end it, answers reads, and takes writes again when there is space", async () => {
+  it("refuses writes, keeps serving reads, and accepts writes again once there is space", async () => {
     const events: string[] = [];
     await using replicas = await LocalReplicas.start({
       replicas: 1,
@@ -49,7 +49,7 @@ describe("a replica whose disk is nearly full", () => {
     expect(replicas.failures).toEqual([]);
   });
 
-  it("says so while even reserved space takes no write, as with copy-on-write, and recovers", async () => {
+  it("reports not ready while even reserved space cannot be written, as with copy-on-write, and recovers", async () => {
     let isFull = false;
     await using replicas = await LocalReplicas.start({
       replicas: 1,
@@ -74,7 +74,7 @@ describe("a replica whose disk is nearly full", () => {
     await client.put("key", "third");
   });
 
-  it("hands the leadership to one that has space, so that no write fails", async () => {
+  it("transfers leadership to a replica that has space, so that no write fails", async () => {
     let full: number | null = null;
     const events: string[] = [];
     await using replicas = await LocalReplicas.start({

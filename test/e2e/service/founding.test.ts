@@ -31,7 +31,7 @@ describe("replicas with new data directories", () => {
     const [entry] = await client.list("", { consistency: "serializable" });
     expect(Buffer.from(entry!.value).toString()).toBe("paid");
 
-    // While the survivor is down they wait for it, and do not take each other for a new cluster.
+    // While the survivor is down, they wait for it instead of bootstrapping a new cluster.
     await loseTwo();
     await replicas.stopOne(2);
     for (const id of [0, 1]) await replicas.startOne(id);
@@ -46,7 +46,7 @@ describe("replicas with new data directories", () => {
         message: expect.stringMatching(/replica 2 knows it with another one.*survivor/),
       });
 
-    // A person decides to go on with what the survivor has.
+    // An operator recovers the cluster from the survivor.
     await replicas.stopOne(2);
     const recovered = await quorateHere(["recover", "--config", replicas.cluster.replicaFiles.get(2)!]);
     expect([recovered.status, recovered.stdout]).toEqual([
@@ -58,7 +58,7 @@ describe("replicas with new data directories", () => {
     expect(Buffer.from((await again.get("order"))!.value).toString()).toBe("paid");
   });
 
-  it("begin a cluster without a missing voter if an operator says so, and that voter joins once", async () => {
+  it("bootstrap without a missing voter if the operator asks, and admit that voter only once", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 3, only: [] });
     await replicas.startOne(1);
     const waiting = await replicas.startOne(2);

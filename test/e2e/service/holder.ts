@@ -23,11 +23,11 @@ export const holdAndWatch = async (kv: KeyValueClient, name: string): Promise<Ho
   };
 };
 
-/** Expects what a restore does to a holder from before it. */
+/** Asserts that a restore has ended the holder's watch and lock, and fenced off its writes. */
 export const expectEnded = async ({ kv, lock, watchEnd }: Holder): Promise<void> => {
   expect(await watchEnd).toMatchObject({ code: "COMPACTED" });
   await eventually("the holder knows that its lock is lost", () => !lock.isHeld);
-  // The first command may be the one that finds its session lost.
+  // The first command may fail, because it discovers that the session is gone.
   await kv.delete("quiet").catch(() => undefined);
   await using next = await kv.lock(lock.name);
   expect(next.token).toBeGreaterThan(lock.token);

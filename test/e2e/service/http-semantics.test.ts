@@ -73,11 +73,11 @@ it.each([
   expect(await statuses(message("GET /kv/a", 'If-Match: "2"'))).toEqual([200]);
 });
 
-it("a condition counts after any number of other headers", async () => {
+it("a precondition header is honoured after 3,000 other headers", async () => {
   expect(await statuses(message("PUT /kv/a", `${"x: y\r\n".repeat(3_000)}If-Match: "1"`))).toEqual([412]);
 });
 
-it("a cursor works as it is, encoded again, and in the form of release 0.2.0", async () => {
+it("a cursor works unchanged, re-encoded, and in the format of release 0.2.0", async () => {
   await statuses(message("PUT /kv/c/%C3%A4%201"), message("PUT /kv/c/%C3%A4%202"));
   const { next } = await page("c/?prefix&limit=1");
   for (const after of [next, encodeURIComponent(next), "c/%c3%a4%201"])

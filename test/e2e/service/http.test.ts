@@ -30,7 +30,7 @@ beforeAll(async () => {
 
 afterAll(() => local[Symbol.asyncDispose]());
 
-/** Asks the replicas in turn. */
+/** Sends a request to the next replica in round-robin order. */
 const ask = async (line: string, body?: string | Buffer, options: RequestOptions = {}, send = request) => {
   const [method, path] = line.split(" ");
   const sent = send({ ...local.servers.get(turn++ % 3)!.clientAddress, agent, method, path, ...options }).end(body);
@@ -44,7 +44,7 @@ const askPlainly = (file: string, id: number, line: string, headers = {}) =>
   ask(line, undefined, { ...readClusterFile(file).members[id]!.client, agent: false, headers }, plainRequest);
 
 describe("JSON over HTTPS", () => {
-  it("puts, gets and deletes through every replica, with the key as it is written", async () => {
+  it("puts, gets and deletes through every replica, without normalizing the key's path", async () => {
     const { revision } = await ask("PUT /kv/a//../%C3%A4+", "hello");
     expect(await ask("GET /kv/a//../%c3%a4+")).toMatchObject({
       key: "a//../ä+",

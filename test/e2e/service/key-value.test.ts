@@ -10,7 +10,7 @@ const givingUp = (): { readonly signal: AbortSignal; readonly abort: () => void 
   return { signal: controller.signal, abort: () => controller.abort() };
 };
 
-/** Sets the quota of one replica, as an operator does it: in its file, and by a restart. */
+/** Changes a replica's quota as an operator would: edits its config file and restarts it. */
 const setQuota = async (replicas: LocalReplicas, id: NodeId, quotaBytes: number): Promise<void> => {
   const file = replicas.cluster.replicaFiles.get(id)!;
   writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, "utf8")), quotaBytes }));
@@ -23,7 +23,7 @@ const lead = async ({ connection }: KeyValueClient, id: NodeId): Promise<void> =
   await eventually("somebody leads", async () => (await leader()) !== undefined);
   const isLeading = async (): Promise<boolean> => {
     if ((await leader()) === id) return true;
-    // One that has just started has not caught up yet, and a transfer that takes too long is given up.
+    // The transfer times out if the target has just started and is still catching up.
     await connection.transferLeadership(id).catch(({ code }) => expect(code).toBe("OPERATOR"));
     return false;
   };
@@ -32,7 +32,7 @@ const lead = async ({ connection }: KeyValueClient, id: NodeId): Promise<void> =
 };
 
 describe("a replicated key-value store on sockets and disks", () => {
-  it("answers puts and reads, and goes on when a replica is gone and comes back", async () => {
+  it("serves puts and reads while a replica stops and restarts", async () => {
     await using replicas = await LocalReplicas.start();
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
     const revision = await client.put("a", "1");
@@ -47,7 +47,7 @@ describe("a replicated key-value store on sockets and disks", () => {
     expect(await client.delete("a")).toBe(true);
     expect(await client.get("a")).toBeNull();
 
-    // Neither was sent yet: the client had no session.
+    // The client has no session yet when it is aborted, so none of these calls is sent.
     const { signal, abort } = givingUp();
     const leaver = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile, signal });
     const open = [leaver.put("c", "1"), leaver.get("c")].map((call) => call.catch((error) => error));
@@ -60,7 +60,7 @@ describe("a replicated key-value store on sockets and disks", () => {
     expect(replicas.failures).toEqual([]);
   });
 
-  it("gives all keys of a range, however many parts they come in", async () => {
+  it("lists all keys of a range that spans several parts", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
     const count = 2_500;
@@ -69,7 +69,7 @@ describe("a replicated key-value store on sockets and disks", () => {
     expect(new Set(entries.map(({ key }) => String(Buffer.from(key)))).size).toBe(count);
   });
 
-  it("has one state at all replicas though their files say unlike quotas: that of the leader counts", async () => {
+  it("applies the leader's quota on all replicas, even if their config files differ", async () => {
     await using replicas = await LocalReplicas.start();
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
     const quotas = [1_000, 2_000, 100_000];
@@ -88,7 +88,7 @@ describe("a replicated key-value store on sockets and disks", () => {
     await lead(client, 0);
     expect([await why("f"), await client.delete("a")]).toEqual(["no space", true]);
 
-    // A replica that reads all of it from its log, with a quota beyond which the log went long ago.
+    // This replica replays a log that far exceeds its own quota, and must still reach the same state.
     await setQuota(replicas, 2, 10);
     await eventually("all stand at one index", async () => {
       const reports = [...(await client.connection.status()).values()];

@@ -13,7 +13,6 @@ import {
 } from "../../../src/server/index.ts";
 import { keyValueMachine } from "../../../src/store/index.ts";
 
-/** The key-value store, as a replica runs it. */
 const keyValueService = (storeBytesMax: number): AnyService =>
   replicatedService(keyValueMachine({ storeBytesMax })) as AnyService;
 
@@ -35,7 +34,7 @@ export class LocalReplicas implements AsyncDisposable {
     options: {
       readonly replicas?: number;
       readonly open?: boolean;
-      /** Those that are started; all when absent. */
+      /** The replicas to start. Default: all. */
       readonly only?: readonly NodeId[];
     } & Partial<ReplicaServerOptions> = {},
   ): Promise<LocalReplicas> {

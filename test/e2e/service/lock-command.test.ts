@@ -12,7 +12,9 @@ import { command, quorateHere } from "../cli/command.ts";
 let cluster: TestCluster<KeyValueClient>;
 let folder: string;
 
-/** Its clean-up starts a process, which must get no SIGTERM. It prints the process id of quorate when it is ready. */
+/**
+ * A script whose SIGTERM handler starts a child, which must not be signalled too. It prints quorate's pid when ready.
+ */
 const worker = `trap 'sleep 0.3 && echo cleaned | tee "$1.done"; exit' TERM
 echo "ready $HOLDER $$"
 for n in $(seq 2000); do sleep 0.1; done`;
@@ -32,7 +34,7 @@ const onTerminal = (argv: readonly string[]): ChildProcess => {
 const withoutTerminal = ([file, ...args]: readonly string[]): ChildProcess =>
   spawn(file!, args, { cwd: folder, detached: true });
 
-/** Runs a script under the lock of that name, until it is ready. */
+/** Starts a script under the named lock, and waits until it prints "ready". */
 const holding = async (name: string, script: string, start = withoutTerminal, kind = "lock") => {
   const options = ["--ttl", "600", "--cluster", cluster.file];
   const child = start([
@@ -59,7 +61,7 @@ const doneAtHandover = async (name: string): Promise<string> => {
 
 describe.concurrent("the command under a lock", () => {
   it.each(["SIGTERM", "SIGQUIT", "SIGUSR2"])(
-    "has children that clean up before the handover, on %s",
+    "lets its children clean up before the lock is released, on %s",
     async (signal) => {
       const { holder, output } = await holding(signal, `sh worker.sh ${signal}; echo next step`);
       process.kill(holder, signal);
@@ -137,7 +139,7 @@ describe("a command without --", () => {
     expect(await argumentsOf(["--cluster", cluster.file], given.split(" "))).toEqual({ given, stderr: "" });
   });
 
-  it("leaves options of quorate at the end of the line to quorate, with a warning", async () => {
+  it("passes trailing quorate options to quorate, with a warning", async () => {
     expect(await argumentsOf([], ["--json", "--cluster", cluster.file, "--wait=5"])).toEqual({
       given: "--json",
       stderr: expect.stringContaining("--cluster goes to quorate"),
@@ -145,7 +147,7 @@ describe("a command without --", () => {
   });
 });
 
-it("names the remedy for a command that the system refuses at once", async () => {
+it("exits with 69 and the reason if the command cannot be spawned", async () => {
   const finished = await quorateHere(["lock", "a", "--cluster", cluster.file, "--", join(cluster.file, "job")]);
   expect(finished).toMatchObject({ status: 69, stderr: expect.stringContaining("cannot be started (ENOTDIR)") });
 });

@@ -14,7 +14,7 @@ const restart = async (replicas: LocalReplicas, id: NodeId): Promise<void> => {
   await replicas.startOne(id);
 };
 
-/** All of these replicas follow one leader. */
+/** Waits until these replicas agree on a leader. */
 const agree = (replicas: LocalReplicas, ids: readonly NodeId[]): Promise<void> =>
   eventually(`${ids.join()} have one leader`, () => {
     const leaders = new Set(ids.map((id) => replicas.servers.get(id)?.status().leader ?? null));
@@ -22,7 +22,7 @@ const agree = (replicas: LocalReplicas, ids: readonly NodeId[]): Promise<void> =
   });
 
 describe("members that move or leave", () => {
-  it("are found at their new address after restarts too, and are not called once they are removed", async () => {
+  it("are found at their new address across restarts, and are no longer contacted once removed", async () => {
     const events: ReplicaEvent[] = [];
     await using replicas = await LocalReplicas.start({ onEvent: (event) => void events.push(event as ReplicaEvent) });
     const { clusterFile } = replicas.cluster;
@@ -84,7 +84,7 @@ describe("members that move or leave", () => {
     await expect(connection.changeMembers({ learners: [7] })).rejects.toMatchObject({ why: "impossible" });
   });
 
-  it("are refused with an older copy of their directory, which no later process may start from", async () => {
+  it("are refused if restarted from an older copy of their directory, also on later starts", async () => {
     await using replicas = await LocalReplicas.start();
     await agree(replicas, [0, 1, 2]);
     const { directory } = readReplicaConfiguration(fileOf(replicas, 2));
@@ -102,7 +102,7 @@ describe("members that move or leave", () => {
     await expect(replicas.startOne(2)).rejects.toMatchObject(older);
   });
 
-  it("that come back under their id with a new disk are named as the reason why they cannot be promoted", async () => {
+  it("cannot be promoted if they reuse their id with a new disk, and the error says so", async () => {
     await using replicas = await LocalReplicas.start({ raft: { catchUpMs: 500 } });
     const { clusterFile } = replicas.cluster;
     await agree(replicas, [0, 1, 2]);

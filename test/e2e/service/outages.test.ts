@@ -43,20 +43,23 @@ it("waiting calls that begin in an outage outlast the timeout, and a new client 
   expect(warn.mock.calls).toEqual([[expect.stringContaining("Unreachable"), { code: "QUORATE_WAITING" }]]);
 });
 
-it.each(["signal", "close"])("%s ends calls that wait for the cluster, and loops without an error", async (how) => {
-  await using cluster = await testCluster({ replicas: 1 });
-  await cluster.stop(0);
-  const kv = cluster.client;
-  const stop = new AbortController();
-  const options = { signal: stop.signal };
-  const ends = Promise.all([
-    first(kv.watch("a", options)),
-    first(kv.observe("a", options)),
-    kv.lock("a", options).catch(({ name }) => name),
-  ]);
-  await (how === "signal" ? stop.abort() : kv.close());
-  expect(await ends).toEqual(["ended", "ended", how === "signal" ? "AbortError" : "ClientClosedError"]);
-});
+it.each(["signal", "close"])(
+  "%s ends calls that wait for the cluster, and ends iterators without an error",
+  async (how) => {
+    await using cluster = await testCluster({ replicas: 1 });
+    await cluster.stop(0);
+    const kv = cluster.client;
+    const stop = new AbortController();
+    const options = { signal: stop.signal };
+    const ends = Promise.all([
+      first(kv.watch("a", options)),
+      first(kv.observe("a", options)),
+      kv.lock("a", options).catch(({ name }) => name),
+    ]);
+    await (how === "signal" ? stop.abort() : kv.close());
+    expect(await ends).toEqual(["ended", "ended", how === "signal" ? "AbortError" : "ClientClosedError"]);
+  },
+);
 
 it("lease renew --keep retries through an outage", async () => {
   await using cluster = await testCluster({ replicas: 1 });

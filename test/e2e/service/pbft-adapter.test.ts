@@ -7,7 +7,7 @@ import { keyValueMachine } from "../../../src/store/index.ts";
 import { manualHost } from "../../support/manual-host.ts";
 import { codes, signed } from "../../support/pbft-script.ts";
 
-it("a PBFT primary takes codes only from the connection of their client", () => {
+it("a PBFT primary accepts a MAC-authenticated request only on its client's connection", () => {
   const replicas = [0, 1, 2, 3];
   const store = keyValueMachine() as StoreMachine;
   const replica = stack(pbftReplica({ application: storeApplication(store), replicas }), { replicas: network("pbft") });

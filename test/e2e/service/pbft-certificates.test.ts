@@ -21,7 +21,7 @@ import { keyValueMachine } from "../../../src/store/index.ts";
 const cluster = "trust";
 const members = [0, 1, 2, 3];
 
-/** The files of a cluster, and the steps that replace its authority. */
+/** Creates a cluster's files, and returns the steps that rotate its CA. */
 const clusterFiles = async () => {
   const root = mkdtempSync(join(tmpdir(), "quorate-trust-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
@@ -79,7 +79,7 @@ describe("a PBFT request", () => {
     const refusals: string[] = [];
     const trust = new ClientTrust(cluster, authorities!, ({ message }) => refusals.push(message));
     const authenticator = new ReplicaAuthenticator(configuration, trust);
-    /** Gives a count of the proofs that the replica accepts: a greeting, a signed request, and one with codes. */
+    /** Returns a function that counts how many of three proofs the replica accepts: a hello, a signature and a MAC. */
     const proofsOf = async (pair: CertificateFiles | undefined): Promise<() => number> => {
       const client = await ClientAuthenticator.open({ kind: "tls", ...pair! }, cluster, members);
       const proofs = [{ to: 0 }, { timestamp: 1 }, { timestamp: 2 }].map((body) =>
@@ -101,7 +101,7 @@ describe("a PBFT request", () => {
     return { helloTo: (to: number) => sign({ to }), request: sign({ timestamp: 1 }) };
   };
 
-  it("under an untrusted certificate counts only while a connection with a verified greeting lasts", async () => {
+  it("with an untrusted certificate is accepted only while a connection with a verified hello is open", async () => {
     const { next, trust, authenticator, greet } = await replica();
     const { helloTo, request } = await messagesOf(next.clients.get("client"));
     const steps = [
@@ -129,7 +129,7 @@ describe("a PBFT request", () => {
     expect(seen).toEqual(["true,true", "true,false", "false,false"]);
   });
 
-  it("without a connection counts exactly while TLS trusts its authority", async () => {
+  it("without a connection is accepted exactly while TLS trusts its CA", async () => {
     const { before, next, steps, reload, refusals, proofsOf } = await replica();
     const counts = await Promise.all([before, next].map(({ clients }) => proofsOf(clients.get("client"))));
     const seen = [];

@@ -11,13 +11,13 @@ import { runsOf } from "../../support/scale.ts";
 const traitor = 3;
 const correct = [0, 1, 2];
 const putEvery = 250;
-/** Messages to choose from: the latest, so that many still matter. */
+/** Lies are derived from recent messages, so that many are still relevant. */
 const recentMax = 600;
 
 const isSigned = (value: unknown): value is Signed<unknown> =>
   typeof value === "object" && value !== null && "signer" in value && "body" in value;
 
-/** Signs every statement in a message again, in the traitor's own name and with its real key. */
+/** Re-signs every statement in a message with the Byzantine replica's real key. */
 const signedAgain = (group: PbftGroup, value: unknown): unknown => {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
   if (Array.isArray(value)) return value.map((one) => signedAgain(group, one));
@@ -26,7 +26,7 @@ const signedAgain = (group: PbftGroup, value: unknown): unknown => {
   return isStatement ? group.authenticators[traitor]!.sign(fields.body) : fields;
 };
 
-/** A message as large as the sender likes: lists and texts grow a thousandfold. */
+/** Inflates a message: strings are repeated 1,000 times, and lists get 1,000 items. */
 const oversized = (value: unknown): unknown => {
   if (typeof value === "string") return value.repeat(1_000);
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
@@ -35,8 +35,8 @@ const oversized = (value: unknown): unknown => {
 };
 
 /**
- * Everything that it takes to execute a put that no client asked for: a pre-prepare in the name of the primary and prepares
- * in the names of all, with signatures of something else, and the traitor's own commit.
+ * The messages needed to execute a put that no client sent: a pre-prepare and prepares with signatures copied from
+ * another message, and the Byzantine replica's own commit.
  */
 const forged = (sent: PbftGroup["sent"]): readonly unknown[] => {
   const bodies = sent.map(({ body }) => body as ReplicaMessage<Uint8Array>);
@@ -72,7 +72,7 @@ const liesOf = (group: PbftGroup, below: Below): readonly unknown[] => {
   return [kind === "malformed" || refusalOf(changed, "body") !== undefined ? changed : signedAgain(group, changed)];
 };
 
-describe("messages of a traitor", () => {
+describe("messages from a Byzantine replica", () => {
   it("make no replica throw, and change no answer", async () => {
     const group = await PbftGroup.make();
     const below = drawing(1);
@@ -86,7 +86,7 @@ describe("messages of a traitor", () => {
       if (lied % putEvery === 0) expect(group.put("key", String(lied))).toBe(first + ++puts);
       if (group.sent.length > 10 * recentMax) group.sent.splice(0, 9 * recentMax);
     }
-    // A replica that fell behind gets the state of the others.
+    // Let lagging replicas catch up by state transfer.
     for (let round = 0; round < 20; round++) group.pass();
     expect(new Set(correct.map((id) => group.stateHashes[id])).size).toBe(1);
   });

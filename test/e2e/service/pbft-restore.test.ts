@@ -12,7 +12,7 @@ import {
 } from "../../../src/server/index.ts";
 import { keyValueMachine } from "../../../src/store/index.ts";
 
-it("a running PBFT client continues when the log is set back, and after a later restart", async () => {
+it("a running PBFT client continues after the log is wiped, and after a later restart", async () => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-restore-"));
   const { clusterFile, replicaFiles } = await makeLocalCluster({
     directory,

@@ -6,7 +6,7 @@ import { QueryError } from "../../../src/client/service-errors.ts";
 import { testCluster } from "../../../src/testing/start-cluster.ts";
 
 const all = { key: "\0", end: "\0" };
-/** Each value fills a part. */
+/** Writes four values, each large enough to fill one part of a response. */
 const fill = (kv: KeyValueClient) => Promise.all([..."abcd"].map((key) => kv.put(key, new Uint8Array(300_000))));
 
 const keysOf = async (...range: Parameters<typeof streamRange>): Promise<string> => {
@@ -15,7 +15,7 @@ const keysOf = async (...range: Parameters<typeof streamRange>): Promise<string>
   return keys;
 };
 
-/** Every stream of the client breaks after two parts, and `meanwhile` runs. */
+/** Makes every stream of the client run `meanwhile` and then time out after two parts. */
 const breakStreams = ({ connection }: KeyValueClient, meanwhile: () => Promise<unknown>): void => {
   const calls = checkedCalls.get(connection)!;
   checkedCalls.set(connection, {
@@ -44,7 +44,7 @@ it("a range is read while any one replica is frozen, by old and new clients", as
 it.each([
   [0, "abcd"],
   [3, "abc"],
-])("a broken range with the limit %i continues at its revision", async (limit, keys) => {
+])("an interrupted range read with limit %i resumes at its revision", async (limit, keys) => {
   await using cluster = await testCluster({ replicas: 1 });
   const kv = cluster.client;
   await fill(kv);
@@ -52,7 +52,7 @@ it.each([
   expect(await keysOf(kv, { ...all, limit }, "linearizable")).toBe(keys);
 });
 
-it("a broken range fails if its revision is compacted", async () => {
+it("an interrupted range read fails if its revision was compacted", async () => {
   await using cluster = await testCluster({ replicas: 1 });
   const kv = cluster.client;
   await fill(kv);

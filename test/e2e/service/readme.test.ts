@@ -13,13 +13,13 @@ const pages = ["README.md", "docs/guides/writing-a-service.md"]
   .map((page) => readFileSync(join(root, page), "utf8"))
   .join("\n");
 const folder = mkdtempSync(join(tmpdir(), "quorate-readme-"));
-// A user's project: there is a file, and the package.
+// Set up a user's project with the example file and the package.
 writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
 writeFileSync(join(folder, "bank.ts"), /```ts name=bank\.ts\n([\s\S]*?)```/.exec(pages)![1]!);
 mkdirSync(join(folder, "node_modules"));
 symlinkSync(root, join(folder, "node_modules", "quorate"), "junction");
 
-/** Calls a function that an example of these pages exports, in a program of the user's project. Returns what it returns. */
+/** Runs a function that an example exports, in the user's project, and returns its result. */
 const called = (name: string): unknown => {
   const blocks = [...pages.matchAll(/```ts\n([\s\S]*?)```/g)].map(([, text]) => text!);
   writeFileSync(join(folder, "example.ts"), blocks.find((text) => text.includes(`export const ${name} =`))!);
@@ -38,7 +38,7 @@ const called = (name: string): unknown => {
 interface Up {
   readonly child: ChildProcess;
   readonly ended: Promise<number | null>;
-  /** What it said so far. */
+  /** Its output so far. */
   readonly said: () => string;
 }
 
@@ -49,7 +49,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** What the status of each replica has, whether or not it is reached. */
+/** The fields of each replica's status, whether or not it is reachable. */
 const statusFields =
   "applied commit endpoint hashedAt id pid role spaceLow start stateHash stateSize syncPendingMs term version".split(
     " ",
@@ -63,7 +63,7 @@ interface Said {
   readonly replicas: readonly { readonly pid: number; readonly endpoint: string; readonly start: string }[];
 }
 
-/** `quorate up`, until it has said that there is a leader. */
+/** Starts `quorate up`, and waits until it reports a leader. */
 const up = (...args: readonly string[]): Promise<Said> =>
   new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [command, "up", "--json", ...args], { cwd: folder });
@@ -82,11 +82,11 @@ const up = (...args: readonly string[]): Promise<Said> =>
     void ended.then((code) => reject(new Error(`up ended with ${code}: ${text}`)));
   });
 
-describe("what README.md and docs/guides/writing-a-service.md say of a cluster", () => {
+describe("the cluster examples of README.md and docs/guides/writing-a-service.md", () => {
   let started: Said["replicas"] = [];
 
-  it("brings one up, puts and gets a key, and does so when a replica was killed", async () => {
-    // Whoever comes second finds what the first one makes, even in the same moment.
+  it("start a cluster, and put and get a key, also after a replica is killed", async () => {
+    // If two start at once, one creates the cluster and the other finds it running.
     const [one, other] = await Promise.all([up(), up()]);
     expect([one.alreadyRunning, other.alreadyRunning].sort()).toEqual([false, true]);
     expect(other.replicas).toEqual(one.replicas);
@@ -107,10 +107,10 @@ describe("what README.md and docs/guides/writing-a-service.md say of a cluster",
     expect(status.replicas[1]).toMatchObject({ pid: replicas[1]!.pid, start: replicas[1]!.start });
   });
 
-  it("stays until it is told to stop, also when every replica was killed", async () => {
-    // The one that came second ends by itself, maybe later than this.
+  it("keep `quorate up` running until SIGINT, even after every replica is killed", async () => {
+    // The second `up` exits by itself, but possibly not yet.
     const first = ups.find(({ said }) => said().includes('"alreadyRunning": false'))!;
-    // The first one was killed before. A busy replica may be missing in the status.
+    // Replica 0 is already dead. Use the pids from startup, because a busy replica may be missing from the status.
     for (const { pid } of started.slice(1)) process.kill(pid, "SIGKILL");
     while (first.said().split("was killed by SIGKILL").length <= 3 && first.child.exitCode === null) await sleep(20);
     await sleep(50);
@@ -119,7 +119,7 @@ describe("what README.md and docs/guides/writing-a-service.md say of a cluster",
     expect(await first.ended).toBe(0);
   });
 
-  it("runs a custom state machine in the simulator and as processes, unchanged", async () => {
+  it("run the same custom state machine in the simulator and as processes", async () => {
     const run = quorate("run", "bank.ts", "--runs", "20");
     expect([run.status, run.stdout]).toEqual([0, expect.stringMatching(/✔ Linearizability \(LIN\): no violation/)]);
     await up("--machine", "bank.ts", "--data", "bank-data");

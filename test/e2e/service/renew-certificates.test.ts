@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const clusterIn = (name: string): Promise<LocalCluster> =>
   makeLocalCluster({ directory: join(folder, name), cluster: "orders", replicas: 1 });
 
-/** Replaces the certificates of a cluster by ones that are valid for so many days. */
+/** Replaces a cluster's certificates with ones that are valid for `days`. */
 const issueFor = (cluster: LocalCluster, days: number) =>
   issueCertificates({
     directory: join(cluster.directory, "certificates"),

@@ -6,7 +6,7 @@ import { LocalReplicas } from "./local-replicas.ts";
 /** No election timeout passes during a test. */
 const raft = { electionTimeoutMs: 3_600_000 };
 
-describe("replicas that start again", () => {
+describe("restarted replicas", () => {
   it("elect a leader without waiting for the election timeout, once a majority runs", async () => {
     await using replicas = await LocalReplicas.start();
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile, timeoutMs: 60_000 });

@@ -8,7 +8,7 @@ import { eventually, reportsAtOneIndex } from "../processes/replica-processes.ts
 import { expectEnded, holdAndWatch } from "./holder.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
-/** A cluster, and what an operator does to it. */
+/** Starts a cluster, and returns helpers for an operator's backup and restore steps. */
 const start = async (replicas: number) => {
   const local = await LocalReplicas.start({ replicas });
   onTestFinished(() => local[Symbol.asyncDispose]());
@@ -47,8 +47,8 @@ const start = async (replicas: number) => {
   };
 };
 
-describe("directories that are copied back", () => {
-  it("give no session or lease id out again, without mark-restored and with a replica missing", async () => {
+describe("restored data directories", () => {
+  it("reuse no session or lease id, even without mark-restored and with a replica missing", async () => {
     const cluster = await start(3);
     const first = await cluster.connect();
     await first.leases.list();
@@ -64,7 +64,7 @@ describe("directories that are copied back", () => {
       if (isLost) await cluster.setBack().then(() => cluster.restart([0, 1]));
     }
     expect(leases.size).toBe(12);
-    // On a slow machine a put is sent twice in its lost session, and fails with an unknown outcome.
+    // On a slow machine, a put can be retried in its lost session and fail with an unknown outcome.
     for (const [at, kv] of clients.entries()) await kv.put(`k/${at}`, "").catch(() => kv.put(`k/${at}`, ""));
     expect(await first.list("k/")).toHaveLength(12);
   });
@@ -79,7 +79,7 @@ describe("directories that are copied back", () => {
     expect(await watchEnd).toMatchObject({ code: "COMPACTED" });
   });
 
-  it("end saved and lost locks and watches, each time that one copy is restored and marked", async () => {
+  it("end locks and watches from before and after the backup, each time it is restored and marked", async () => {
     const cluster = await start(3);
     const saved = await holdAndWatch(await cluster.connect(), "saved");
     await cluster.save();
@@ -92,7 +92,7 @@ describe("directories that are copied back", () => {
     }
   });
 
-  it("are restored once: by a single marked follower, and not again by a later mark or start", async () => {
+  it("trigger one restore from a single marked follower, and none from a later mark or restart", async () => {
     const cluster = await start(3);
     const kv = await cluster.connect();
     const old = await holdAndWatch(kv, "job");
@@ -146,7 +146,7 @@ it("recover ends a lock that the survivor missed, and the next holder has a grea
   await expectEnded(old);
 });
 
-it("clusters that are founded with a voter missing give out different ids", async () => {
+it("two clusters bootstrapped with a missing voter issue different lease ids", async () => {
   const firstLease = async () => {
     await using local = await LocalReplicas.start({ only: [0, 1], founds: true });
     await using kv = await KeyValueClient.open({ cluster: local.cluster.clusterFile, timeoutMs: 120_000 });
@@ -156,7 +156,7 @@ it("clusters that are founded with a voter missing give out different ids", asyn
 });
 
 describe("kv import", () => {
-  it("ends locks and watches in a new cluster that clients have taken past the revision of the backup", async () => {
+  it("ends locks and watches in a new cluster whose revision is already past the backup's", async () => {
     const cluster = await start(1);
     const kv = await cluster.connect();
     await kv.put("a", "saved");

@@ -20,7 +20,7 @@ import { replicate } from "../../../src/replication/replicate.ts";
 const folder = mkdtempSync(join(tmpdir(), "quorate-serve-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A machine whose query takes no argument: it must compile as an argument of `serve`. */
+/** The query takes no argument, which checks that `serve` accepts such a state machine's type. */
 const counter = (version = 1) =>
   replicate({
     name: "counter",
@@ -38,7 +38,7 @@ const clusterOf = (name: string, replicas = 1) =>
   makeLocalCluster({ directory: join(folder, name), cluster: "test", replicas, open: true });
 
 describe("serve", () => {
-  it("reports errors of the state machine on stderr, and to onEvent instead where there is one", async () => {
+  it("reports state machine errors on stderr, or to onEvent if it is given", async () => {
     const { replicaFiles, clusterFile } = await clusterOf("reports");
     const config = replicaFiles.get(0)!;
     const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
@@ -112,7 +112,7 @@ describe("serve", () => {
     expect(getEventListeners(signal, "abort")).toHaveLength(1);
   });
 
-  it("rejects when the replica cannot use the snapshot on its disk: the process goes on", async () => {
+  it("rejects without exiting if the snapshot on disk has a newer version", async () => {
     const { replicaFiles, clusterFile } = await clusterOf("versions");
     const config = replicaFiles.get(0)!;
     writeFileSync(config, JSON.stringify({ ...JSON.parse(readFileSync(config, "utf8")), snapshotEvery: 10 }));

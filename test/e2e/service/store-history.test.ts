@@ -37,7 +37,7 @@ it.each([{ changesMax: 5 }, { changesMax: 250 }, { changesMax: 500, historyBytes
   },
 );
 
-it("thousands of leases survive a snapshot, expire in portions, and never early", () => {
+it("thousands of leases survive a snapshot, and expire in batches, never early", () => {
   const store = new RandomStore(1, { leasesMax: 2_500 });
   for (let lease = 1; lease <= 2_500; lease++) {
     store.apply({ kind: "grant", ttlMs: 1_000 });
@@ -52,7 +52,7 @@ it("thousands of leases survive a snapshot, expire in portions, and never early"
   expect(left).toEqual([2_500, 1_500, 500, 0]);
 });
 
-it("a held watch wakes for its keys, and before the history leaves it behind", () => {
+it("a waiting watch wakes for its keys, and before compaction overtakes it", () => {
   const store = new RandomStore(1, { changesMax: 100 });
   const wakes = (key: string): boolean => {
     store.apply(put(key));
@@ -64,7 +64,7 @@ it("a held watch wakes for its keys, and before the history leaves it behind", (
   expect(Array.from({ length: 50 }, () => wakes("a"))).toContain(true);
 });
 
-it("a store that has never been watched keeps its latest changes, however many came before", () => {
+it("a store that has never been watched still keeps its latest changes", () => {
   const store = new RandomStore(1, { changesMax: 10 });
   store.state = store.machine.init();
   for (let at = 0; at < 50; at++) store.apply({ kind: "put", key: "a", value: "" });

@@ -72,7 +72,7 @@ describe("in a queue of 20,000 keys", () => {
   });
 });
 
-it("ranges in any order equal a sorted copy, while keys come and go", () => {
+it("ranges in every sort order match a sorted copy, under puts and deletes", () => {
   const store = new RandomStore(3, { partEntriesMax: 7 });
   const { random } = store;
   const key = (): string => `_locks/${random.pick(["a/", "a/", "a/b/", "b/", "a"])}${random.below(90)}`;
@@ -103,7 +103,7 @@ it("ranges in any order equal a sorted copy, while keys come and go", () => {
   }
 });
 
-it("72 MB of values are sorted as they were at the first part", () => {
+it("a sort of 72 MB of values uses the snapshot of its first part", () => {
   const store = new RandomStore(1);
   const keys = many(48, (at) => `${queue.key}${at}`);
   for (const [at, key] of keys.entries()) store.apply(put(key, new Uint8Array(1_500_000).fill(99 - at, 500_001)));
@@ -146,15 +146,18 @@ it.each<[string, KeyValueOperation]>([
     },
   ],
   ["nesting", all(many(9, (outer) => all(many(100, (at) => put(`${outer} ${at}`)))))],
-])("a command with too much work changes nothing, but replays from an older log: %s", (_name, command) => {
-  const store = filled(100, "v".repeat(1_000));
-  const hash = store.machine.hash!(store.state);
-  expect(metered(store, command, 50_000)).toMatchObject({ why: "too large" });
-  expect(store.machine.hash!(store.state)).toBe(hash);
-  expect(store.apply(command).kind).toBe("done");
-});
+])(
+  "a command over the work limit changes nothing, but is applied when replayed without a limit: %s",
+  (_name, command) => {
+    const store = filled(100, "v".repeat(1_000));
+    const hash = store.machine.hash!(store.state);
+    expect(metered(store, command, 50_000)).toMatchObject({ why: "too large" });
+    expect(store.machine.hash!(store.state)).toBe(hash);
+    expect(store.apply(command).kind).toBe("done");
+  },
+);
 
-it("a full store takes the keys of 10,000 contenders, and nothing else", () => {
+it("a full store accepts the queue keys of 10,000 lock waiters, and nothing else", () => {
   const store = new RandomStore(1, { storeBytesMax: 1 });
   store.apply({ kind: "grant", ttlMs: 1_000 });
   const join = (at: number) => all([put(`${queue.key}${at}`, "", 1)]);
@@ -169,7 +172,7 @@ it("a full store takes the keys of 10,000 contenders, and nothing else", () => {
   expect(many(10_001, (at) => metered(store, join(at)).kind).indexOf("refused")).toBe(10_000);
 });
 
-it("a put without a lease does not keep the key of a leader beyond its lease", () => {
+it("a put without a lease keeps an election key on its lease", () => {
   const store = new RandomStore(1);
   store.apply({ kind: "grant", ttlMs: 1_000 });
   for (const key of ["_elections/job/1", "plain"]) for (const lease of [1, 0]) metered(store, put(key, "", lease));

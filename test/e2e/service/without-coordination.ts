@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { compare, type KeyValueClient, op } from "../../../src/client/index.ts";
 
-/** Ranges and transactions work, and every call that needs leases or the history is refused with this sentence. */
+/** Asserts that ranges and transactions work, and that calls needing leases or history fail with `sentence`. */
 export const expectNoCoordination = async (kv: KeyValueClient, sentence: RegExp): Promise<void> => {
   const { revision } = await kv
     .transaction()

@@ -36,7 +36,7 @@ describe("a wrong argument", () => {
     expect(await client.put("later", "1")).toBe(3);
   });
 
-  it("never ends a client, and no call says of itself what is not so", async () => {
+  it("never closes the client or misreports the call's outcome", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
     expect(await callWrongly(client, 1_000)).toEqual([]);

@@ -2,21 +2,21 @@ import fc from "fast-check";
 import { vi } from "vitest";
 import type { KeyValueClient } from "../../../src/client/index.ts";
 
-// Random objects in place of options would fill the output.
+// Random objects passed as options would flood the output with warnings.
 vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
 
-/** What a call said of itself: it took effect, it did not, or nobody knows. */
-type Said = "happened" | "did not happen" | "unknown";
+/** The outcome that a call reported. */
+type Outcome = "happened" | "did not happen" | "unknown";
 
 interface Call {
   readonly method: string;
   readonly args: readonly unknown[];
 }
 
-/** A call that writes, with what it would leave in the store. */
+/** A write call, with the key and value that it would store. */
 interface Write {
   readonly call: Call;
-  readonly said: Said;
+  readonly outcome: Outcome;
   readonly key: string;
   readonly value: string;
 }
@@ -33,7 +33,7 @@ const shifting = (): object => {
   return new Proxy({ kind: "put", key: "shifting", value: "1" }, { get: () => (reads++ < 3 ? "1" : () => 1) });
 };
 
-/** Anything that a program without types may hand over. */
+/** Any value that an untyped caller might pass. */
 const anything = fc.oneof(
   fc.constantFrom<unknown>(Number.NaN, -1, 1.5, Infinity, -0, "2", null, undefined, true, Symbol("s"), 2n ** 80n),
   fc.constantFrom<unknown>(() => 1, throwing, cycle, new Date(0), /x/, new Error("e"), [], {}, new Map([[1, () => 1]])),
@@ -44,7 +44,7 @@ const anything = fc.oneof(
   fc.anything({ withBigInt: true, withDate: true, withMap: true, withSet: true, withTypedArray: true }),
 );
 
-/** What each method takes, by its place; `anything` stands for one of them, or for more than one. */
+/** The template arguments of each method. The test replaces some of them with `anything`. */
 const right: { readonly [method: string]: (at: number) => readonly unknown[] } = {
   put: (at) => [`key/${at}`, `value/${at}`, {}],
   compareAndSet: (at) => [`key/${at}`, null, `value/${at}`, {}],
@@ -59,7 +59,7 @@ const right: { readonly [method: string]: (at: number) => readonly unknown[] } =
 };
 const writes: ReadonlySet<string> = new Set(["put", "compareAndSet", "execute"]);
 
-/** A right id, or an empty change, would have the cluster changed. */
+/** Operator methods get fixed invalid arguments, because a random valid one would change the cluster. */
 const isForOperators = (method: string): boolean =>
   ["transferLeadership", "changeMembers", "setAddress"].includes(method);
 
@@ -74,14 +74,14 @@ const callAt = (at: number): fc.Arbitrary<Call> =>
       .map((mixed) => ({ method, args: mixed }));
   });
 
-const saidBy = (error: unknown): Said => {
+const outcomeOf = (error: unknown): Outcome => {
   const { code, happened = "no" } = error as { readonly code?: string; readonly happened?: string };
   if (code === "CLIENT_CLOSED") throw new Error("a call ended the client", { cause: error });
   if (happened === "maybe") return "unknown";
   return happened === "yes" ? "happened" : "did not happen";
 };
 
-const make = async (client: KeyValueClient, { method, args }: Call): Promise<Said> => {
+const make = async (client: KeyValueClient, { method, args }: Call): Promise<Outcome> => {
   const target = (method in client ? client : client.connection) as unknown as {
     readonly [name: string]: (...all: readonly unknown[]) => Promise<unknown>;
   };
@@ -90,37 +90,37 @@ const make = async (client: KeyValueClient, { method, args }: Call): Promise<Sai
     const refused = answer === false || Object(answer).kind === "refused";
     return refused ? "did not happen" : "happened";
   } catch (error) {
-    return saidBy(error);
+    return outcomeOf(error);
   }
 };
 
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 
-/** What the calls said of their own values, beside what the store has of them. */
-const liesOf = (made: readonly Write[], store: ReadonlyMap<string, string>): readonly Write[] => {
+/** The writes whose reported outcome contradicts the store's contents. */
+const misreported = (made: readonly Write[], store: ReadonlyMap<string, string>): readonly Write[] => {
   const values = new Set(store.values());
-  return made.filter(({ said, key, value, call }) => {
-    if (said === "did not happen") return store.has(key) || values.has(value);
-    // With another key or value than its own a call may have written anything, so only the plain ones are looked up.
+  return made.filter(({ outcome, key, value, call }) => {
+    if (outcome === "did not happen") return store.has(key) || values.has(value);
+    // A call whose key was replaced could have written anywhere, so check only those with the template key.
     const isPlain = JSON.stringify(call.args[0]) === JSON.stringify(right[call.method]!(Number(key.slice(4)))[0]);
-    return said === "happened" && isPlain && !store.has(key);
+    return outcome === "happened" && isPlain && !store.has(key);
   });
 };
 
 /**
- * Makes calls with right and wrong arguments, a hundred at a time, and gives back those that said something else of
- * themselves than the store shows. Throws where the client ended.
+ * Makes calls with valid and invalid arguments, 100 at a time. Returns those whose reported outcome contradicts the
+ * store. Throws if a call closed the client.
  */
 export const callWrongly = async (client: KeyValueClient, calls: number): Promise<readonly Write[]> => {
   const made: Write[] = [];
   for (let from = 0; from < calls; from += 100) {
     const batch = Array.from({ length: Math.min(100, calls - from) }, (_, offset) => from + offset).map(async (at) => {
       const [call] = fc.sample(callAt(at), { numRuns: 1, seed: at });
-      const said = await make(client, call!);
-      if (writes.has(call!.method)) made.push({ call: call!, said, key: `key/${at}`, value: `value/${at}` });
+      const outcome = await make(client, call!);
+      if (writes.has(call!.method)) made.push({ call: call!, outcome, key: `key/${at}`, value: `value/${at}` });
     });
     await Promise.all(batch);
   }
   const entries = await client.list("");
-  return liesOf(made, new Map(entries.map(({ key, value }) => [text(key), text(value)])));
+  return misreported(made, new Map(entries.map(({ key, value }) => [text(key), text(value)])));
 };

@@ -75,7 +75,7 @@ describe("a test cluster", () => {
     await eventually(async () => expect(await lonely.get("a")).not.toBeNull());
   });
 
-  it("restarts a custom state machine from snapshots with a newer version, and refuses the way back", async () => {
+  it("restarts a custom state machine from snapshots with a newer version, and refuses a downgrade", async () => {
     await using cluster = await testCluster(counter(1), { snapshotEvery: 10 });
     expectTypeOf(cluster.client.execute).parameter(0).toEqualTypeOf<number>();
     for (let at = 0; at < 50; at++) await cluster.client.execute(1);
@@ -96,7 +96,7 @@ describe("a test cluster", () => {
     await expect(cluster.close()).rejects.toThrow(/ALARM/);
   });
 
-  it("is reached by a child process, which runs its own under node:test and then exits", async () => {
+  it("is reachable from a child process, which also runs its own cluster under node:test and exits", async () => {
     await using cluster = await testCluster();
     const script = `import test from "node:test";
       import { KeyValueClient } from "quorate/client";

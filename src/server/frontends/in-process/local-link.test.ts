@@ -42,7 +42,7 @@ describe("LocalLink", () => {
     expect(seen).toEqual({ requests: [{ kind: "status", id: 1 }], responses: [done(1)], events: ["open"] });
   });
 
-  it("holds the replica back while a paused client has much to read, and then delivers in order", async () => {
+  it("signals back-pressure while a paused client has a large backlog, and then delivers in order", async () => {
     const { link, seen, respond } = await openLink();
     link.pause();
     respond({ kind: "failed", id: 1, why: "x".repeat(slowBytes), leader: null });

@@ -190,7 +190,7 @@ describe("ClientListener", () => {
       }
       if (!requestShape(value)) seen.malformed++;
       else if (kinds.has((value as { readonly kind: string }).kind)) seen.taken++;
-      // What was taken is plain data: it can be stored and sent on.
+      // A decoded request must be plain data, so encoding it must not throw.
       if (round % 100 === 0) encode(value);
     }
     expect(seen.taken + seen.malformed + seen.undecodable).toBe(mutations);

@@ -16,7 +16,7 @@ export type Broken = (typeof brokenBuilds)[number];
 export type Consensus = "raft" | "pbft";
 
 /** The startup argument of a replica process. */
-export interface ReplicaOrders {
+export interface ReplicaOptions {
   /** The path of the replica's config file. */
   readonly file: string;
   readonly broken: Broken | null;
@@ -38,7 +38,7 @@ export type ReplicaCommand =
   | { readonly kind: "routes"; readonly routes: Routes };
 
 /** The consensus status that a replica reports periodically. */
-export interface Standing {
+export interface ConsensusStatus {
   readonly role: string;
   readonly term: number;
   readonly commit: number;
@@ -50,9 +50,9 @@ export interface Standing {
 }
 
 /** An IPC message from a replica process to the harness. */
-export type ReplicaReportLine =
+export type ReplicaMessage =
   | { readonly kind: "serving" }
-  | { readonly kind: "standing"; readonly standing: Standing }
+  | { readonly kind: "standing"; readonly standing: ConsensusStatus }
   | { readonly kind: "mark"; readonly name: string }
   | { readonly kind: "event"; readonly name: string }
   | { readonly kind: "session"; readonly isOpen: boolean; readonly peer: number }

@@ -9,7 +9,7 @@ import { LocalReplicas } from "./local-replicas.ts";
 
 type Command = number | string | (() => number);
 
-/** A sum; a machine of a user's own, who also sends it what it does not expect. */
+/** A custom state machine that adds numbers. The tests also send it invalid commands. */
 const sum: StateMachine<{ sum: number }, Command, number, string, number> = {
   name: "sum",
   version: 1,
@@ -23,8 +23,8 @@ const sum: StateMachine<{ sum: number }, Command, number, string, number> = {
 };
 const service = replicatedService(sum) as unknown as AnyService;
 
-describe("mistakes of who writes a machine, or asks one", () => {
-  it("end one call and nothing else", async () => {
+describe("mistakes in a custom state machine or its callers", () => {
+  it("fail only the affected call", async () => {
     const told: unknown[] = [];
     const onEvent = (event: object): void => void told.push(event);
     await using replicas = await LocalReplicas.start({ replicas: 1, service, onEvent });
@@ -40,10 +40,10 @@ describe("mistakes of who writes a machine, or asks one", () => {
     await expect(client.execute("x".repeat(commandBytesMax))).rejects.toMatchObject(large);
     await expect(client.query("x".repeat(commandBytesMax))).rejects.toMatchObject({ code: "QUERY", why: "too large" });
     expect(await client.query("x".repeat(commandBytesMax - 100))).toBe(3);
-    // Each of them fits, and all of them together would not.
+    // Each query fits into a message, but together they would not.
     const many = Array.from({ length: 50 }, () => client.query("x".repeat(100_000)));
     expect(new Set(await Promise.all(many))).toEqual(new Set([3]));
-    // What just fits arrives: a number is what the machine takes, so it fails there.
+    // A command just below the limit is delivered, and then fails because it isn't a number.
     const fitting = client.execute("x".repeat(commandBytesMax - 100));
     await expect(fitting).rejects.toMatchObject({ code: "COMMAND", why: "machine failed" });
     await expect(client.query("NaN")).rejects.toMatchObject({ code: "QUERY", why: "machine failed" });
@@ -53,14 +53,14 @@ describe("mistakes of who writes a machine, or asks one", () => {
     await expect(store.put("a", "b")).rejects.toMatchObject({ code: "COMMAND", why: "machine failed" });
     await expect(store.put("a", 5 as never)).rejects.toThrow("value must be text or a Uint8Array, not 5");
     expect(await client.query("")).toBe(3);
-    // The others came within the same second.
+    // Reports are rate-limited, and the other failures came within the same second.
     expect(told.filter((event) => (event as { kind: string }).kind === "machine failed")).toEqual([
       { kind: "machine failed", error: expect.objectContaining({ code: "PLAIN_DATA" }), untold: 0 },
     ]);
     expect(replicas.failures).toEqual([]);
   });
 
-  it("in a state end nobody who asks for its hash: the status names machine and path", async () => {
+  it("a state that is not plain data does not crash a replica, and the status names the machine and the path", async () => {
     const dates: StateMachine<Map<string, unknown>, string, number, null, number> = {
       name: "dates",
       version: 1,
@@ -81,7 +81,7 @@ describe("mistakes of who writes a machine, or asks one", () => {
     expect([await client.query(null), replicas.failures]).toEqual([1, []]);
   });
 
-  it("a signal ends the one call that it goes with", async () => {
+  it("an abort signal cancels only its own call", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1, service });
     const { clusterFile: cluster } = replicas.cluster;
     await using client = await ServiceConnection.open<Command, number, string, number>({ cluster });
@@ -94,7 +94,7 @@ describe("mistakes of who writes a machine, or asks one", () => {
     await expect(waits).rejects.toMatchObject({ code: "QUERY", why: "cancelled" });
   });
 
-  it("a certificate that has little time left is told of, and until when it is valid stands among the metrics", async () => {
+  it("a certificate that expires soon raises an event, and its expiry time is a metric", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1, service, open: false });
     const files = replicas.cluster.replicaFiles.get(0)!;
     const { admin, cluster, security } = readReplicaConfiguration(files);
@@ -125,7 +125,7 @@ describe("mistakes of who writes a machine, or asks one", () => {
     expect(replicas.failures).toEqual([]);
   });
 
-  it("a signal that was aborted before, or is while the replica starts, starts nothing", async () => {
+  it("a signal aborted before or during startup rejects the start and releases the directory", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1, service });
     await replicas.stopOne(0);
     const configuration = readReplicaConfiguration(replicas.cluster.replicaFiles.get(0)!);
@@ -136,7 +136,7 @@ describe("mistakes of who writes a machine, or asks one", () => {
     const starting = ReplicaServer.start({ ...options, signal: controller.signal });
     controller.abort(new Error("meanwhile"));
     await expect(starting).rejects.toThrow("meanwhile");
-    // Its directory is free again.
+    // This succeeds only if the directory lock was released.
     await replicas.startOne(0);
   });
 });
