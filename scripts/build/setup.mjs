@@ -73,7 +73,7 @@ export function ensureInstalled() {
   if (done.error !== undefined)
     refuse(69, `npm could not be started (${done.error.message}): install npm beside Node.`);
   if (done.status !== 0)
-    refuse(69, "npm ci failed, its reason stands above: the package registry must be reachable once.");
+    refuse(69, "npm ci failed for the reason above: the package registry must be reachable once.");
 }
 
 function* files(folder) {
@@ -216,5 +216,5 @@ function bundle() {
 export function ensureReady() {
   ensureNode();
   ensureInstalled();
-  if (!build()) refuse(70, "the sources of this clone do not compile, the errors stand above.");
+  if (!build()) refuse(70, "the sources of this clone do not compile: see the errors above.");
 }

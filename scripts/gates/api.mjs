@@ -37,7 +37,8 @@ function configOf(path) {
         compilerMessageReporting: { default: { logLevel: "error" } },
         extractorMessageReporting: {
           default: { logLevel: "none" },
-          "ae-forgotten-export": { logLevel: "none", addToApiReportFile: true },
+          // These notes contain line numbers of the sources, so they would change with every edit.
+          "ae-forgotten-export": { logLevel: "none", addToApiReportFile: false },
         },
         tsdocMessageReporting: { default: { logLevel: "none" } },
       },
