@@ -8,7 +8,7 @@ export const root = fileURLToPath(new URL("../..", import.meta.url));
 const { exports, imports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 
 /** What package.json names: these have types. */
-export const publicEntries = Object.values({ ...exports, ...imports }).flatMap(
+const publicEntries = Object.values({ ...exports, ...imports }).flatMap(
   (target) => /^\.\/dist\/(.+)\.js$/.exec(target.default ?? target)?.[1] ?? [],
 );
 

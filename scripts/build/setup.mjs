@@ -72,8 +72,7 @@ export function ensureInstalled() {
   const done = npm(["ci", "--include=dev", ...fresh, ...quiet], { cwd: root, stdio: ["ignore", 2, 2] });
   if (done.error !== undefined)
     refuse(69, `npm could not be started (${done.error.message}): install npm beside Node.`);
-  if (done.status !== 0)
-    refuse(69, "npm ci failed for the reason above: the package registry must be reachable once.");
+  if (done.status !== 0) refuse(69, "npm ci failed for the reason above: the package registry must be reachable once.");
 }
 
 function* files(folder) {

@@ -13,7 +13,7 @@ const site = join(root, "site");
 await init;
 
 /** The modules that entries load, and those that come later. */
-export function modulesOf(entries, { lazy }) {
+function modulesOf(entries, { lazy }) {
   const found = new Set(entries.map((entry) => join(dist, `${entry}.js`)));
   for (const path of found) {
     const [imports] = parse(readFileSync(path, "utf8"));

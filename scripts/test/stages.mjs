@@ -8,7 +8,7 @@ const bin = (...path) => join(root, "node_modules", ...path);
 const node = (...args) => spawnSync(process.execPath, args, { cwd: root, stdio: "inherit" }).status === 0;
 
 /** All stages, in order. `run` returns a boolean or `{ ok, summary }`. `remedy` is printed on failure. */
-export const stages = [
+const stages = [
   { name: "install", run: () => !ensureInstalled() },
   { name: "build", run: build, remedy: "fix the compile errors above." },
   {

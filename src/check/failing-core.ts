@@ -62,7 +62,7 @@ export const without = ({ starts, required, optional }: Core, removed: ReadonlyS
 });
 
 /** Makes some operations of a core optional. This cannot introduce a failure. */
-export const makeOptional = ({ starts, required, optional }: Core, subset: ReadonlySet<number>): Core => ({
+const makeOptional = ({ starts, required, optional }: Core, subset: ReadonlySet<number>): Core => ({
   starts,
   required: required.filter((member) => !subset.has(member)),
   optional: [...optional, ...subset],

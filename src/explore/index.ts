@@ -36,5 +36,5 @@ export type { Growth } from "./results/growth.ts";
 export type { Cut } from "./search/search-status.ts";
 export type { NetworkKind } from "./steps/network-draft.ts";
 export type { Fairness } from "./valency/fairness.ts";
-export type { Raised } from "./valency/repetition.ts";
+
 export { followSchedule, keepUndecided, type UndecidedRun } from "./valency/undecided.ts";

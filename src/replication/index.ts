@@ -6,7 +6,7 @@ export { commandBytesMax } from "./client/client-state.ts";
 export * from "./client/service-client.ts";
 export * from "./entry.ts";
 export * from "./outcome.ts";
-export type { ForwardMessage } from "./replica/forwarding.ts";
+
 export * from "./replica/hash-reports.ts";
 export type { ReplicaOptions, ReplicaRules } from "./replica/replica-options.ts";
 export * from "./replica/replica-port.ts";

@@ -28,7 +28,7 @@ const isPart = (module: string): boolean => {
 
 const modulesIn = (part: string): string[] =>
   readdirSync(join(sources, part), { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".ts") && !/\.test(-d)?\.ts$|\btesting\b/.test(name))
+    .filter((name) => name.endsWith(".ts") && !/\.test(-d)?\.ts$|test-support/.test(name))
     .map((name) => join(sources, part, name));
 
 describe("the code version", () => {

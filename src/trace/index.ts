@@ -28,7 +28,6 @@ export { isForgery, type TraceView, viewOf } from "./view/trace-view.ts";
 export {
   focusOn,
   sentenceOf,
-  type ViolationFocus,
   type ViolationToDraw,
   withViolation,
 } from "./view/violation-focus.ts";

@@ -72,7 +72,7 @@ const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as
 /** What the commands of the last `sh` block printed, for the `text output` block that follows it. */
 let printed = "";
 
-/** These run until Ctrl-C or need a cluster. `test/e2e/service/readme.test.ts` runs those in the README. */
+/** These run until Ctrl-C or need a cluster. `test/e2e/service/readme.slow.test.ts` runs those in the README. */
 const clusterCommands: ReadonlySet<string> = new Set([
   "up",
   "serve",

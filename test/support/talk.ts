@@ -26,7 +26,7 @@ export interface Talk extends Port {
 }
 
 /** A minimal module for testing the simulator. It acts only on requests. */
-export const talk = (): Module<{
+const talk = (): Module<{
   provides: Talk;
   uses: { links: Links<string> };
   state: { from: number; fromWall: number };

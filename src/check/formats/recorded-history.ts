@@ -1,4 +1,3 @@
-import type { Key } from "../specifications/key-value.ts";
 import { clientEvents } from "./clients.ts";
 import { readEdn } from "./edn-reader.ts";
 import { assertMonotonicClients, type EventOrder, orderedEvents } from "./event-order.ts";
@@ -135,5 +134,3 @@ export const readHistoryFiles = (
   if (events.length === 0) throw source.expected("a history with at least one event", 0);
   return historyOf(source, known, events, order);
 };
-
-export const isKey = (value: unknown): value is Key => typeof value === "string" || typeof value === "number";

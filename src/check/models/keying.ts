@@ -57,7 +57,7 @@ const keyedMonitor = ({ decide, replay }: Monitor<unknown, unknown>): Monitor<Ke
  * Lifts a specification to one object per key. If keys are checked separately (`isLocal`), the state is that of a
  * single object; otherwise it is a map of all of them.
  */
-export const keyedSpecification = (single: AnySpecification, isLocal: boolean): AnySpecification => {
+const keyedSpecification = (single: AnySpecification, isLocal: boolean): AnySpecification => {
   const { register, readOnly, describe, monitor, elementOf } = single;
   const stepOfAll = (state: Objects, { key, input }: KeyedInput, output: unknown): Objects | typeof illegal => {
     const before = state.has(key) ? state.get(key) : single.init();

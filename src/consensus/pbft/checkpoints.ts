@@ -81,7 +81,7 @@ export const becomeStable = (
 };
 
 /** Deletes the slots up to the low watermark. */
-export const forgetSlots = (s: PbftState): void => {
+const forgetSlots = (s: PbftState): void => {
   for (const sequence of s.slots.keys()) if (sequence <= lowWatermark(s)) s.slots.delete(sequence);
 };
 

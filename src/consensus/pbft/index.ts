@@ -1,5 +1,5 @@
 export { clientWithIdentities, type Invocations } from "./client.ts";
-export { clientLinks } from "./client-links.ts";
+
 export {
   type ClientMessage,
   type Hello,
@@ -11,4 +11,4 @@ export {
 } from "./messages.ts";
 export type { PbftClientOptions, PbftOptions } from "./options.ts";
 export { type PbftReplica, pbftReplica } from "./replica.ts";
-export type { Application, PbftStatus, Position, ReplicaService } from "./state.ts";
+export type { Application, PbftStatus, ReplicaService } from "./state.ts";

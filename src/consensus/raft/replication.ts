@@ -209,7 +209,7 @@ const matchIndexOf = (
  * Commits entries stored by enough voters. Only entries of the current term are counted; earlier ones are committed
  * with them.
  */
-export const commitByCounting = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading): void => {
+const commitByCounting = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading): void => {
   const { rules } = settings;
   const held = rules.heldByQuorum(configurationOfServer(s), matchIndexOf(s, io, settings, leading));
   if (held <= s.commitIndex) return;

@@ -46,7 +46,7 @@ interface Views {
 /** Row class: the only outcome leaves the state unchanged, sends nothing and is invisible. */
 export const noOpRow = 0;
 /** Row class: no outcome throws or stops the process. */
-export const ordinaryRow = 1;
+const ordinaryRow = 1;
 /** Row class: some outcome throws or stops the process. */
 export const terminalRow = 2;
 /** The number of low bits of a classified row that hold its class. */

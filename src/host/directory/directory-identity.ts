@@ -20,7 +20,7 @@ export interface DirectoryIdentity {
  * The format of new directories. Since format 2, values in the log use the compact encoding, which older releases
  * cannot read. Directories in format 1 are migrated; their log entries stay as they are.
  */
-export const directoryFormat = 2;
+const directoryFormat = 2;
 
 /**
  * The format of a directory whose data needs features that releases before 0.2.0 lack. They refuse this number. A

@@ -15,7 +15,7 @@ export const heartbeatsFeature = "signs of life";
  * All features of this release. A replica announces them in its greetings, and uses a new message, log entry or
  * snapshot format only with replicas that announce it. ARCHITECTURE.md says how to add one.
  */
-export const features: readonly Feature[] = [
+const features: readonly Feature[] = [
   { name: "features", allows: "The replica announces its features. Releases before 0.2.0 do not.", since: "0.2.0" },
   {
     name: heartbeatsFeature,

@@ -15,7 +15,7 @@
 import { crc32 } from "node:zlib";
 
 /** The current format. Newer ones are refused, older ones are read. */
-export const logFormat = 1;
+const logFormat = 1;
 /** Bytes of the header of a segment. */
 export const segmentHeaderBytes = 64;
 /** Bytes of the header of a batch. */

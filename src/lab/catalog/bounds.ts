@@ -20,7 +20,7 @@ const liars = { network: "reliable", nodes: "byzantine" } as const;
 const sameDelays = { delayMsMin: "10", delayMsMax: "10" };
 
 /** From the weakest faults to the strongest. */
-export const boundedSystems: readonly BoundedSystem[] = [
+const boundedSystems: readonly BoundedSystem[] = [
   {
     faults: "crash",
     signatures: false,

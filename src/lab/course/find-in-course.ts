@@ -20,7 +20,7 @@ export const shownBy = ({ scenarios: own, alsoIn = [], command = "" }: Concept):
   own?.concat(alsoIn) ?? command.split(" ").filter((word) => scenarios.some((one) => idOf(one) === word));
 
 /** Scenarios in the order of the course; those that it does not name come last. */
-export const inCourseOrder = (some: readonly AnyScenario[]): readonly AnyScenario[] => {
+const inCourseOrder = (some: readonly AnyScenario[]): readonly AnyScenario[] => {
   const placeOf = (scenario: AnyScenario): number => {
     const place = taught.indexOf(idOf(scenario));
     return place < 0 ? taught.length : place;

@@ -31,7 +31,7 @@ interface Member {
 }
 
 /** Maximum number of live members per family. */
-export const membersMax = 100_000;
+const membersMax = 100_000;
 
 const channelsOf = (blueprint: Blueprint, path: string, channels: ChannelTable): number[] => {
   if (blueprint.kind === "network") return [channels.numberOf(blueprint.channel ?? path)];

@@ -4,7 +4,7 @@ import type { Instance } from "./instance.ts";
 export type Handler = (s: object, io: object, a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown) => void;
 
 /** Maximum number of handlers per step. Beyond it, the step counts as an endless loop. */
-export const handlersPerStepMax = 1_000_000;
+const handlersPerStepMax = 1_000_000;
 
 /** A call of a handler that waits for its turn. */
 interface Entry {

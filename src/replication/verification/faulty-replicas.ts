@@ -63,16 +63,6 @@ export const keepsRefusedCommands: Fault = afterHandler(
   },
 );
 
-/** Queries of a disconnected client stay counted. */
-export const keepsQueriesOfLost: Fault = afterHandler(
-  "request",
-  "left",
-  ({ queries }) => queries,
-  (s, before) => {
-    s.queries = before;
-  },
-);
-
 /** A state machine host that replaces the id offset of each epoch. */
 export const withIdOffset =
   (offsetOf: (drawn: number) => number): Fault =>

@@ -6,7 +6,7 @@ import { timeOfDayClock } from "./time-of-day-clock.ts";
 import { isVectorBefore, vectorClock } from "./vector-clock.ts";
 
 /** A sends a message to C, then to B, so that both precede the answer. When B receives it, B replies to both. */
-export const moonConversation: readonly Script[] = [
+const moonConversation: readonly Script[] = [
   {
     node: 0,
     calls: [

@@ -13,8 +13,6 @@ import { stopwatchScenario } from "./stopwatch.scenario.ts";
 import { tickingScenario } from "./ticking.scenario.ts";
 import { vectorScenario } from "./vector.scenario.ts";
 
-export { clocksMutants } from "./known-bugs.ts";
-
 /** The lab's clock scenarios. */
 export const clocksScenarios: readonly AnyScenario[] = [
   stopwatchScenario,

@@ -6,7 +6,7 @@ import { clockCondition, totalOrderOfStamps } from "./properties.ts";
 import { tickingLamportClock } from "./ticking-lamport-clock.ts";
 
 /** Counters that advance by 6, 8, 10, 12 … per unit, as in the book's figure. */
-export const ticksOf = (n: number): readonly number[] => Array.from({ length: n }, (_, node) => 6 + 2 * node);
+const ticksOf = (n: number): readonly number[] => Array.from({ length: n }, (_, node) => 6 + 2 * node);
 
 /** The scenario `clocks/ticking`. */
 export const tickingScenario: AnyScenario = scenario({

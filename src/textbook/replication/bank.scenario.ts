@@ -22,7 +22,7 @@ export type AccountCommand =
   | { readonly kind: "interest"; readonly percent: number };
 
 /** An account of 1,000 dollars. Each command returns the balance. Deposits and interest don't commute. */
-export const account: StateMachine<number, AccountCommand, number> = {
+const account: StateMachine<number, AccountCommand, number> = {
   name: "account",
   initial: 1_000,
   apply(balance, command) {

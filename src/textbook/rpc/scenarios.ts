@@ -8,8 +8,6 @@ import { idempotentRetryScenario } from "./idempotent-retry.scenario.ts";
 import { marshallingScenario } from "./marshalling.scenario.ts";
 import { noReplyScenario } from "./no-reply.scenario.ts";
 
-export { rpcMutants } from "./known-bugs.ts";
-
 /** The lab's RPC scenarios. */
 export const rpcScenarios: readonly AnyScenario[] = [
   marshallingScenario,

@@ -19,7 +19,7 @@ import { TraceError } from "./trace-error.ts";
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /** Maximum nesting depth. Plain data nests at most 100 deep, and a Map takes two levels of JSON. */
-export const JSON_DEPTH_MAX: number = 210;
+const JSON_DEPTH_MAX: number = 210;
 
 /** Decimal digits of a 64 KiB bigint, the largest that plain data allows. */
 const BIGINT_DIGITS_MAX = 157_828;

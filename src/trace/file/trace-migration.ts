@@ -12,7 +12,7 @@ export interface Migration {
  * The migrations, keyed by the version that they convert from. When you increase `traceVersion`, add an entry here and
  * keep a file of the old version in test/corpus/traces.
  */
-export const migrations: ReadonlyMap<number, Migration> = new Map();
+const migrations: ReadonlyMap<number, Migration> = new Map();
 
 /** The error for a file that `exportJson` wrote, where a trace file is expected. */
 export const exportGivenError = (): TraceError =>

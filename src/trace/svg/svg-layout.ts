@@ -10,7 +10,7 @@ import { eventText } from "../view/event-text.ts";
 import type { TraceView } from "../view/trace-view.ts";
 
 /** All lengths are in pixels. */
-export const LANE_GAP: number = 124;
+const LANE_GAP: number = 124;
 export const MARGIN_TOP: number = 76;
 const GAP_MIN = 30;
 const GAP_MAX = 160;

@@ -259,5 +259,5 @@ export class Cluster {
 }
 
 /** @throws if the kernel doesn't permit namespaces. */
-export const openNetwork = async (kind: NetworkKind): Promise<Network> =>
+const openNetwork = async (kind: NetworkKind): Promise<Network> =>
   kind === "proxies" ? new Proxies() : Namespaces.open();

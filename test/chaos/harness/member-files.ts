@@ -19,7 +19,7 @@ interface ReplicaFile {
   readonly [field: string]: unknown;
 }
 
-export const portOf = (address: string): number => Number(address.slice(address.lastIndexOf(":") + 1));
+const portOf = (address: string): number => Number(address.slice(address.lastIndexOf(":") + 1));
 
 /** Maintains the replicas' config files and the clients' cluster file. */
 export class MemberFiles {

@@ -55,7 +55,7 @@ const readsOf = ({ toAsk, asked, confirmed, leading }: BusyServer): number =>
  * The sums by which a server keeps its limits are those of what it really has under way. A sum that is too high in the end
  * refuses everything, one that is too low refuses nothing.
  */
-export const sumsAreRight = (path: string, limits: RaftLimits): AnyProperty =>
+const sumsAreRight = (path: string, limits: RaftLimits): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[] }>({
     id: "SumsAreRight",
     kind: "safety",

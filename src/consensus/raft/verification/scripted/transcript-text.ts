@@ -9,7 +9,7 @@ export type Message = RaftMessage<string, readonly string[]>;
 /** The name of a server in scripts: `s1` for id 0. */
 export const nameOf = (node: NodeId): string => `s${node + 1}`;
 
-export const namesOf = (nodes: readonly NodeId[]): string => nodes.map(nameOf).join(" ");
+const namesOf = (nodes: readonly NodeId[]): string => nodes.map(nameOf).join(" ");
 
 /** Formats a configuration: `s1 s2`, or `s1 s2, before s1 s3` if it is joint, or `s1 s2, learners s4`. */
 export const membersText = ({ voters, votersOutgoing, learners }: Configuration): string =>
