@@ -2,8 +2,8 @@
 //
 // Selecting every test that loads a file would select the whole suite, because index files load almost everything. So
 // each imported name is traced through re-exports to the file that declares it. Of the tests that reach a file this
-// way, it gets those named after it, or else those with the shortest import path. An import of dist/ counts as an
-// import of the matching source.
+// way, it gets those that import it directly or are named after it, or else those with the shortest import path. An
+// import of dist/ counts as an import of the matching source.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { parseSync } from "rolldown/utils";
@@ -88,8 +88,8 @@ const isNamedAfter = (test, file) =>
   [basename(file).split(".")[0], basename(dirname(file))].some((name) => basename(test).startsWith(name));
 
 /**
- * Selects the tests among `files`. For each file that they don't reach, adds the tests named after it. If there are no
- * such tests and `files` contains no test, adds the file's nearest tests instead. `unreached` lists the files with
+ * Selects the tests among `files`. For each file that they don't reach, adds the tests that import it or are
+ * named after it. If there are none and `files` contains no test, adds the file's nearest tests instead. `unreached` lists the files with
  * exports that no selected test reaches. All paths are absolute.
  */
 export function relatedTests(files, allTests) {
@@ -103,8 +103,8 @@ export function relatedTests(files, allTests) {
   const others = files.flatMap((file) => {
     if (reaching(file, own).length > 0) return [];
     const candidates = reaching(file, allTests);
-    const named = candidates.filter((test) => isNamedAfter(test, file));
-    return named.length > 0 || own.length > 0 ? named : nearest(file, candidates);
+    const close = candidates.filter((test) => distances.get(test).get(file) === 1 || isNamedAfter(test, file));
+    return close.length > 0 || own.length > 0 ? close : nearest(file, candidates);
   });
   const tests = [...new Set([...own, ...others])].sort();
   const unreached = files.filter((file) => moduleAt(file).declared.size > 0 && reaching(file, tests).length === 0);

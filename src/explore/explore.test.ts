@@ -306,7 +306,7 @@ describe("a search gives no verdict for", () => {
 
   it("a synchronous model, faults at fixed times, or a negative bound", () => {
     const synchronous = prepared([count(), count()], [], go, { ...asynchronous, timing: "synchronous" });
-    expect(() => explore(synchronous)).toThrow("assumes bounds of time");
+    expect(() => explore(synchronous)).toThrow("assumes bounded delays");
     const planned = prepared([count(), count()], [], go, asynchronous, { plan: [{ kind: "crash", at: 5, node: 0 }] });
     expect(() => explore(planned)).toThrow("faults at fixed times");
     expect(() => explore(inOrder, { crashesMax: -1 })).toThrow("crashesMax is a whole number");

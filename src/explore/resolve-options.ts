@@ -37,7 +37,7 @@ const timersOf = ({ model, scenario }: Prepared, { timers }: ExploreOptions): bo
   if (timers !== undefined) return timers === "by delay";
   if (model.timing === "synchronous")
     throw new UsageError(
-      `scenario ${scenario.id} assumes bounds of time, but exhaustive search has no clock; run it with seeds, or ` +
+      `scenario ${scenario.id} assumes bounded delays, but exhaustive search has no clock; run it with seeds, or ` +
         `drop the assumption (timers: "free", or another timing model)`,
     );
   return model.timing !== "asynchronous";

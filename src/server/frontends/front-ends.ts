@@ -6,13 +6,11 @@ import type { ClusterMember } from "../../wire/cluster-file.ts";
 import { addressOf } from "../../wire/configuration-fields.ts";
 import { pbftMessageBytesMax } from "../../wire/pbft/limits.ts";
 import type { Identity } from "../requests/caller.ts";
-import type { ClientLimits } from "./client-limits.ts";
 import type { HttpGateway, HttpGatewayOptions } from "./http/http-gateway.ts";
 import { ClientListener } from "./native/client-listener.ts";
 import type { ClientSocketServer } from "./socket-server.ts";
 
 export interface FrontEndsOptions extends Omit<HttpGatewayOptions, "members"> {
-  readonly limits: Partial<ClientLimits> | undefined;
   /** The client addresses of the current members. */
   readonly endpoints: () => ReplicaReport["endpoints"];
   readonly onRefused: (error: Error, count?: number) => void;

@@ -215,6 +215,6 @@ describe("quorate explore", () => {
     const finished = await quorateHere(["explore", "detectors/perfect"]);
     expect(finished.status).toBe(64);
     expect(isOneSentence(finished)).toBe(true);
-    expect(finished.stderr).toContain("bounds of time");
+    expect(finished.stderr).toContain("bounded delays");
   });
 });

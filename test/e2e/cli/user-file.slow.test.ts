@@ -147,7 +147,7 @@ const list: Module<{
       "an indication that a call waits for",
       "args: []",
       'args: [], until: ["pung"]',
-      /waits until \["pung"\].*indications are pong/,
+      /waits until \["pung"\].*indications seen are pong/,
     ],
     ["a table of handlers", "links: {", "linsk: {", /handlers for "linsk".*Did you mean "links"/],
   ])("is refused with a suggestion if it misspells %s", async (_what, right, wrong, sentence) => {

@@ -6,9 +6,10 @@ import { type PbftReplica, replicaModule, settingsOf } from "../replica.ts";
 import { faultyReplicas } from "./faulty-replicas.ts";
 
 /**
- * Practical Byzantine fault tolerance: replicates a service over n ≥ 3f + 1 replicas of which f may lie. Safe whatever
- * the delays are; live once they are bounded. The primary numbers the requests, a quorum prepares and commits them, and
- * a quorum replaces a primary that doesn't. Links must tell who speaks, and may lose messages.
+ * A replica of Practical Byzantine Fault Tolerance. It replicates a service over n ≥ 3f + 1 replicas, of which f may lie.
+ * The primary numbers the requests, and a quorum prepares and commits each one. If the primary makes no progress, a quorum
+ * replaces it. The protocol is safe under any delays, and live once they are bounded. Links must authenticate the sender,
+ * and may lose messages.
  *
  * Source: Castro and Liskov 1999, Practical Byzantine Fault Tolerance, section 4.
  */
@@ -20,8 +21,8 @@ export const pbftReplica = <State, Operation, Result>(
 };
 
 /**
- * A client of PBFT. It asks the primary, and after a while all replicas; it believes a result that f + 1 replicas agree on,
- * since one of them is correct.
+ * A client of PBFT. It sends a request to the primary, and after a timeout to all replicas. It accepts a result that f + 1
+ * replicas agree on, since one of them is correct.
  *
  * Source: Castro and Liskov 1999, section 4.1.
  */

@@ -11,6 +11,7 @@ import { browserRefusalOf } from "../../admin/admin-listener.ts";
 import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
 import type { Caller, Identity } from "../../requests/caller.ts";
 import type { FrontEndHandler } from "../../requests/request-handler.ts";
+import type { ClientLimits } from "../client-limits.ts";
 import { ClientPool, type PoolLimits } from "../in-process/client-pool.ts";
 import { handlerConnectors } from "../in-process/handler-connector.ts";
 import { headerRefusalOf } from "./header-refusal.ts";
@@ -48,15 +49,15 @@ const failureOf = (error: Error, isWrite: boolean): Reply => {
 };
 
 /** Null as soon as it is too large. The rest is discarded, so that the client gets to read the refusal. */
-const bodyOf = (request: IncomingMessage, response: ServerResponse): Promise<Buffer | null> =>
+const bodyOf = (request: IncomingMessage, response: ServerResponse, bytesMax: number): Promise<Buffer | null> =>
   new Promise((resolve, reject) => {
-    if (Number(request.headers["content-length"]) > valueBytesMax) return resolve(null);
+    if (Number(request.headers["content-length"]) > bytesMax) return resolve(null);
     if (request.headers.expect && request.httpVersion === "1.1") response.writeContinue();
     const pieces: Buffer[] = [];
     let bytes = 0;
     request.on("data", (piece: Buffer) => {
       bytes += piece.length;
-      if (bytes <= valueBytesMax) return void pieces.push(piece);
+      if (bytes <= bytesMax) return void pieces.push(piece);
       pieces.length = 0;
       resolve(null);
     });
@@ -82,6 +83,7 @@ export interface HttpGatewayOptions {
   readonly configuration: ReplicaConfiguration;
   readonly machineName: string;
   readonly handler: FrontEndHandler;
+  readonly limits: Partial<ClientLimits> | undefined;
   /** The current members with their client addresses, this replica included. */
   readonly members: () => readonly ClusterMember[];
   /** False while a member is known to run an older release. */
@@ -208,8 +210,9 @@ export class HttpGateway {
       return conditionalRead(request.headers, await read);
     }
     if (asked.method === "DELETE") return this.#withClient(caller, "keys", (client) => writeKey(client, asked, null));
-    const value = await bodyOf(request, response);
-    if (value === null) return refusal(413, "value too large", `a value has at most ${valueBytesMax} bytes: split it`);
+    const bytesMax = Math.min(valueBytesMax, this.#options.limits?.messageBytesMax ?? valueBytesMax);
+    const value = await bodyOf(request, response, bytesMax);
+    if (value === null) return refusal(413, "value too large", `a value has at most ${bytesMax} bytes: split it`);
     return this.#withClient(caller, "keys", (client) => writeKey(client, asked, value));
   }
 

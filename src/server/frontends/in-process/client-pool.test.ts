@@ -21,6 +21,17 @@ const poolOfTwo = () => {
 const endless = new Promise<string>(() => undefined);
 
 describe("ClientPool", () => {
+  it("opens a client again after opening it has failed", async () => {
+    const { pool, use } = poolOfTwo();
+    const failing = pool.use(
+      "a",
+      () => Promise.reject(new Error("refused")),
+      async () => "done",
+    );
+    await expect(failing).rejects.toThrow("refused");
+    expect(await use("a")).toBe("done");
+  });
+
   it("opens one client for concurrent and later uses of a key", async () => {
     const { events, use } = poolOfTwo();
     expect(await Promise.all([use("a"), use("a")])).toEqual(["done", "done"]);

@@ -66,6 +66,8 @@ export class ClientPool<Client extends Closable> {
     }
     const idleTimer = setTimeout(() => entry.users === 0 && this.#remove(key, entry), this.#limits.idleMsMax).unref();
     const entry: Entry<Client> = { client: open(), idleTimer, users: 0 };
+    // The next request tries again.
+    entry.client.catch(() => this.#entries.get(key) === entry && this.#remove(key, entry));
     return entry;
   }
 
