@@ -87,7 +87,7 @@ export const featureOfStored = (value: unknown): string | undefined => {
   return kind === "command" && command !== undefined ? (entryFeatures[command.kind] ?? undefined) : undefined;
 };
 
-/** The floor of the restore that a stored value records; 0 if it records none. */
+/** If a stored value records a restore from a backup, returns that restore's `floor`. Otherwise returns 0. */
 export const floorOfStored = (value: unknown): number => {
   const { command, chunk } = (value ?? {}) as StoredValue;
   return (command?.kind === "epoch" ? command.restore : chunk?.timeline)?.floor ?? 0;

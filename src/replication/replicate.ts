@@ -29,7 +29,7 @@ import {
 import { sameReplicatedState } from "./verification/same-replicated-state.ts";
 import { type CallMaker, clientsOf } from "./verification/service-workload.ts";
 
-/** The rules of a service on Raft. A known bug can change each of them. */
+/** The decisions of a service and of Raft that a test can override to inject a known bug. */
 export interface ReplicationRules extends ServiceRules, RaftRules {
   /** Changes the state machine that the replicas run. Histories are still checked against the original. */
   readonly machine?: <State, Command, Answer, Query, Result>(
@@ -66,7 +66,7 @@ export interface ServiceScenario<Command, Query, Answer = unknown, Result = unkn
   readonly timeoutMs?: number;
   /**
    * Whether clients start calls before the earlier ones have ended. Linearizability is then not checked, because the
-   * checker needs sequential clients. A number limits how many calls a client may be ahead.
+   * checker needs sequential clients. With a number n, each client has at most n + 1 calls pending.
    */
   readonly pipelined?: boolean | number;
   /**
@@ -146,7 +146,7 @@ const merged = (options: ServiceOptions, own: ServiceOptions, rules: Partial<Ser
   rules: { ...own.rules, ...rules },
 });
 
-/** How many calls a client may be ahead. */
+/** How many earlier calls may still be pending when a client starts a new one. */
 const aheadOf = (pipelined: boolean | number): number =>
   typeof pipelined === "number" ? pipelined : pipelined ? Number.POSITIVE_INFINITY : 0;
 

@@ -28,7 +28,7 @@ import { clientDoor, type ReplicaDesk } from "./sessions/client-door.ts";
 import type { SessionLimits } from "./sessions/client-sessions.ts";
 import type { StateMachine } from "./state-machine.ts";
 
-/** The rules of a replicated service. A known bug can change each of them. */
+/** The decisions of a replicated service that a test can override to inject a known bug. */
 export interface ServiceRules extends HostRules, ReplicaRules, ServiceClientRules {
   /** Wraps the replica's module, to inject a bug that no other rule can express. */
   readonly replica: (correct: ErasedModule) => ErasedModule;

@@ -17,8 +17,9 @@ export interface Turn {
    */
   readonly setting?: number | undefined;
   /**
-   * An expensive command adds the bytes that it reads and returns to `spent`, and should refuse to exceed `max`. Its
-   * client is then throttled. By default only the answer counts. Undefined while a replica is older than 0.3.0.
+   * Measures the cost of an expensive command. `apply` adds the bytes that it reads and returns to `spent`, and should
+   * refuse a command that would exceed `max`. Clients that spend a lot are throttled. If `spent` stays 0, the size of
+   * the answer counts instead. Undefined while a replica is older than 0.3.0.
    */
   readonly meter?: { spent: number; readonly max: number } | undefined;
   /**
@@ -84,7 +85,7 @@ export interface LongPolling<State, Query, Result> {
     concern(query: Query): boolean;
     /** The topics that have changed. Queries with another topic are not tested. If absent, all queries are tested. */
     readonly topics?: readonly string[];
-    /** Whenever this number changes, all queries are tested. */
+    /** If this number differs from that of the previous call, all held queries are tested, whatever their topic. */
     readonly horizon?: number;
   };
   /** Rewrites a held query to skip the changes up to a position, none of which affected it. */

@@ -9,17 +9,17 @@
 /** The feature that a replica needs to apply entries of the kind `epoch`. */
 export const epochsFeature = "epochs";
 
-/** Offsets are above all ids that were counted from 1 before the first epoch. */
+/** The smallest id offset. It is far above the ids issued before the first epoch, which simply count up from 1. */
 export const idOffsetMin = 0x10_0000_0000_0000;
 
 /** An operator's declaration that the cluster was restored from a backup. */
 export interface Restore {
   /**
-   * The restore is complete once the timeline's floor exceeds this value. So it takes effect only once, even if several
-   * replicas declare it, or declare it late.
+   * The restore counts as applied once `Timeline.floor` exceeds this value. So it takes effect only once, even if
+   * several replicas declare it, or declare it late.
    */
   readonly after: number;
-  /** Greater than `after`, and than every revision issued before the restore. */
+  /** The value to which the restore raises the revision. It exceeds `after` and every revision issued earlier. */
   readonly floor: number;
 }
 

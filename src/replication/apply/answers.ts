@@ -62,13 +62,13 @@ export const answerQueries = (
   io.up.answered(first, index, answers, meter.spent);
 };
 
-/** The polling position of the state, or null if no query is held. */
+/** The state machine's change counter (such as its revision), or null if no long poll is waiting for a change. */
 export const heldPosition = (s: Host, { machine }: Settings): number | null =>
   s.held.waiting.size === 0 ? null : machine.polling!.position(s.data);
 
 /**
- * Reports the held queries that the changes after a position affect. They are answered later: one put may wake too many
- * for one step.
+ * Reports which long polls are affected by the changes after `position`. They are answered in later steps, because one
+ * write may affect too many to answer at once.
  */
 export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position: number | null): void => {
   if (position === null) return;

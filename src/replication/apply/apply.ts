@@ -36,7 +36,8 @@ const isKeepAlive = (machine: Settings["machine"], io: HostIO, command: unknown)
 };
 
 /**
- * Applies one command, unless its session is throttled. `session` is null only with a known bug in `appliesUnknown`.
+ * Applies one command, unless its session is throttled. `session` is null only if a test has injected a bug through the
+ * rule `appliesUnknown`.
  */
 const applyCommand = (
   s: Host,
@@ -60,7 +61,8 @@ const applyCommand = (
 };
 
 /**
- * A state machine may store its `Turn`. So entries from before the first epoch must replay without the newer fields.
+ * Builds the context that `apply` receives. Before the log's first epoch entry, it omits `idOffset` and `meter`, as
+ * older releases did. A state machine may store this object, so extra fields would change its state on replay.
  */
 const turnAt = ({ timeMs, timeline }: Host, index: number, place: number, setting: number | undefined): Turn =>
   timeline === null
@@ -72,7 +74,7 @@ const allRefused = ({ count }: CommandRun, why: CommandFailure): RunEnd<unknown>
   again: [],
 });
 
-/** Applies the commands of a run. The first one is at position `place` of its entry. */
+/** Applies a run of consecutive commands from one session. The first one is at position `place` in its log entry. */
 const applyRun = (
   s: Host,
   io: HostIO,
@@ -137,8 +139,8 @@ const applyOpen = ({ sessions, timeline }: Host, { limits }: Settings, index: nu
 
 const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
   if (isPending(epoch.restore, s.timeline)) {
-    // Sessions with random ids are unambiguous. A counted id may have been issued to two clients, so drop those
-    // sessions.
+    // Sessions opened before the first epoch have sequential ids. After a restore, two clients may hold the same such
+    // id, so drop these sessions. Later sessions have random ids and can stay.
     for (const session of s.sessions.keys()) if (session < idOffsetMin) s.sessions.delete(session);
     machine.afterRestore?.(s.data, epoch.restore!.floor);
   }

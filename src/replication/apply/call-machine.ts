@@ -4,7 +4,10 @@ import type { Remembered } from "../sessions/client-sessions.ts";
 import { MachineStateError } from "../state-machine.ts";
 import type { HostIO, Settings } from "./host-options.ts";
 
-/** The text of an error differs between versions of the engine, so it is not part of the replicated state. */
+/**
+ * The outcome of a call that threw. It omits the error's message, which may differ between JavaScript engines and would
+ * make the replicas diverge.
+ */
 export const machineFailed = { kind: "machine failed" } as const;
 
 /**

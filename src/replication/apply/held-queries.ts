@@ -39,7 +39,10 @@ export const dropHeld = ({ waiting, byTopic, withoutTopic, woken }: Held, id: nu
   if (topic !== null && ids.size === 0) byTopic.delete(topic);
 };
 
-/** Moves a query to `woken`. No change up to `position` has affected it. */
+/**
+ * Moves a query from `waiting` to `woken`, and rewrites it to skip the changes up to `position`, which did not affect
+ * it.
+ */
 export const wake = (held: Held, polling: Polling, id: number, position: number): void => {
   const { query } = held.waiting.get(id)!;
   dropHeld(held, id);

@@ -66,7 +66,10 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
   };
 }
 
-/** The decisions that make a command take effect once, and alike at every replica. A known bug can change them. */
+/**
+ * The decisions that ensure that every replica applies a command once and in the same way. Tests override them to
+ * inject known bugs.
+ */
 export interface HostRules {
   /** The command that the state machine receives. It must not depend on the replica's clock. */
   readonly resolve: <Command>(command: Command, clockMs: () => number) => Command;
@@ -110,10 +113,14 @@ export interface Answering<State, Query> {
 /** The replicated state, and the local state of queries and snapshots. */
 export interface HostState<State, Answer, Query> extends ServiceData<State, Answer> {
   /**
-   * The index of the last applied entry or restored snapshot. Never decreases. Entries of the log itself leave gaps.
+   * The log index of the last applied entry or restored snapshot. It never decreases, but may skip numbers: Raft's
+   * internal entries, such as membership changes, never reach the state machine.
    */
   index: number;
-  /** A cache: any client may request the status at any rate, and a hash may read the whole state. */
+  /**
+   * The most recent hash of the state. It is cached because hashing may read the whole state, and clients can request
+   * it through the status as often as they like.
+   */
   lastHash: { readonly index: number; readonly hash: StateHash } | null;
   taking: OutgoingSnapshot<State> | null;
   /** The snapshot being restored. No entry is applied until it is complete. */

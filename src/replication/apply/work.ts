@@ -18,7 +18,10 @@ export const newMeter = (max: number = Number.MAX_SAFE_INTEGER): Meter => ({ spe
 
 export const isExhausted = ({ spent, max }: Meter): boolean => spent > max;
 
-/** The work budget of one client's turn at queries. It is also the size of a part of a long answer. */
+/**
+ * How much work one client's queries may do before the next client is served. It also limits the size of each part of a
+ * long answer.
+ */
 export const sliceWork = 262_144;
 
 /** The work budget of one command. */
@@ -29,7 +32,10 @@ export const commandWorkMax = 16_777_216;
  */
 export const answerBytesMax = 50_331_648;
 
-/** `plainBytes` is an estimate. Within this factor of the limit, the encoding decides. */
+/**
+ * How far the estimate of `plainBytes` may be off. If an answer's estimate is within this factor of the limit, the
+ * answer is encoded to get its exact size.
+ */
 const estimateFactor = 4;
 
 /** Whether an answer cannot be sent. `work` includes its estimated size. */

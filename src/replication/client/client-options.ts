@@ -28,7 +28,10 @@ export interface Service<Command, Answer, Query, Result> extends Port {
   };
 }
 
-/** The client's decisions that a known bug can change. `copiesAtLarge` counts the copies sent and not yet rejected. */
+/**
+ * The client's decisions that a test can override to inject a known bug. `copiesAtLarge` is how many times a command
+ * was sent, minus the rejections.
+ */
 export interface ServiceClientRules {
   /** The sequence number of a retry. */
   readonly sequenceAgain: (sequence: number, next: () => number) => number;
@@ -100,7 +103,7 @@ export const settingsOf = <Result>(options: ServiceClientOptions<Result>): Setti
   const tickMs = typeof retryMs === "number" ? retryMs : (retryMs.from + retryMs.to) / 2;
   return {
     servers,
-    // The first tick may come at once, so it does not count.
+    // Add one tick, because the timer may already be running and fire right after the call starts.
     timeoutTicks: 1 + Math.ceil(timeoutMs / tickMs),
     tickMs,
     retryMs,

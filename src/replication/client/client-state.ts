@@ -17,8 +17,8 @@ export const neverTick: number = Number.MAX_SAFE_INTEGER;
 export interface Command<C> {
   readonly call: number;
   /**
-   * Set to null when the command ends. An outgrown table of `commands` may still refer to this object, and would keep
-   * the payload alive until the next full garbage collection.
+   * Set to null when the command ends, to free the payload early. V8 may keep this object alive through a discarded
+   * hash table of the `commands` map until the next full garbage collection.
    */
   command: C | null;
   /** The tick at which the command times out. */
@@ -26,7 +26,7 @@ export interface Command<C> {
   /** The session in which the command was numbered `sequence`. Null until then. */
   session: number | null;
   sequence: number;
-  /** Copies sent and not yet rejected. */
+  /** How many times the command was sent, minus the rejections. Each remaining copy may still be applied. */
   copiesAtLarge: number;
   /** The reason to report at a timeout: that of the last rejection, if there was one. */
   why: CommandFailure;
@@ -45,7 +45,9 @@ export interface PendingQuery<Q> {
   /** The server that received the query last, or whose answer is arriving. */
   server: NodeId | null;
   why: QueryFailure;
-  /** The server holds the query until this tick, so its silence is no sign of a failure. */
+  /**
+   * The server may hold the query until this tick. Until then, a missing reply does not mean that the server failed.
+   */
   heldUntil: number;
   /** The answer that is arriving in parts: its log index, the number of parts so far, and the undelivered parts. */
   partial: { readonly index: number; count: number; readonly parts: unknown[] } | null;
@@ -205,7 +207,10 @@ export const forgetSession = (s: ClientState<unknown, unknown>, id: number): voi
  */
 const silentTicksMax = 4;
 
-/** Before the client switches servers, records whether the target was silent or merely knew no leader. */
+/**
+ * Called before the client switches servers. If the current server has sent nothing for more than a tick, records it as
+ * silent. A server that did reply, but knew no leader, is not recorded.
+ */
 export const recordSilence = ({ target, heardAt, ticks, silentSince }: ClientState<unknown, unknown>): void => {
   if (target !== null && heardAt < ticks - 1 && !silentSince.has(target)) silentSince.set(target, ticks);
 };

@@ -33,7 +33,8 @@ const sendRun = (s: Client, io: ClientIO, run: readonly Command<unknown>[]): voi
     sendRun(s, io, run.slice(0, middle));
     return sendRun(s, io, run.slice(middle));
   }
-  // Replicas close a connection that sends too much. Retries would fail everywhere, and look like an outage.
+  // Fail an oversized command here. Every replica would close the connection on receiving it, which would look like an
+  // outage.
   if (commands === null || commands.length > commandBytesMax)
     return failCommand(s, io, run[0]!.call, "too large", "no");
   for (const command of run) command.copiesAtLarge++;
@@ -90,8 +91,8 @@ export const execute = (
 };
 
 /**
- * Retries all numbered commands. Those of an earlier session are included, since only the replicas know whether it has
- * expired.
+ * Resends all commands that have a sequence number. That includes commands of an earlier session, because only the
+ * replicas know whether that session has expired.
  */
 export const retryCommands = (s: Client, io: ClientIO, { rules }: Settings): void => {
   const { session } = s;

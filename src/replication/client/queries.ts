@@ -29,7 +29,8 @@ export const query = (
   streams: boolean,
 ): boolean => {
   const bytes = plainBytes(content);
-  // Replicas close a connection that sends too much. Retries would fail everywhere, and look like an outage.
+  // Fail an oversized query here. Every replica would close the connection on receiving it, which would look like an
+  // outage.
   if (isTooLarge(content, bytes)) {
     io.up.result(call, { kind: "failed", why: "too large" });
     return false;
@@ -138,7 +139,7 @@ export const onPart = (
   if (from !== asked.server || partial?.index !== index || number !== partial.count)
     return io.note("a part of another answer", from);
   partial.count++;
-  // A stream may be silent because its reader is slow.
+  // A streamed answer has no timeout between parts, because the server pauses while the caller reads slowly.
   asked.heldUntil = streams ? neverTick : s.ticks + 1 + Math.ceil(partMs / tickMs);
   if (!streams) partial.parts.push(result);
   if (isLast) {

@@ -14,7 +14,8 @@ export const openSession = (s: Client, io: ClientIO): void => {
 
 export const onOpened = (s: Client, io: ClientIO, message: ToClient<never, never> & { kind: "opened" }): void => {
   const { session, commandsMax } = message;
-  // Accept the reply to an earlier request too. If syncs are slow, every reply arrives after the next retry.
+  // Close the session if none is wanted. Otherwise accept it, even if it answers an earlier attempt: with a slow disk,
+  // every reply arrives only after the client has retried.
   if (s.opening === 0) return send(s, io, { kind: "close", session });
   s.opening = 0;
   s.session = { id: session, commandsMax, next: 0 };

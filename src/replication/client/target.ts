@@ -6,7 +6,7 @@ import { retryCommands, retryRefusedCommands } from "./commands.ts";
 import { ask, endPartialAnswers, isOnlyHeld, retryQueries, retryRefusedQueries } from "./queries.ts";
 import { openSession, send } from "./session.ts";
 
-/** Retries all pending requests at the target. */
+/** Resends all pending requests to `s.target`, the server that the client currently uses. */
 const sendAll = (s: Client, io: ClientIO, settings: Settings): void => {
   if (s.target === null) return;
   if (s.session === null && s.unsent.length > 0) openSession(s, io);
@@ -14,7 +14,7 @@ const sendAll = (s: Client, io: ClientIO, settings: Settings): void => {
   retryQueries(s);
 };
 
-/** Sets the target, which may be the same server again, and retries all pending requests there. */
+/** Switches to the server `target`, which may be the current one, and resends all pending requests to it. */
 export const retarget = (s: Client, io: ClientIO, settings: Settings, target: NodeId | null): void => {
   s.target = target;
   s.heard = true;
@@ -24,8 +24,8 @@ export const retarget = (s: Client, io: ClientIO, settings: Settings, target: No
 
 /** Asks the target to forward requests to the leader, and retries the pending ones. */
 const forward = (s: Client, io: ClientIO, settings: Settings, leader: NodeId): void => {
-  // Within the same tick, rejections answer requests that were sent before forwarding began. Later ones mean that the
-  // target has stopped forwarding.
+  // If the client already asked for forwarding in this tick, don't ask again: the server is still rejecting requests
+  // sent before that. A rejection in a later tick means that the server has stopped forwarding.
   if (s.forwarding?.leader === leader && s.forwarding.tick === s.ticks) return;
   io.mark("a follower is asked to forward");
   s.forwarding = { leader, tick: s.ticks };
@@ -41,7 +41,7 @@ export const followHint = (
   from: NodeId,
   { leader, forwards = false }: LeaderHint,
 ): void => {
-  // Late hints from earlier targets are stale.
+  // Ignore a hint from a server that the client no longer uses, since it may be out of date.
   if (from !== s.target) return;
   if (leader !== null && leader !== from && isReachable(s, leader)) retarget(s, io, settings, leader);
   else if (leader !== null && forwards) forward(s, io, settings, leader);
@@ -79,7 +79,8 @@ export const startTicking = (s: Client, io: ClientIO, { retryMs }: Settings): vo
  */
 export const retry = (s: Client, io: ClientIO, settings: Settings): void => {
   if (isOnlyHeld(s)) {
-    // No reply is due. A call that is made just before the next tick must not count as unanswered.
+    // All pending calls are long polls, so the server's silence is expected. Treat it as responsive. Otherwise a call
+    // made just before the next tick would make the client switch servers at once.
     s.heard = true;
     return;
   }

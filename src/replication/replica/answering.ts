@@ -44,8 +44,8 @@ export const resumeAnswering = (s: Replica, io: ReplicaIO): void => {
 };
 
 /**
- * Resets the budget when no input is waiting, since the work delayed nothing. A used-up budget is reset only by its
- * timer.
+ * Called when no input is waiting. The work on queries so far has delayed nothing, so its count starts again from 0. If
+ * the count has already reached the limit, `resumeAnswering` resets it instead.
  */
 export const resetWork = ({ schedule }: Replica): void => {
   if (schedule.work < stepWorkMax) schedule.work = 0;
@@ -57,7 +57,7 @@ export const ask = (s: Replica, io: ReplicaIO, asked: QueryBatch<unknown>): void
   serve(s, io);
 };
 
-/** Queues open queries that are ready to continue. */
+/** Queues queries that can continue: long answers that are due their next part, and long polls that can be answered. */
 export const onDue = (s: Replica, io: ReplicaIO, numbers: readonly number[]): void => {
   for (const number of numbers) addDue(s.schedule, number);
   serve(s, io);
@@ -70,10 +70,13 @@ const drop = (s: Replica, io: ReplicaIO, number: number): void => {
 };
 
 const queriesPerHold = 1_000;
-/** Keeps a long poll well below the default timeout of clients. */
+/** A long poll is held for at most this many times `holdMs`, which stays well below the default timeout of clients. */
 const holdsMax = 4;
 
-/** Each expired long poll costs a reply and a new request, so a client with thousands of them is held for longer. */
+/**
+ * How long to hold a client's long polls. Each poll that expires costs a reply and a new request, so the time grows
+ * with the number of queries that the client has pending.
+ */
 const holdMsOf = ({ schedule }: Replica, { holdMs }: Settings, client: number): number =>
   holdMs * Math.min(holdsMax, 1 + Math.floor((schedule.readers.get(client)?.size ?? 0) / queriesPerHold));
 
@@ -100,7 +103,8 @@ export const onAnswered = (
     const isHeld = answer.kind === "held";
     if (!isHeld && (answer.kind !== "answer" || answer.isLast)) return;
     const id = ids[at]!;
-    // A retry replaces the earlier copy, or the client would get the parts of two states in turn.
+    // If this query is a retry, drop the earlier attempt. Otherwise the client would receive interleaved parts of two
+    // different answers.
     const earlier = schedule.readers.get(client)?.numbers.get(id);
     if (earlier !== undefined) drop(s, io, earlier);
     addOpen(schedule, first + at, { client, id, parts: isHeld ? 0 : 1 });

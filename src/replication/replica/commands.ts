@@ -82,7 +82,10 @@ export const closeSession = (s: Replica, io: ReplicaIO, settings: Settings, sess
   endSession(s, io, session);
 };
 
-/** Evicts an idle session, and proposes the rejected one again. Returns false if no session can be evicted. */
+/**
+ * Called when a client's new session was rejected because the table is full. Evicts an idle session and tries to open
+ * the new one again. Returns false if no session can be evicted.
+ */
 const evictAndReopen = (
   s: Replica,
   io: ReplicaIO,

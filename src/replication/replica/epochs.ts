@@ -5,19 +5,22 @@ import { canForward } from "./forwarding.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { everyMemberKnows } from "./replica-state.ts";
 
-/** The number of possible offsets. It leaves room for as many ids again below the largest safe integer. */
+/** The number of possible offsets. Even above the highest offset, this many ids fit below the largest safe integer. */
 const idOffsets = idOffsetMin / 2;
 const drawAlternatives = 0x400_0000;
 
-/** Adds the clock to the random draws, so that offsets differ even if the draws repeat, as in a shrunk simulation. */
+/**
+ * Picks a random id offset. The wall clock is mixed in, so that offsets differ even if the random numbers repeat, as
+ * they do in a minimized simulation run.
+ */
 const drawIdOffset = (io: ReplicaIO): number => {
   const drawn = io.random("ids", drawAlternatives) * drawAlternatives + io.random("ids", drawAlternatives);
   return idOffsetMin + ((drawn + Math.floor(io.clock("wall") * 1_000)) % idOffsets);
 };
 
 /**
- * Whether no member is known to lack epochs. Members that were never reached may be lost, so they don't block a
- * restore.
+ * Whether a restore can be declared: epochs must be enabled here, and no member may be known to lack support for them.
+ * A member that has not been reached does not block the restore, since it may be gone for good.
  */
 export const canRestore = ({ configuration, features }: Replica, { epochs }: Settings): boolean =>
   epochs !== undefined &&
@@ -29,7 +32,8 @@ const usesEpochs = (s: Replica, io: ReplicaIO, settings: Settings): boolean => {
 };
 
 /**
- * Logs the leader's epoch, once per term. If the log rejects it, the log also rejects the later proposals of this step.
+ * Proposes the leader's epoch entry, once per term. No client request can get ahead of it: if the log rejects this
+ * entry, it also rejects the proposals that follow in the same step.
  */
 export const beginEpoch = (s: Replica, io: ReplicaIO, settings: Settings): void => {
   if (s.epochRequest !== 0 || s.role !== "leader" || !usesEpochs(s, io, settings)) return;

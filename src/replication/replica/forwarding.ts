@@ -69,7 +69,7 @@ export interface ForwardingLimits {
   readonly bytesMax: number;
 }
 
-/** The defaults. */
+/** The default limits for forwarded requests. */
 export const forwardingLimits: ForwardingLimits = { requestsMax: 4_096, bytesMax: 16_777_216 };
 
 /** Whether the leader is known and accepts forwarded requests. */
@@ -159,5 +159,5 @@ const withoutSessions: Module<{
   upon: { request: { send: () => undefined } },
 };
 
-/** For replicas that forward nothing: sessions that never open. */
+/** A stand-in for the connections between replicas, used if forwarding is off. It never connects. */
 export const noSessions = <M>(): Bound<Sessions<M>> => stack(withoutSessions, {}) as unknown as Bound<Sessions<M>>;

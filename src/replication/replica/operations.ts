@@ -6,7 +6,8 @@ import type { OperationRefusal, OperatorAction } from "./replica-port.ts";
 import { everyMemberKnows } from "./replica-state.ts";
 
 const enable = (s: Replica, io: ReplicaIO, request: number, feature: string): void => {
-  // A restart forgets the announced features, but every release with epochs also supports coordination.
+  // A replica forgets on restart which features its peers announced. But if the log has an epoch entry, the members
+  // support epochs, and every release that does also supports the coordination feature.
   const isImplied = feature === coordinationFeature && s.timeline !== null;
   if (!isImplied && !everyMemberKnows(s, io.self, feature)) return endOperation(s, io, request, "unsupported");
   io.log.propose(request, { kind: "enable", timeMs: s.timeMs, feature });

@@ -6,8 +6,8 @@ import { takeBatch } from "./replica-state.ts";
 import { refuseQueries } from "./replies.ts";
 
 /**
- * Above `queriesMax`, a further 10% is reserved for clients with few queries, so that one client cannot starve the
- * others.
+ * Whether the replica can accept these queries. Once `queriesMax` is reached, it accepts another 10%, but only from
+ * clients with few pending queries. So one busy client cannot lock out the others.
  */
 const hasRoom = ({ queries, schedule }: Replica, queriesMax: number, { client, ids }: QueryBatch<unknown>): boolean => {
   const excess = queries + schedule.size + ids.length - queriesMax;

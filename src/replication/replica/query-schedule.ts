@@ -72,8 +72,8 @@ export interface Schedule<Query> {
 type AnySchedule = Schedule<unknown>;
 
 /**
- * A client with this many answers in parts starts no further query, because each one pins a view of the state in
- * memory.
+ * The most multi-part answers that one client may have in progress. Its further queries wait, because each such answer
+ * keeps an old version of the state in memory.
  */
 const streamsMax = 8;
 

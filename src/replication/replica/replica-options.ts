@@ -8,11 +8,14 @@ import type { HashReport } from "./hash-reports.ts";
 import type { ServiceReplica } from "./replica-port.ts";
 import type { ReplicaState } from "./replica-state.ts";
 
-/** The replica's decisions that a known bug can change. */
+/** The replica's decisions that a test can override to inject a known bug. */
 export interface ReplicaRules {
   /** Whether a linearizable query waits for a read index. */
   readonly waitsForLog: () => boolean;
-  /** The run that a follower forwards. It must keep its session and sequence numbers, or duplicates go undetected. */
+  /**
+   * The commands that a follower forwards to the leader. They must keep their session and sequence numbers, or
+   * duplicates go undetected.
+   */
   readonly forwardedAs: (run: CommandRun) => CommandRun;
 }
 

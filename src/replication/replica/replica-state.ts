@@ -95,7 +95,8 @@ export interface ReplicaState<Query> {
   /** Queries that no longer wait for the log. */
   readonly schedule: Schedule<Query>;
   /**
-   * Clients that sent a request for the leader to this replica. They are redirected as soon as there is a new leader.
+   * Clients that this replica turned away because they need the leader. It redirects them as soon as it learns of a new
+   * leader.
    */
   seeking: Set<number>;
   /** Sessions that this leader is evicting, until their `close` entry is applied. */
@@ -223,7 +224,7 @@ export const takeBatch = <Q>(s: ReplicaState<Q>, id: number): readonly QueryBatc
   return batch;
 };
 
-/** This many commands of about 256 bytes take as much memory in the log as one snapshot chunk. */
+/** About this many commands of 256 bytes take as much memory in the log as one snapshot chunk does. */
 const entriesPerChunk = 256;
 /** Snapshots up to this size are cheap enough to take at the minimum interval. */
 const smallChunks = 16;

@@ -26,7 +26,8 @@ import { onHashed, onPeerHash, reportStatus } from "./status.ts";
 const onRefused = (s: Replica, io: ReplicaIO, id: number, reason: Refusal, leader: number | null): void => {
   if (id === s.epochRequest) s.epochRequest = 0;
   if (id === s.spaceRequest) s.handsOver = false;
-  // The refused request may have been an eviction, which must then be possible again.
+  // The refused request may have been the eviction of a session. Forget the pending evictions so that they can be
+  // proposed again.
   else s.closing.clear();
   if (s.operating.has(id)) return endOperation(s, io, id, reason);
   const waiting = s.proposed.get(id);
@@ -124,7 +125,8 @@ export const serviceReplica = <Command, Answer, Query, Result>(
       },
       timer: {
         count(s, io) {
-          // The last member may have been upgraded since the election.
+          // Try again to start an epoch: the last member that lacked the feature may have been upgraded since the
+          // election.
           beginEpoch(s, io, settings);
           countTime(s, io, settings);
         },

@@ -24,7 +24,10 @@ export interface ClientSession<Answer> {
   throttle?: {
     readonly emptyAtMs: number;
     readonly lastDeferred: number;
-    /** The higher rate applies until this time. Null if the session has sent no keep-alive. */
+    /**
+     * Until this time, the session may do more work per millisecond than usual (see `throttle.ts`). Null if the session
+     * has never sent a keep-alive.
+     */
     readonly boostUntilMs: number | null;
   };
 }

@@ -8,7 +8,7 @@ import type { ClientSession, SessionLimits } from "./client-sessions.ts";
  * higher rate until its window has room.
  */
 
-/** Commands with less work are not counted. */
+/** A command that does at most this much work does not count towards the rate limit. */
 const freeWork = 8_192;
 /** The rate at which the bucket drains. */
 const workPerMs = 16_384;
@@ -17,9 +17,12 @@ const burstMs = 250;
 /** One command delays its session by at most a second, however much work it reports. */
 const chargeMax = 1_000 * workPerMs;
 
-/** The higher rate is close to a replica's full speed, but still bounds the work of a step. */
+/**
+ * How many times faster the bucket drains for a client that has no room to send its keep-alives. That is close to a
+ * replica's full speed, but still limits the work in one step.
+ */
 const boostFactor = 16;
-/** The higher rate lasts for several retries. */
+/** How long the bucket drains at the faster rate: long enough for several retries. */
 const boostMs = 1_000;
 
 const unused = { emptyAtMs: 0, lastDeferred: -1, boostUntilMs: null };
@@ -34,7 +37,8 @@ export const charge = (session: ClientSession<unknown>, work: number): void => {
 };
 
 /**
- * Whether an earlier command is still unapplied. Checking only the previous one would not do: it may be a keep-alive.
+ * Whether any earlier command of the session has not been applied yet. It is not enough to check the previous command,
+ * because that may be a keep-alive that overtook deferred commands.
  */
 const followsPending = ({ doneBelow, ends }: ClientSession<unknown>, sequence: number): boolean => {
   for (let earlier = sequence - 1; earlier >= doneBelow; earlier--) if (!ends.has(earlier)) return true;

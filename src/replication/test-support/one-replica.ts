@@ -24,7 +24,7 @@ const text: StateMachine<{ text: string }, string, string, null, string> = {
   query: (state) => state.text,
 };
 
-/** The calls of DSLabs, lab 1. */
+/** The workload of lab 1 of the DSLabs course: two appends, then a read. */
 export const appendAppendGet: readonly Call[] = [
   { request: "execute", args: [1, "x"], until: ["outcome"] },
   { request: "execute", args: [2, "y"], until: ["outcome"] },

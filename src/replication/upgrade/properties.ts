@@ -12,7 +12,9 @@ type Copy = readonly [machine: UnknownMachine, state: unknown];
 type Applied = readonly [index: number, entry: Entry, end: End<unknown>];
 
 const port = "replica.machine";
-/** Maximum distinct queries of a run that are repeated after each later command. */
+/**
+ * After each command, the queries seen so far are run on both versions. This limits how many distinct ones are kept.
+ */
 const queriesMax = 32;
 const slicesMax = 100_000;
 
@@ -155,8 +157,8 @@ const sameAfterRestoring: Comparison = (old, next, command, turn, queries) => {
 };
 
 /**
- * Compares each entry's outcome with the first one seen. A case counts as checked if an old and a new replica applied
- * the entry.
+ * Checks that an entry has the same outcome at every replica. For the statistics, the property counts as checked when
+ * both an old and a new replica have applied the entry.
  */
 const sameOutcomes = (): AnyProperty =>
   property<Map<number, { readonly end: End<unknown>; readonly isOld: boolean; readonly event: EventId }>>({

@@ -2,12 +2,15 @@ import type { ErasedModule } from "../../model/index.ts";
 import type { Entry } from "../entry.ts";
 import type { ReplicaState } from "../replica/replica-state.ts";
 
-/** A known bug that is not a changed rule: takes the correct module and returns a faulty one. */
+/** Injects a bug that no rule can express: takes the correct module and returns a faulty one. */
 type Fault = (correct: ErasedModule) => ErasedModule;
 
 type Replica = ReplicaState<unknown>;
 
-/** A fault applied after a handler. `find` records a value before the handler runs. */
+/**
+ * Injects a bug by running `afterwards` after one of the replica's handlers. `afterwards` receives the value that
+ * `find` read from the state before the handler ran.
+ */
 const afterHandler =
   <T>(table: string, name: string, find: (s: Replica) => T, afterwards: (s: Replica, before: T) => void): Fault =>
   (correct) => {
@@ -29,7 +32,7 @@ const afterHandler =
     };
   };
 
-/** Forwarded requests that are answered stay pending at the follower. */
+/** Bug: a follower keeps a forwarded request in its pending list after the reply has arrived. */
 export const keepsForwarded: Fault = afterHandler(
   "forwards",
   "deliver",
@@ -43,7 +46,7 @@ export const keepsForwarded: Fault = afterHandler(
   },
 );
 
-/** The bytes of forwarded commands stay counted when they are answered. */
+/** Bug: a follower does not subtract the bytes of a forwarded command after the reply has arrived. */
 export const keepsForwardedBytes: Fault = afterHandler(
   "forwards",
   "deliver",
@@ -53,7 +56,7 @@ export const keepsForwardedBytes: Fault = afterHandler(
   },
 );
 
-/** Commands that the log refused stay counted. */
+/** Bug: a replica still counts a command as pending after the log has refused it. */
 export const keepsRefusedCommands: Fault = afterHandler(
   "log",
   "refused",

@@ -10,10 +10,10 @@ const limits = {
   forwarding: { requestsMax: 2, bytesMax: 45 },
 } as const;
 
-/** The encoded size of one addition. Two in one message take 27 bytes. */
+/** The encoded size of a message's commands if it has only one. Two commands together take 27 bytes. */
 const commandBytesMin = 23;
 
-/** Reaches every limit on a replica's pending requests. */
+/** A scenario in which clients send so many requests that a replica reaches each of its limits. */
 export const serviceLimitsScenario: AnyScenario = replicate(counterMachine, {
   limits: { commandsMax: 2 },
   replica: limits,
@@ -38,7 +38,7 @@ export const serviceLimitsScenario: AnyScenario = replicate(counterMachine, {
 
 const fewSessions = { sessionsMax: 2, commandsMax: 2 } as const;
 
-/** Has more clients than the service has sessions. */
+/** A scenario with more clients than the service allows sessions. */
 export const sessionLimitsScenario: AnyScenario = replicate(counterMachine, {
   // A session may be evicted after a twelfth of `expiryMs`, which is longer than the fault window.
   limits: { ...fewSessions, expiryMs: 7_200 },

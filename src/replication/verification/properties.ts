@@ -10,7 +10,7 @@ import type { HashReports } from "../replica/hash-reports.ts";
 
 /** Counts for all commands with equal content, which the properties cannot tell apart. */
 interface Tally {
-  /** The number of requests, of outcomes that report no effect, and of outcomes that report an effect. */
+  /** `asked` counts the requests. The next two fields count the outcomes that said "not applied" and "applied". */
   asked: number;
   without: number;
   withEffect: number;
@@ -167,8 +167,8 @@ export const sameStateAtIndex = (id = "SMR2"): AnyProperty =>
   });
 
 /**
- * SMR3: no replica indicates `diverged`. A case counts as checked when a replica has compared two hashes, which the
- * property reads from the module at the path `replica`.
+ * SMR3: no replica reports that its state has diverged. For the statistics, the property counts as checked each time a
+ * replica compares its hash with a peer's. `replica` is the path of the module that compares them.
  */
 export const noAlarm = (id = "SMR3", replica = "replica"): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly comparedAt: (number | undefined)[] }>({

@@ -20,7 +20,7 @@ interface Seen {
 
 interface Known<State> {
   readonly nodes: readonly NodeId[];
-  /** By index, the first state that was seen after it. */
+  /** For each log index, the state of the first replica that was seen at that index. Others are compared with it. */
   readonly states: Map<number, Seen>;
   /** The last index at which each replica was inspected. */
   readonly at: Map<NodeId, number>;

@@ -25,7 +25,10 @@ const sumOf = <T>(all: Iterable<T>, amountOf: (one: T) => number): number => {
   return sum;
 };
 
-/** The module states at a path, of the process that took the last step or else of all processes. Clients have none. */
+/**
+ * Yields the state of the module at `path`: for the process that just took a step, or for all processes if there is no
+ * such process. Clients are skipped, because they don't have the module.
+ */
 const statesOf = function* <S>(
   look: Inspection,
   nodes: readonly NodeId[],
@@ -94,7 +97,10 @@ const forwardedRequestsEnd = (): AnyProperty =>
     },
   });
 
-/** A limited quantity in the module state at `path`. One more item adds at least `sizeMin`. */
+/**
+ * How to measure something that has a limit, such as the bytes in a queue. `amountOf` reads it from the state of the
+ * module at `path`. `sizeMin` is the size of the smallest item, so the queue is full once that no longer fits.
+ */
 interface Measure<S> {
   readonly path: string;
   readonly max: number;
@@ -103,7 +109,8 @@ interface Measure<S> {
 }
 
 /**
- * A quantity never exceeds its limit. A case counts as checked when the quantity falls again after reaching the limit.
+ * Checks that a measured amount never exceeds `max`. For the statistics, the property counts as checked each time the
+ * amount has reached the limit and drops again.
  */
 const limit = <S>(id: string, text: string, { path, max, sizeMin = 1, amountOf }: Measure<S>): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly before: number[] }>({

@@ -10,7 +10,8 @@ export type ServiceCall<Command, Query> =
 export type CallMaker<Command, Query> = (draw: Draw, client: number, call: number) => ServiceCall<Command, Query>;
 
 /**
- * The indications that a client waits for after a call. The first `ahead` calls wait for none, and later ones for any.
+ * Says what a client waits for before it makes its next call. If `ahead` is 0, it waits until this call has ended.
+ * Otherwise it makes the first `ahead` calls without waiting, and after each later call waits until any call ends.
  */
 const untilOf = ({ kind }: ServiceCall<unknown, unknown>, at: number, ahead: number): Pick<Call, "until"> => {
   if (at < ahead) return {};
@@ -30,9 +31,7 @@ interface Clients {
   readonly clients: number;
   readonly calls: number;
   readonly pauseMs: number;
-  /**
-   * How many calls a client may be ahead, so that at most `aheadMax + 1` are pending. With 0 it waits for each call.
-   */
+  /** How many earlier calls may still be pending when a client starts a new one. With 0 it makes one call at a time. */
   readonly aheadMax: number;
 }
 

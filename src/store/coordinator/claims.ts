@@ -11,7 +11,7 @@ import {
 
 /** The fraction of a lease that a client relies on, since the leader's clock may run 1% faster. */
 const trustedShare = 0.99;
-/** Renewals within one time to live. */
+/** How many times the client renews a lease during its time to live. */
 const renewalsPerTtl = 4;
 
 /** The claim's key in the queue of its lock. */
@@ -67,8 +67,8 @@ export const extend = (
 };
 
 /**
- * Reports a claim as acquired. Checks the deadline first, since after a pause an answer may be handled before the
- * timer.
+ * Tells the caller that it holds the lease or lock, unless the lease has already run out. That can happen if the
+ * process was paused and handles the store's answer before the expiry timer.
  */
 export const reportAcquired = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
   const claim = s.claims.get(id)!;

@@ -3,16 +3,20 @@ import type { Service } from "../../replication/client/client-options.ts";
 import type { Bytes, ChangesRequest, StoreAnswer, StoreCommand, StoreQuery, StoreResult } from "../index.ts";
 import type { Coordinator, LockRequest } from "./coordinator-port.ts";
 
-/** The client's decisions that a known bug can change. */
+/** The client's decisions that a test can override to inject a known bug. */
 export interface CoordinatorRules {
   /** The revision after which a watch resumes, once it has all events up to `until`. */
   readonly resumesAfter: (until: number) => number;
   /** Whether a watch continues although changes that it has not seen were compacted. */
   readonly skipsCompacted: () => boolean;
-  /** The time from which a renewal counts. The replicas may have applied it right after it was sent. */
+  /**
+   * The time from which the client counts a renewed lease. It must be the time of sending, because the replicas may
+   * have applied the renewal right then.
+   */
   readonly renewedAt: (sentMs: number, answeredMs: number) => number;
   /**
-   * Whether a waiter rereads the queue when its predecessor is gone. The predecessor may have been only a waiter too.
+   * Whether a waiter rereads the lock's queue when the key ahead of it is deleted. It must: that key may have belonged
+   * to another waiter that gave up, while the lock is still held.
    */
   readonly rereadsQueue: () => boolean;
 }

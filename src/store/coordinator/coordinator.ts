@@ -44,7 +44,7 @@ const onOutcome = (
   else if (purpose === "revoke") onReleased(s, io, id);
   else if (outcome.kind === "answer") onAnswer(s, io, rules, id, outcome.answer);
   else if (s.claims.get(id)!.lease === 0 || outcome.why === "too large") endClaim(s, io, id, outcome);
-  // The lease's expiry bounds these retries.
+  // Retry the failed call. The retries end at the latest when the lease expires.
   else if (purpose === "renew") io.timers.renew.set(retryMs, id);
   else io.timers.retry.set(retryMs, id);
 };

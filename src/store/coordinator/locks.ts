@@ -33,7 +33,10 @@ export const holderRequest = (prefix: Bytes): RangeRequest => ({
   limit: 1,
 });
 
-/** If thousands of waiters joined at once, their renewals would queue behind each other, expire, and all start over. */
+/**
+ * The most waiters that may be joining lock queues at one time. If thousands joined at once, their lease renewals would
+ * be delayed until the leases expired, and all of them would have to start over.
+ */
 const joiningMax = 128;
 
 /** Starts waiters from the backlog, up to the limit. */

@@ -49,7 +49,8 @@ const resultUnlessRange = (state: KeyValueState, query: StoreQuery, limits: Limi
     const why = query.kind === "changes" ? keysRefusal(query.keys, limits) : null;
     return why === null ? queryCoordination(state, query, limits) : refusal(state, why);
   }
-  // Clients enable the feature before they watch. So this watch began on an earlier store, whose history is lost.
+  // Watches are not enabled here, yet clients enable them before they watch. So this watch began on an earlier store,
+  // whose history is lost.
   if (isCoordinationQuery(query) && query.kind === "changes" && state.history !== null)
     return compactedBefore(state, state.revision + 1);
   const why = isRangeRequest(query) ? keysRefusal(query as RangeRequest, limits) : "malformed";
@@ -65,7 +66,8 @@ const partOf = (
   cursor: RangeCursor | null,
   limits: Limits,
 ): Part<StoreResult> => {
-  // Only the first part may be a refusal: released clients would take a later one for the end of the range.
+  // Validate the query only for its first part. Existing clients would mistake a refusal in a later part for the end of
+  // the range.
   const result = cursor === null ? resultUnlessRange(state, query, limits) : null;
   if (result !== null) {
     const scanned = result.kind === "changes" ? scanWork(state.history!, (query as ChangesRequest).after) : 0;

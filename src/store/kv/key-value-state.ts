@@ -38,8 +38,8 @@ export interface KeyValueState {
   /** The generation for copy-on-write. Writes change nodes of this edition in place, and copy older ones. */
   edition: number;
   /**
-   * Null on PBFT. Snapshots include the history only once `coordination` is enabled, so replicas may differ in its part
-   * up to `enabledAt`. Queries may read that part, but commands must not.
+   * The recent changes, or null if the store runs on PBFT. Snapshots include them only once `coordination` is enabled,
+   * so replicas may disagree about the changes up to `enabledAt`. Queries may read those, but commands must not.
    */
   history: History | null;
   /** Null until the coordination feature is enabled. */
@@ -141,7 +141,8 @@ export const oldestAgreed = ({ history, coordination }: KeyValueState): number =
   Math.max(history!.oldest, coordination!.enabledAt + 1);
 
 /**
- * The oldest revision that a command may read. `enabledAt` itself is readable, since that takes only the later changes.
+ * The oldest revision that a command may read. It can be as old as `enabledAt`, because reconstructing a revision needs
+ * only the changes made after it.
  */
 export const oldestReadable = (state: KeyValueState): number => {
   const { enabledAt, compacted } = state.coordination!;

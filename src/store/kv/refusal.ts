@@ -16,7 +16,7 @@ export const compactedBefore = (state: KeyValueState, oldest: number): KeyValueR
 /** Why the store cannot be read as it was at a revision, or null. */
 export const revisionRefusal = (state: KeyValueState, revision: number, oldest: number): KeyValueRefused | null => {
   if (revision > state.revision) return refusal(state, "future revision");
-  // The current revision can be read even if its own changes are unknown.
+  // The current revision is always readable, even if the history is empty and starts only after it.
   const readable = oldest === state.revision + 1 ? state.revision : oldest;
   return revision < readable ? compactedBefore(state, readable) : null;
 };

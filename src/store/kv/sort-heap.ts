@@ -44,8 +44,8 @@ const rankAt = { value: valueRankAt, create: createRevisionAt, mod: modRevisionA
 const comparisonWork = 2;
 
 /**
- * The cost of comparing a key. Long keys may differ only in their last byte, but comparing is far cheaper than
- * returning.
+ * The work charged for comparing a key: one unit per 32 bytes. A comparison may have to read the whole key, but that is
+ * far cheaper than returning it to a client.
  */
 export const keyComparisonWork = (key: Bytes): number => key.length >>> 5;
 
@@ -78,7 +78,10 @@ const replaceRoot = (heap: SortHeap, row: Row, meter: Meter): void => {
   rows[at] = row;
 };
 
-/** Adds a key, if it belongs to this pass. */
+/**
+ * Offers a key to the heap. The key is skipped if an earlier pass has already returned it. If the heap is full, the key
+ * that sorts last is dropped and left for the next pass.
+ */
 export const pushKey = (heap: SortHeap, key: Bytes, values: LeafValues, at: number, meter: Meter): void => {
   const { rows, lastReturned } = heap;
   const row = { key, rank: rankAt[heap.by](values, at), values, at };

@@ -46,8 +46,8 @@ export interface CommandContext {
   readonly storeBytesMax: number;
   readonly meter: Meter;
   /**
-   * False for an entry that older releases may apply too. Then the meter has no limit, and queues have no special
-   * rules.
+   * False if replicas of older releases may apply this log entry too. To get the same result as they do, the command
+   * then has no work limit, and the rules in `queue-rules.ts` do not apply.
    */
   readonly isMetered: boolean;
 }
@@ -105,8 +105,8 @@ const performPut = (state: KeyValueState, command: Put, { meter, isMetered }: Co
 };
 
 /**
- * Caps the cost of a deletion. The history records each deleted key, but is simply cleared if there are more than it
- * holds.
+ * A deletion is charged for at most this many keys. A larger one costs no more, because the history is then cleared
+ * instead of recording each deleted key.
  */
 const deletedKeysCountedMax = 100_000;
 

@@ -10,10 +10,13 @@ interface Place {
   readonly at: number;
 }
 
-/** The most bytes that a number can hold exactly. */
+/** A JavaScript number can represent an integer of at most six whole bytes exactly. */
 const rankBytes = 6;
 
-/** The first bytes of a value as a number. If two ranks differ, they are in the order of their values. */
+/**
+ * Returns the first six bytes of a value as one number, for fast sorting. If these numbers differ for two values, the
+ * smaller number belongs to the value that sorts first.
+ */
 export const valueRankAt = (values: LeafValues, at: number): number => {
   const [bytes, from, length] = [arrayAt(values, at), offsetAt(values, at), lengthAt(values, at)];
   let rank = 0;
@@ -33,9 +36,12 @@ const equalWords = (one: DataView, other: DataView, length: number): number => {
   return equal;
 };
 
-/** For shorter values, creating a `DataView` costs more time than it saves. */
+/**
+ * Values of at least this length are compared four bytes at a time. For shorter ones, creating a `DataView` costs more
+ * time than it saves.
+ */
 const viewBytesMin = 256;
-/** Comparing a byte is cheaper than returning it. */
+/** Comparing this many bytes costs one unit of work, the same as returning one byte to a client. */
 const bytesPerWork = 8;
 
 /** Negative if the first value precedes the second in the order of the bytes, 0 if they are equal. */

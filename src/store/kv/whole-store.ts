@@ -23,7 +23,10 @@ export interface WholeStore {
   readonly entries: Uint8Array;
 }
 
-/** Two lengths of 4 bytes, and three numbers of 8. */
+/**
+ * The size of the header before each key: the lengths of the key and the value (4 bytes each), then the creation
+ * revision, the modification revision and the version (8 bytes each).
+ */
 const headBytes = 32;
 
 /** Encodes a store. */

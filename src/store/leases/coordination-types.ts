@@ -67,7 +67,10 @@ export interface CoordinationLimits {
   readonly leasesMax: number;
   readonly ttlMsMin: number;
   readonly ttlMsMax: number;
-  /** Added to every lease. The service time advances in steps, and the next step may come right after a renewal. */
+  /**
+   * Extra time added to every lease. The service time advances in steps, and a step right after a renewal would
+   * otherwise shorten the lease.
+   */
   readonly graceMs: number;
   /** Maximum changes in the history. */
   readonly changesMax: number;
@@ -77,7 +80,7 @@ export interface CoordinationLimits {
   readonly eventsMax: number;
 }
 
-/** The defaults. */
+/** The default limits of leases and of the history. */
 export const coordinationLimits: CoordinationLimits = {
   leasesMax: 100_000,
   ttlMsMin: 500,

@@ -7,9 +7,9 @@ export const leaseTables = ["ttlMs", "expiryMs", "byExpiry", "ofKey", "keys"] as
 export type LeaseTable = (typeof leaseTables)[number];
 
 /**
- * All leases, as ordered tables of positive numbers. The tables are trees like that of the keys, so a view or a hash
- * takes constant time. `ttlMs` and `expiryMs` are keyed by lease. The others have lease ids as values: `byExpiry` is
- * keyed by expiry and lease, `ofKey` by key, and `keys` by lease and key.
+ * All leases, in five sorted tables. Each table is a tree like the one that holds the store's keys, so copying or
+ * hashing it takes constant time. `ttlMs` and `expiryMs` map a lease to these times. `ofKey` maps a key to its lease.
+ * `byExpiry` lists the leases in order of expiry, and `keys` lists the keys of each lease.
  */
 export type Leases = Record<LeaseTable, TreeNode>;
 

@@ -51,12 +51,12 @@ export const withoutQueued = (index: TreeNode, root: TreeNode, from: Bytes, end:
   return keysIn(index, from, end, 1).length === 0 ? index : treeDeleteRange(index, from, end);
 };
 
-/** Longer reads of a queue are sorted like any other range. */
+/** A read that needs more keys of a queue than this does not use the index, and sorts the range instead. */
 const candidatesMax = 256;
 
 /**
- * A superset of the keys that a request returns, including the first one beyond its limit. Null if the index cannot
- * serve the request.
+ * Uses the index to find the keys that a request may return, plus at least the next key after its limit if there is
+ * one. Returns null if the index does not help with this request.
  */
 export const queueCandidates = (index: TreeNode, request: RangeRequest): Bytes[] | null => {
   const { key: queue, end, sort, limit = 0, createRevisionMin = 0, createRevisionMax = 0 } = request;

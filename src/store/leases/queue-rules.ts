@@ -4,8 +4,8 @@ import type { KeyValueOperation } from "../kv/key-value-types.ts";
 import { queueOf } from "./queue-index.ts";
 
 /*
- * Special rules for the keys of locks and elections. They apply only to metered commands, which older releases never
- * see.
+ * Special rules for the keys that form the queues of locks and elections. They apply only once every replica runs a
+ * release that has them (see `CommandContext.isMetered`), because older releases would compute a different state.
  */
 
 type Put = KeyValueOperation & { readonly kind: "put" };
@@ -17,9 +17,9 @@ type Put = KeyValueOperation & { readonly kind: "put" };
 export const leaseAfter = (state: KeyValueState, { key, lease = 0 }: Put): number =>
   lease === 0 && queueOf(key) !== null ? leaseOfKey(state, key) : lease;
 
-/** A full store still accepts up to this many holders and waiters. */
+/** Even if the store is over its quota, it accepts up to this many keys of lock holders and waiters. */
 const reservedKeysMax = 10_000;
-/** Maximum bytes of key and value for each of them. */
+/** Maximum bytes of key and value for a lock's key that is accepted over the quota. */
 const reservedKeyBytesMax = 4_096;
 
 /** Whether a command may exceed the quota because it only joins a queue: a job that frees space may need a lock. */

@@ -32,7 +32,7 @@ const withEnd = (command: KeyValueOperation): KeyValueOperation => {
   return hasEnd ? { ...command, end: `${command.end}\0` } : command;
 };
 
-/** Compares with one more than the requested version. */
+/** Bug: a transaction's version conditions compare with the requested version plus one. */
 const offByOne = (command: KeyValueOperation): KeyValueOperation => {
   if (command.kind !== "transaction") return command;
   const compare = command.compare.map((each) => (each.target === "value" ? each : { ...each, value: each.value + 1 }));

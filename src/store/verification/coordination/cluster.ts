@@ -25,7 +25,10 @@ export type CoordinationRules = CoordinatorRules & UsageRules;
 
 /** How the store is configured and used. */
 export interface UsageRules {
-  /** The grace period of a lease if the leader counts time in steps. The next step may come right after the grant. */
+  /**
+   * The extra time added to each lease. The leader's time advances in steps of `stepMs`, and a step right after the
+   * grant would otherwise shorten the lease.
+   */
   readonly graceMs: (stepMs: number) => number;
   /** The conditions of a write under a lock. */
   readonly conditionsOfWrite: (fence: KeyValueCompare) => readonly KeyValueCompare[];

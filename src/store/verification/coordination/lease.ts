@@ -8,7 +8,10 @@ import { guarantee, type Observations, requestsEnd } from "./observations.ts";
 type Spec = {
   provides: {
     readonly requests: {
-      /** Acquires a lease, renews it once, and puts a key with it until two calls were refused. */
+      /**
+       * Acquires a lease, renews it once, and then lets it expire. Keeps writing a key with that lease until the store
+       * has refused two calls.
+       */
       readonly abandon: (ttlMs: number, pauseMs: number) => void;
     };
     readonly indications: Observations;

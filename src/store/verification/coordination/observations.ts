@@ -7,9 +7,9 @@ type Untimed<Record> = Record extends unknown ? Omit<Record, "startMs" | "endMs"
 
 /** What a simulated client reports. The simulator supplies the times, since the clocks of clients differ. */
 export type Observations = {
-  /** Starts the interval of the next observation: a call is made, or a lock is acquired. */
+  /** Marks the start time of the next observation. A client emits it when it makes a call or acquires a lock. */
   readonly begins: () => void;
-  /** An observation since `begins`. A lock is reported repeatedly while it is held. */
+  /** Something that the client observed between `begins` and now. A lock is reported repeatedly while it is held. */
   readonly observed: (record: Untimed<CoordinationRecord>) => void;
   /** The client is ready for its next request. */
   readonly done: () => void;

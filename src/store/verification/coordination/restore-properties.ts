@@ -79,7 +79,7 @@ const oldHolderRefused: Check = (write, before) => {
 const oldWatchEnds: Check = (news, { seen, restoredAtUs }) => {
   if (news.kind === "watch ended") return news.why === "compacted" ? null : `a watch ends with "${news.why}"`;
   if (news.kind !== "changes") return undefined;
-  // In the simulation, the floor of a restore is its time in microseconds.
+  // A simulated restore raises the revision to `restoredAtUs`, so any lower revision is from before the restore.
   const isOld = seen.some(
     (one) => one.kind === "changes" && one.node === news.node && one.watch === news.watch && one.until < restoredAtUs,
   );

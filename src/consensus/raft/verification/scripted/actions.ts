@@ -8,7 +8,10 @@ type Action = (cluster: ScriptedCluster, parts: Placeholders) => void;
 
 const settleMax = 10_000;
 
-/** Delivers messages among these servers until none is in transit. `kinds` restricts which messages are delivered. */
+/**
+ * Delivers the messages between the servers in `among`, and the replies that they cause, until none is left. If `kinds`
+ * is given, messages of other kinds stay in transit.
+ */
 const settle = (cluster: ScriptedCluster, among: readonly NodeId[], kinds?: readonly string[]): void => {
   const isSelected = ({ from, to, message }: Flight): boolean =>
     among.includes(from) && among.includes(to) && (kinds === undefined || kinds.includes(message.kind));
@@ -22,7 +25,9 @@ const settle = (cluster: ScriptedCluster, among: readonly NodeId[], kinds?: read
 
 const allServers = (cluster: ScriptedCluster): readonly NodeId[] => cluster.servers.map(({ id }) => id);
 
-/** The matching messages in transit. A script that refers to messages that don't exist is an error. */
+/**
+ * Returns the messages in transit that satisfy `matches`. Throws if there are none, which is a mistake in the script.
+ */
 const inTransit = (cluster: ScriptedCluster, matches: (flight: Flight) => boolean): readonly Flight[] => {
   const found = cluster.flights.filter(matches);
   assert(found.length > 0, "no such message is in transit");
@@ -37,7 +42,10 @@ const forEachInTransit = (
   for (const flight of inTransit(cluster, matches)) handler(flight);
 };
 
-/** Fires the election timeout. A server that still follows a leader must first time that leader out. */
+/**
+ * Makes a server start an election. If it still follows a leader, first fires its `silence` timer, which tells it that
+ * the leader has sent nothing for too long.
+ */
 const startElection = (cluster: ScriptedCluster, node: NodeId): void => {
   if (cluster.servers[node]?.isArmed("silence") === true) cluster.fire(node, "silence");
   cluster.fire(node, "election");
@@ -59,7 +67,7 @@ const changeOf = (words: readonly string[]): MembershipChange => {
 
 const action = (text: string, handler: Action): LinePattern<Action> => ({ form: text, handler });
 
-/** The actions that a line of a script can name. */
+/** The actions that a script can use: the syntax of each line, and the function that executes it. */
 export const actions: readonly LinePattern<Action>[] = [
   action("S starts an election", (cluster, { s }) => startElection(cluster, s)),
   action("S is elected by LIST", (cluster, { s, list }) => {

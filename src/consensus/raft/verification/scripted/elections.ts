@@ -1,6 +1,6 @@
 import type { Situation } from "./situation.ts";
 
-/** Scripts on elections, pre-votes and leaders that step down. */
+/** Scripts that test elections, pre-votes, and when a leader steps down. */
 export const elections: readonly Situation[] = [
   {
     name: "campaign",

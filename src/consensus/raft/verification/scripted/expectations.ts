@@ -5,14 +5,17 @@ import type { LinePattern, Placeholders } from "./line-patterns.ts";
 import type { ScriptedCluster } from "./scripted-cluster.ts";
 import { membersText, nameOf, roleText } from "./transcript-text.ts";
 
-/** Describes the actual state, in the syntax of an expectation. */
+/** Describes the cluster's actual state in the words of a script, such as `s2 follows s1 in term 1`. */
 type Describe = (cluster: ScriptedCluster, parts: Placeholders) => string;
 
 const orNothing = (words: readonly string[]): string => (words.length === 0 ? "nothing" : words.join(" "));
 
 const role: Describe = (cluster, { s }) => `${nameOf(s)} ${roleText(cluster.servers[s]!.state)}`;
 
-/** The terms of a server's entries, such as `1 1 2`. A log that starts after a snapshot at index 3 reads `..3 2`. */
+/**
+ * Formats a server's log as the terms of its entries, such as `1 1 2`. If a snapshot has replaced the entries up to
+ * index 3, the text starts with `..3`.
+ */
 const logText = (cluster: ScriptedCluster, node: NodeId): string => {
   const { first, entries } = cluster.servers[node]!.log;
   const terms = entries.map((entry) => `${(entry as Entry<string>).term}`);
@@ -33,7 +36,10 @@ const voteText = (cluster: ScriptedCluster, { s }: Placeholders): string => {
 
 const expectation = (form: string, handler: Describe): LinePattern<Describe> => ({ form, handler });
 
-/** The expectations that can follow `then`. One holds if its text equals the description of the actual state. */
+/**
+ * The assertions that a script can make, such as `then s1 leads in term 1`. Each handler describes the actual state in
+ * the same words. The assertion passes if that description equals the text after `then`.
+ */
 export const expectations: readonly LinePattern<Describe>[] = [
   expectation("S leads in term N", role),
   expectation("S follows TO in term N", role),

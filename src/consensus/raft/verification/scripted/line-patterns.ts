@@ -1,6 +1,9 @@
 import { assert, type NodeId } from "../../../../model/index.ts";
 
-/** The values of a line's placeholders. Placeholders that its pattern lacks are -1, 0 or empty. */
+/**
+ * The values parsed from a line of a script. For example, the pattern `S proposes WORDS` and the line `s1 proposes a b`
+ * give `s: 0` and `words: ["a", "b"]`. Fields that the pattern does not use are -1, 0 or empty.
+ */
 export interface Placeholders {
   readonly s: NodeId;
   readonly to: NodeId;
@@ -11,7 +14,7 @@ export interface Placeholders {
   readonly kind: string;
 }
 
-/** A pattern for a line of a script, and its handler. Words in capitals are placeholders. */
+/** The syntax of one kind of script line, such as `S crashes`, and its handler. Words in capitals are placeholders. */
 export interface LinePattern<T> {
   readonly form: string;
   readonly handler: T;

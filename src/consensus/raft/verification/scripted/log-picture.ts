@@ -6,7 +6,10 @@ import type { RaftState } from "../../raft-state.ts";
 import { raftProperties } from "../invariants/figure-3.ts";
 import { bareSessions } from "../scenarios/bare-sessions.ts";
 
-/** The logs of all servers, as lectures draw them: for each server, the terms of its entries from index 1 on. */
+/**
+ * The logs of all servers, with each entry reduced to its term. In `[[1, 2], [1]]`, the first server has entries of
+ * terms 1 and 2, and the second server has one entry of term 1.
+ */
 export type LogPicture = readonly (readonly number[])[];
 
 type Look = Parameters<Goal["reached"]>[0];
@@ -17,7 +20,10 @@ const termsIn = (look: Look, node: number): readonly number[] =>
 const isPrefix = (part: readonly number[], whole: readonly number[]): boolean =>
   part.length <= whole.length && part.every((term, at) => term === whole[at]);
 
-/** Prunes the states that cannot lead to these logs: a server has another entry, or a later term. */
+/**
+ * Tells the search which states to skip: those in which a server's log is not a prefix of its target in `logs`, or a
+ * server's term is higher than `term`.
+ */
 const contradictions = (logs: LogPicture, term: number): NonNullable<Goal["avoids"]> => ({
   text: `a log has an entry that is not in the picture, or a server a term after ${term}`,
   states: (look) =>
@@ -26,7 +32,10 @@ const contradictions = (logs: LogPicture, term: number): NonNullable<Goal["avoid
     ),
 });
 
-/** Two goals for a term: its leader has appended its first entry, and the logs match the picture up to that term. */
+/**
+ * Returns two search goals for one term. The first is reached when the term's leader has appended its first entry. The
+ * second is reached when every server has exactly its entries of `picture` up to and including that term.
+ */
 const goalsOfTerm = (picture: LogPicture, term: number): readonly Goal[] => {
   const logs = picture.map((log) => log.filter((each) => each <= term));
   const avoids = contradictions(logs, term);
@@ -51,13 +60,17 @@ const goalsOfTerm = (picture: LogPicture, term: number): readonly Goal[] => {
 };
 
 /**
- * Splits the search for a picture into intermediate goals, two for each term, in ascending order. Each search prunes
- * the states that contradict the picture. So it misses runs that need entries which are later overwritten.
+ * Splits the search for a run that produces the logs in `picture` into smaller searches, two for each term. They skip
+ * every state in which a log has an entry that is not in `picture`. So they cannot find a run in which an entry is
+ * appended and later overwritten.
  */
 export const goalsOfLogs = (picture: LogPicture): readonly Goal[] =>
   [...new Set(picture.flat())].sort((one, other) => one - other).flatMap((term) => goalsOfTerm(picture, term));
 
-/** A scenario whose goals lead to a picture. Its servers follow figure 2, and the last one receives one command. */
+/**
+ * Builds a scenario in which to search for a run that produces the logs in `picture`. The servers run basic Raft, as in
+ * figure 2 of the Raft paper. A client sends one command to the last server.
+ */
 export const logsScenario = (id: string, title: string, picture: LogPicture): AnyScenario => {
   const goals = goalsOfLogs(picture);
   const ids = goals.map((goal) => goal.id);
@@ -84,7 +97,7 @@ export const logsScenario = (id: string, title: string, picture: LogPicture): An
   });
 };
 
-/** Searches for a run that ends in the three logs of the picture. */
+/** An exercise from MIT's lectures: can three Raft servers end up with logs whose entries have these terms? */
 export const couldTheseLogsBe: AnyScenario = logsScenario(
   "raft/could-these-logs-be",
   "Three logs: 3, 3 3 4 and 3 3 5",

@@ -1,6 +1,6 @@
 import type { Situation } from "./situation.ts";
 
-/** Scripts on membership changes. */
+/** Scripts that test adding and removing servers. */
 export const membership: readonly Situation[] = [
   {
     name: "confchange-add-single",

@@ -11,13 +11,15 @@ import type { Situation } from "./situation.ts";
 export interface Performance {
   /** The transcript: each line of the script, followed by its effects. */
   readonly text: string;
-  /** The expectations that failed, each with the actual state. */
+  /** One message for each `then` line that failed. It quotes the line and describes the actual state. */
   readonly wrong: readonly string[];
-  /** The number of expectations in the script. */
+  /** The number of `then` lines in the script. */
   readonly claims: number;
   /** The violated safety properties of Raft. */
   readonly violations: readonly Violation[];
-  /** Whether all expectations hold, and exactly the properties in the script's `breaks` were violated. */
+  /**
+   * True if every `then` line passed, and the violated properties are exactly those that the script lists in `breaks`.
+   */
   readonly passed: boolean;
   /** @deprecated Use `passed`. */
   readonly isAsSaid: boolean;
@@ -55,7 +57,11 @@ class ScriptRunner {
     this.cluster.lines.length = 0;
   }
 
-  /** Runs one line: a comment (`#`), actions without output (in parentheses), an expectation (`then`), or an action. */
+  /**
+   * Runs one line of a script. A line that starts with `#` is a comment, and one that starts with `then` is an
+   * assertion. Any other line is an action. Actions in parentheses run too, but their effects are left out of the
+   * transcript.
+   */
   line(line: string): void {
     this.cluster.lineNumber++;
     if (line.startsWith("#")) {

@@ -1,6 +1,6 @@
 import type { Situation } from "./situation.ts";
 
-/** Scripts on read indexes and leases. */
+/** Scripts that test linearizable reads, which the leader confirms either with heartbeats or by holding a lease. */
 export const reads: readonly Situation[] = [
   {
     name: "stale-read",

@@ -1,7 +1,7 @@
 import { figure2Rules } from "../../raft-rules.ts";
 import type { Situation } from "./situation.ts";
 
-/** Scripts on log replication and the commit rule. */
+/** Scripts that test log replication, and when an entry counts as committed. */
 export const replication: readonly Situation[] = [
   {
     name: "probe-and-replicate",

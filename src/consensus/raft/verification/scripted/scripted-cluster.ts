@@ -45,7 +45,10 @@ export interface ScriptedRequest {
   readonly label: string;
 }
 
-/** The indications that a server has emitted since its last start. */
+/**
+ * What a server has reported since it last started: the commands it applied, the requests it refused, and the reads it
+ * answered.
+ */
 interface Indications {
   applied: string[];
   readonly refused: string[];
@@ -56,7 +59,10 @@ const model: SystemModel = { network: "fair-loss", nodes: "crash-recovery", timi
 const channel = "raft";
 const roundsMax = 10_000;
 
-/** Checked in every script: the five properties of the paper, one vote per term, and Raft's other invariants. */
+/**
+ * The properties that are checked in every script: the five from figure 3 of the Raft paper, "one vote per term", and
+ * further invariants of the log and the membership.
+ */
 const safety = (): readonly AnyProperty[] => [
   ...raftProperties(""),
   at("sessions", oneVote("")),
@@ -67,19 +73,19 @@ const safety = (): readonly AnyProperty[] => [
 const link = (from: NodeId, to: NodeId): string => `${from}>${to}`;
 
 /**
- * A cluster of production Raft servers that a script controls. The script chooses every timeout, delivery, loss, crash
- * and disk stall. After each such event, the affected server runs until it is idle, and nothing else happens. Every
- * step is described in `lines`, recorded in a trace, and checked against Raft's safety properties.
+ * A cluster of real Raft servers that a script controls. The script chooses every timeout, message delivery, message
+ * loss, crash and disk stall. After each of these events, only the affected server runs, until it has nothing left to
+ * do. The cluster records each step in a trace and checks Raft's safety properties after it.
  */
 export class ScriptedCluster {
   readonly servers: readonly ScriptedServer[];
-  /** One line for each effect since the caller last emptied this array. */
+  /** New lines for the transcript, such as `s1: leads in term 1`. The caller removes the lines that it has read. */
   readonly lines: string[] = [];
   /** Messages in transit, oldest first. */
   readonly flights: Flight[] = [];
-  /** The number of the current line of the script. It serves as the time in the trace. */
+  /** The number of the script line that is running. The trace uses this number as the timestamp of events. */
   lineNumber = 0;
-  /** The reading of every server's clocks. */
+  /** The time that every server's clock shows. It advances only when the script says `N ms pass`. */
   clockMs = 0;
   readonly #recorder: Recorder;
   readonly #channels = new ChannelTable();
@@ -158,7 +164,7 @@ export class ScriptedCluster {
     this.#runUntilIdle(server);
   }
 
-  /** Saves a snapshot of the commands that a server has applied, one in each chunk. */
+  /** Makes a server save a snapshot. The snapshot lists the commands that the server has applied, one per chunk. */
   saveSnapshot(node: NodeId): void {
     const server = this.#running(node);
     const { applied } = this.#seen[node]!;
@@ -171,7 +177,7 @@ export class ScriptedCluster {
     this.#runUntilIdle(server);
   }
 
-  /** Fires a running timer. */
+  /** Makes a server's timer expire now. Throws if that timer is not running. */
   fire(node: NodeId, timer: string): void {
     const server = this.#running(node);
     const box = server.timer(timer);
@@ -199,7 +205,10 @@ export class ScriptedCluster {
     this.#lost(flight);
   }
 
-  /** Loses all future messages between two groups, in both directions. Messages in transit can still be delivered. */
+  /**
+   * Partitions `some` from `others`: all messages that they send each other from now on are lost. Messages that are
+   * already in transit can still be delivered.
+   */
   cut(some: readonly NodeId[], others: readonly NodeId[]): void {
     for (const one of some)
       for (const other of others) if (one !== other) this.#cut.add(link(one, other)).add(link(other, one));
@@ -210,7 +219,10 @@ export class ScriptedCluster {
     this.#cut.clear();
   }
 
-  /** Closes the session between two servers, loses its messages, and opens a new one. This also heals their link. */
+  /**
+   * Simulates a dropped connection between two servers. The messages in transit between them are lost, and they
+   * reconnect at once, even if they were partitioned.
+   */
   endSession(one: NodeId, other: NodeId): void {
     for (const flight of this.flights.filter(({ from, to }) => [from, to].every((end) => end === one || end === other)))
       this.lose(flight);
@@ -281,8 +293,8 @@ export class ScriptedCluster {
   }
 
   /**
-   * Runs a server until it is idle: durability notices, batches, writes unless its disk is stalled, and timers without
-   * delay.
+   * Runs a server until it has nothing left to do. In order of priority, the server handles completed writes, finishes
+   * its current batch of input, syncs its disk (unless the disk is stalled), and fires timers with a delay of 0.
    */
   #runUntilIdle(server: ScriptedServer): void {
     for (let rounds = 0; rounds < roundsMax; rounds++) {
@@ -345,7 +357,10 @@ export class ScriptedCluster {
     return { kind: "message", from, to, channel: number, keys: null, body, due: 0, order: 0, event: 0 };
   }
 
-  /** Records an indication of a server, and describes it in the transcript. */
+  /**
+   * Handles an event that Raft reports to its application, such as a committed entry. Adds it to the trace and to the
+   * transcript.
+   */
   #onIndication(server: ScriptedServer, name: string, args: readonly unknown[]): void {
     const event = this.#record("answer", server, { name, data: args, cause: this.#cause });
     this.#notifyProperties(server, "indication", event, "", name, args);
@@ -397,7 +412,10 @@ export class ScriptedCluster {
     this.lines.push(line);
   }
 
-  /** Adds a line, or extends the last one if it starts with the same `head`. */
+  /**
+   * Adds `head + rest` to the transcript. If the last line already starts with `head`, appends only `rest` to that
+   * line.
+   */
   #extendLine(head: string, rest: string): void {
     const last = this.lines.at(-1);
     if (last?.startsWith(head) === true) this.lines[this.lines.length - 1] = `${last}, ${rest}`;

@@ -17,9 +17,9 @@ import {
 } from "../../../../model/index.ts";
 import type { RaftState } from "../../raft-state.ts";
 
-/** An in-memory disk whose syncs the script controls. */
+/** An in-memory disk. The script controls when its writes become durable. */
 export class ScriptedDisk {
-  /** The image that the server reads: all writes, durable or not. */
+  /** The disk's contents as the server reads them, including writes that are not durable yet. */
   seen: DiskImage = new Map();
   /** While the disk is stalled, writes become durable only when the script says so. */
   isStalled = false;
@@ -27,27 +27,27 @@ export class ScriptedDisk {
   #pending: { readonly frame: Frame; readonly position: number }[] = [];
   #position = 0;
 
-  /** The position up to which all writes are durable. */
+  /** The sequence number of the last write that is durable. */
   get position(): number {
     return this.#position;
   }
 
-  /** The image that would survive a crash. */
+  /** The disk's contents that would survive a crash. */
   get durable(): DiskImage {
     return this.#durable;
   }
 
-  /** The number of frames that are written and not yet durable. */
+  /** The number of writes that are not durable yet. */
   get pending(): number {
     return this.#pending.length;
   }
 
-  /** Queues the writes of one step. */
+  /** Queues a write for a later `sync`. A frame holds everything that the server wrote while it handled one event. */
   write(frame: Frame, position: number): void {
     this.#pending.push({ frame, position });
   }
 
-  /** Makes the oldest `count` frames durable. Returns the new durable position. */
+  /** Makes the oldest `count` queued writes durable. Returns the sequence number of the last durable write. */
   sync(count: number = this.#pending.length): number {
     for (const { frame, position } of this.#pending.splice(0, count)) {
       applyFrame(this.#durable, frame);
@@ -77,14 +77,14 @@ export interface ClusterCallbacks {
   readonly clockMs: () => number;
 }
 
-/** One server of a scripted cluster: the production Raft on the production runtime, with a scripted disk and timers. */
+/** One server of a scripted cluster. It runs the real Raft code, but the script controls its disk and its timers. */
 export class ScriptedServer {
   readonly id: NodeId;
   readonly name: string;
   readonly disk: ScriptedDisk = new ScriptedDisk();
-  /** Durability notices that the server has not handled yet. */
+  /** Notifications that a write has become durable, which the server has not handled yet. */
   readonly notices: DurableNotice[] = [];
-  /** Timers without delay. They fire as soon as the server has nothing else to do. */
+  /** Timers that were set with a delay of 0. They fire as soon as the server has nothing else to do. */
   readonly dueAtOnce: Set<TimerBox> = new Set();
   machine: NodeMachine;
   gate: OutputGate;
@@ -115,7 +115,7 @@ export class ScriptedServer {
     return this.disk.seen.get("")?.logs.get("entries") ?? { first: 1, entries: [] };
   }
 
-  /** A record on disk, including a write that is not durable yet. */
+  /** Reads a named value from the disk, such as `termAndVote`. The value may not be durable yet. */
   record(name: string): unknown {
     return this.disk.seen.get("")?.records.get(name);
   }
@@ -139,7 +139,7 @@ export class ScriptedServer {
     this.dueAtOnce.clear();
   }
 
-  /** Starts a new incarnation from the durable state. */
+  /** Restarts the server after a crash, with only the data that was durable. */
   recover(): void {
     this.up = true;
     this.incarnation++;

@@ -1,6 +1,6 @@
 import type { Links, Module, Sessions } from "../../../../model/index.ts";
 
-/** A message that the script injects to close or open the session with its sender. */
+/** A control message that tells a server that its session (connection) with the sender has ended or opened. */
 export interface SessionNotice {
   readonly kind: "session ended" | "session opened";
   readonly session: number;
@@ -11,7 +11,10 @@ const isNotice = (message: unknown): message is SessionNotice => {
   return kind === "session ended" || kind === "session opened";
 };
 
-/** Sessions that only the script closes. They pass messages through unchanged. */
+/**
+ * A stand-in for the connections between servers. It passes messages through unchanged, and ends a connection only when
+ * it receives a `SessionNotice` from the script.
+ */
 export const scriptedSessions = <M>(): Module<{
   provides: Sessions<M>;
   uses: { links: Links<M | SessionNotice> };

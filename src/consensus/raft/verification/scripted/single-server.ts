@@ -6,18 +6,27 @@ const voterChanges = (before: Configuration, after: Configuration): number =>
   [...before.voters, ...after.voters].filter((node) => before.voters.includes(node) !== after.voters.includes(node))
     .length;
 
-/** Single-server changes: one voter is added or removed at a time, without a joint configuration (Ongaro 2014, 4.1). */
+/**
+ * Rules under which a leader adds or removes a single voter directly, without a joint configuration (Ongaro 2014,
+ * section 4.1).
+ */
 export const oneAtATime: Partial<RaftRules> = {
   ...figure2Rules,
   goesJoint: (before, after) => voterChanges(before, after) > 1,
 };
 
-/** The rule as first published: a leader may change the members before it has committed an entry of its term. */
+/**
+ * Single-server changes as first published, with a bug: a new leader may change the membership before it has committed
+ * an entry of its own term.
+ */
 const asPublished: Partial<RaftRules> = { ...oneAtATime, mayChangeMembers: () => true };
 
 const like = "Ongaro on raft-dev, 2015: bug in single-server membership changes";
 
-/** Two scripts for one variant of the bug: it loses a committed entry as published, and is safe with the fix. */
+/**
+ * Builds two scripts from one example of the bug in single-server membership changes. The first uses the published
+ * rules and loses a committed entry. The second uses the fixed rules and loses nothing.
+ */
 const withoutAndWithFix = (
   name: string,
   title: string,
@@ -76,15 +85,15 @@ interface Variant {
   readonly votersOfS2: string;
   readonly changeOfS2: { readonly summary: string; readonly request: string };
   readonly refused: string;
-  /** The servers with which s2 commits its change. */
+  /** The servers that acknowledge the membership change of s2, so that s2 commits it. */
   readonly quorumOfS2: string;
-  /** The servers that elect s1 again and commit its change. */
+  /** The servers that s1 asks for votes after its restart. Without the fix, they elect s1 and commit its change. */
   readonly votersOfS1: string;
-  /** The line that commits the change of s2 in the script with the fix. */
+  /** The script line that lets s2 commit its membership change. Only the script with the fix uses it. */
   readonly later: string;
 }
 
-/** The three variants of the bug, each without and with the fix. */
+/** Three examples of the bug in single-server membership changes. Each runs once without the fix and once with it. */
 export const singleServer: readonly Situation[] = [
   ...withoutAndWithFix("single-server-add-and-remove", "One server is added and another one removed", {
     servers: 5,

@@ -3,7 +3,7 @@ import type { Fault } from "../faulty-servers.ts";
 
 /** A scripted scenario of Raft: a script determines every event of the run. */
 export interface Situation {
-  /** The name for `quorate play`, and of the file with the expected transcript. */
+  /** The script's name, as passed to `quorate play`. Its expected transcript is `golden/NAME.golden.txt`. */
   readonly name: string;
   /** What the script shows, in one sentence. */
   readonly title: string;
@@ -11,7 +11,7 @@ export interface Situation {
   readonly like: string;
   readonly servers: number;
   readonly options?: RaftOptions<string>;
-  /** A known bug to inject into the servers, besides any rules in `options`. */
+  /** A deliberate bug to inject into every server. It applies in addition to any changed rules in `options`. */
   readonly fault?: Fault;
   /** The safety properties that the script is expected to violate. */
   readonly breaks?: readonly string[];

@@ -9,7 +9,8 @@ import { raftSituations } from "./index.ts";
 import { perform } from "./perform.ts";
 import type { Situation } from "./situation.ts";
 
-// The expected output of each script is in golden: `npx vitest run src/consensus/raft/verification/scripted -u` updates it.
+// The folder `golden` holds the expected transcript of each script. To update these files, run
+// `npx vitest run src/consensus/raft/verification/scripted -u`.
 
 describe("a scripted scenario of Raft", () => {
   const exercised = new Map<string, number>();
@@ -68,7 +69,10 @@ describe("a script detects a known bug", () => {
     ["reads/lease-after-transfer", "lease-ends-with-the-hand-over"],
   ];
 
-  /** Whether a script with changed rules fails an expectation, violates a property, or cannot be run. */
+  /**
+   * Runs a script on servers with an injected bug. Returns true if the script notices the bug: an assertion fails, a
+   * safety property is violated, or one of its actions becomes impossible.
+   */
   const isDetected = (situation: Situation, { fault, ...rules }: Partial<RaftChanges>): boolean => {
     try {
       const options = { ...situation.options, rules: { ...situation.options?.rules, ...rules } };
@@ -83,12 +87,12 @@ describe("a script detects a known bug", () => {
     expect(isDetected(situation, raftMutants.find(({ id }) => id === bug)!.rules)).toBe(true);
   });
 
-  it("a lease that counts from the replies", () => {
+  it("a lease that starts when the replies arrive, not when the heartbeat is sent", () => {
     const situation = raftSituations.find(({ name }) => name === "lease-counts-from-the-question")!;
     expect(isDetected(situation, { fault: leaseFromAnswer })).toBe(true);
   });
 
-  it("but no script fails for an equivalent change", () => {
+  it("every script passes with a rule change that is harmless", () => {
     const none = raftMutants.find(({ id }) => id === "raft/next-below-match")!;
     expect(raftSituations.filter((one) => isDetected(one, none.rules)).map(({ name }) => name)).toEqual([]);
   });
@@ -130,7 +134,7 @@ describe("perform", () => {
     expect(() => played(line, { servers: line.includes("elected") ? 5 : 3 })).toThrow(why);
   });
 
-  it("reports a violated property: figure 8 with leaders that commit by counting", () => {
+  it("reports a violated property: in figure 8, a leader commits an entry of an earlier term", () => {
     const figure8 = raftSituations.find(({ name }) => name === "figure-8")!;
     const rules = { ...figure8.options!.rules, mayCommit: () => true };
     const { violations } = perform({ ...figure8, options: { ...figure8.options, rules } });

@@ -1,6 +1,6 @@
 import type { Situation } from "./situation.ts";
 
-/** Scripts on followers that need entries which the leader has compacted. */
+/** Scripts that test snapshots, which a leader sends when a follower needs entries that it has already discarded. */
 export const snapshots: readonly Situation[] = [
   {
     name: "slow-follower-after-compaction",

@@ -1,7 +1,7 @@
 import { figure2Rules } from "../../raft-rules.ts";
 import type { Situation } from "./situation.ts";
 
-/** Scripts on slow disks: what a server may send before its writes are durable. */
+/** Scripts with slow disks. They test which messages a server may send before its writes are durable. */
 export const storage: readonly Situation[] = [
   {
     name: "async-storage-writes",

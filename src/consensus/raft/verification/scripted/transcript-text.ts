@@ -11,7 +11,10 @@ export const nameOf = (node: NodeId): string => `s${node + 1}`;
 
 const namesOf = (nodes: readonly NodeId[]): string => nodes.map(nameOf).join(" ");
 
-/** Formats a configuration: `s1 s2`, or `s1 s2, before s1 s3` if it is joint, or `s1 s2, learners s4`. */
+/**
+ * Formats a cluster's membership, such as `s1 s2` or `s1 s2, learners s4`. In a joint configuration, the old voters
+ * follow the word "before": `s1 s2, before s1 s3`.
+ */
 export const membersText = ({ voters, votersOutgoing, learners }: Configuration): string =>
   [
     namesOf(voters),
@@ -24,7 +27,7 @@ const contentText = (entry: Entry<string>): string => {
   return entry.kind === "no-op" ? "-" : `[${membersText(entry.configuration)}]`;
 };
 
-/** Entries as `index/term content`. */
+/** Formats each entry as `index/term content`. For example, `3/1 a` is the command `a` at index 3, from term 1. */
 const entriesText = (entries: readonly Entry<string>[], prevLogIndex: number): string =>
   entries.map((entry, at) => `${prevLogIndex + 1 + at}/${entry.term} ${contentText(entry)}`).join(", ");
 
@@ -68,7 +71,7 @@ const partsOf = (m: Message): string => {
 /** Formats a message on one line: kind, term and content. Log positions are written as index/term. */
 export const messageText = (m: Message): string => `${m.kind} t${m.term} ${partsOf(m)}`;
 
-/** Formats a server's role as the predicate of a sentence, such as `leads in term 2`. */
+/** Formats a server's role and term, such as `leads in term 2` or `follows s1 in term 2`. */
 export const roleText = ({ role, currentTerm, leader }: Pick<RaftState, "role" | "currentTerm" | "leader">): string => {
   if (role === "leader") return `leads in term ${currentTerm}`;
   if (role !== "follower") return `is a ${role} in term ${currentTerm}`;

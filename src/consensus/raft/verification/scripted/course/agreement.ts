@@ -12,7 +12,7 @@ const all3 = others(3);
 const all5 = others(5);
 const large = "x".repeat(5_000);
 
-/** Lessons on agreement. */
+/** Test cases from MIT's Raft lab that check that the servers agree on one log. */
 export const agreementLessons: readonly Lesson[] = [
   {
     name: "basic-agree",
@@ -98,7 +98,8 @@ export const agreementLessons: readonly Lesson[] = [
     plan: [partition(5, [0, 1], 300, 900), partition(5, [2, 3], 900, 1_500)],
     windowMs: 1_600,
     workload: [writes(0, 305, 1), writes(2, 550, 30), writes(4, 1_200, 30)],
-    // The register retries every 2 ms, so the disconnected leader builds up a long divergent log.
+    // The application retries its write every 2 ms. So the disconnected leader appends many entries that never commit,
+    // and that a later leader must overwrite.
     register: { retryMs: 2 },
     properties: [refusalsAtMost({ from: 0, to: 10_000 }, 8), allCatchUp],
     marks: ["cuts entries that conflict"],

@@ -6,13 +6,13 @@ import type { RaftState } from "../../../raft-state.ts";
 /** The path of the Raft module in each server's stack. */
 const path = "log";
 
-/** A point in virtual time, in milliseconds, and the servers to check then. */
+/** When to run a check (`at`, in simulated milliseconds), and on which servers (`among`). */
 export interface Instant {
   readonly at: number;
   readonly among: readonly NodeId[];
 }
 
-/** An interval of virtual time, in milliseconds. */
+/** An interval of simulated time, in milliseconds. */
 export interface Span {
   readonly from: number;
   readonly to: number;
@@ -21,14 +21,20 @@ export interface Span {
 const stateOf = (look: Inspection, node: NodeId): RaftState | undefined =>
   look.state(node, path) as RaftState | undefined;
 
-/** The leaders of the highest term among those of these servers that are up. */
+/**
+ * Returns the servers in `among` that are currently leader. Ignores crashed servers, and a stale leader whose term is
+ * lower than that of another server in `among`.
+ */
 const leadersOf = (look: Inspection, among: readonly NodeId[]): readonly NodeId[] => {
   const states = among.map((node) => stateOf(look, node));
   const highest = Math.max(0, ...states.map((state) => state?.currentTerm ?? 0));
   return among.filter((_, at) => states[at]?.role === "leader" && states[at]?.currentTerm === highest);
 };
 
-/** A property that runs its check at the first step after each instant. */
+/**
+ * Builds a property that calls `check` once for each element of `instants`, as soon as the simulation has reached its
+ * time. `check` returns a description of the violation, or null if there is none.
+ */
 const atInstants = (
   id: string,
   text: string,
@@ -50,7 +56,7 @@ const atInstants = (
     },
   });
 
-/** At each instant, exactly one of its servers is the leader. */
+/** Checks that at each of the given times, exactly one of the listed servers is leader. */
 export const oneLeaderAt = (instants: readonly Instant[]): AnyProperty =>
   atInstants(
     "OneLeader",
@@ -62,14 +68,14 @@ export const oneLeaderAt = (instants: readonly Instant[]): AnyProperty =>
     },
   );
 
-/** At each instant, none of its servers is the leader. */
+/** Checks that at each of the given times, none of the listed servers is leader. */
 export const noLeaderAt = (instants: readonly Instant[]): AnyProperty =>
   atInstants("NoLeader", "Servers that reach no majority have no leader.", instants, (look, one) => {
     const leaders = leadersOf(look, one.among);
     return leaders.length === 0 ? null : `process ${leaders[0]} leads`;
   });
 
-/** The term does not increase after the time `from`. */
+/** Checks that no new term starts after the time `from`. */
 export const termStays = (from: number): AnyProperty =>
   property<{ term: number }>({
     id: "TermStays",
@@ -86,7 +92,7 @@ export const termStays = (from: number): AnyProperty =>
     },
   });
 
-/** During this interval, the highest commit index of all servers does not increase. */
+/** Checks that no new entry is committed between the times `from` and `to`. */
 export const nothingCommitted = ({ from, to }: Span): AnyProperty =>
   property<{ highest: number; isChecked: boolean }>({
     id: "NothingCommitted",
@@ -105,7 +111,7 @@ export const nothingCommitted = ({ from, to }: Span): AnyProperty =>
     },
   });
 
-/** Every server eventually reaches the highest commit index of all servers. */
+/** Checks that every server eventually commits all entries that any other server has committed. */
 export const allCatchUp: AnyProperty = property<{ readonly commits: Map<NodeId, number> }>({
   id: "CatchUp",
   kind: "liveness",
@@ -126,7 +132,10 @@ export const allCatchUp: AnyProperty = property<{ readonly commits: Map<NodeId, 
 
 type Message = RaftMessage<string, readonly string[]>;
 
-/** The weights of the messages that arrive in an interval add up to at most `max`. */
+/**
+ * Builds a property that limits network traffic. It adds up `weigh(message)` for all messages that are delivered
+ * between the times `from` and `to`, and fails if the sum exceeds `max`.
+ */
 const atMost = (
   id: string,
   text: string,
@@ -150,11 +159,11 @@ const atMost = (
     },
   });
 
-/** Limits the number of messages between servers in an interval. */
+/** Checks that at most `max` messages are delivered between the servers during `span`. */
 export const messagesAtMost = (id: string, span: Span, max: number): AnyProperty =>
   atMost(id, `At most ${max} messages arrive from ${span.from} ms to ${span.to} ms.`, span, max, () => 1);
 
-/** Limits the total length of the commands in all delivered messages. */
+/** Checks that the commands in all delivered AppendEntries messages add up to at most `max` bytes. */
 export const bytesAtMost = (max: number): AnyProperty =>
   atMost(
     "ByteCount",
@@ -168,14 +177,15 @@ export const bytesAtMost = (max: number): AnyProperty =>
   );
 
 /**
- * Limits the rejected AppendEntries in an interval, and so the probes that a leader needs to find where logs diverge.
+ * Checks that followers reject at most `max` AppendEntries messages during `span`. A leader stays below the limit only
+ * if it quickly finds where a follower's log differs from its own.
  */
 export const refusalsAtMost = (span: Span, max: number): AnyProperty =>
   atMost("RefusalCount", `At most ${max} messages of a leader do not match.`, span, max, (m) =>
     m.kind === "AppendEntriesReply" && !m.success ? 1 : 0,
   );
 
-/** Limits the length of every log, which shows that snapshots compact it. */
+/** Checks that no server's log ever has more than `max` entries, which shows that snapshots replace old entries. */
 export const logAtMost = (max: number): AnyProperty =>
   property<{ isChecked: boolean }>({
     id: "LogLength",
@@ -191,7 +201,7 @@ export const logAtMost = (max: number): AnyProperty =>
     },
   });
 
-/** Every server eventually has these voters in its configuration. */
+/** Checks that every server eventually has a configuration in which all of `voters` can vote. */
 export const allVote = (voters: readonly NodeId[]): AnyProperty =>
   property<{ readonly lacks: Map<NodeId, boolean> }>({
     id: "AllVote",

@@ -4,7 +4,7 @@ import { type Lesson, others, partition, readAt, writes } from "./lesson.ts";
 const all3 = others(3);
 const all7 = others(7);
 
-/** Lessons on elections. */
+/** Test cases from MIT's Raft lab that check leader election. */
 export const electionLessons: readonly Lesson[] = [
   {
     name: "initial-election",
@@ -64,12 +64,14 @@ export const electionLessons: readonly Lesson[] = [
     windowMs: 2_000,
     workload: [writes(0, 300, 10), readAt(1, 700)],
     properties: [
-      // Two rounds of votes, the first entry and its commit index take 16 messages. The rest are heartbeats.
+      // The leader has four exchanges with each of its two followers: pre-vote, vote, first entry, and new commit
+      // index. Each is a request and a reply, so 4 * 2 * 2 = 16 messages. The limit leaves room for heartbeats.
       messagesAtMost("ElectionCount", { from: 0, to: 130 }, 30),
-      // Ten commands take 80 messages: entry, commit index and two replies, for each of two followers. The rest are
-      // heartbeats.
+      // For each command, the leader sends both followers the entry and then the new commit index, and gets a reply to
+      // each message. That is 8 messages, or 80 for ten commands. The limit leaves room for heartbeats.
       messagesAtMost("CommandCount", { from: 300, to: 600 }, 140),
-      // A heartbeat every 25 ms and its reply, for each of two followers, make 160 messages.
+      // In this idle second, the leader sends 40 heartbeats to each of its two followers. With the replies, that is 160
+      // messages.
       messagesAtMost("IdleCount", { from: 900, to: 1_900 }, 168),
     ],
   },

@@ -4,7 +4,7 @@ import { addVoters, crash, type Lesson, others, partition, readAt, writes } from
 const all3 = others(3);
 const all5 = others(5);
 
-/** Lessons on crashes, and on networks that lose, duplicate and delay messages. */
+/** Test cases from MIT's Raft lab in which servers crash, or the network loses, duplicates and delays messages. */
 export const failureLessons: readonly Lesson[] = [
   {
     name: "persist-1",
@@ -95,10 +95,13 @@ export const failureLessons: readonly Lesson[] = [
 const snapshots = { snapshotEvery: 5, chunkValues: 4 } as const;
 const short = { entriesKept: 0, entriesKeptInTransfer: 10 } as const;
 
-/** Three servers that take snapshots often and keep no entries behind them. */
+/** Shared settings: three servers that take snapshots often, and discard the log entries that a snapshot covers. */
 const shortLogs = { servers: 3, register: snapshots, options: short, properties: [allCatchUp] } as const;
 
-/** A lesson in which a follower is unavailable while the entries that it misses are compacted. */
+/**
+ * Shared settings for tests in which a follower is unavailable between the times `from` and `until`. The others commit
+ * `count` writes meanwhile and compact their logs, so the follower needs a snapshot to catch up.
+ */
 const missing = (from: number, until: number, count: number): Omit<Lesson, "name" | "title" | "plan"> => ({
   ...shortLogs,
   windowMs: until + 100,
@@ -109,7 +112,10 @@ const missing = (from: number, until: number, count: number): Omit<Lesson, "name
 const cutOff = (from: number, until: number) => [partition(3, [2], from, until)];
 const crashed = (from: number, until: number) => [crash(2, from, until)];
 
-/** The variants with message loss get more time and fewer writes. */
+/**
+ * Test cases in which a follower must install a snapshot. Those with message loss run for longer and write less,
+ * because each write takes more time.
+ */
 const installLessons: readonly Lesson[] = [
   {
     name: "snapshot-install",
@@ -139,7 +145,7 @@ const installLessons: readonly Lesson[] = [
   },
 ];
 
-/** Lessons on snapshots. */
+/** Test cases from MIT's Raft lab that check snapshots. */
 export const snapshotLessons: readonly Lesson[] = [
   {
     ...shortLogs,
@@ -169,7 +175,7 @@ export const snapshotLessons: readonly Lesson[] = [
   },
 ];
 
-/** A lesson that the course lacks: servers are added to the cluster before they have started. */
+/** A test case that is not from MIT's Raft lab: two servers are added to the cluster before they have started. */
 export const memberLessons: readonly Lesson[] = [
   {
     name: "late-members",
@@ -177,7 +183,8 @@ export const memberLessons: readonly Lesson[] = [
     servers: 5,
     late: { 3: 500, 4: 700 },
     windowMs: 1_000,
-    // The operator requests them before they start, and keeps retrying.
+    // At 300 ms the operator asks to add servers 3 and 4, which have not started yet. The request is retried until it
+    // succeeds.
     workload: [addVoters(1, 300, [3, 4]), writes(0, 250, 12, 60), readAt(3, 400)],
     options: { catchUpMs: 150 },
     register: snapshots,

@@ -4,7 +4,7 @@ import { electionLessons } from "./elections.ts";
 import { failureLessons, memberLessons, snapshotLessons } from "./failures.ts";
 import { type Lesson, lesson } from "./lesson.ts";
 
-/** The Raft tests of MIT's course 6.5840 as lessons, and one on membership. */
+/** The test cases of the Raft lab in MIT's course 6.5840, plus one that tests a membership change. */
 export const raftLessons: readonly Lesson[] = [
   ...electionLessons,
   ...agreementLessons,
@@ -13,5 +13,5 @@ export const raftLessons: readonly Lesson[] = [
   ...memberLessons,
 ];
 
-/** The lessons as scenarios. */
+/** The same test cases, converted to scenarios that the simulator can run. */
 export const raftCourse: readonly AnyScenario[] = raftLessons.map(lesson);

@@ -13,35 +13,40 @@ import type { RaftChanges } from "../../known-bugs.ts";
 import { raftGuarantees, raftServer } from "../../scenarios/cluster.ts";
 import type { RegisterOnLogOptions } from "../../scenarios/register-on-log.ts";
 
-/** A lesson: a schedule of faults, a workload, and the properties that must hold. */
+/**
+ * A test case in the style of MIT's Raft lab: the faults to inject, the client requests, and the properties to check.
+ */
 export interface Lesson {
   readonly name: string;
   readonly title: string;
   readonly servers: number;
-  /** Faults at fixed times. */
+  /** Faults to inject at fixed times. */
   readonly plan?: readonly Fault[];
-  /** Random faults, in addition to `plan`. */
+  /** How many faults of each kind the simulator may inject at random, in addition to those in `plan`. */
   readonly faults?: FaultBudget;
-  /** The length of the fault window, in virtual milliseconds. */
+  /** For how long faults may be injected, in simulated milliseconds from the start of the run. */
   readonly windowMs: number;
   readonly workload: readonly Script[];
-  /** The lesson's own properties, in addition to Raft's. */
+  /** Properties to check in addition to Raft's standard guarantees. */
   readonly properties?: readonly AnyProperty[];
   /** Whether messages are lost, duplicated and delayed. */
   readonly isUnreliable?: boolean;
   readonly options?: RaftOptions<string>;
-  /** Servers that are not members at first, with their start times in virtual milliseconds. */
+  /**
+   * Servers that start late and are not initial members. Maps a server's id to its start time in simulated
+   * milliseconds.
+   */
   readonly late?: { readonly [node: number]: number };
   readonly register?: RegisterOnLogOptions;
-  /** Coverage marks of Raft that at least one run must reach. */
+  /** Names of code paths in Raft, such as "sends a snapshot". The test fails unless some run reaches each of them. */
   readonly marks?: readonly string[];
 }
 
-/** All of the `n` servers except these. */
+/** Returns the server ids from 0 to `n - 1`, except those in `nodes`. For example, `others(3, 1)` is `[0, 2]`. */
 export const others = (n: number, ...nodes: readonly NodeId[]): readonly NodeId[] =>
   Array.from({ length: n }, (_, node) => node).filter((node) => !nodes.includes(node));
 
-/** Partitions these servers from all others for a while. */
+/** A network partition that separates the servers in `left` from the rest, between the times `at` and `until`. */
 export const partition = (n: number, left: readonly NodeId[], at: number, until: number): Fault => ({
   kind: "partition",
   at,
@@ -54,7 +59,7 @@ export const partition = (n: number, left: readonly NodeId[], at: number, until:
 /** Crashes a server, and restarts it later. */
 export const crash = (node: NodeId, at: number, recoverAt: number): Fault => ({ kind: "crash", at, node, recoverAt });
 
-/** Sequential writes at a server, starting at the time `from`. */
+/** A client that sends `count` writes to the server `node`, one after the other, starting at the time `from`. */
 export const writes = (node: NodeId, from: number, count: number, everyMs = 0, value = "v"): Script => ({
   node,
   calls: Array.from({ length: count }, (_, at) =>
@@ -63,14 +68,14 @@ export const writes = (node: NodeId, from: number, count: number, everyMs = 0, v
   resumes: true,
 });
 
-/** An operator's request to a server to add these voters. */
+/** An operator who asks the server `node`, at the time `from`, to add `voters` to the cluster. */
 export const addVoters = (node: NodeId, from: number, voters: readonly NodeId[]): Script => ({
   node,
   calls: [{ request: "changeMembers", args: [{ voters }], afterMs: from }],
   resumes: true,
 });
 
-/** One read at a server, at the time `from`. */
+/** A client that sends one read to the server `node` at the time `from`. */
 export const readAt = (node: NodeId, from: number): Script => ({ node, calls: [readCall(from)], resumes: true });
 
 const model: SystemModel = { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" };
