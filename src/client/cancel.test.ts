@@ -34,7 +34,7 @@ const client = () => {
 };
 
 describe("a call that is cancelled", () => {
-  it("before it is sent fails with happened: no, and is never sent", async () => {
+  it("a call cancelled before it is sent fails with happened: no, and is never sent", async () => {
     const { host, sent, ended, open } = client();
     host.requests.execute(1, "never");
     host.requests.cancel(1);
@@ -46,7 +46,7 @@ describe("a call that is cancelled", () => {
     host.stop();
   });
 
-  it("after it is sent fails with happened: maybe, and its late response does not affect other calls", async () => {
+  it("a call cancelled after it is sent fails with happened: maybe, and its late response affects no other call", async () => {
     const { host, sent, ended, open } = client();
     host.requests.execute(1, "sent");
     host.requests.execute(2, "too");

@@ -13,7 +13,7 @@ const verdictOf = (seed: number, options: ExploreOptions = {}): string => {
 };
 
 describe("generated protocols", () => {
-  it("get the same verdicts as by enumerating every run", () => {
+  it("generated protocols get the same verdicts as by enumerating every run", () => {
     let compared = 0;
     const seen = new Set<string>();
     for (const seed of seeds.slice(0, 30)) {
@@ -43,14 +43,14 @@ describe("generated protocols", () => {
     { what: "explicit losses", options: { lossesMax: 2 } },
     { what: "explicit syncs", options: { sync: "later" } },
     { what: "timers by delay", options: { timers: "by delay" } },
-  ] as const)("have the same verdicts with $what", ({ options }) => {
+  ] as const)("generated protocols have the same verdicts with $what", ({ options }) => {
     for (const seed of seeds)
       expect(`seed ${seed}: ${verdictOf(seed, options)}`).toBe(`seed ${seed}: ${verdictOf(seed)}`);
   });
 
   // Breadth-first search uses the fast expansion and depth-first search the general one, so this compares the two.
   it.each(["multiset", "set"] as const)(
-    "have the same state and step counts breadth-first and depth-first, on a %s",
+    "generated protocols have the same state and step counts breadth-first and depth-first, on a %s",
     (network) => {
       let compared = 0;
       for (const seed of seeds.slice(0, 24)) {
@@ -68,7 +68,7 @@ describe("generated protocols", () => {
     },
   );
 
-  it("keep their violations when the network may duplicate messages", () => {
+  it("generated protocols keep their violations when the network may duplicate messages", () => {
     for (const seed of seeds) {
       if (verdictOf(seed) !== "violated") continue;
       expect(verdictOf(seed, { network: "set" })).toBe("violated");
@@ -76,13 +76,13 @@ describe("generated protocols", () => {
     }
   });
 
-  it("have a violation on FIFO links only if they have one on unordered links", () => {
+  it("generated protocols have a violation on FIFO links only if they have one on unordered links", () => {
     for (const seed of seeds) {
       if (verdictOf(seed, { network: "ordered" }) === "violated") expect(verdictOf(seed)).toBe("violated");
     }
   });
 
-  it("have fewer states when no-ops are pruned", () => {
+  it("generated protocols have fewer states when no-ops are pruned", () => {
     const statesWith = (prunesNoOps: boolean): number =>
       seeds.reduce(
         (sum, seed) =>

@@ -88,19 +88,19 @@ const inOrder = prepared([count(), count()], [sequence("ORDER", "got", ascending
 const noTwice = prepared([count(), count()], [sequence("ONCE", "got", once)], go);
 
 describe("the network of a search", () => {
-  it("ordered: delivers in FIFO order, with gaps only if losses are allowed", () => {
+  it("an ordered network delivers in FIFO order, with gaps only if losses are allowed", () => {
     expect(verdicts(inOrder, { network: "ordered" })).toEqual(["ORDER holds"]);
     expect(verdicts(inOrder, { network: "ordered", lossesMax: 1 })).toEqual(["ORDER violated"]);
     expect(verdicts(inOrder, { network: "multiset" })).toEqual(["ORDER violated"]);
   });
 
-  it("multiset: delivers each message once unless duplicates are allowed", () => {
+  it("a multiset network delivers each message once, unless duplicates are allowed", () => {
     expect(verdicts(noTwice, { network: "multiset" })).toEqual(["ONCE holds"]);
     expect(verdicts(noTwice, { network: "multiset", duplicatesMax: 1 })).toEqual(["ONCE violated"]);
     expect(verdicts(noTwice, { network: "ordered", duplicatesMax: 1 })).toEqual(["ONCE violated"]);
   });
 
-  it("set: may deliver a message repeatedly", () => {
+  it("a set network may deliver a message repeatedly", () => {
     expect(verdicts(noTwice, { network: "set" })).toEqual(["ONCE violated"]);
   });
 
@@ -116,7 +116,7 @@ describe("the network of a search", () => {
 describe("a counterexample of a search", () => {
   const run = explore(inOrder).counterexamples.get("ORDER")!;
 
-  it("is a shortest run, with a full trace", () => {
+  it("a counterexample is a shortest run, with a full trace", () => {
     expect(run.steps).toBe(2);
     expect(run.events).toBe(2);
     expect(run.trace.events.filter(({ kind }) => kind === "send")).toHaveLength(3);
@@ -125,7 +125,7 @@ describe("a counterexample of a search", () => {
     expect(run.trace.events[delivery.cause!]!.kind).toBe("send");
   });
 
-  it("can be drawn as a diagram", () => {
+  it("a counterexample can be drawn as a diagram", () => {
     const drawn = drawDiagram(run.trace, { marked: new Set(run.faulty), only: run.slice, ascii: true });
     expect(drawn).toContain("request go()");
     expect(drawn).toContain("indication got(");
@@ -192,16 +192,16 @@ describe("crashes in a search", () => {
     return prepared([one, one], [durable], [script], recovering, { faults: { crashes: 1, candidates: [1] } });
   };
 
-  it("occur before and after every sync, which exposes an output that does not wait for its write", () => {
+  it("crashes are tried before and after every sync, which exposes an output sent before its write is durable", () => {
     expect(verdicts(keep(false))).toEqual(["DURABLE holds"]);
     expect(verdicts(keep(true))).toEqual(["DURABLE violated"]);
   });
 
-  it("lose no write if writes are durable at the end of their step", () => {
+  it("crashes lose no write if writes are durable at the end of their step", () => {
     expect(verdicts(keep(true), { sync: "at once" })).toEqual(["DURABLE holds"]);
   });
 
-  it("are not injected with crashesMax 0, which makes the verdict unknown", () => {
+  it("crashes are not injected with crashesMax 0, which makes the verdict unknown", () => {
     const { verdicts: found } = explore(keep(true), { crashesMax: 0 });
     expect(found.map(({ verdict, clause }) => [verdict, clause])).toEqual([["unknown", "crashes were not tried"]]);
   });
@@ -237,17 +237,17 @@ describe("timers in a search", () => {
       timing,
     });
 
-  it("fire in any order in an asynchronous model", () => {
+  it("timers fire in any order in an asynchronous model", () => {
     expect(verdicts(ticking(20, "asynchronous"))).toEqual(["TICKS violated"]);
   });
 
-  it("may fire in the order of arming if the first delay is shorter, equal or overlapping", () => {
+  it("the timer set first may fire first if its delay is shorter than, equal to or overlapping the other's", () => {
     expect(verdicts(ticking(5, "unknown-bound"))).toEqual(["TICKS violated"]);
     expect(verdicts(ticking(10, "unknown-bound"))).toEqual(["TICKS violated"]);
     expect(verdicts(ticking({ from: 5, to: 30 }, "unknown-bound"))).toEqual(["TICKS violated"]);
   });
 
-  it("fire at most timeoutsMax times", () => {
+  it("timers fire at most timeoutsMax times", () => {
     const { distinct } = explore(ticking(20, "asynchronous"), { timeoutsMax: 1, goesOn: true });
     expect(distinct).toBe(3);
     expect(explore(ticking(20, "asynchronous"), { timeoutsMax: 0, goesOn: true }).distinct).toBe(1);
@@ -282,20 +282,20 @@ describe("a search gives no verdict for", () => {
   const clauses = (what: Prepared): readonly (string | undefined)[] =>
     explore(what, { network: "multiset" }).verdicts.map(({ verdict, clause }) => `${verdict}: ${clause}`);
 
-  it("a protocol that reads its clock", () => {
+  it("gives no verdict for a protocol that reads its clock", () => {
     expect(clauses(prepared([stack(clock(), {})], [sequence("ANY", "tick", () => true)]))).toEqual([
       "unknown: process 0 reads its clock, but exhaustive search has no clock",
     ]);
   });
 
-  it("a property that reads the time, or a liveness property by default", () => {
+  it("gives no verdict for a property that reads the time or, by default, for a liveness property", () => {
     expect(clauses(prepared([count(), count()], [late, allArrive], go))).toEqual([
       "unknown: the property reads the time, but exhaustive search has no clock",
       "unknown: liveness is not decided by this search",
     ]);
   });
 
-  it("a model with traitors or forgers that it could not exercise", () => {
+  it("reports unknown if the model has traitors or forgers that the search could not try", () => {
     const all = (model: Partial<SystemModel>): Prepared =>
       prepared([count(), count()], [sequence("ONCE", "got", () => true)], go, { ...asynchronous, ...model });
     expect(clauses(all({ nodes: "byzantine" }))).toEqual(["unknown: traitors were not tried"]);
@@ -304,7 +304,7 @@ describe("a search gives no verdict for", () => {
     ]);
   });
 
-  it("a synchronous model, faults at fixed times, or a negative bound", () => {
+  it("gives no verdict for a synchronous model, faults at fixed times, or a negative bound", () => {
     const synchronous = prepared([count(), count()], [], go, { ...asynchronous, timing: "synchronous" });
     expect(() => explore(synchronous)).toThrow("assumes bounded delays");
     const planned = prepared([count(), count()], [], go, asynchronous, { plan: [{ kind: "crash", at: 5, node: 0 }] });

@@ -108,7 +108,7 @@ describe("reach", () => {
 });
 
 describe("a search in stages", () => {
-  it("finds the forgetful acceptor about twenty events deep, which a single search of equal size misses", () => {
+  it("a staged search finds the forgetful-acceptor bug, which a plain search of as many states misses", () => {
     const { rules, model = {}, id, scenario: where } = mutants.find((each) => each.id === "paxos/P1")!;
     const forgetful = prepare(findScenario(where)!, { n: 3, proposers: 2 }, model, { rules, mutant: id });
     const bounds = { crashesMax: 1, timeoutsMax: 2, sync: "at once", network: "multiset" } as const;

@@ -19,7 +19,7 @@ const smokeArrivalsMax = 4;
 const budgetText = isCampaign ? "within the state limit of the known bugs" : `in the first ${smokeStatesMax} states`;
 
 describe("the exhaustive searches of correct protocols", () => {
-  it("exist for at least Paxos, Raft, ABD, Bracha and two-phase commit", () => {
+  it("exhaustive searches exist for at least Paxos, Raft, ABD, Bracha and two-phase commit", () => {
     const ids = new Set(searched.map(({ scenario }) => scenario.id));
     for (const id of [
       "consensus/paxos-safety",
@@ -31,7 +31,7 @@ describe("the exhaustive searches of correct protocols", () => {
       expect(ids).toContain(id);
   });
 
-  it.each(searched)(`show no violation ${budgetText}: $name`, ({ scenario, search }) => {
+  it.each(searched)(`the search finds no violation ${budgetText}: $name`, ({ scenario, search }) => {
     const { parameters = {}, stages, arrivals, within = scenario } = search;
     const prepared = prepare(within as never, parameters);
     const options = { ...searchOptions(search), ...(isCampaign ? {} : { statesMax: smokeStatesMax }) };

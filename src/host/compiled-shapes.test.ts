@@ -12,7 +12,7 @@ const many = (keys: readonly string[]) =>
     Object.fromEntries(keys.map((key, place) => [key, at + place])),
   );
 
-it("decodes frequent shapes as the format without shapes does, in the same order of fields", () => {
+it("objects with repeated field names decode the same from the compact and the plain format, in field order", () => {
   const names = fc.constantFrom("kind", "a", "b", "a,b", "take", "depth", "return", "constructor", "get", "é", "");
   fc.assert(
     fc.property(fc.uniqueArray(names, { maxLength: 4 }), (keys) => {
@@ -28,7 +28,7 @@ it.each([
   ["a: 1, b", false],
   ["a\n", false],
   ["[take.x = 1]", false],
-])("compiles the name %j only if it is letters and digits", (name, isCompiled) => {
+])("compiles a decoder for the field name %j only if it consists of letters and digits", (name, isCompiled) => {
   expect(decode(encodeCompact(many([name])))).toEqual(many([name]));
   expect(shapeOf([name])!.compiled !== null).toBe(isCompiled);
 });

@@ -6,6 +6,6 @@ it.each([
   ["C:\\data\\0.json", "'C:\\data\\0.json'", "C:\\data\\0.json"],
   ["Ann's data", "'Ann'\\''s data'", `"Ann's data"`],
   ["#1", "'#1'", '"#1"'],
-])("%s is one word in sh and in cmd.exe", (word, ...quoted) => {
+])("%s is quoted as a single word for sh and for cmd.exe", (word, ...quoted) => {
   expect([shellWord(word, "linux"), shellWord(word, "win32")]).toEqual(quoted);
 });

@@ -9,14 +9,14 @@ const eventsOf = ({ trace }: RunResult) => trace!.events.map(({ kind, node, name
 it.each([
   ["a pause ends at a fraction of a microsecond", "consensus/raft-figure-2", 22],
   ["two modules receive equal messages", "byzantine/pbft", 2],
-])("the steps of a run repeat its events if %s", (_, id, seed) => {
+])("replaying a run from its saved steps gives the same events if %s", (_, id, seed) => {
   const prepared = prepare(findScenario(id)!);
   const source = { kind: "seed", seed, edits: [] } as const;
   const repeated = runSteps(prepared, stepsOf(prepared, source), true, { trace: true }).result;
   expect(eventsOf(repeated)).toEqual(eventsOf(runOnce(prepared, source, { trace: true })));
 });
 
-it("steps name the channels that the trace names, also if processes have different stacks", () => {
+it("saved steps use the trace's channel names, even if processes have different stacks", () => {
   const prepared = prepare(findScenario("service/forwarded")!);
   const source = { kind: "seed", seed: 1, edits: [] } as const;
   const last = prepared.setup.processes.length - 1;

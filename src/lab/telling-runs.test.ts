@@ -17,7 +17,7 @@ const answersOf = (id: string): readonly string[] => {
 };
 
 describe("scripted example runs", () => {
-  it("number their scenes as the diagram does", () => {
+  it("example runs number their scenes as the diagram does", () => {
     for (const { id, run } of told)
       expect([id, run.scenes.findLast(({ rows }) => rows !== null)?.rows?.last]).toEqual([
         id,
@@ -25,7 +25,7 @@ describe("scripted example runs", () => {
       ]);
   });
 
-  it("end as their captions say", () => {
+  it("example runs end as their captions say", () => {
     expect(answersOf("generals/two")).toEqual(["general 1 stay []", "general 2 attack []"]);
     expect(answersOf("broadcast/causal-waiting")).toEqual([
       'p1 deliver [0,"Who has the key?"]',

@@ -4,7 +4,7 @@ import { scenarios } from "./index.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
-it("the simulator warns about misspelt options, and about no lab scenario", () => {
+it("the simulator warns about misspelt options, and gives no warning for the lab's scenarios", () => {
   const { mock } = vi.spyOn(process, "emitWarning").mockReturnValue();
   for (const scenario of scenarios) prepare(scenario);
   const prepared = prepare(scenarios[0]!, {}, { node: "byzantine" } as object, { rule: {} } as object);

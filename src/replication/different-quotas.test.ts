@@ -68,7 +68,7 @@ const refusals = (made: ReturnType<typeof replay>): number =>
   made.filter((one) => JSON.stringify(one).includes("no space")).length;
 
 describe("replicas of the key-value store with different quotas", () => {
-  it("reach the same state, because each write is checked against the quota of its leader", () => {
+  it("replicas with different quotas reach the same state, because each write is checked against the leader's quota", () => {
     for (const [ofLeader, refused] of [
       [quota.small, 16],
       [quota.large, 0],
@@ -80,7 +80,7 @@ describe("replicas of the key-value store with different quotas", () => {
     }
   });
 
-  it("use their own quota for entries of an older release, which record none", () => {
+  it("a replica applies its own quota to entries of an older release, which record no quota", () => {
     const log = logOf(quota.large, 20).map(({ setting: _, ...older }: Entry & { setting?: number }) => older as Entry);
     expect([quota.small, quota.large].map((own) => refusals(replay(own, log)))).toEqual([16, 0]);
   });

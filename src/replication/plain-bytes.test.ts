@@ -12,9 +12,12 @@ describe("plainBytes", () => {
     [null, true, 1.5, "text"],
   ];
 
-  it.each(values.map((value) => [value]))("estimates between about one and four times the encoded size", (value) => {
-    const { length } = encode(value);
-    expect(plainBytes(value)).toBeGreaterThanOrEqual(length - 8);
-    expect(plainBytes(value)).toBeLessThanOrEqual(4 * length + 64);
-  });
+  it.each(values.map((value) => [value]))(
+    "the estimate is between about one and four times the encoded size",
+    (value) => {
+      const { length } = encode(value);
+      expect(plainBytes(value)).toBeGreaterThanOrEqual(length - 8);
+      expect(plainBytes(value)).toBeLessThanOrEqual(4 * length + 64);
+    },
+  );
 });

@@ -35,7 +35,7 @@ const scenario = bank.scenario({
 });
 
 describe("a custom state machine", () => {
-  it("satisfies all service properties under crashes, message loss and partitions", () => {
+  it("a replicated custom state machine satisfies all service properties under crashes, message loss and partitions", () => {
     const { verdicts, struck } = runCampaign(prepare(scenario), { runs: 60, cover: "outside" });
     expect(verdicts.map(({ property, verdict }) => [property, verdict])).toEqual(
       ["LIN", "AMO1", "OUT1", "OUT2", "SMR2", "SMR3", "SMR4"].map((property) => [property, "holds"]),
@@ -48,7 +48,7 @@ describe("a custom state machine", () => {
     // Each command is sent at once, without batching.
     [1, 40],
   ])(
-    "satisfies them for pipelining clients with short sessions of two commands (batches of %i)",
+    "the service properties hold for pipelining clients whose sessions expire quickly (batches of %i)",
     (togetherMax, runs) => {
       const pipelined = replicate(bank.machine, {
         limits: { expiryMs: 60, commandsMax: 2 },

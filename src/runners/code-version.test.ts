@@ -32,20 +32,20 @@ const modulesIn = (part: string): string[] =>
     .map((name) => join(sources, part, name));
 
 describe("the code version", () => {
-  it("is the hash of the sources, regardless of their location", () => {
+  it("the code version is the hash of the sources, regardless of their location", () => {
     expect(codeVersion()).toMatch(/^[0-9a-f]{12}$/);
     expect(codeHash(sources)).toBe(codeVersion());
     cpSync(sources, copy, { recursive: true });
     expect(codeHash(copy)).toBe(codeVersion());
   });
 
-  it("ignores line ends", () => {
+  it("the code version ignores line ends", () => {
     const path = join(copy, "simulate/index.ts");
     writeFileSync(path, readFileSync(path, "utf8").replaceAll("\n", "\r\n"));
     expect(codeHash(copy)).toBe(codeVersion());
   });
 
-  it("changes with code that affects runs, but not with code that only displays them", () => {
+  it("the code version changes with code that affects runs, but not with code that only displays them", () => {
     const version = codeHash(copy);
     const changed = (path: string): boolean => {
       const whole = readFileSync(join(copy, path));
@@ -65,11 +65,11 @@ describe("the code version", () => {
       expect([path, changed(path)]).toEqual([path, false]);
   });
 
-  it("lists only paths that exist", () => {
+  it("the code version lists only paths that exist", () => {
     expect(codeParts.filter((part) => !existsSync(join(sources, part)))).toEqual([]);
   });
 
-  it("covers the transitive imports of its parts, except for presentation and host code", () => {
+  it("the code version covers the transitive imports of its parts, except for presentation and host code", () => {
     const rooms = codeParts.filter((part) => statSync(join(sources, part)).isDirectory());
     const outside = (starts: readonly string[]): string[] =>
       [...new Set(starts.flatMap((module) => [...reached(module)]))].filter((module) => !isPart(module));

@@ -12,18 +12,18 @@ const violated = (property: string, events: number): Verdict => ({
 });
 
 describe("the verdict that decides a cell", () => {
-  it("is the shortest violation of a stated property", () => {
+  it("a cell's deciding verdict is the shortest violation of a stated property", () => {
     const verdicts = [violated("A", 9), violated("B", 4), violated("C", 6)];
     expect(decidingVerdict(verdicts, "violated")?.property).toBe("B");
   });
 
-  it("is a throwing handler only if no stated property is violated", () => {
+  it("a throwing handler decides a cell only if no stated property is violated", () => {
     expect(decidingVerdict([violated("protocol", 1), violated("A", 9)], "violated")?.property).toBe("A");
     expect(decidingVerdict([violated("A", 9), violated("protocol", 1)], "violated")?.property).toBe("A");
     expect(decidingVerdict([violated("protocol", 1)], "violated")?.property).toBe("protocol");
   });
 
-  it("has the outcome of the cell", () => {
+  it("the deciding verdict always has the same outcome as its cell", () => {
     const open: Verdict = { ...violated("A", 0), verdict: "unknown", strength: { by: "seeds", runs: 5 } };
     expect(decidingVerdict([open, { ...open, property: "B", verdict: "holds" }], "unknown")?.property).toBe("A");
     expect(decidingVerdict([{ ...open, verdict: "holds" }], "violated")).toBeUndefined();

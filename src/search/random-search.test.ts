@@ -8,7 +8,7 @@ const links = findScenario("links/perfect")!;
 const broken = prepare(links, {}, { nodes: "crash-recovery" });
 
 describe("randomSearch", () => {
-  it("stops the given number of runs after the first violation of a wanted property", () => {
+  it("stops a given number of runs after a requested property is first violated", () => {
     const runsWith = (runsAfter: number, isWanted = () => true) =>
       randomSearch(broken, { runs: 200, shrinkRunsMax: 1, until: { isWanted, runsAfter } }).runs;
     expect(runsWith(1)).toBe(runsWith(0) + 1);

@@ -58,7 +58,7 @@ const connection = () => {
 };
 
 describe("a connection between client and replica", () => {
-  it("stays open without requests, because both ends send heartbeats", () => {
+  it("a connection stays open without requests, because both ends send heartbeats", () => {
     const { ends, values, client, replica, tend } = connection();
     replica.allowHeartbeats();
     client.startHeartbeats();
@@ -67,7 +67,7 @@ describe("a connection between client and replica", () => {
     expect(values).toEqual([[], []]);
   });
 
-  it.each([0, 1])("ends at both ends when only the direction from end %i is cut", (from) => {
+  it.each([0, 1])("a connection ends at both ends when only the direction from end %i is cut", (from) => {
     const { wires, ends, client, replica, tend } = connection();
     replica.allowHeartbeats();
     client.startHeartbeats();
@@ -79,7 +79,7 @@ describe("a connection between client and replica", () => {
     expect(ends[from]).toEqual([expect.objectContaining({ code: "ETIMEDOUT" })]);
   });
 
-  it("stays open while the client has paused reading", () => {
+  it("a connection stays open while the client has paused reading", () => {
     const { ends, client, replica, tend } = connection();
     replica.allowHeartbeats();
     client.startHeartbeats();
@@ -90,7 +90,7 @@ describe("a connection between client and replica", () => {
     expect(ends).toEqual([[], []]);
   });
 
-  it("sends no heartbeats to a client that sends none, and uses TCP keepalive instead", () => {
+  it("a replica sends no heartbeats to a client that sends none, and uses TCP keepalive instead", () => {
     const { wires, ends, replica, tend } = connection();
     replica.allowHeartbeats();
     tend(100);

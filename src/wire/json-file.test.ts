@@ -26,7 +26,7 @@ describe("a JSON file that people write", () => {
     ["UTF-16 BE with a byte-order mark", bigEndian(`\ufeff${text}`)],
     ["UTF-16 LE", Buffer.from(text, "utf16le")],
     ["UTF-16 BE", bigEndian(text)],
-  ])("is read as %s", (_, bytes) => expect(read(bytes)).toEqual(value));
+  ])("a JSON file is read as %s", (_, bytes) => expect(read(bytes)).toEqual(value));
 
   it.each([
     [
@@ -56,11 +56,11 @@ describe("a JSON file that people write", () => {
     ["a Markdown fence", '```json\n{"a": 1}\n```', "line 1, column 1: ``` marks code in Markdown"],
     ["something after its end", '{"a": 1}\n}', "line 2, column 1: there is text after the end of the JSON value."],
     ["nothing", " \n", "replica.json: the file is empty."],
-  ])("is refused for %s, with the location", (_, content, sentence) => {
+  ])("a JSON file is refused for %s, with the location", (_, content, sentence) => {
     expect(() => read(content)).toThrow(sentence);
   });
 
-  it("is refused in a legacy code page, with the location of the first invalid byte", () => {
+  it("a JSON file is refused in a legacy code page, with the location of the first invalid byte", () => {
     const legacy = Buffer.concat([Buffer.from('{\n  "a": "\ufffd b'), Buffer.from([0xfc]), Buffer.from('cher"\n}')]);
     expect(() => read(legacy)).toThrow(
       "line 2, column 12: the file is not valid UTF-8. Save it with the encoding UTF-8.",

@@ -8,13 +8,13 @@ describe("the chaos run detects a broken build", () => {
     expect(run(script, ["--help"]).status).toBe(0);
   }, 300_000);
 
-  it("no-sync, which acknowledges writes before they are durable, loses writes", () => {
+  it("detects lost writes in the no-sync build, which acknowledges writes before they are durable", () => {
     const { status, stdout } = chaos("--seconds", "3", "--seed", "35836", "--broken", "no-sync", "--json");
     expect(resultOf(stdout).violations.join("\n")).toMatch(/lost|not linearizable/);
     expect(status).toBe(1);
   });
 
-  it("stale-reads, whose deposed leader answers reads, is not linearizable", () => {
+  it("detects non-linearizable reads in the stale-reads build, whose deposed leader answers reads", () => {
     const { status, stdout } = chaos("--seconds", "120", "--seed", "18536", "--broken", "stale-reads", "--json");
     expect(resultOf(stdout).violations.join("\n")).toContain("the history is not linearizable: get(");
     expect(status).toBe(1);
@@ -24,7 +24,7 @@ describe("the chaos run detects a broken build", () => {
     ["lost-events", "WATCH3"],
     ["early-expiry", "LEASE1"],
     ["no-fencing", "LOCK3"],
-  ])("%s violates %s", (build, guarantee) => {
+  ])("detects that the %s build violates %s", (build, guarantee) => {
     const { status, stdout } = chaos("--seconds", "3", "--seed", "9694", "--broken", build, "--json");
     expect(resultOf(stdout).violations.join("\n")).toContain(`(${guarantee})`);
     expect(status).toBe(1);

@@ -55,7 +55,7 @@ const byzantineCases = (scenarios as unknown as readonly Scenario[]).flatMap((sc
 );
 
 describe("a message from a process outside the group", () => {
-  it("does not count toward a quorum", () => {
+  it("a message from outside the group does not count toward a quorum", () => {
     const { setup } = prepare(doubleEchoScenario);
     const host = manualHost(among([0, 1, 2, 3], setup.processes[0]!.stack as Bound<never>), { nodes: [0, 1, 2, 3, 4] });
     host.machine.boot();
@@ -69,14 +69,14 @@ describe("a message from a process outside the group", () => {
 });
 
 describe("malformed messages", () => {
-  it("are tested on at least five scenarios", () => {
+  it("malformed messages are tested on at least five scenarios", () => {
     expect(byzantineCases.length).toBeGreaterThanOrEqual(5);
     for (const { words: samples } of byzantineCases) expect(samples.length).toBeGreaterThan(0);
   });
 
   for (const { scenario, model, words: samples } of byzantineCases) {
     describe(`${scenario.id}, ${model.network} × ${model.nodes}`, () => {
-      it("never make a handler throw", () => {
+      it("malformed messages never make a handler throw", () => {
         const { setup } = prepare(scenario as unknown as AnyScenario, {}, model);
         const below = drawing(1);
         const last = setup.processes.length - 1;
@@ -96,7 +96,7 @@ describe("malformed messages", () => {
         }
       });
 
-      it("violate no property of the correct processes", () => {
+      it("malformed messages violate no property of the correct processes", () => {
         let struck = 0;
         for (let seed = 1; seed <= seeds || (struck <= liesMin && seed <= 10 * seeds); seed++) {
           const nonsense = withMalformedMessages(scenario, samples, 1 + Math.floor(seed / 4));

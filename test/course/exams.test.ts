@@ -3,7 +3,7 @@ import { figure2Rules } from "../../src/consensus/raft/raft-rules.ts";
 import { lastWriterWinsRegister } from "../../src/textbook/convergence/last-writer-wins-register.ts";
 import { ManualRaft } from "../support/manual-raft.ts";
 
-it("B15: with timestamps from a clock that is ahead, last writer wins loses the later write", () => {
+it("B15: last-writer-wins loses the later write if the earlier writer's clock is ahead", () => {
   const { merge } = lastWriterWinsRegister<string>();
   const winner = (aheadMs: number): string | null =>
     merge({ time: 100 + aheadMs, writer: 0, value: "earlier" }, { time: 150, writer: 1, value: "later" }).value;
@@ -31,13 +31,16 @@ describe("exam questions on Raft", () => {
   it.each([
     [1, true],
     [4, false],
-  ])("an entry on two of five is not safe to apply: if server %i leads next, committed is %s", (next, expected) => {
-    const servers = replicatedTo([0, 1]);
-    for (const server of all) servers.restart(server);
-    servers.elect(next, [2, 3]);
-    servers.fire(next, "heartbeat");
-    servers.exchange(all);
-    expect(isCommitted(servers)).toBe(expected);
-    expect(servers.terms(0)).toEqual(expected ? [1, 1, 2] : [1, 2]);
-  });
+  ])(
+    "an entry stored on two of five servers may be lost: if server %i leads next, it commits: %s",
+    (next, expected) => {
+      const servers = replicatedTo([0, 1]);
+      for (const server of all) servers.restart(server);
+      servers.elect(next, [2, 3]);
+      servers.fire(next, "heartbeat");
+      servers.exchange(all);
+      expect(isCommitted(servers)).toBe(expected);
+      expect(servers.terms(0)).toEqual(expected ? [1, 1, 2] : [1, 2]);
+    },
+  );
 });

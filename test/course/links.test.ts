@@ -18,11 +18,11 @@ describe("measurements of links", () => {
     for (const [, formula, measured] of rows) expect(measured).toBeCloseTo(formula!, 1);
   });
 
-  it("a leader in Frankfurt needs 65.5 ms, the round trip to its majority", async () => {
+  it("a leader in Frankfurt has a latency of 65.5 ms, the round trip to its nearest majority", async () => {
     expect((await tablesOf("regions"))[0]!.rows[0]).toEqual(["Frankfurt", 0.5, 11.5, 65.5, 93.5, 165.5, 65.5]);
   });
 
-  it("a client without a reply cannot distinguish three runs, although one executes the call", async () => {
+  it("three runs without a reply look the same to the client, although one of them executes the call", async () => {
     const [client, server] = await tablesOf<string>("no-reply");
     for (const run of [1, 2, 3])
       expect(client!.rows.map((row) => row[run])).toEqual(["calls like()", "sends call", "sends call", "call failed"]);
@@ -30,7 +30,7 @@ describe("measurements of links", () => {
   });
 });
 
-it("B36: a duplicate pong answers the next ping, after three deliveries", () => {
+it("B36: with the counts-old-pongs bug, a duplicate pong is taken as the answer to the next ping", () => {
   const rules = { bug: "counts-old-pongs" };
   const prepared = prepare(
     partialFailureScenario,

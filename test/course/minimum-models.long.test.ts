@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import { quorateHere } from "../e2e/cli/command.ts";
 
-it("finds the weakest model of each problem, and each printed command breaks it", { timeout: 3_600_000 }, async () => {
+it("finds the weakest model of each problem, and each printed command shows a violation", {
+  timeout: 3_600_000,
+}, async () => {
   const { stdout, status } = await quorateHere(["models", "--markdown", "--seconds", "3000"]);
   expect(status).toBe(0);
   const rows = stdout.split("\n").filter((line) => line.includes("npx quorate"));

@@ -14,17 +14,17 @@ const others = [process.env["QUORATE_OTHER_NODE"] ?? []].flat();
 describe("the same seed gives the same hash", () => {
   const here = hashesOf(process.execPath, "forwards");
 
-  it("covers every scenario of the lab", () => {
+  it("the determinism check covers every scenario of the lab", () => {
     expect(new Set(here.map(({ scenario }) => scenario)).size).toBe(scenarios.length);
     // A few scenarios make no random choice and have the same hash for every seed.
     expect(new Set(here.map(({ hash }) => hash)).size).toBeGreaterThan(0.8 * here.length);
   });
 
-  it("in two processes that run the scenarios in opposite orders", () => {
+  it("a seed gives the same hash in two processes that run the scenarios in opposite orders", () => {
     expect(hashesOf(process.execPath, "backwards")).toEqual(here);
   });
 
-  it.each(others)("on this Node and on %s", (other) => {
+  it.each(others)("a seed gives the same hash on this Node and on %s", (other) => {
     expect(hashesOf(other, "forwards")).toEqual(here);
   });
 });

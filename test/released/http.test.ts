@@ -4,7 +4,7 @@ import { MixedCluster } from "./mixed-cluster.ts";
 import { releases } from "./release.ts";
 
 it.each(releases)(
-  "a follower serves HTTP while a replica of %s leads, with cursors that it can read",
+  "a current follower serves HTTP under a leader of %s, with page cursors in the old format",
   async (release) => {
     await using cluster = await MixedCluster.of(release, "key-value");
     await Promise.all([cluster.start(0, "current"), cluster.start(1, "released"), cluster.start(2, "released")]);

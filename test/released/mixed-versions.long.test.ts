@@ -7,7 +7,7 @@ import { releases } from "./release.ts";
 const rounds = 60;
 
 it.each(releases)(
-  `${rounds} restarts and kills, each into %s or this build, lose no write of either build's client`,
+  `no write is lost in ${rounds} restarts and kills that switch replicas between %s and this build`,
   async (release) => {
     await using cluster = await MixedCluster.of(release, "key-value");
     await cluster.startAll("released");

@@ -23,7 +23,7 @@ const entries: readonly [entry: string, exports: Exports][] = releases.flatMap((
 const program = await programFor(["completion"], () => undefined);
 
 describe("the exports of the released entries", () => {
-  it.each(entries)("%s has every value", async (entry, { values }) => {
+  it.each(entries)("%s still exports every released value", async (entry, { values }) => {
     const exported = Object.keys(await import(entry));
     expect(values.filter((name) => !exported.includes(name))).toEqual([]);
   });
@@ -70,7 +70,7 @@ describe("the replacement that a deprecation notice names exists", () => {
     const text = readFileSync(join(root, "dist", "entries", `${name}.d.ts`), "utf8");
     return text.slice(text.lastIndexOf("export {")).match(/@deprecated .*?(?= \*\/)/g) ?? [];
   });
-  it.each([...new Set(notices)])("%s", async (notice) => {
+  it.each([...new Set(notices)])("the replacement named in this deprecation notice exists: %s", async (notice) => {
     const [, entry = ""] = / from `(quorate\/\w+)`\.$/.exec(notice) ?? [];
     const names = notice.match(/(?<=`)\w+(?=`)/g) ?? [];
     expect(Object.keys(await import(entry))).toEqual(expect.arrayContaining(names));

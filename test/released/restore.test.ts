@@ -20,7 +20,7 @@ it("a 0.2.0 client keeps working after its cluster is lost and a backup is impor
   expect(await kv.compareAndSet("colour", "blue", "red")).toBe(true);
 });
 
-it("a restore ends the session ids that a rolled-back 0.2.0 log issued twice", async () => {
+it("kv import --restore ends sessions whose ids were issued twice after a 0.2.0 log was rolled back", async () => {
   await using mixed = await MixedCluster.of("0.2.0", "key-value");
   const { directory } = mixed.cluster;
   cpSync(directory, `${directory}.copy`, { recursive: true });

@@ -24,7 +24,7 @@ const expectReleasedFields = async (cluster: MixedCluster, commands: readonly st
 };
 
 describe("data stored by 0.1.0", () => {
-  it("the release's client program reads its keys from current replicas", async () => {
+  it("the 0.1.0 client reads its stored keys from current replicas", async () => {
     await using cluster = await MixedCluster.of("0.1.0", "key-value");
     await cluster.startAll("current");
     const { stdout, stderr } = spawnSync(
@@ -39,7 +39,7 @@ describe("data stored by 0.1.0", () => {
     await expectReleasedFields(cluster, ["status", "kv get new", "member list"]);
   });
 
-  it("the bank keeps the balance of each account", async () => {
+  it("a bank stored by 0.1.0 keeps the balance of each account", async () => {
     await using cluster = await MixedCluster.of("0.1.0", "bank");
     await cluster.startAll("current");
     await using bank = await ServiceConnection.open<never, never, string, number>({
@@ -51,7 +51,7 @@ describe("data stored by 0.1.0", () => {
 });
 
 describe("data stored by 0.2.0", () => {
-  it("a store has its keys, history, leases and held lock", async () => {
+  it("a store written by 0.2.0 keeps its keys, history, leases and held lock", async () => {
     await using cluster = await MixedCluster.of("0.2.0", "key-value");
     await cluster.startAll("current");
     await using kv = await cluster.client("current");
@@ -88,7 +88,7 @@ describe("data stored by 0.2.0", () => {
     expect(new Set((await reportsAtOneIndex(kv)).map(({ stateHash }) => stateHash))).toEqual(new Set([hash]));
   });
 
-  it("a backup is imported without its leased keys", async () => {
+  it("a backup from 0.2.0 is imported without its leased keys", async () => {
     await using cluster = await MixedCluster.of("0.1.0", "key-value");
     await cluster.startAll("current");
     await using kv = await cluster.client("current");
@@ -118,14 +118,14 @@ describe.each(releases)("output of %s", (release) => {
     }
   });
 
-  it("a trace file opens and is drawn", async () => {
+  it("a trace file of an earlier release opens and is drawn", async () => {
     const file = releasedFile(release, "paxos.trace");
     expect(readTrace(readFileSync(file, "utf8")).events.length).toBeGreaterThan(100);
     const { status, stdout } = await quorateHere(["export", file, "--to", "svg"]);
     expect([status, stdout.length > 1_000]).toEqual([0, true]);
   });
 
-  it("a replay string is refused as coming from other code, and replays with --anyway", async () => {
+  it("a replay string of an earlier release is refused, but replays with --anyway", async () => {
     const string = readFileSync(releasedFile(release, "replay.txt"), "utf8").trim();
     const refused = await quorateHere(["replay", string]);
     expect(refused).toMatchObject({ status: 64, stderr: expect.stringContaining("--anyway") });

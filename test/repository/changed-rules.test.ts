@@ -16,7 +16,7 @@ describe("the changed lines of known bugs", () => {
     ),
   );
 
-  it("are known for every bug, and differ from the correct ones", () => {
+  it("every known bug has changed lines that differ from the correct ones", () => {
     expect(Object.entries(bugs).filter(([, changes]) => changes.length === 0)).toEqual([]);
     const same = Object.entries(bugs).filter(([, changes]) =>
       changes.some(({ correct, wrong }) => correct.text === wrong),
@@ -24,7 +24,7 @@ describe("the changed lines of known bugs", () => {
     expect(same.map(([bug]) => bug)).toEqual([]);
   });
 
-  it("each match exactly one source line, so that the build can locate them", () => {
+  it("each changed line matches exactly one source line, so that the build can locate it", () => {
     const linesOf = ({ file, text }: SourceText): readonly string[] =>
       read(file)
         .split("\n")

@@ -62,7 +62,7 @@ const expectSuccess = async (command: string): Promise<void> => {
 };
 
 describe("docs/guides/course.md", () => {
-  it("is not stale: npm run docs:lab", () => {
+  it("the page is up to date (regenerate it with npm run docs:lab)", () => {
     expect(page).toBe(coursePage());
   });
 
@@ -77,7 +77,9 @@ describe("docs/guides/course.md", () => {
   const lessons = course
     .flatMap((chapter) => chapter.concepts)
     .map((concept) => [commandOf(concept) ?? "lab", concept.violates] as const);
-  it.each(lessons.filter(([command]) => !elsewhere.test(command)))("%s gives its verdict", async (command, violates) =>
-    command.startsWith("run") ? expectVerdict(command, violates) : expectSuccess(command),
+  it.each(lessons.filter(([command]) => !elsewhere.test(command)))(
+    "the command %s gives the verdict that the page states",
+    async (command, violates) =>
+      command.startsWith("run") ? expectVerdict(command, violates) : expectSuccess(command),
   );
 });

@@ -68,13 +68,13 @@ describe("lint", () => {
     );
   }
 
-  it("rejects exactly the marked lines in a pure folder", () => {
+  it("lint rejects exactly the marked lines in a pure folder", () => {
     const expected = examples.flatMap((file) => expectedFindings(join(gates, "lint"), file));
     expect(expected.length).toBeGreaterThan(25);
     expect([...new Set(findings(project("model")))].sort()).toEqual([...expected].sort());
   });
 
-  it("rejects a protocol that imports a checker, the simulator or a scenario, but allows this in a scenario", () => {
+  it("lint rejects a protocol that imports a checker, the simulator or a scenario, but allows this in a scenario", () => {
     const folder = project("model");
     const topic = join(folder, "src", "textbook", "links");
     mkdirSync(topic, { recursive: true });
@@ -90,7 +90,7 @@ describe("lint", () => {
     expect(found.sort()).toEqual(imports.map((_, at) => `perfect-link.ts:${at + 1} lint/style/noRestrictedImports`));
   });
 
-  it("refuses a service that imports a checker, the simulator or the textbook", () => {
+  it("lint refuses a service that imports a checker, the simulator or the textbook", () => {
     const folder = project("model");
     mkdirSync(join(folder, "src", "server"), { recursive: true });
     const imports = [
@@ -107,13 +107,13 @@ describe("lint", () => {
     expect(found.sort()).toEqual(imports.map((_, at) => `server.ts:${at + 1} lint/style/noRestrictedImports`));
   });
 
-  it("allows the clock and node: modules in src/host", () => {
+  it("lint allows the clock and node: modules in src/host", () => {
     const found = findings(project("host")).join("\n");
     expect(found).not.toMatch(/plugin|noRestrictedGlobals/);
     expect(found).toMatch(/imports\.ts:4 lint\/style\/noRestrictedImports/);
   });
 
-  it("refuses code that the formatter would change", () => {
+  it("lint refuses code that the formatter would change", () => {
     const folder = project("model");
     writeFileSync(join(folder, "src", "model", "loose.ts"), "export const loose   = 1\n");
     const { status, output } = run(folder, biome, "format", "src/model/loose.ts");
@@ -240,7 +240,7 @@ describe("folder dependencies", () => {
 });
 
 describe("types", () => {
-  it("rejects a type error in a test, and an unused @ts-expect-error", () => {
+  it("the type check rejects a type error in a test, and an unused @ts-expect-error", () => {
     const { status, output } = run(
       root,
       join(root, "node_modules/@typescript/native/bin/tsc"),
@@ -258,7 +258,7 @@ describe("style", () => {
   const checkStyle = (folder: string) =>
     run(root, join(root, "node_modules/tsx/dist/cli.mjs"), "scripts/gates/check-style.ts", folder);
 
-  it("reports exactly the violations in the examples", () => {
+  it("the style check reports exactly the violations in the examples", () => {
     const { status, output } = checkStyle("test/repository/gates/style");
     expect(output.split("\n").filter((line) => line.includes("test/repository/gates"))).toEqual([
       "test/repository/gates/style/src/hidden-class.ts:2 a function has 77 lines, the limit is 70: extract a part of it",
@@ -275,7 +275,7 @@ describe("style", () => {
     expect(status).toBe(1);
   });
 
-  it("fails for a folder without TypeScript files", () => {
+  it("the style check fails for a folder without TypeScript files", () => {
     const { status, output } = checkStyle("test/repository/gates/graph");
     expect(output).toContain("no TypeScript file");
     expect(status).toBe(1);

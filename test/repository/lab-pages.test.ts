@@ -16,11 +16,11 @@ it("docs/reference/known-bugs.md is not stale", () => {
 });
 
 describe("docs/reference/scenarios.md", () => {
-  it("is not stale", () => {
+  it("docs/reference/scenarios.md is not stale", () => {
     expect(page).toBe(scenariosPage(scenarios));
   });
 
-  it("lists once each property id that is not from the textbook", () => {
+  it("scenarios.md lists each non-textbook property id once", () => {
     const listed = page
       .slice(page.indexOf(idsHeading))
       .split("\n")

@@ -65,29 +65,38 @@ const project = (name: string): string => {
 const cases = npmVersions.flatMap((npm) => Object.keys(nodePackages).map((node) => [npm, node] as const));
 
 describe("the README's examples run", () => {
-  it.each(cases)("from a tarball that npm %s packs in a fresh clone on Node %s", async (npm, version) => {
-    const node = nodes.get(version)!;
-    const source = freshClone();
-    run(node, [npms.get(npm)!, "pack"], source, node);
-    const tarball = readdirSync(source).find((name) => name.endsWith(".tgz"))!;
-    const user = project(`tarball-${npm}-${version}`);
-    run(node, [npms.get(npm)!, "install", join(source, tarball)], user, node);
-    expect(await runExamples(node, user)).toContain("bob has 30");
-  });
+  it.each(cases)(
+    "the README's examples run from a tarball that npm %s packs in a fresh clone on Node %s",
+    async (npm, version) => {
+      const node = nodes.get(version)!;
+      const source = freshClone();
+      run(node, [npms.get(npm)!, "pack"], source, node);
+      const tarball = readdirSync(source).find((name) => name.endsWith(".tgz"))!;
+      const user = project(`tarball-${npm}-${version}`);
+      run(node, [npms.get(npm)!, "install", join(source, tarball)], user, node);
+      expect(await runExamples(node, user)).toContain("bob has 30");
+    },
+  );
 
-  it.each(cases)("from a git dependency that npm %s installs on Node %s", async (npm, version) => {
-    const node = nodes.get(version)!;
-    const user = project(`git-${npm}-${version}`);
-    run(node, [npms.get(npm)!, "install", `git+${pathToFileURL(root).href}`], user, node);
-    expect(await runExamples(node, user)).toContain("bob has 30");
-  });
+  it.each(cases)(
+    "the README's examples run from a git dependency that npm %s installs on Node %s",
+    async (npm, version) => {
+      const node = nodes.get(version)!;
+      const user = project(`git-${npm}-${version}`);
+      run(node, [npms.get(npm)!, "install", `git+${pathToFileURL(root).href}`], user, node);
+      expect(await runExamples(node, user)).toContain("bob has 30");
+    },
+  );
 
-  it.each(Object.keys(nodePackages))("from a fresh clone on Node %s, where the command builds it", async (version) => {
-    const user = project(`clone-${version}`);
-    mkdirSync(join(user, "node_modules"));
-    run("git", ["clone", "--quiet", root, join(user, "node_modules", "quorate")], folder);
-    expect(await runExamples(nodes.get(version)!, user)).toContain("bob has 30");
-  });
+  it.each(Object.keys(nodePackages))(
+    "the README's examples run from a fresh clone on Node %s, which the command builds on first use",
+    async (version) => {
+      const user = project(`clone-${version}`);
+      mkdirSync(join(user, "node_modules"));
+      run("git", ["clone", "--quiet", root, join(user, "node_modules", "quorate")], folder);
+      expect(await runExamples(nodes.get(version)!, user)).toContain("bob has 30");
+    },
+  );
 });
 
 it.each(npmVersions)("npm %s publishes the build from a fresh clone", (npm) => {

@@ -135,7 +135,7 @@ describe("the packed package", () => {
     run(process.execPath, ["--input-type=module", "-e", `await import("${specifier(name)}")`], consumer);
   });
 
-  it("can be required too, since it is plain modules without top-level await", () => {
+  it("the package can be loaded with require(), since it has no top-level await", () => {
     run(
       process.execPath,
       ["--input-type=commonjs", "-e", `for (const name of ${JSON.stringify(entries.map(specifier))}) require(name);`],
@@ -143,7 +143,7 @@ describe("the packed package", () => {
     );
   });
 
-  it("gives Node one copy for require and import", () => {
+  it("require and import load the same copy of the package", () => {
     const script = 'import("quorate").then(({ encode }) => console.log(String(encode === require("quorate").encode)))';
     expect(run(process.execPath, ["--input-type=commonjs", "-e", script], consumer)).toBe("true\n");
   });
@@ -178,7 +178,7 @@ describe("the packed package", () => {
     expect(() => compileConsumer(["./no-such-room"], [])).toThrow("TS2307");
   });
 
-  it("runs its command", () => {
+  it("the packaged quorate command runs", () => {
     const command = join(consumer, "node_modules", "quorate", "bin", "quorate.mjs");
     expect(run(process.execPath, [command, "--version"], consumer)).toContain(manifest.version);
     expect(readdirSync(join(consumer, "node_modules", ".bin")).some((name) => name.startsWith("quorate"))).toBe(true);
@@ -219,7 +219,7 @@ describe("the lock file", () => {
     return isLocked(from.slice(0, Math.max(from.lastIndexOf("/node_modules/"), 0)), name);
   }
 
-  it("lists the optional packages of every platform, as npm ci requires", () => {
+  it("the lock file lists the optional packages of every platform, as npm ci requires", () => {
     const missing = Object.entries(packages).flatMap(([path, { dependencies, optionalDependencies }]) =>
       Object.keys({ ...dependencies, ...optionalDependencies }).filter((name) => !isLocked(path, name)),
     );

@@ -36,7 +36,7 @@ export const mine = scenario({ id: "my/own", title: "Mine", parameters: { odd: t
 const run = /^Run .*mine/;
 
 describe("a scenario file", () => {
-  it("opens by the command under a violation, runs only after consent, and shows an edit after a reload", async () => {
+  it("the printed studio command opens a violation, runs the file only after consent, and shows edits on reload", async () => {
     const { stdout } = quorate(["run", scenarioWith("io.up.noise();"), "--runs", "3"]);
     const page = await open("about:blank");
     const loaded: string[] = [];
@@ -53,7 +53,7 @@ describe("a scenario file", () => {
     expect(await page.locator(".notice").textContent()).toMatch(/has changed.*no longer violates Q/);
   });
 
-  it("of an ordinary project with packages gives the same run as in the command", async () => {
+  it("a project with packages gives the same run in the studio as on the command line", async () => {
     writeFiles(join(folder, "project"), ordinaryProject);
     const page = await open(await serve(join(folder, "project", "mine.ts")));
     await click(page, run);
@@ -61,7 +61,7 @@ describe("a scenario file", () => {
     expect(await hashOf(page)).toBe(await replayedHash(page));
   });
 
-  it("cannot use the network, storage or Math.random, and the error is shown", async () => {
+  it("a scenario file cannot use the network, storage or Math.random, and the error is shown", async () => {
     const url = await serve(scenarioWith(""));
     const page = await open(url);
     await click(page, run);
@@ -75,13 +75,13 @@ describe("a scenario file", () => {
     expect(headers.get("Content-Security-Policy")).toBe("default-src 'none'; script-src 'self'; worker-src 'none'");
   });
 
-  it("that throws is reported with the line of its source", async () => {
+  it("a scenario file that throws is reported with the line of its source", async () => {
     const page = await open(await serve(scenarioWith("io.missing.push(1);")));
     await click(page, run);
     expect(await page.locator(".violation").textContent()).toContain("(receive.mts:3)");
   });
 
-  it("that loops is stopped, and the previous run stays usable", async () => {
+  it("a scenario file that loops is stopped, and the previous run stays usable", async () => {
     const page = await open(await serve(scenarioWith("while (odd);")));
     await click(page, run);
     await page.getByText("Parameters", { exact: true }).click();
@@ -98,7 +98,7 @@ describe("a scenario file", () => {
     ['import "quorate/client";', "needs Node"],
     ['import "./gone.ts";', "no such file"],
     ["const = ;", "cannot be loaded"],
-  ])("with %j is refused by the command", (source, sentence) => {
+  ])("quorate studio refuses a scenario file that contains %j", (source, sentence) => {
     expect(quorate(["studio", write("bad.mts", source), "--port", "0"]).stderr.replace(/\s+/g, " ")).toContain(
       sentence,
     );

@@ -19,7 +19,7 @@ const pixels = (page: Page): Promise<string> => page.evaluate('document.querySel
 
 describe("the story", () => {
   it.each(["no-preference", "reduce"] as const)(
-    "shows a stale read and its fix (motion: %s)",
+    "the story shows a stale read and its fix (motion: %s)",
     async (reducedMotion) => {
       const page = await open(url, { reducedMotion });
       expect(await page.locator(".play").textContent()).toBe(reducedMotion === "reduce" ? "Play" : "Pause");
@@ -33,7 +33,7 @@ describe("the story", () => {
     },
   );
 
-  it("shows the link to its run near the top of a short window, and Back returns to the same chapter", async () => {
+  it("the story shows the link to its run near the top of a short window, and Back returns to the same chapter", async () => {
     const page = await open(url, { reducedMotion: "reduce", viewport: { width: 1366, height: 768 } });
     await click(page, "Cut off the leader");
     await page.getByText("still believes").waitFor();
@@ -50,7 +50,7 @@ describe("the story", () => {
     await page.getByText("still believes").waitFor();
   });
 
-  it("is served on another port by a second studio", async () => {
+  it("a second studio listens on another port", async () => {
     expect(await startStudio()).not.toBe(await startStudio());
   });
 });
@@ -66,7 +66,7 @@ const findHead = `(() => {
 })()`;
 
 describe("a run", () => {
-  it("forks when a message is dragged, keeps both branches, and replays on the command line", async () => {
+  it("dragging a message forks the run, keeps both branches, and gives a run that replays on the command line", async () => {
     const page = await paxos();
     const first = await hashOf(page);
     const [x, y] = await page.evaluate<[number, number]>(findHead);
@@ -84,7 +84,7 @@ describe("a run", () => {
     expect(await hashOf(page)).toBe(changed);
   });
 
-  it("forks by each fault of a message or a process", async () => {
+  it("each fault injected into a message or a process gives a different run", async () => {
     const page = await paxos();
     const hashes = new Set([await hashOf(page)]);
     for (const fault of ["Drop", "Duplicate", "Delay", "Crash", "Restart", "Pause", "Cut off"]) {
@@ -95,7 +95,7 @@ describe("a run", () => {
     expect(hashes.size).toBe(8);
   });
 
-  it("can be stepped manually, and replays on the command line", async () => {
+  it("a run can be stepped manually, and replays on the command line", async () => {
     const page = await open(`${url}#broadcast/best-effort`);
     await hashOf(page);
     await page.getByLabel("Network").selectOption("fair-loss");
@@ -108,13 +108,13 @@ describe("a run", () => {
     expect(await replayedHash(page)).toBe(await hashOf(page));
   });
 
-  it("has a short link that reopens to the hash that the command prints", async () => {
+  it("a run's short link reopens with the same hash that the command prints", async () => {
     const page = await paxos();
     expect(page.url().length).toBeLessThan(300);
     expect(await hashOf(await open(page.url()))).toBe(await replayedHash(page));
   });
 
-  it("of a known bug is explained, shared by a compressed link, compared, and saved in each format", async () => {
+  it("a known bug's run can be explained, shared by a compressed link, compared, and saved in each format", async () => {
     const page = await open(`${url}#consensus/paxos`);
     await click(page, /Known bug: phase 2/);
     expect(await page.locator(".violation").textContent()).toMatch(/Agreement \(C4\) is violated.*decides/);
@@ -138,7 +138,7 @@ describe("a run", () => {
     }
   });
 
-  it("is drawn differently with each tool of the view", async () => {
+  it("each view control changes the drawing", async () => {
     const page = await paxos();
     const tools = [
       () => page.getByLabel("Labels").selectOption("vector"),
@@ -161,7 +161,7 @@ describe("a run", () => {
     expect(pictures.size).toBe(tools.length + 1);
   });
 
-  it("opens from a cell of the table of models", async () => {
+  it("a cell in the table of models opens its violating run", async () => {
     const page = await open(`${url}#models`);
     expect(await page.locator(".cell.violated").first().textContent()).toMatch(/violates .+ \(.+\)/);
     await page.locator(".cell a").first().click();
@@ -170,7 +170,7 @@ describe("a run", () => {
 });
 
 describe("accessibility", () => {
-  it("the keyboard follows messages, relates events, and moves a cut", async () => {
+  it("keyboard commands follow messages, show happened-before chains, and move a cut", async () => {
     const page = await paxos();
     const press = async (key: string): Promise<string | null> => {
       await page.locator("canvas").press(key);
@@ -192,7 +192,7 @@ describe("accessibility", () => {
     expect(await page.getByRole("dialog").isVisible()).toBe(true);
   });
 
-  it("print is light, without the controls", async () => {
+  it("printing uses a light background even in dark mode, and hides the playback controls", async () => {
     const page = await open(url, { colorScheme: "dark", reducedMotion: "reduce" });
     await page.locator("canvas").waitFor();
     await page.emulateMedia({ media: "print" });
@@ -203,7 +203,7 @@ describe("accessibility", () => {
   });
 
   it.each(["", "#lab", "#models", "#consensus/paxos"])(
-    "%j fits a phone screen, and has no serious axe violation",
+    "the page %j fits a phone screen, and has no serious axe violation",
     async (hash) => {
       const page = await open(url + hash, { reducedMotion: "reduce" });
       if (hash === "#models") await page.getByRole("searchbox").fill("links/");

@@ -5,7 +5,7 @@ import { cleanStopMs, StopRequest } from "./stop-request.ts";
 afterEach(() => void vi.restoreAllMocks());
 
 describe("a request to stop", () => {
-  it("ignores a second signal until the clean-stop timeout has elapsed", async () => {
+  it("a stopping process ignores a second signal until the clean-stop timeout has elapsed", async () => {
     const kill = vi.spyOn(process, "kill").mockReturnValue(true);
     const clock = vi.spyOn(performance, "now").mockReturnValue(1_000);
     using stop = new StopRequest(["SIGUSR2"]);
@@ -29,9 +29,10 @@ describe("a package runner's command line", () => {
     "node /usr/bin/npm run database",
     "/usr/local/bin/node /usr/lib/node_modules/npm/bin/npx-cli.js quorate up",
     "node /opt/yarn/bin/yarn.js start",
-  ])("is %s", (command) => expect(isPackageRunner(command)).toBe(true));
+  ])('recognizes "%s" as a package runner', (command) => expect(isPackageRunner(command)).toBe(true));
 
-  it.each(["node server.js", "bash npm-start.sh", "node bin/quorate.mjs up", "npm-watcher"])("is not %s", (command) =>
-    expect(isPackageRunner(command)).toBe(false),
+  it.each(["node server.js", "bash npm-start.sh", "node bin/quorate.mjs up", "npm-watcher"])(
+    'does not mistake "%s" for a package runner',
+    (command) => expect(isPackageRunner(command)).toBe(false),
   );
 });

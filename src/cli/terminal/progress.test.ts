@@ -15,7 +15,7 @@ describe("the progress line", () => {
   beforeEach(() => void vi.useFakeTimers().stubEnv("NO_COLOR", "1").stubEnv("TERM", "xterm"));
   afterEach(() => void vi.useRealTimers().unstubAllEnvs());
 
-  it("is redrawn in place, and cleared when the work ends", () => {
+  it("the progress line is redrawn in place, and cleared when the work ends", () => {
     const { stream, written } = fakeStream(true, 80);
     let runs = 0;
     const line = new ProgressLine(() => `${++runs} runs`, stream);
@@ -29,7 +29,7 @@ describe("the progress line", () => {
     expect(written).toHaveLength(before);
   });
 
-  it("is truncated to fit a narrow terminal", () => {
+  it("the progress line is truncated to fit a narrow terminal", () => {
     const { stream, written } = fakeStream(true, 60);
     const line = new ProgressLine(() => "x".repeat(200), stream);
     vi.advanceTimersByTime(400);
@@ -37,7 +37,7 @@ describe("the progress line", () => {
     line.end();
   });
 
-  it("is dimmed if colour is enabled", () => {
+  it("the progress line is dimmed if colour is enabled", () => {
     vi.stubEnv("NO_COLOR", "").stubEnv("TERM", "xterm");
     const { stream, written } = fakeStream(true, 80);
     const line = new ProgressLine(() => "text", stream);
@@ -46,7 +46,7 @@ describe("the progress line", () => {
     line.end();
   });
 
-  it("is not shown for short work, in a pipe, or on a dumb terminal", () => {
+  it("the progress line is not shown for short work, in a pipe, or on a dumb terminal", () => {
     const terminal = fakeStream(true, 80);
     const short = new ProgressLine(() => "text", terminal.stream);
     vi.advanceTimersByTime(300);

@@ -4,7 +4,7 @@ import { painter, wrapText } from "../../search/text/terminal-text.ts";
 import { campaignProgress, duration } from "./progress.ts";
 
 describe("text for a terminal", () => {
-  it("breaks at spaces, indents, and keeps long words whole", () => {
+  it("wrapping breaks text at spaces, indents it, and keeps long words whole", () => {
     expect(wrapText("aa bb cc dd", 5)).toBe("aa bb\ncc dd");
     expect(wrapText("aa bb cc dd", 7, "  ")).toBe("  aa bb\n  cc dd");
     expect(wrapText("a longerthanthewidth b", 6)).toBe("a\nlongerthanthewidth\nb");
@@ -22,7 +22,7 @@ describe("text for a terminal", () => {
     expect(painter(true)("a", "red")).toBe("\u001b[31ma\u001b[39m");
   });
 
-  it("shows the runs, the rate and the time until the nearer limit", () => {
+  it("the progress text shows the runs, their rate, and the time until the first limit is reached", () => {
     expect(campaignProgress(250, 1, 1_000, undefined)).toBe("250 of 1,000 runs · 250 runs/s · 3 s left");
     expect(campaignProgress(250, 1, 1_000, 2)).toBe("250 of 1,000 runs · 250 runs/s · 1 s left");
     expect(campaignProgress(250, 1, undefined, undefined)).toBe("250 runs · 250 runs/s");

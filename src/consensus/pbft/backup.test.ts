@@ -33,7 +33,7 @@ const stable = { sequence: 4, digest: "state" };
 const proof = [0, 1, 2].map((signer) => signed(signer, stable));
 
 describe("a backup", () => {
-  it("prepares beyond its high watermark only after 2f + 1 replicas signed a checkpoint", () => {
+  it("a backup prepares beyond its high watermark only after 2f + 1 replicas signed a checkpoint", () => {
     const host = backup();
     const prepared = proof.map((checkpoint) => {
       host.deliver("pbft", checkpoint.signer, { kind: "checkpoint", checkpoint });
@@ -42,7 +42,7 @@ describe("a backup", () => {
     expect(prepared).toEqual([false, false, true]);
   });
 
-  it("remembers a prepare after a restart, even if it still lacks the state of the checkpoint before", () => {
+  it("a restarted backup prepares no second batch for a sequence number, even if it lacks the checkpoint's state", () => {
     const disk: DiskImage = new Map();
     const prepared = ["a", "b"].map((operation) => {
       const host = backup(disk);
@@ -52,14 +52,14 @@ describe("a backup", () => {
     expect(prepared).toEqual([true, false]);
   });
 
-  it("that is behind prepares nothing below the checkpoint with which its view began", () => {
+  it("a lagging backup prepares no batch below the checkpoint at which its view began", () => {
     const host = backup();
     const changes = [0, 1, 2].map((signer) => signed(signer, { view: 1, stable, proof, prepared: [] }));
     host.deliver("pbft", 1, { kind: "new-view", newView: signed(1, { view: 1, changes, orders: [] }) });
     expect([prepares(host, 1, 1, "a"), prepares(host, 1, 5, "a")]).toEqual([false, true]);
   });
 
-  it("gives a primary that ignores a request no more time for executing other batches", () => {
+  it("executing another batch does not restart the timer of a request that the primary ignores", () => {
     const host = backup();
     const batches = [8, 9].map((client) => [signed(client, { client, timestamp: 1, operation: "a" })]);
     host.machine.request("request", batches[1]!);

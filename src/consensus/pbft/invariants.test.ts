@@ -24,25 +24,25 @@ describe("a PBFT replica with a corrupt state fails an assertion", () => {
     [{ isInView: false, lastView: 1 }, "the last entered view is the current one"],
     [{ workingView: 1 }, "only a view that was entered"],
     [{ stable: { sequence: 100, digest: "state" } }, "above the stable checkpoint"],
-  ])("after the next message, given %j", (fields, message) => {
+  ])("an assertion fails at the next message if the state is corrupted with %j", (fields, message) => {
     const { host, s } = replicaOf(3);
     Object.assign(s, fields);
     expect(() => host.deliver("pbft", 0, { kind: "fetch-state", sequence: 0 })).toThrow(message);
   });
 
-  it("before it returns to an earlier view", () => {
+  it("an assertion fails before a replica returns to an earlier view", () => {
     const s = { ...replicaOf(3).s, view: 2 };
     expect(() => changeView(s, {} as PbftIO, settings, 1)).toThrow("the view never decreases");
   });
 
-  it("before it counts votes for an order of another view", () => {
+  it("an assertion fails before a replica counts votes for a pre-prepare of another view", () => {
     const { host, s } = replicaOf(3);
     slotAt(s, settings, 1)!.order = orderOf(1, 1, request);
     const commit = { kind: "commit", view: 0, sequence: 1, digest };
     expect(() => host.deliver("pbft", 0, commit)).toThrow("an order for its number and the current view");
   });
 
-  it("before it assigns a sequence number below the low watermark", () => {
+  it("an assertion fails before a primary assigns a sequence number below the low watermark", () => {
     const { host, s } = replicaOf(0);
     Object.assign(s, { executed: 100, stable: { sequence: 100, digest: "state" } });
     host.machine.request("request", [request]);
@@ -52,12 +52,15 @@ describe("a PBFT replica with a corrupt state fails an assertion", () => {
   it.each([
     [0, 2, "in the order of their sequence numbers"],
     [200, 201, "above the high watermark"],
-  ])("before it follows batch %i with batch %i", (executed, sequence, message) => {
-    const { host, s } = replicaOf(3);
-    const claims = [0, 1].map((from) => ({ from, digest }));
-    const batches = new Map([[digest, { batch: [request], isGenuine: true }]]);
-    s.slots.set(executed + 1, { ...slotAt(s, settings, 1)!, sequence, claims, batches });
-    s.executed = executed;
-    expect(() => host.deliver("pbft", 0, { kind: "state", sequence: 0, snapshot: null })).toThrow(message);
-  });
+  ])(
+    "an assertion fails if a replica that has executed batch %i is about to execute batch %i",
+    (executed, sequence, message) => {
+      const { host, s } = replicaOf(3);
+      const claims = [0, 1].map((from) => ({ from, digest }));
+      const batches = new Map([[digest, { batch: [request], isGenuine: true }]]);
+      s.slots.set(executed + 1, { ...slotAt(s, settings, 1)!, sequence, claims, batches });
+      s.executed = executed;
+      expect(() => host.deliver("pbft", 0, { kind: "state", sequence: 0, snapshot: null })).toThrow(message);
+    },
+  );
 });

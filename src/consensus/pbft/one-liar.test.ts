@@ -24,7 +24,7 @@ const beforeViewOne = (script = new PbftScript()): PbftScript => {
 };
 
 describe("PBFT is safe with one liar", () => {
-  it("when commits of two views would add up to a quorum", () => {
+  it("stays safe if commits from two different views would add up to a quorum", () => {
     const script = new PbftScript();
     // View 0: x is prepared at replica 0 only.
     script.request(0, x);
@@ -61,7 +61,7 @@ describe("PBFT is safe with one liar", () => {
     expect(script.executed).toEqual(correct.map(() => ["1:y"]));
   });
 
-  it("because a primary sends no new view that a crash could make it forget", () => {
+  it("a primary sends its new-view message only after its writes are durable", () => {
     const script = beforeViewOne();
     script.stalledDisks.add(1);
     script.lie(1, { kind: "view-change", change: changeOf(1) });
@@ -73,23 +73,26 @@ describe("PBFT is safe with one liar", () => {
 });
 
 describe("PBFT is live with one liar", () => {
-  it.each([false, true])("that hides the only certificate of a batch for a view (restarts: %s)", (restarts) => {
-    const script = new PbftScript();
-    script.request(0, x);
-    script.pass(0, 1, "pre-prepare", 0);
-    script.request(0, y);
-    script.passAll(({ body }) => "order" in body && body.order.body.sequence === 2);
-    // View 1 orders an empty batch in place of x, and times out.
-    script.fire("suspect");
-    script.passAll(({ body }) => body.kind === "view-change" || body.kind === "new-view");
-    script.fire("suspect");
-    if (restarts) for (const node of correct) script.restart(node);
-    script.lie(2, { kind: "view-change", change: changeOf(2, { prepared: [certificateOf(x)] }) });
-    script.heal();
-    expect(script.executed).toEqual(correct.map(() => ["1:x", "2:y"]));
-  });
+  it.each([false, true])(
+    "stays live if the liar withholds a batch's only certificate during one view (restarts: %s)",
+    (restarts) => {
+      const script = new PbftScript();
+      script.request(0, x);
+      script.pass(0, 1, "pre-prepare", 0);
+      script.request(0, y);
+      script.passAll(({ body }) => "order" in body && body.order.body.sequence === 2);
+      // View 1 orders an empty batch in place of x, and times out.
+      script.fire("suspect");
+      script.passAll(({ body }) => body.kind === "view-change" || body.kind === "new-view");
+      script.fire("suspect");
+      if (restarts) for (const node of correct) script.restart(node);
+      script.lie(2, { kind: "view-change", change: changeOf(2, { prepared: [certificateOf(x)] }) });
+      script.heal();
+      expect(script.executed).toEqual(correct.map(() => ["1:x", "2:y"]));
+    },
+  );
 
-  it("that hides the only proof of a checkpoint until its signers have restarted", () => {
+  it("stays live if the liar withholds a checkpoint's only proof until its signers have restarted", () => {
     const script = new PbftScript(1);
     script.request(0, x);
     script.passAll(({ body }) => body.kind !== "checkpoint");
@@ -115,14 +118,14 @@ describe("PBFT is live with one liar", () => {
     ["repeated checkpoints", { stable, proof: [0, 1, 2, 2].map((signer) => signed(signer, stable)) }],
     ["a proof of the initial state", { proof: [signed(liar, stable)] }],
     ["a digest of the initial state", { stable: { sequence: 0, digest: "padding" } }],
-  ])("that inflates its view change with %s", (_padding, fields) => {
+  ])("stays live if the liar inflates its view change with %s", (_padding, fields) => {
     const script = beforeViewOne();
     script.lie(1, { kind: "view-change", change: changeOf(1, fields) });
     script.passAll();
     expect(script.seen("new-view")[0]!.newView.body.changes.map(({ signer }) => signer)).not.toContain(liar);
   });
 
-  it("that replays old checkpoints to a replica that is behind", () => {
+  it("stays live if the liar replays old checkpoints to a lagging replica", () => {
     const script = new PbftScript();
     for (const signer of [0, 1, liar])
       for (const sequence of signer === 0 ? [500, 100, 200, 300, 400] : [500])
@@ -131,7 +134,7 @@ describe("PBFT is live with one liar", () => {
     expect(script.seen("progress").at(-1)!.progress.stable).toBe(500);
   });
 
-  it("that passes on a request whose codes it may have spoiled", () => {
+  it("the primary does not order a request that the liar forwards with possibly corrupt MACs", () => {
     const script = new PbftScript();
     for (const request of [{ ...x, proof: codes }, y]) script.lie(0, { kind: "request", request });
     expect(script.seen("pre-prepare").map(({ batch }) => batch)).toEqual([[y]]);

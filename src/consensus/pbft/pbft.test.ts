@@ -15,15 +15,18 @@ it("makes progress if every message takes about as long as the first timeout", (
 });
 
 describe("a replica that lies as long as it runs", () => {
-  it.each(["orders", "certificates", "results", "twins"])("changes no answer with lies=%s", (lies) => {
-    const prepared = prepare(pbftScenario, { lies, clients: 1 });
-    let viewChanges = 0;
-    for (let seed = 1; seed <= 20; seed++) {
-      const run = runOnce(prepared, { kind: "seed", seed, edits: [] }, { trace: true, eventsMax: 50_000 });
-      expect(run.violations).toEqual([]);
-      viewChanges += run.trace!.events.filter(({ kind, name }) => kind === "note" && name === "enters view").length;
-    }
-    // The first primary sends the others different batches: they recover by a view change.
-    if (lies === "orders") expect(viewChanges).toBeGreaterThanOrEqual(20 * 3);
-  });
+  it.each(["orders", "certificates", "results", "twins"])(
+    "a replica that always lies (lies=%s) causes no violation",
+    (lies) => {
+      const prepared = prepare(pbftScenario, { lies, clients: 1 });
+      let viewChanges = 0;
+      for (let seed = 1; seed <= 20; seed++) {
+        const run = runOnce(prepared, { kind: "seed", seed, edits: [] }, { trace: true, eventsMax: 50_000 });
+        expect(run.violations).toEqual([]);
+        viewChanges += run.trace!.events.filter(({ kind, name }) => kind === "note" && name === "enters view").length;
+      }
+      // The first primary sends the others different batches: they recover by a view change.
+      if (lies === "orders") expect(viewChanges).toBeGreaterThanOrEqual(20 * 3);
+    },
+  );
 });

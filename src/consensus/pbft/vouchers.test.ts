@@ -18,27 +18,30 @@ const suspecting = (script: PbftScript): readonly number[] => {
 };
 
 describe("a request that the primary can't verify", () => {
-  it.each([local, transferable])("is executed if f + 1 backups vouch for it (%#)", (request) => {
-    const script = sentTo([1, 2], request);
-    script.passAll();
-    expect(script.executed).toEqual(correct.map(() => ["1:x"]));
-    expect(suspecting(script)).toEqual([]);
-  });
+  it.each([local, transferable])(
+    "a request that the primary can't verify is executed if f + 1 backups vouch for it (%#)",
+    (request) => {
+      const script = sentTo([1, 2], request);
+      script.passAll();
+      expect(script.executed).toEqual(correct.map(() => ["1:x"]));
+      expect(suspecting(script)).toEqual([]);
+    },
+  );
 
-  it("is executed although its client has left its vouchers", () => {
+  it("a vouched request is executed even if the backups no longer trust its client", () => {
     const script = sentTo([1, 2]);
     script.distrusted.add(local.signer);
     script.passAll();
     expect(script.executed).toEqual(correct.map(() => ["1:x"]));
   });
 
-  it("starts no timer with f vouchers", () => {
+  it("a request for which only f backups vouch starts no suspicion timer", () => {
     const script = sentTo([1]);
     script.passAll();
     expect(suspecting(script)).toEqual([]);
   });
 
-  it("makes f + 1 vouchers suspect a silent primary", () => {
+  it("f + 1 backups that vouch for a request suspect a primary that does not order it", () => {
     const script = sentTo([1, 2]);
     script.passAll(({ to }) => to !== 0);
     expect(suspecting(script)).toEqual([1, 2]);
@@ -47,7 +50,7 @@ describe("a request that the primary can't verify", () => {
   it.each([
     ["operation", { ...local, body: { ...local.body, operation: "forged" } }],
     ["proof", transferable],
-  ])("is not ordered if a liar repeats it with another %s", (_part, request) => {
+  ])("a request with f vouchers is not ordered if a liar resends it with another %s", (_part, request) => {
     const script = sentTo([1]);
     script.passAll();
     for (let count = 0; count < 3; count++) script.lie(0, { kind: "request", request });

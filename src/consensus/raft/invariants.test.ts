@@ -65,7 +65,7 @@ describe("a Raft server fails an assertion", () => {
       },
       "above the match index",
     ],
-  ])("if it %s", (_what, violate, message) => {
+  ])("an assertion fails if a server %s", (_what, violate, message) => {
     const { s, io } = leader();
     expect(() => violate(s, io)).toThrow(message);
   });

@@ -65,28 +65,28 @@ const leader = (options: RaftOptions<string> = {}): ManualHost => {
 };
 
 describe("a follower's log", () => {
-  it("keeps its entries when a late, shorter message arrives", () => {
+  it("a follower keeps its entries when a late, shorter AppendEntries arrives", () => {
     const host = server();
     hear(host, 1, append(1, 0, 0, [1, 1, 1]));
     expect(hear(host, 1, append(1, 0, 0, [1]))).toMatchObject([{ success: true, matchIndex: 1 }]);
     expect(hear(host, 1, append(1, 3, 1, [1]))).toMatchObject([{ success: true, matchIndex: 4 }]);
   });
 
-  it("commits only the entries that the message confirms", () => {
+  it("a follower commits only the entries that AppendEntries confirms", () => {
     const host = server();
     hear(host, 1, append(1, 0, 0, [1, 1, 1]));
     hear(host, 1, append(1, 0, 0, [1], 3));
     expect(answersOf(host, "committed").map(([index]) => index)).toEqual([1]);
   });
 
-  it("names the last possible match in a rejection", () => {
+  it("a follower that rejects entries reports the last index at which the logs may match", () => {
     const host = server();
     hear(host, 1, append(3, 0, 0, [1, 1, 2, 2, 2, 3]));
     // The other log has term 1 at index 6. In this one, every entry above index 2 has a later term.
     expect(hear(host, 1, append(4, 6, 1, []))).toMatchObject([{ success: false, hintIndex: 2, hintTerm: 1 }]);
   });
 
-  it("acknowledges entries only once they are durable", () => {
+  it("a follower acknowledges entries only once they are durable", () => {
     const host = server();
     host.messages.length = 0;
     host.deliver("raft", 1, append(1, 0, 0, [1]));
@@ -115,7 +115,7 @@ describe("a snapshot that arrives in chunks", () => {
     Message,
   ];
 
-  it("continues with the missing chunk after chunks out of order", () => {
+  it("a follower that gets snapshot chunks out of order continues with the missing chunk", () => {
     const host = server();
     expect(hear(host, 1, first)).toMatchObject([{ kind: "InstallSnapshotReply", next: 1 }]);
     expect(hear(host, 1, third)).toMatchObject([{ next: 1 }]);
@@ -123,7 +123,7 @@ describe("a snapshot that arrives in chunks", () => {
     expect(hear(host, 1, third)).toMatchObject([{ kind: "AppendEntriesReply", success: true, matchIndex: 7 }]);
   });
 
-  it("rejects a chunk with a wrong checksum, and accepts its retry", () => {
+  it("a follower rejects a snapshot chunk with a wrong checksum, and accepts its retry", () => {
     const host = server();
     hear(host, 1, first);
     const damaged = { ...second, checked: { chunk: "B", checksum: checksumOf("b") } } as InstallSnapshot<string>;
@@ -131,14 +131,14 @@ describe("a snapshot that arrives in chunks", () => {
     expect(hear(host, 1, second)).toMatchObject([{ next: 2 }]);
   });
 
-  it("restarts if its chunks don't match the checksum of the whole", () => {
+  it("a snapshot transfer restarts if the chunks don't match the snapshot's checksum", () => {
     const host = server();
     hear(host, 1, first);
     hear(host, 1, { ...second, checked: { chunk: "B", checksum: checksumOf("B") } } as InstallSnapshot<string>);
     expect(hear(host, 1, third)).toMatchObject([{ kind: "InstallSnapshotReply", next: 0 }]);
   });
 
-  it("is not installed if the commit index is already beyond it", () => {
+  it("a snapshot is not installed if the commit index is already beyond it", () => {
     const host = server();
     hear(host, 1, append(1, 0, 0, [1, 1, 1, 1, 1, 1, 1, 1], 8));
     expect(hear(host, 1, first)).toMatchObject([{ kind: "AppendEntriesReply", success: true, matchIndex: 8 }]);
@@ -147,7 +147,7 @@ describe("a snapshot that arrives in chunks", () => {
 });
 
 describe("a leader", () => {
-  it("refuses proposals beyond tailEntriesMax", () => {
+  it("a leader refuses proposals beyond tailEntriesMax", () => {
     const host = leader({ tailEntriesMax: 3 });
     for (let id = 1; id <= 3; id++) host.machine.request("propose", [id, "x"]);
     sync(host);
@@ -155,7 +155,7 @@ describe("a leader", () => {
     expect(answersOf(host, "refused")).toEqual([[3, "overloaded", 0]]);
   });
 
-  it("refuses proposals during a transfer, and accepts them after the transfer times out", () => {
+  it("a leader refuses proposals during a leadership transfer, and accepts them after it times out", () => {
     const host = leader();
     host.machine.request("transferLeadership", [1, 2]);
     host.machine.request("propose", [2, "x"]);
@@ -167,7 +167,7 @@ describe("a leader", () => {
     expect(answersOf(host, "appended").map(([id]) => id)).toEqual([3]);
   });
 
-  it("sends entries before they are durable, but counts itself only afterwards", () => {
+  it("a leader sends entries before they are durable, but counts its own copy only afterwards", () => {
     const host = leader();
     const reply = { kind: "AppendEntriesReply", term: 1, success: true, hintIndex: 0, hintTerm: 0, round: 0 } as const;
     hear(host, 1, { ...reply, matchIndex: 1 });
@@ -184,7 +184,7 @@ describe("a leader", () => {
     expect(commitIndex()).toBe(2);
   });
 
-  it("sends a snapshot to a follower whose lost entries were compacted", () => {
+  it("a leader sends a snapshot to a follower whose lost entries were compacted", () => {
     const host = leader({ inflightMessagesMax: 1, entriesKept: 0 });
     const accepts = (from: number, matchIndex: number) => {
       const reply = { term: 1, success: true, matchIndex, hintIndex: 0, hintTerm: 0, round: 0 } as const;
@@ -208,7 +208,7 @@ describe("a leader", () => {
     );
   });
 
-  it("sends a new commit index at once, or with the next heartbeat if commitPatienceMs is null", () => {
+  it("a leader sends a new commit index at once, or with the next heartbeat if commitPatienceMs is null", () => {
     const toldWith = (commitPatienceMs: number | null) => {
       const host = leader({ commitPatienceMs });
       const reply = {
@@ -231,7 +231,7 @@ describe("a leader", () => {
     expect(toldWith(null)).toEqual({ atOnce: [], later: [1, 1] });
   });
 
-  it("requests no settled step if it has nothing to send", () => {
+  it("a leader requests a `settled` call only if it has something to send", () => {
     const host = leader();
     const wantedBy = (act: () => void) => {
       const before = host.settledWanted;
@@ -247,7 +247,7 @@ describe("a leader", () => {
     expect(wantedBy(() => host.machine.request("propose", [1, "x"]))).toBe(1);
   });
 
-  it("steps down after two checks without a quorum (raft/R13)", () => {
+  it("a leader steps down after two checks without a quorum (raft/R13)", () => {
     const roleWith = (rules: Partial<RaftRules>) => {
       const host = leader({ rules });
       for (let check = 0; check < 2; check++) host.machine.fire(host.machine.at("")!.timers.get("quorum")!);
@@ -257,7 +257,7 @@ describe("a leader", () => {
     expect(roleWith({ checksQuorum: () => false })).toBe("leader");
   });
 
-  it("with a stalled disk names a successor without waiting for that disk", () => {
+  it("a leader with a stalled disk sends TimeoutNow and steps down without waiting for the disk", () => {
     const host = leader();
     host.machine.request("propose", [1, "x"]);
     host.machine.settle();
@@ -281,7 +281,7 @@ describe("a leader whose disk is full", () => {
   const space = (hasSpace: boolean) => ({ kind: "DiskSpaceReply", term: 1, hasSpace }) as const;
   const kinds = (messages: readonly Message[]) => messages.map(({ kind }) => kind);
 
-  it("asks the voters and hands over to one that has space", () => {
+  it("a leader with a full disk transfers leadership to a voter that has space", () => {
     const host = full();
     expect(host.messages.map(({ to, body }) => [to, (body as Message).kind])).toEqual([
       [1, "DiskSpace"],
@@ -292,7 +292,7 @@ describe("a leader whose disk is full", () => {
     expect(host.messages[0]?.to).toBe(2);
   });
 
-  it("keeps leading if all disks are full, reports that once, and hands over when one has space", () => {
+  it("if all disks are full, the leader stays and reports it once, then hands over when a voter has space", () => {
     const host = full();
     for (const from of [1, 2, 1, 2]) expect(kinds(hear(host, from, space(false)))).toEqual([]);
     expect(answersOf(host, "refused")).toEqual([[7, "disk full", 0]]);
@@ -300,7 +300,7 @@ describe("a leader whose disk is full", () => {
     expect(kinds(hear(host, 1, space(true)))).toEqual(["TimeoutNow"]);
   });
 
-  it("hands over to a voter that never replies only as a last resort", () => {
+  it("a leader with a full disk hands over to an unresponsive voter only as a last resort", () => {
     const host = full();
     const beat = (): readonly string[] => {
       host.messages.length = 0;
@@ -315,7 +315,7 @@ describe("a leader whose disk is full", () => {
 });
 
 describe("bugs that random runs seldom show, with and without the rule", () => {
-  it("snapshot/S1: a snapshot older than what was applied takes the state back", () => {
+  it("snapshot/S1: a snapshot older than the applied state is installed only if the rule is removed", () => {
     const restoredWith = (rules: Partial<RaftRules>) => {
       const host = server({ rules });
       hear(host, 1, append(1, 0, 0, [1, 1, 1, 1, 1, 1, 1, 1], 8));

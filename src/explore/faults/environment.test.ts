@@ -130,7 +130,7 @@ const enumerated = (what: Prepared, runs = 1_500): readonly string[] =>
 describe("partitions", () => {
   const numbers = prepared(teller, 2, [inOrder], says("1", "2"), { network: "fair-loss" });
 
-  it("drop messages on a lossy network, which leaves a gap on a FIFO link", () => {
+  it("partitions drop messages on a lossy network, which leaves a gap on a FIFO link", () => {
     const ordered = { network: "ordered", lossesMax: 0 } as const;
     expect(explored(numbers, ordered)).toEqual(["ORDER unknown"]);
     expect(explored(numbers, { ...ordered, partitionsMax: 1 })).toEqual(["ORDER violated"]);
@@ -141,12 +141,12 @@ describe("partitions", () => {
     expect(run.events).toBe(4);
   });
 
-  it("only delay messages on a reliable network", () => {
+  it("partitions only delay messages on a reliable network", () => {
     const reliable = prepared(teller, 2, [inOrder], says("1", "2"), {});
     expect(explored(reliable, { network: "ordered", partitionsMax: 2 })).toEqual(["ORDER holds"]);
   });
 
-  it("add no violations on an unordered network", () => {
+  it("partitions add no violations on an unordered network", () => {
     for (let seed = 0; seed < 12; seed++) {
       const small = prepare(smallProtocol, { seed });
       const bounded = { statesMax: 20_000 } as const;
@@ -158,7 +158,7 @@ describe("partitions", () => {
     }
   });
 
-  it("are enumerated in every form: full, one-way and bridge", () => {
+  it("partitions are enumerated in every form: full, one-way and bridge", () => {
     expect(partitionsOf([0, 1, 2], ["full"])).toHaveLength(3);
     expect(partitionsOf([0, 1, 2], ["one-way"])).toHaveLength(6);
     expect(partitionsOf([0, 1, 2], ["bridge"])).toEqual([
@@ -173,7 +173,7 @@ describe("traitors", () => {
   const vocabulary = [{ body: "yes" }, { body: "no" }];
   const byzantine = { nodes: "byzantine" } as const;
 
-  it("can equivocate: two processes receive different values from the third", () => {
+  it("traitors can equivocate: two processes receive different values from the third", () => {
     const told = prepared(teller, 3, [agree], says("yes"), byzantine, {
       f: 1,
       vocabulary,
@@ -186,7 +186,7 @@ describe("traitors", () => {
     expect(run.trace.events.map(({ kind, name }) => `${kind} ${name ?? ""}`)).toContain("fault byzantine begin");
   });
 
-  it("cannot forge signatures, and replay only those that they received", () => {
+  it("traitors cannot forge signatures, and replay only those that they received", () => {
     const forged = ["yes", "no"].map((body) => ({ body: { signer: 0, body, proof: new Uint8Array([1]) } }));
     const setup = { f: 1, vocabulary: forged, faults: { candidates: [2] } };
     const signed = prepared(signer, 3, [genuine], says("yes"), byzantine, setup);
@@ -196,7 +196,7 @@ describe("traitors", () => {
     expect(run.verdicts[0]).toMatchObject({ verdict: "unknown", exercised: 0 });
   });
 
-  it("are limited by the options traitors and liesMax", () => {
+  it("traitors are limited by the options traitors and liesMax", () => {
     const told = prepared(teller, 3, [agree], [], byzantine, { f: 1, vocabulary, faults: { candidates: [0] } });
     expect(explored(told, { liesMax: 1 })).toEqual(["AGREE holds"]);
     expect(explored(told, { liesMax: 2 })).toEqual(["AGREE violated"]);
@@ -208,7 +208,7 @@ describe("an arbitrary network", () => {
   const arbitrary = { network: "arbitrary" } as const;
   const vocabulary = [{ body: "yes" }, { body: "no" }];
 
-  it("forges messages successfully unless they are signed", () => {
+  it("an arbitrary network can forge messages unless they are signed", () => {
     const plain = prepared(teller, 2, [genuine], says("yes"), arbitrary, { vocabulary });
     expect(explored(plain)).toEqual(["GENUINE violated"]);
     expect(enumerated(plain)).toEqual(["GENUINE violated"]);
@@ -266,7 +266,7 @@ describe("a write that a crash loses", () => {
     { early: false, verdict: "DURABLE holds" },
     { early: true, verdict: "DURABLE violated" },
   ])(
-    "gets the same verdict from the explorer and the simulator: early output $early, $verdict",
+    "explorer and simulator agree on a write lost in a crash (early output $early: $verdict)",
     ({ early, verdict }) => {
       const one = stack(keeper(early), { links: network() });
       const what = prepare(

@@ -97,7 +97,7 @@ const plainGraph = fc.integer({ min: 1, max: 4 }).chain((vertices) => {
 });
 
 describe("fair components", () => {
-  it("exist exactly if a fair run can repeat some set of edges forever", () => {
+  it("a graph has a fair component exactly if it has an infinite fair run", () => {
     const found = { some: 0, none: 0 };
     fc.assert(
       fc.property(plainGraph, (plain) => {
@@ -110,7 +110,7 @@ describe("fair components", () => {
     expect(Math.min(found.some, found.none)).toBeGreaterThan(100);
   });
 
-  it("have a fair cycle through each vertex, which fairTour finds", () => {
+  it("fairTour finds a fair cycle through each vertex of a fair component", () => {
     let cycles = 0;
     fc.assert(
       fc.property(plainGraph, (plain) => {
@@ -131,7 +131,7 @@ describe("fair components", () => {
     expect(cycles).toBeGreaterThan(20);
   });
 
-  it("are based on strongly connected components, numbered in reverse topological order", () => {
+  it("strongly connected components are numbered in reverse topological order", () => {
     fc.assert(
       fc.property(plainGraph, (plain) => {
         const { firstOf, targets } = graphOf(plain);

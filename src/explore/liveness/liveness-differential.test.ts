@@ -177,7 +177,7 @@ const byQuiescence = (prepared: Prepared, options: ExploreOptions, order: (typeo
 const counted = (): { violated: number; others: number } => ({ violated: 0, others: 0 });
 
 describe("liveness of generated protocols", () => {
-  it("matches an independent reference model", () => {
+  it("liveness verdicts on generated protocols match an independent reference model", () => {
     const seen = counted();
     for (let seed = 0; seed < 120; seed++) {
       const expected = hasFairLasso(graphOf(courierTable(seed), noTraitor)) ? "violated" : "holds";
@@ -188,7 +188,7 @@ describe("liveness of generated protocols", () => {
     expect(Math.min(seen.violated, seen.others)).toBeGreaterThan(20);
   });
 
-  it("matches the reference model with any one process as a traitor", () => {
+  it("liveness verdicts match the reference model with any one process as a traitor", () => {
     const seen = counted();
     for (let seed = 0; seed < 30; seed++) {
       const table = courierTable(seed);
@@ -204,7 +204,7 @@ describe("liveness of generated protocols", () => {
 });
 
 describe("the lasso search on generated protocols", () => {
-  it("returns the full verdict or unknown when it runs out of time", () => {
+  it("a lasso search that runs out of time returns the full search's verdict or unknown", () => {
     const seen = new Set<string>();
     for (let seed = 0; seed < 12; seed++) {
       const prepared = prepare(courierProtocol, { seed });
@@ -221,7 +221,7 @@ describe("the lasso search on generated protocols", () => {
 });
 
 describe("quiescent counterexamples in generated protocols", () => {
-  it("are found in every search order exactly if the reference model has one, also with traitors", () => {
+  it("every search order finds a quiescent counterexample exactly if the reference model has one, also with traitors", () => {
     const seen = counted();
     for (let seed = 200; seed < 225; seed++) {
       const table = courierTable(seed);
@@ -240,7 +240,7 @@ describe("quiescent counterexamples in generated protocols", () => {
     expect(Math.min(seen.violated, seen.others)).toBeGreaterThan(10);
   });
 
-  it("are also found by the lasso search, on every network and with crashes and traitors", () => {
+  it("the lasso search also finds quiescent counterexamples, on every network and with crashes and traitors", () => {
     const seen = counted();
     const given = [
       { network: "multiset" },

@@ -28,7 +28,7 @@ const judged = ({ verdicts }: ExploreResult, id: string): string => {
 };
 
 describe("philosophers (a livelock in a cycle)", () => {
-  it("who retry for the second fork livelock, and the shortest lasso is reported", () => {
+  it("philosophers who retry for the second fork livelock, and the shortest lasso is reported", () => {
     const found = search(philosophersScenario, { manners: "waits" });
     const run = found.counterexamples.get("EAT")!;
     expect(judged(found, "EAT")).toBe("violated: process Plato is never done: the last 16 events repeat forever");
@@ -39,13 +39,13 @@ describe("philosophers (a livelock in a cycle)", () => {
     expect(said.toSorted()).toEqual(["busy", "busy", "take", "take"]);
   });
 
-  it("who return the first fork after a refusal can livelock in lockstep", () => {
+  it("philosophers who return the first fork after a refusal can livelock in lockstep", () => {
     const run = search(philosophersScenario, { manners: "polite" }).counterexamples.get("EAT")!;
     const said = run.trace.events.slice(run.loop).flatMap(({ kind, data }) => (kind === "deliver" ? [data] : []));
     expect(said.filter((each) => each === "back")).toHaveLength(2);
   });
 
-  it("who take the same fork first are proved to eat", () => {
+  it("philosophers who take the same fork first are proved to eat", () => {
     for (const manners of ["waits", "polite"]) {
       const { verdicts, complete } = search(philosophersScenario, { manners, ordered: true });
       expect([verdicts[0]!.verdict, verdicts[0]!.strength.by, complete]).toEqual(["holds", "exhaustive", true]);
@@ -54,11 +54,11 @@ describe("philosophers (a livelock in a cycle)", () => {
 });
 
 describe("fair loss", () => {
-  it("delivers a message that is retransmitted forever", () => {
+  it("a fair-loss network eventually delivers a message that is retransmitted forever", () => {
     expect(judged(search(insistingScenario), "HEARD")).toBe("holds");
   });
 
-  it("does not deliver to a crashed process, so the sender retransmits forever", () => {
+  it("a message to a crashed process is never delivered, so the sender retransmits forever", () => {
     const found = search(insistingScenario, {}, { crashesMax: 1 });
     expect(judged(found, "HEARD")).toContain("process p1 is never done: the last 3 events repeat forever");
     const { trace, loop } = found.counterexamples.get("HEARD")!;
@@ -67,15 +67,15 @@ describe("fair loss", () => {
 });
 
 describe("a token ring", () => {
-  it("is live if every tick passes the token on", () => {
+  it("a token ring is live if every tick passes the token on", () => {
     for (const n of [2, 3, 5]) expect(judged(search(ringScenario, { n }), "TOKEN")).toBe("holds");
   });
 
-  it("is not live if a random draw decides, because draws are not subject to fairness", () => {
+  it("a token ring is not live if a random draw decides, because draws are not subject to fairness", () => {
     expect(judged(search(ringScenario, { lazy: true }), "TOKEN")).toContain("violated: process p1 is never done");
   });
 
-  it("with timing assumptions: a cycle gives unknown, but a proof still holds", () => {
+  it("under timing assumptions, a cycle gives the verdict unknown, and no cycle gives holds", () => {
     const timing = { timing: "eventually-synchronous" } as const;
     expect(judged(search(ringScenario, { lazy: true }, {}, timing), "TOKEN")).toContain(
       "may violate the timing assumptions",
@@ -85,7 +85,7 @@ describe("a token ring", () => {
 });
 
 describe("traitors", () => {
-  it("who send forever can starve a process that waits for silence", () => {
+  it("traitors who send forever can starve a process that waits for silence", () => {
     for (const network of ["multiset", "set"] as const) {
       const found = search(pesteredScenario, {}, { traitors: 1, network });
       expect(judged(found, "QUIET")).toContain("process p2 is never done: the last");
@@ -94,7 +94,7 @@ describe("traitors", () => {
     }
   });
 
-  it("who send at most two messages cannot starve it", () => {
+  it("traitors who send at most two messages cannot starve a process that waits for silence", () => {
     for (const network of ["multiset", "set"] as const)
       expect(judged(search(pesteredScenario, {}, { traitors: 1, liesMax: 2, network }), "QUIET")).toBe("holds");
   });
@@ -106,25 +106,25 @@ describe("traitors", () => {
     return `${verdict.verdict}: ${verdict.clause ?? ""}`;
   };
 
-  it("break totality of an echo-only broadcast: some processes never deliver (bft/echo-only, BRB5)", () => {
+  it("traitors break totality of an echo-only broadcast: some processes never deliver (bft/echo-only, BRB5)", () => {
     const { rules } = mutants.find(({ id }) => id === "bft/echo-only")!;
     const broken = totalityOf(prepare(broadcast, {}, {}, { rules }), byInterruptions);
     expect(broken).toMatch(/never delivers any: nothing more happens, and the traitors are silent$/);
     expect(totalityOf(prepare(broadcast), byInterruptions)).toContain("unknown: the search is incomplete");
   });
 
-  it("who stay silent do not break totality of the correct broadcast (BRB5)", () => {
+  it("traitors who stay silent do not break totality of the correct broadcast (BRB5)", () => {
     expect(totalityOf(prepare(broadcast), { liesMax: 0 })).toBe("holds: ");
   });
 });
 
 describe("a quiescent counterexample", () => {
-  it("is reported despite bounds: one silent traitor of three blocks the quorums (BRB1)", () => {
+  it("a bounded search finds that one silent traitor of three processes blocks the quorums (BRB1)", () => {
     const found = search(findScenario("byzantine/reliable-broadcast")!, { n: 3 }, { liesMax: 0, timeoutsMax: 1 });
     expect(judged(found, "BRB1")).toMatch(/^violated: .*: nothing more happens, and the traitors are silent$/);
   });
 
-  it("is not reported if a timer is armed but timeoutsMax keeps it from firing", () => {
+  it("no counterexample is reported if only timeoutsMax keeps an armed timer from firing", () => {
     const clause = judged(search(ringScenario, {}, { timeoutsMax: 1 }), "TOKEN");
     expect(clause).toMatch(
       /^unknown: none of the \d+ states ends a run that violates it; runs that never end: the number of timeouts is limited/,
@@ -141,14 +141,14 @@ describe("two-phase commit", () => {
       { network: "reliable", nodes: "crash-stop" },
     );
 
-  it("blocks if the coordinator crashes: a prepared participant stays in doubt forever (NBAC1)", () => {
+  it("two-phase commit blocks if the coordinator crashes: a prepared participant stays in doubt forever (NBAC1)", () => {
     const found = blocking(1);
     expect(judged(found, "NBAC1")).toMatch(/^violated: participant 1 never decides .* in doubt/);
     expect(judged(found, "AC4")).toBe("holds");
     expect(found.counterexamples.get("NBAC1")!.trace.events.some(({ kind }) => kind === "crash")).toBe(true);
   });
 
-  it("has no counterexample without a crash, which proves nothing in a model with crashes (NBAC1, AC4)", () => {
+  it("two-phase commit is undecided if the model has crashes but the search tries none (NBAC1, AC4)", () => {
     const found = blocking(0);
     expect(judged(found, "AC4")).toBe("unknown: crashes were not tried");
     expect(judged(found, "NBAC1")).toMatch(/^unknown: /);
@@ -158,22 +158,22 @@ describe("two-phase commit", () => {
 describe("liveness is not decided", () => {
   const of = (options: ExploreOptions): string => judged(search(philosophersScenario, {}, options), "EAT");
 
-  it("if the model has traitors but the search has none", () => {
+  it("liveness is not decided if the model has traitors but the search has none", () => {
     const among = search(ringScenario, {}, { traitors: 0 }, { nodes: "byzantine" });
     expect(judged(among, "TOKEN")).toBe("unknown: traitors were not tried");
   });
 
-  it("unless it is requested", () => {
+  it("liveness is not decided unless it is requested", () => {
     expect(of({ liveness: false })).toBe("unknown: liveness is not decided by this search");
   });
 
-  it("if the search is incomplete or timeouts are bounded", () => {
+  it("liveness is not decided if the search is incomplete or timeouts are bounded", () => {
     expect(of({ depthMax: 5 })).toContain("the search is incomplete");
     expect(of({ statesMax: 10 })).toContain("the search is incomplete");
     expect(of({ timeoutsMax: 3 })).toContain("a fair run has no such limit");
   });
 
-  it("if two obligations alternate and one is always pending", () => {
+  it("liveness is not decided if two obligations alternate and one is always pending", () => {
     const turns: AnyProperty = property<{ turn: number }>({
       id: "TURNS",
       kind: "liveness",
@@ -200,14 +200,14 @@ describe("liveness is not decided", () => {
     expect(verdicts[0]!.clause).toContain("though not always the same");
   });
 
-  it("if its own share of the time is used up, but is decided if only the share for safety is", () => {
+  it("liveness is decided if only the time for safety is used up, but not if all time is", () => {
     const given = { manners: "waits", ordered: true };
     const shared = search(philosophersScenario, given, { isPast: (part) => part <= 0.75 });
     expect([shared.cut, judged(shared, "EAT")]).toEqual(["time", "holds"]);
     expect(judged(search(philosophersScenario, given, { isPast: () => true }), "EAT")).toContain("every state: time");
   });
 
-  it("differently with symmetry and reduction, which the liveness search ignores", () => {
+  it("the symmetry and reduction options do not change a liveness verdict", () => {
     const plain = search(philosophersScenario, { manners: "waits" });
     const both = search(philosophersScenario, { manners: "waits" }, { symmetry: [[2, 3]], reduction: true });
     expect(judged(both, "EAT")).toBe(judged(plain, "EAT"));

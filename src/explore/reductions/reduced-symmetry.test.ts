@@ -62,14 +62,17 @@ const kinds = [
 ] as const;
 
 describe("reduction together with symmetry on generated protocols", () => {
-  it.each(kinds)("gives the same verdicts as either alone and as a full search: $what", ({ options, reduction }) => {
-    const equal = seeds.map((seed) => prepare(equalProtocol, { seed, biased: false }));
-    const sizes = compare(equal, options, reduction);
-    expect(sizes.compared).toBeGreaterThan(2);
-    expect(sizes.unlike).toBe(0);
-    expect(sizes.both).toBeLessThan(sizes.reduced * 0.6);
-    expect(sizes.both).toBeLessThan(sizes.orbits);
-  });
+  it.each(kinds)(
+    "reduction with symmetry gives the same verdicts as either alone and as a full search: $what",
+    ({ options, reduction }) => {
+      const equal = seeds.map((seed) => prepare(equalProtocol, { seed, biased: false }));
+      const sizes = compare(equal, options, reduction);
+      expect(sizes.compared).toBeGreaterThan(2);
+      expect(sizes.unlike).toBe(0);
+      expect(sizes.both).toBeLessThan(sizes.reduced * 0.6);
+      expect(sizes.both).toBeLessThan(sizes.orbits);
+    },
+  );
 
   it.each([byClosure, bySampling])("detects a process that behaves differently: %o", (reduction) => {
     const biased = Array.from({ length: 8 }, (_, seed) => prepare(equalProtocol, { seed, biased: true }));

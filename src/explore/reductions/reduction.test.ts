@@ -99,7 +99,7 @@ describe("reduction on lab scenarios", () => {
     expect(reduced.distinct * 4).toBeLessThan(all.distinct);
   });
 
-  it("Paxos, whose local closure is infinite: sampling leaves less than a third of the states", () => {
+  it("on Paxos, reduction by sampling keeps the verdicts and visits less than a third of the states", () => {
     const paxos = prepare(paxosReference, { clients: 2, servers: 3 });
     const reduced = explore(paxos, { reduction: { stepsMax: 0, triedMax: 2_000 } });
     expect(judged(reduced)).toBe(judged(explore(paxos)));
@@ -124,7 +124,7 @@ describe("reduction on lab scenarios", () => {
 });
 
 describe("a violation found by a trial search", () => {
-  it("is reported however soon afterwards the time runs out", () => {
+  it("a violation found by a trial search is reported however soon afterwards the time runs out", () => {
     const broken = prepare(
       findScenario("commit/two-phase")!,
       { participants: 2, transactions: 1, noOneIn: 0 },
@@ -147,28 +147,28 @@ describe("a violation found by a trial search", () => {
 });
 
 describe("no reduction", () => {
-  it("if the closure exceeds stepsMax and sampling is disabled", () => {
+  it("reduction is skipped if the closure exceeds stepsMax and sampling is disabled", () => {
     const abd = prepare(abdReference, { clients: 2, servers: 2 });
     const found = explore(abd, { reduction: { stepsMax: 100, triedMax: 0 } });
     expect(found.irreducible).toContain("more than 100 steps");
     expect(found.distinct).toBe(544);
   });
 
-  it("if the time runs out while sampling, which makes the verdict unknown", () => {
+  it("reduction is skipped if the time runs out while sampling, which makes the verdict unknown", () => {
     const paxos = prepare(paxosReference, { clients: 2, servers: 3 });
     let looks = 0;
     const found = explore(paxos, { reduction: { stepsMax: 0, triedMax: 200 }, expired: () => ++looks > 60 });
     expect([found.cut, found.verdicts[0]!.verdict, found.distinct > 1]).toEqual(["time", "unknown", true]);
   });
 
-  it("if the last round still takes unpredicted steps, so every state is visited", () => {
+  it("reduction is skipped if the last round still takes unpredicted steps, so every state is visited", () => {
     const paxos = prepare(paxosReference, { clients: 2, servers: 3 });
     const found = explore(paxos, { reduction: { stepsMax: 0, triedMax: 50, roundsMax: 1 } });
     expect(found.irreducible).toContain("not all predicted after 1 rounds");
     expect([found.distinct, found.verdicts[0]!.verdict]).toEqual([16_668, "holds"]);
   });
 
-  it("if the analysis takes too long, so every state is visited", () => {
+  it("reduction is skipped if the analysis takes too long, so every state is visited", () => {
     const prepared = prepare(smallProtocol, { seed: 3 });
     const found = explore(prepared, { reduction: true, hurries: () => true });
     expect(found.irreducible).toContain("the analysis took too long");

@@ -18,21 +18,21 @@ const counted = ({ distinct, complete, verdicts }: ExploreResult): object => ({
 });
 
 describe("published counts of Stateright, on ordinary modules", () => {
-  it("single-copy register, 2 clients and 1 server: 93 states", () => {
+  it("single-copy register with 2 clients and 1 server has 93 states", () => {
     const found = search(singleCopyReference, 2, 1);
     expect(counted(found)).toEqual({ distinct: 93, complete: true, verdicts: ["LIN holds"] });
   });
 
   // Stateright stops at the first state that violates linearizability and has a read's reply in transit. That state has
   // depth 7. There are 54 states up to that depth and 8 deeper ones.
-  it("single-copy register, 2 clients and 2 servers: 54 states to depth 7, 62 in all", () => {
+  it("single-copy register with 2 clients and 2 servers has 54 states to depth 7, and 62 in all", () => {
     const toSeven = search(singleCopyReference, 2, 2, { goesOn: true, depthMax: 7 });
     expect(counted(toSeven)).toEqual({ distinct: 54, complete: false, verdicts: ["LIN violated"] });
     const all = search(singleCopyReference, 2, 2, { goesOn: true });
     expect(counted(all)).toEqual({ distinct: 62, complete: true, verdicts: ["LIN violated"] });
   });
 
-  it("single-copy register, 2 clients and 2 servers: Put, PutOk, Get and GetOk with the value before the put", () => {
+  it("single-copy register with 2 servers has a four-step counterexample in which a get misses a finished put", () => {
     const run = search(singleCopyReference, 2, 2).counterexamples.get("LIN")!;
     expect(run.steps).toBe(4);
     expect(run.events).toBe(4);
@@ -46,17 +46,17 @@ describe("published counts of Stateright, on ordinary modules", () => {
     expect(drawDiagram(run.trace, { ascii: true })).toContain("getOk(request 4, value null)");
   });
 
-  it("ABD, 2 clients and 2 servers: 544 states", () => {
+  it("ABD with 2 clients and 2 servers has 544 states", () => {
     const found = search(abdReference, 2, 2);
     expect(counted(found)).toEqual({ distinct: 544, complete: true, verdicts: ["LIN holds"] });
   });
 
-  it("single-decree Paxos, 2 clients and 3 servers: 16,668 states", () => {
+  it("single-decree Paxos with 2 clients and 3 servers has 16,668 states", () => {
     const found = search(paxosReference, 2, 3);
     expect(counted(found)).toEqual({ distinct: 16_668, complete: true, verdicts: ["LIN holds"] });
   });
 
-  it("depth first sees the same states", () => {
+  it("a depth-first search visits the same states as a breadth-first one", () => {
     const { generated } = search(paxosReference, 2, 3);
     expect(search(paxosReference, 2, 3, { order: "depth-first" })).toMatchObject({ distinct: 16_668, generated });
     expect(search(abdReference, 2, 2, { order: "depth-first" }).distinct).toBe(544);

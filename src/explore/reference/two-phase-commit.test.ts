@@ -6,15 +6,18 @@ describe("published counts of two-phase commit", () => {
   it.each([
     { managers: 3, distinct: 288, generated: 1_146, orbits: 80 },
     { managers: 5, distinct: 8_832, generated: 58_146, orbits: 314 },
-  ])("$managers managers: $distinct distinct, $generated generated, $orbits orbits", (published) => {
-    const system = twoPhaseCommit(published.managers);
-    const plain = explorePacked(system);
-    expect(plain).toMatchObject({ complete: true, distinct: published.distinct, generated: published.generated });
-    const orbits = explorePacked(system, { symmetry: true });
-    expect(orbits).toMatchObject({ complete: true, distinct: published.orbits });
-    expect(orbits.standsFor).toEqual({ distinct: published.distinct, generated: published.generated });
-    expect([plain.violations.size, orbits.violations.size]).toEqual([0, 0]);
-  });
+  ])(
+    "$managers managers give $distinct distinct states, $generated generated states and $orbits orbits",
+    (published) => {
+      const system = twoPhaseCommit(published.managers);
+      const plain = explorePacked(system);
+      expect(plain).toMatchObject({ complete: true, distinct: published.distinct, generated: published.generated });
+      const orbits = explorePacked(system, { symmetry: true });
+      expect(orbits).toMatchObject({ complete: true, distinct: published.orbits });
+      expect(orbits.standsFor).toEqual({ distinct: published.distinct, generated: published.generated });
+      expect([plain.violations.size, orbits.violations.size]).toEqual([0, 0]);
+    },
+  );
 });
 
 describe("the packed search", () => {
@@ -35,7 +38,7 @@ describe("the packed search", () => {
     };
   };
 
-  it("finds a shortest run that breaks an invariant, with symmetry and without", () => {
+  it("the packed search finds a shortest run that breaks an invariant, with symmetry and without", () => {
     for (const symmetry of [false, true]) {
       const { violations } = explorePacked(hasty(3), { symmetry });
       // A vote is sent and received, the coordinator commits, one manager commits, and another aborts on its own.
@@ -43,7 +46,7 @@ describe("the packed search", () => {
     }
   });
 
-  it("finds the states of a plain breadth-first search, in its order", () => {
+  it("the packed search finds the states of a plain breadth-first search, in its order", () => {
     const system = hasty(5);
     const states = new Map([[system.initial.join(), system.initial]]);
     const out = new Int32Array(2 * system.stepsMax);
@@ -59,7 +62,7 @@ describe("the packed search", () => {
     expect(seen).toEqual([...states.keys()]);
   });
 
-  it("breaks agreement exactly where one manager has committed and one has aborted", () => {
+  it("the agreement invariant fails exactly if one manager has committed and another has aborted", () => {
     const [agreement] = twoPhaseCommit(3).invariants;
     for (let low = 0; low < 256; low++) {
       const managers = [0, 2, 4].map((place) => (low >> place) & 3);
@@ -67,7 +70,7 @@ describe("the packed search", () => {
     }
   });
 
-  it("stops at its bounds and says that it is not complete", () => {
+  it("the packed search stops at its bounds and reports that it is incomplete", () => {
     expect(explorePacked(twoPhaseCommit(9), { statesMax: 1_000 }).complete).toBe(false);
     expect(explorePacked(twoPhaseCommit(9), { bytesMax: 1 << 17 }).complete).toBe(false);
     expect(explorePacked(twoPhaseCommit(9), { expired: () => true }).complete).toBe(false);

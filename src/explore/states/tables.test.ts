@@ -10,7 +10,7 @@ const draws = seeded(5);
 const word = (which: number, count: number): number => draws.below("word", which, count, 4294967296);
 
 describe("the table of fingerprints", () => {
-  it("behaves like a Set while it grows", () => {
+  it("the fingerprint table behaves like a Set while it grows", () => {
     const table = new FingerprintTable();
     const known = new Set<string>();
     for (let at = 0; at < 20_000; at++) {
@@ -26,14 +26,14 @@ describe("the table of fingerprints", () => {
     }
   });
 
-  it("treats signed and unsigned words as equal", () => {
+  it("the fingerprint table treats signed and unsigned words as equal", () => {
     const table = new FingerprintTable();
     expect(table.add(-1, -2)).toBe(true);
     expect(table.add(4294967295, 4294967294)).toBe(false);
     expect(table.has(-1, 4294967294)).toBe(true);
   });
 
-  it("reports that it is full instead of exceeding its memory limit", () => {
+  it("the fingerprint table reports that it is full instead of exceeding its memory limit", () => {
     const table = new FingerprintTable(64 * 1024);
     let added = 0;
     while (!table.full) if (table.add(word(3, added), word(4, added))) added++;
@@ -45,7 +45,7 @@ describe("the table of fingerprints", () => {
 });
 
 describe("the table of pairs", () => {
-  it("returns the value of each inserted pair, and 0 for others", () => {
+  it("the pair table returns the value of each inserted pair, and 0 for other pairs", () => {
     const table = new PairTable();
     for (let a = 0; a < 100; a++) for (let b = 0; b < 100; b++) table.set(a, b, a * 100 + b + 1);
     for (let a = 0; a < 100; a++)
@@ -54,7 +54,7 @@ describe("the table of pairs", () => {
 });
 
 describe("the interner", () => {
-  it("gives equal values the same id and returns a fresh copy on each read", () => {
+  it("the interner gives equal values the same id and returns a fresh copy on each read", () => {
     const interner = new PlainInterner();
     const first = interner.idOf({ list: [1, 2], of: new Map([["a", 1]]) });
     expect(interner.idOf({ list: [1, 2], of: new Map([["a", 1]]) })).toBe(first);
@@ -62,7 +62,7 @@ describe("the interner", () => {
     expect(interner.valueOf(first)).toEqual({ list: [1, 2], of: new Map([["a", 1]]) });
   });
 
-  it("gives distinct values distinct ids while it grows", () => {
+  it("the interner gives distinct values distinct ids while it grows", () => {
     const interner = new PlainInterner();
     for (let at = 0; at < 5_000; at++) expect(interner.idOf([at, String(at)])).toBe(at);
     for (let at = 0; at < 5_000; at++) expect(interner.idOf([at, String(at)])).toBe(at);
@@ -71,7 +71,7 @@ describe("the interner", () => {
 });
 
 describe("the buffer", () => {
-  it("keeps its contents when it grows", () => {
+  it("the buffer keeps its contents when it grows", () => {
     const buffer = new IntBuffer(2);
     for (let at = 0; at < 1_000; at++) buffer.push(at);
     expect(Array.from(buffer.data.subarray(0, buffer.length))).toEqual(Array.from({ length: 1_000 }, (_, at) => at));

@@ -37,11 +37,11 @@ const allWordsOf = (program: readonly { alternatives: number; above: number; ask
 };
 
 describe("the workloads of an exhaustive search", () => {
-  it("include one that only 1 of 100 alternatives produces", () => {
+  it("enumeration finds a workload that only 1 of 100 draw results produces", () => {
     expect(wordsOf(setupOf((draw) => (draw.below("percent", 100) >= 99 ? "bad" : "good")))).toEqual(["bad", "good"]);
   });
 
-  it("include one that needs a combination of two draws", () => {
+  it("enumeration finds a workload that needs a combination of two draws", () => {
     const both = setupOf((draw) => {
       const [first, second] = [draw.below("first", 2), draw.below("second", 2)];
       return first === 1 && second === 1 ? "bad" : "good";
@@ -49,7 +49,7 @@ describe("the workloads of an exhaustive search", () => {
     expect(wordsOf(both)).toEqual(["bad", "good"]);
   });
 
-  it("match a naive enumeration for any generator", () => {
+  it("the workloads of any generator match a naive enumeration", () => {
     fc.assert(
       fc.property(programs, (program) => {
         const setup = setupOf((draw) => {
@@ -67,7 +67,7 @@ describe("the workloads of an exhaustive search", () => {
     );
   });
 
-  it("report the omission if there are too many draw sequences", () => {
+  it("enumeration reports omitted workloads if there are too many draw sequences", () => {
     const many = setupOf((draw) => Array.from({ length: 100 }, () => draw.below("number", 100)).join());
     expect(workloadsOf(many).leftOut).toMatch(/more than 20000/);
     const late = setupOf((draw) => {
@@ -77,7 +77,7 @@ describe("the workloads of an exhaustive search", () => {
     expect(workloadsOf(late).leftOut).toMatch(/"hidden"/);
   });
 
-  it("report an omission if a pause affects the calls", () => {
+  it("enumeration reports omitted workloads if a pause affects the calls", () => {
     const misused = setupOf((draw) => (draw.pause("pause", 10) === 9 ? "bad" : "good"));
     expect(workloadsOf(misused).leftOut).toMatch(/pause/);
   });

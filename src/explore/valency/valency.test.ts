@@ -10,14 +10,14 @@ import { keepUndecided } from "./undecided.ts";
 const coordinated = (wanted: number): Prepared => prepare(coordinatedConsensus, { wanted });
 
 describe("the decisions that remain reachable", () => {
-  it("are two if the first proposal wins, and one if the coordinator waits for all", () => {
+  it("two decisions are reachable if the first proposal wins, and one if the coordinator waits for all", () => {
     expect(classify(new Configurations(coordinated(1)))).toMatchObject({ initial: ["0", "1"], undecided: 0 });
     expect(classify(new Configurations(coordinated(3)))).toMatchObject({ initial: ["0"], bivalent: 0, undecided: 0 });
   });
 });
 
 describe("an adversary that orders the events", () => {
-  it("keeps Paxos undecided forever without a crash: the steps repeat except for higher ballots", () => {
+  it("the adversary keeps Paxos undecided forever without a crash: the steps repeat except for higher ballots", () => {
     const { fairness, crashed, decisions } = keepUndecided(prepare(flpScenario));
     expect({ crashed, decisions }).toEqual({ crashed: [], decisions: [null, null, null] });
     expect(fairness?.steps.every((count) => count > 0)).toBe(true);
@@ -30,11 +30,14 @@ describe("an adversary that orders the events", () => {
     ]);
   });
 
-  it.each([1, 3])("crashes the one process that a protocol depends on (%i proposals)", (wanted) => {
-    const { fairness, crashed, decisions } = keepUndecided(coordinated(wanted));
-    expect(fairness).not.toBeNull();
-    expect({ crashed, decisions }).toEqual({ crashed: ["p0"], decisions: [null, null, null] });
-  });
+  it.each([1, 3])(
+    "the adversary prevents a decision by crashing a coordinator that waits for %i proposals",
+    (wanted) => {
+      const { fairness, crashed, decisions } = keepUndecided(coordinated(wanted));
+      expect(fairness).not.toBeNull();
+      expect({ crashed, decisions }).toEqual({ crashed: ["p0"], decisions: [null, null, null] });
+    },
+  );
 });
 
 describe("a schedule is rejected", () => {
@@ -49,17 +52,17 @@ describe("a schedule is rejected", () => {
     });
   };
 
-  it("if only one process takes steps and no message arrives", () => {
+  it("a schedule is rejected if only one process takes steps and no message arrives", () => {
     const steps = timeouts(4);
     expect(fairnessOf(all, steps, 2)).toMatch(/not where they were|takes no more steps|waits forever/);
   });
 
-  it("if it ends while messages are in transit", () => {
+  it("a schedule is rejected if it ends while messages are in transit", () => {
     const steps = timeouts(2);
     expect(fairnessOf(all, steps, steps.length)).toBe("events are still pending");
   });
 
-  it("if a process decides", () => {
+  it("a schedule is rejected if a process decides", () => {
     const { steps } = keepUndecided(prepare(flpScenario, { wayOut: "timing" }));
     const led = new Configurations(prepare(flpScenario, { wayOut: "timing" }));
     expect(fairnessOf(led, steps, steps.length - 1)).toMatch(/^a process decides in step/);

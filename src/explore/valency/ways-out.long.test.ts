@@ -4,11 +4,14 @@ import { flpScenario } from "../../textbook/consensus/flp.scenario.ts";
 import { keepUndecided } from "./undecided.ts";
 
 describe("an adversary that orders the events", () => {
-  it.each(["timing", "detector", "coin"])("cannot prevent a decision given: %s", (wayOut) => {
-    const { fairness, decisions, bivalentFor } = keepUndecided(prepare(flpScenario, { wayOut }));
-    expect(fairness).toBeNull();
-    expect(bivalentFor).toBeGreaterThan(10);
-    expect(new Set(decisions).size).toBe(1);
-    expect(decisions).not.toContain(null);
-  });
+  it.each(["timing", "detector", "coin"])(
+    "the adversary cannot prevent a decision if the protocol escapes FLP by: %s",
+    (wayOut) => {
+      const { fairness, decisions, bivalentFor } = keepUndecided(prepare(flpScenario, { wayOut }));
+      expect(fairness).toBeNull();
+      expect(bivalentFor).toBeGreaterThan(10);
+      expect(new Set(decisions).size).toBe(1);
+      expect(decisions).not.toContain(null);
+    },
+  );
 });

@@ -88,7 +88,7 @@ describe("the bare host", () => {
   });
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it("takes less than 300 lines, sockets and files included", () => {
+  it("the bare host has fewer than 300 lines, including its socket and file code", () => {
     const lines = ["./bare-host.ts", "./frame-log.ts", "./peer-links.ts"].map(codeLinesOf);
     expect(lines.reduce((sum, each) => sum + each)).toBeLessThan(300);
   });

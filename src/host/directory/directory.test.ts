@@ -36,7 +36,7 @@ describe("the lock on a data directory", () => {
   });
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it("is exclusive, names its holder's pid, and can be taken again after release", async () => {
+  it("the directory lock is exclusive, names its holder's pid, and can be taken again after release", async () => {
     const lock = await DirectoryLock.take(directory);
     const refused = await DirectoryLock.take(directory).catch((error: unknown) => error);
     expect(refused).toBeInstanceOf(DirectoryLockedError);
@@ -45,7 +45,7 @@ describe("the lock on a data directory", () => {
     await (await DirectoryLock.take(directory)).release();
   });
 
-  it("also applies through a symlink to the directory", async () => {
+  it("the directory lock also applies through a symlink to the directory", async () => {
     const real = join(directory, "real");
     mkdirSync(real);
     symlinkSync(real, join(directory, "other"));
@@ -54,7 +54,7 @@ describe("the lock on a data directory", () => {
     await lock.release();
   });
 
-  it("is released when its holder is killed", async () => {
+  it("the directory lock is released when its holder is killed", async () => {
     const holder = holding([], directory);
     await once(holder.stdout!, "data");
     await expect(DirectoryLock.take(directory)).rejects.toMatchObject({ processId: holder.pid });
@@ -73,7 +73,7 @@ describe("the lock on a data directory, as a file", () => {
 
   const socketsIn = (folder: string): string[] => readdirSync(folder).filter((name) => name.startsWith("lock-"));
 
-  it("goes to exactly one of twelve concurrent contenders", async () => {
+  it("exactly one of twelve concurrent contenders gets the lock file", async () => {
     const attempts = Array.from({ length: 12 }, () => SocketFileLock.take(directory).catch((error: unknown) => error));
     const ends = await Promise.all(attempts);
     const held = ends.filter((end) => end instanceof SocketFileLock);
@@ -85,7 +85,7 @@ describe("the lock on a data directory, as a file", () => {
     expect(socketsIn(directory)).toEqual([]);
   });
 
-  it("works in a directory whose path exceeds the socket path limit", async () => {
+  it("the lock file works in a directory whose path exceeds the socket path limit", async () => {
     const deep = join(directory, "d".repeat(60), "e".repeat(60));
     mkdirSync(deep, { recursive: true });
     const lock = await SocketFileLock.take(deep);
@@ -95,7 +95,7 @@ describe("the lock on a data directory, as a file", () => {
     expect(socketsIn(deep)).toEqual([]);
   });
 
-  it("works with such a path without /proc, through a temporary symlink that it removes", async () => {
+  it("without /proc, a long path is locked through a temporary symlink, which is then removed", async () => {
     const { existsSync } = fs;
     const temporary = (): string[] => readdirSync(tmpdir()).filter((name) => /^quorate-.{6}$/.test(name));
     const before = temporary();
@@ -117,7 +117,7 @@ describe("the lock on a data directory, as a file", () => {
     }
   });
 
-  it("removes the stale sockets of killed processes, and no other files", async () => {
+  it("taking the lock removes the stale sockets of killed processes, and no other files", async () => {
     const keep = ["lock-1.wal", "lock-me", "replica.json"];
     for (const name of keep) writeFileSync(join(directory, name), "");
     for (const name of ["lock-1.socket", "lock-2.socket", "lock-3.socket.new"])
@@ -128,7 +128,7 @@ describe("the lock on a data directory, as a file", () => {
     expect(readdirSync(directory).sort()).toEqual(keep);
   });
 
-  it("is visible from another network namespace, unlike the abstract socket, and is released by a kill", async () => {
+  it("the lock file is visible from another network namespace, and is released when its holder is killed", async () => {
     const unshare = ["unshare", "--user", "--map-root-user", "--net"];
     const [command, ...probe] = [...unshare, "true"];
     const { status, stderr } = spawnSync(command!, probe, { encoding: "utf8" });
@@ -155,13 +155,13 @@ describe("the lock on a data directory, as a file", () => {
 });
 
 describe("the identity file of a data directory", () => {
-  it("is written once and found again", async () => {
+  it("the identity file is written once and read on later starts", async () => {
     const files = new MemoryFiles();
     const identity = await identify(files, "data", "bank", 2);
     expect(await identify(files, "data", "bank", 2)).toEqual(identity);
   });
 
-  it("is refused and left unchanged for another cluster, another member, a newer format or corruption", async () => {
+  it("a foreign, newer or corrupt identity file is refused and left unchanged", async () => {
     const files = new MemoryFiles();
     await identify(files, "data", "bank", 2);
     const before = textOf(files, "data/replica.json");
@@ -176,7 +176,7 @@ describe("the identity file of a data directory", () => {
     }
   });
 
-  it("is accepted if this release supports the features that it needs, and refused otherwise", async () => {
+  it("the identity file is accepted if this release supports the features that it needs, and refused otherwise", async () => {
     const files = new MemoryFiles();
     const identity = await identify(files, "data", "bank", 2);
     await needFeatures(files, "data", identity, ["features"]);
@@ -187,13 +187,13 @@ describe("the identity file of a data directory", () => {
     );
   });
 
-  it("is not created for an existing log that has none", async () => {
+  it("the identity file is not created for an existing log that has none", async () => {
     const files = new MemoryFiles();
     files.contents.set("data/log", { bytes: new Uint8Array(1) });
     await expect(identify(files, "data", "bank", 2)).rejects.toBeInstanceOf(DirectoryRefusedError);
   });
 
-  it("in an older format is migrated, and a copy is kept", async () => {
+  it("an identity file in an older format is migrated, and a copy is kept", async () => {
     const files = new MemoryFiles();
     const old = '{"format":0,"name":"bank","member":2,"directory":"d"}';
     files.contents.set("data/replica.json", { bytes: new TextEncoder().encode(old) });
@@ -208,7 +208,7 @@ describe("the identity file of a data directory", () => {
     expect(await identify(files, "data", "bank", 2)).toEqual(identity);
   });
 
-  it("in format 1 is migrated with its fields unchanged", async () => {
+  it("an identity file in format 1 is migrated with its fields unchanged", async () => {
     const files = new MemoryFiles();
     const old = '{"format":1,"cluster":"bank","member":2,"directory":"d"}';
     files.contents.set("data/replica.json", { bytes: new TextEncoder().encode(old) });

@@ -24,7 +24,7 @@ describe("directory entries", () => {
     rmSync(directory, { recursive: true });
   });
 
-  it("are synced in the parent of each newly created folder", async () => {
+  it("creating a folder syncs its parent directory", async () => {
     await nodeFiles.makeDirectory(join(directory, "state", "orders", "log"));
     const around = [join(directory, "state", "orders"), join(directory, "state"), directory];
     expect(synced).toEqual(around.map((folder) => statSync(folder).ino));
@@ -33,7 +33,7 @@ describe("directory entries", () => {
     expect(synced).toEqual([]);
   });
 
-  it("are synced by a removal, even if the file does not exist", async () => {
+  it("removing a file syncs its directory, even if the file does not exist", async () => {
     await nodeFiles.remove(join(directory, "nothing"));
     expect(synced).toEqual([statSync(directory).ino]);
   });
@@ -52,7 +52,7 @@ it("an existing directory without write permission is refused, with the remedy",
   }
 });
 
-it("a log file that is closed twice closes no other file", async () => {
+it("closing a log file twice does not close another file's descriptor", async () => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-files-"));
   const first = await nodeFiles.open(join(directory, "first"));
   await first.close();

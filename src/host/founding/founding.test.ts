@@ -197,7 +197,7 @@ const runFaults = (seed: number, losesDisks: boolean): Cluster => {
 };
 
 describe("the founding of a cluster", () => {
-  it("waits while a voter has data from before founding records, and the voters without data are a majority", () => {
+  it("founding waits if a minority of the voters has data but no founding record", () => {
     const states = ["new", "unrecorded", "silent", "missing"] as const;
     const combinations = (count: number): readonly (typeof states)[number][][] =>
       count === 0 ? [[]] : combinations(count - 1).flatMap((all) => states.map((state) => [...all, state]));
@@ -223,7 +223,7 @@ describe("the founding of a cluster", () => {
     expect(Math.min(founded, waited)).toBeGreaterThan(50);
   });
 
-  it("never hides a survivor's data, under any disk losses and crashes", () => {
+  it("founding never creates an empty cluster over a surviving voter's data, under random disk losses and crashes", () => {
     let served = 0;
     let stopped = 0;
     for (let seed = 0; seed < runs; seed++) {
@@ -235,7 +235,7 @@ describe("the founding of a cluster", () => {
     expect([served > runs / 10, stopped > runs / 10]).toEqual([true, true]);
   });
 
-  it("completes once all voters are up, after any crashes", () => {
+  it("founding completes once all voters are up, after any crashes", () => {
     for (let seed = 0; seed < runs; seed++) {
       const cluster = runFaults(seed, false);
       calmDown(cluster);
@@ -243,7 +243,7 @@ describe("the founding of a cluster", () => {
     }
   });
 
-  it("needs an operator if a voter is missing, and then admits that voter only once", () => {
+  it("founding without one voter needs an operator, and that voter may join later but not again after losing its disk", () => {
     const cluster = new Cluster(3, randomOf(1));
     const hearAll = (): void => {
       for (let count = 0; count < 50; count++) cluster.hear();

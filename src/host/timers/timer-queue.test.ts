@@ -12,7 +12,7 @@ const stopClock = (): void => {
 };
 
 describe("the timers of a node", () => {
-  it("fire once each, in deadline order, and never early", () => {
+  it("timers fire once each, in deadline order, and never early", () => {
     stopClock();
     const fired: string[] = [];
     const started = performance.now();
@@ -26,7 +26,7 @@ describe("the timers of a node", () => {
     expect(fired.map(Number)).toEqual(delays.toSorted((one, other) => one - other));
   });
 
-  it("fire at their latest deadline if rearmed, and not at all if disarmed", () => {
+  it("timers fire at their latest deadline if rearmed, and not at all if disarmed", () => {
     stopClock();
     const fired = new Map<string, number>();
     const started = performance.now();
@@ -54,7 +54,7 @@ describe("the timers of a node", () => {
     expect(never!.armed).toBe(false);
   });
 
-  it("fire on time beyond the 24.8-day limit of Node's timers", () => {
+  it("timers fire on time beyond the 24.8-day limit of Node's timers", () => {
     const dayMs = 24 * 60 * 60 * 1_000;
     vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
     try {
@@ -70,7 +70,7 @@ describe("the timers of a node", () => {
     }
   });
 
-  it("can be rearmed from their own callback, and stop with the queue", async () => {
+  it("timers can be rearmed from their own callback, and stop with the queue", async () => {
     let count = 0;
     const box = boxOf("again");
     const queue = new TimerQueue((due) => {

@@ -23,7 +23,7 @@ const securityOf = (member: number, over: object = {}) => ({
 });
 
 describe("certificates", () => {
-  it("name their cluster and holder, and are signed by the CA", () => {
+  it("certificates name their cluster and holder, and are signed by the CA", () => {
     const authority = new X509Certificate(readFileSync(issued.authorityFile));
     for (const [member, { certificateFile }] of issued.members) {
       const certificate = new X509Certificate(readFileSync(certificateFile));
@@ -37,12 +37,12 @@ describe("certificates", () => {
     expect(client.keyUsage).toEqual(["1.3.6.1.5.5.7.3.2"]);
   });
 
-  it("have keys that only their owner can read", () => {
+  it("private keys are readable only by their owner", () => {
     const keys = [issued.authorityKeyFile, ...[...issued.members.values()].map(({ keyFile }) => keyFile)];
     for (const key of keys) expect(statSync(key).mode & 0o777).toBe(0o600);
   });
 
-  it("of the same authority can be issued later", async () => {
+  it("a certificate issued later reuses the existing CA", async () => {
     const before = readFileSync(issued.authorityFile);
     const more = await issueCertificates({ cluster: "a/b, c", directory, members: [2] });
     expect(readFileSync(issued.authorityFile)).toEqual(before);
@@ -72,14 +72,14 @@ describe("certificates", () => {
       () => readCredentials(securityOf(0, { keyFile: securityOf(0).certificateFile }), "a/b, c", 0),
       "is not a PEM private key",
     ],
-  ])("are refused for %s, with a reason and without leaking the key", async (_, attempt, sentence) => {
+  ])("certificates are refused for %s, with a reason and without leaking the key", async (_, attempt, sentence) => {
     const error: unknown = await attempt().catch((thrown: unknown) => thrown);
     expect(error).toBeInstanceOf(CertificateError);
     expect((error as Error).message).toContain(sentence);
     expect(JSON.stringify([(error as Error).message, (error as Error).stack])).not.toContain("PRIVATE");
   });
 
-  it("are read as PowerShell writes them, in UTF-16", async () => {
+  it("certificate files in UTF-16, as PowerShell writes them, are accepted", async () => {
     const files = securityOf(1);
     const certificateFile = join(directory, "utf16.crt");
     writeFileSync(
@@ -91,13 +91,13 @@ describe("certificates", () => {
     expect(new X509Certificate(cert).subject).toBe("CN=member 1");
   });
 
-  it("are refused when they have expired", async () => {
+  it("expired certificates are refused", async () => {
     const old = join(directory, "old");
     const { members } = await issueCertificates({ cluster: "old", directory: old, members: [0], days: -1 });
     await expect(readCredentials({ kind: "tls", ...members.get(0)! }, "old", 0)).rejects.toThrow("so it has expired");
   });
 
-  it("are not issued by a damaged CA, or for a name that is not a valid file name", async () => {
+  it("certificates are not issued by a damaged CA, or for a name that is not a valid file name", async () => {
     await expect(issueCertificates({ cluster: "x", directory, members: [], clients: ["../up"] })).rejects.toThrow(
       "is not a valid client name",
     );
@@ -113,7 +113,7 @@ describe("certificates", () => {
     );
   });
 
-  it("work for any cluster name, although only host names are valid for new clusters", async () => {
+  it("a new cluster's name must be a host name, but certificates also work for other cluster names", async () => {
     for (const name of ["orders", "orders-2", "a.b", "Shop", "7", "a--b", "x".repeat(63)])
       expect([name, isClusterName(name)]).toEqual([name, true]);
     for (const name of [
@@ -137,7 +137,7 @@ describe("certificates", () => {
     }
   });
 
-  it("give no identity if they have two quorate URIs or a malformed one", () => {
+  it("a certificate with two quorate URIs or a malformed one has no identity", () => {
     const uri = uriOf({ kind: "member", cluster: "c", member: 1 });
     expect(nameIn(`DNS:localhost, URI:${uri}`)).toEqual({ kind: "member", cluster: "c", member: 1 });
     for (const bad of [

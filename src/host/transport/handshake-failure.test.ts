@@ -51,7 +51,7 @@ describe("the text for a handshake that failed", () => {
     return [handshakeFailureText(error, door), atCaller];
   };
 
-  it("names the foreign CA on the side that rejects the certificate", async () => {
+  it("the side that rejects a certificate names the foreign CA in its error", async () => {
     expect(await textsFor("foreign", "own")).toEqual(["its certificate was issued by another CA", null]);
     expect(await textsFor("own", "foreign")).toEqual([
       "the peer closed the connection during the handshake: it may reject this certificate",
@@ -59,7 +59,7 @@ describe("the text for a handshake that failed", () => {
     ]);
   });
 
-  it("distinguishes an unreachable member from a failed handshake", () => {
+  it("the error text distinguishes an unreachable member from a failed handshake", () => {
     expect(isUnreachable(new AggregateError([refused("127.0.0.1:7700"), refused("::1:7700")]))).toBe(true);
     expect(
       isUnreachable(Object.assign(new Error("wrong version number"), { code: "ERR_SSL_WRONG_VERSION_NUMBER" })),
@@ -68,12 +68,12 @@ describe("the text for a handshake that failed", () => {
 });
 
 describe("the reason for a failed connection", () => {
-  it("is given for each address of a host name", () => {
+  it("a failed connection gives a reason for each address of the host name", () => {
     const error = new AggregateError([refused("127.0.0.1:7700"), refused("::1:7700")]);
     expect(handshakeFailureText(error)).toBe("connect ECONNREFUSED 127.0.0.1:7700; connect ECONNREFUSED ::1:7700");
   });
 
-  it("is the socket's certificate error, if it has one", () => {
+  it("a failed connection gives the socket's certificate error as its reason, if there is one", () => {
     const error = new Error("socket hang up");
     const texts = ["CERT_HAS_EXPIRED", "UNABLE_TO_VERIFY_LEAF_SIGNATURE", "HOSTNAME_MISMATCH"].map((fault) =>
       handshakeFailureText(error, { authorizationError: fault }),

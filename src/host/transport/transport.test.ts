@@ -165,7 +165,7 @@ describe("the transport", () => {
 });
 
 describe("features", () => {
-  it("are announced in the greeting, and remembered while the member is away", async () => {
+  it("a member's features are announced in its greeting, and remembered while it is disconnected", async () => {
     const { one, other } = await pair({ features: ["compression", "new snapshots"] });
     expect(one.transport.featuresOf(1)).toEqual(["compression", "new snapshots"]);
     expect(other.seen.events).toContainEqual(
@@ -177,7 +177,7 @@ describe("features", () => {
     expect(one.transport.everyMemberKnows("encryption")).toBe(false);
   });
 
-  it("are unknown to a member that was never seen, and to a release that announces none", async () => {
+  it("a feature counts as unsupported if a member was never seen or announces no features", async () => {
     const { one, address } = await pair();
     const [feature] = featureNames;
     expect(one.transport.everyMemberKnows(feature!)).toBe(true);
@@ -232,7 +232,7 @@ describe("connections before the handshake", () => {
     ["a caller with this member's own id", "member", helloFrom(1, 1, 0)],
     ["a frame that is too long", "protocol", new Uint8Array([0, 0, 0, 1])],
     ["noise", "protocol", new TextEncoder().encode("GET / HTTP/1.1\r\n\r\n")],
-  ])("%s is refused", async (_, reason, bytes) => {
+  ])("a connection is refused before the handshake: %s", async (_, reason, bytes) => {
     const { transport, seen, call } = await listening();
     const socket = await call(bytes);
     await once(socket, "close");
@@ -260,7 +260,7 @@ describe("connections before the handshake", () => {
     expect(seen.sessions).toHaveLength(1);
   });
 
-  it("a listening member with a different disk learns why the caller refused it", async () => {
+  it("a member with a replaced disk is told why the connecting member refused it", async () => {
     const { transport, seen } = makeTransport(1);
     const address = await transport.listen(loopback);
     transport.setAddresses(new Map([[0, loopback]]));
@@ -274,7 +274,7 @@ describe("connections before the handshake", () => {
     expect(caller.seen.sessions).toEqual([]);
   });
 
-  it("are limited in number and time out", async () => {
+  it("connections that have not completed the handshake are limited in number and time out", async () => {
     const { seen, call } = await listening();
     const quiet = await Promise.all([call(null), call(null), call(null)]);
     const fourth = await call(null);
@@ -284,7 +284,7 @@ describe("connections before the handshake", () => {
     expect(refusals(seen).sort()).toEqual(["full", "timeout", "timeout", "timeout"]);
   });
 
-  it("are all counted when refused, but their events are rate-limited", async () => {
+  it("every refused connection is counted, but the events about them are rate-limited", async () => {
     const { transport, seen, call } = await listening();
     const started = performance.now();
     for (let count = 0; count < 60; count++) {
@@ -353,7 +353,7 @@ describe("mutual TLS", () => {
     probe.destroy();
   });
 
-  it("refuses no connection if the greeting changes during a handshake", async () => {
+  it("a handshake succeeds even if the greeting changes while it is in progress", async () => {
     const { transport, seen, address } = await server();
     const caller = makeTransport(0, { credentials: await credentialsOf(issued, "bank", 0) });
     caller.transport.setAddresses(new Map([[1, address]]));

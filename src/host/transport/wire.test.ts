@@ -53,7 +53,7 @@ const framesOf = (): Uint8Array => {
 };
 
 describe("frames on the wire", () => {
-  it("decode the same however the stream is split into chunks", () => {
+  it("frames decode the same however the stream is split into chunks", () => {
     const stream = new Uint8Array([...framesOf(), ...heartbeatFrame, ...framesOf()]);
     const draw = drawing(3);
     for (let round = 0; round < 2_000; round++) {
@@ -70,7 +70,7 @@ describe("frames on the wire", () => {
     }
   });
 
-  it("are refused from their length prefix if they are too long", () => {
+  it("frames are refused from their length prefix if they are too long", () => {
     const cutter = new FrameSplitter(100);
     expect(() => cutter.push(new Uint8Array([101, 0, 0, 0]), () => undefined)).toThrow(FrameError);
     const bytewise = new FrameSplitter(100);
@@ -78,7 +78,7 @@ describe("frames on the wire", () => {
     expect(() => bytewise.push(new Uint8Array([255, 255]), () => undefined)).toThrow("at most 100");
   });
 
-  it("are not delivered after the splitter is stopped", () => {
+  it("frames are not delivered after the splitter is stopped", () => {
     const cutter = new FrameSplitter(1_000);
     let count = 0;
     cutter.push(framesOf(), () => {
@@ -89,7 +89,7 @@ describe("frames on the wire", () => {
     expect(count).toBe(1);
   });
 
-  it(`${mutations} damaged streams give messages or a FrameError, never anything else`, () => {
+  it(`each of ${mutations} damaged streams gives messages or a FrameError, never another error`, () => {
     const stream = framesOf();
     const draw = drawing(4);
     let refused = 0;
@@ -114,7 +114,7 @@ describe("frames on the wire", () => {
     expect(read).toBeGreaterThan(mutations / 4);
   });
 
-  it(`${mutations} damaged greetings are a hello, a refusal, or a FrameError`, () => {
+  it(`each of ${mutations} damaged greetings gives a hello, a refusal or a FrameError`, () => {
     const frames = [greetingOf(hello), greetingOf({ kind: "refused", reason: "cluster", message: "no" })];
     const draw = drawing(5);
     const seen = { hello: 0, refused: 0, error: 0 };
@@ -136,7 +136,7 @@ describe("frames on the wire", () => {
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(1_000);
   });
 
-  it("keep their byte format, which other versions rely on", () => {
+  it("frames keep their byte format, which other versions rely on", () => {
     expect(Buffer.from(greetingOf(hello)).toString("hex")).toBe(
       "6700000001e8046b696e648568656c6c6f0870726f746f636f6c4107636c75737465728462616e6b0466726f6d4002746f4209646972" +
         "6563746f72798561622d63640773657373696f6e47086368616e6e656c73c28d73657373696f6e732f72616674876c696e6b735b5d",

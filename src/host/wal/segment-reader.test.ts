@@ -61,7 +61,7 @@ const fateOf = (bytes: Uint8Array, images: readonly string[]): number | "refused
 };
 
 describe("the reader of segments", () => {
-  it(`either refuses each of ${mutations} damaged logs or recovers a prefix of it`, async () => {
+  it(`each of ${mutations} damaged logs is either refused or recovered as a prefix`, async () => {
     const { bytes, end, images } = await threeBatches();
     const draw = drawing(1);
     const fates = new Map<number | "refused", number>();
@@ -113,7 +113,7 @@ describe("the reader of segments", () => {
     expect(refused).toBeLessThan(mutations);
   });
 
-  it("refuses a header of a newer format by its number", async () => {
+  it("refuses a segment header with a newer format number", async () => {
     const { bytes } = await threeBatches();
     const newer = bytes.slice();
     newer[8] = 9;

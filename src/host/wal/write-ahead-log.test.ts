@@ -236,7 +236,7 @@ describe("the write-ahead log", () => {
     ["not closed", false],
     ["closed", true],
   ])(
-    "treats a flipped bit as corruption if a later batch shows that it was synced, otherwise as a torn write: %s",
+    "a flipped bit is corruption if a later batch proves that it was synced, and otherwise a torn write (log %s)",
     async (_, close) => {
       const { files, images, ends } = await sixBatches(close);
       const { bytes } = files.contents.get(first)!;

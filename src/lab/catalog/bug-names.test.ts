@@ -12,28 +12,28 @@ const changedRules = scenarios.flatMap(({ id, counterexamples = [] }) =>
 );
 
 describe("names of known bugs", () => {
-  it("exist for every counterexample that changes a rule", () => {
+  it("every counterexample that changes a rule has a bug name", () => {
     expect(changedRules.filter(({ name }) => name === undefined).map(({ change }) => change)).toEqual([]);
   });
 
-  it("are lower-case words with hyphens", () => {
+  it("bug names are lower-case words with hyphens", () => {
     const names = [...mutants.map(({ id }) => nameOf(id)), ...changedRules.map(({ name }) => name)];
     expect(names.filter((name) => !/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name ?? ""))).toEqual([]);
   });
 
-  it("refer only to existing bugs", () => {
+  it("bug names refer only to existing bugs", () => {
     const ids = new Set(mutants.map(({ id }) => id));
     expect(Object.keys(bugNames).filter((id) => !ids.has(id))).toEqual([]);
   });
 
-  it("are unique within a scenario", () => {
+  it("bug names are unique within a scenario", () => {
     const listed = mutants.map(({ id, scenario }) => `${scenario} ${nameOf(id)}`);
     const own = changedRules.map(({ scenario, name }) => `${scenario} ${name}`);
     expect(new Set(listed).size).toBe(listed.length);
     expect(new Set(own).size).toBe(own.length);
   });
 
-  it("change the same rules if a counterexample and a known bug share a name", () => {
+  it("a counterexample and a known bug with the same name change the same rules", () => {
     const shared = changedRules.flatMap((counterexample) => {
       const bug = mutants.find(
         ({ id, scenario }) => scenario === counterexample.scenario && nameOf(id) === counterexample.name,

@@ -20,11 +20,11 @@ describe("known bugs of a scenario", () => {
     ["a leader that commits entries of earlier terms by counting replicas", "consensus/raft-safety", "figure-8", 37],
     ["an acceptor that compares with greater or equal", "consensus/paxos", "greater-or-equal", 1],
     ["a vote that is not stored", "consensus/raft-safety", "volatile-vote", 5],
-  ])("%s is found within 200 runs", (_what, scenario, bug, known) => {
+  ])("the known bug %s is found within 200 runs", (_what, scenario, bug, known) => {
     expect(seedThatShows(scenario, bug, 200, known)).toBeGreaterThan(0);
   });
 
-  it("have unique names and at least one changed line", () => {
+  it("known bugs have unique names and at least one changed line", () => {
     const names = knownBugs().map(({ scenario, name }) => `${scenario} ${name}`);
     expect(new Set(names).size).toBe(names.length);
     expect(

@@ -5,7 +5,7 @@ import { allModels, describeStep, isClaimed, isSameModel, modelsAround, oneStepB
 const text = ({ network, nodes, timing }: SystemModel): string => `${network} ${nodes} ${timing}`;
 
 describe("models around a claim", () => {
-  it("one step below weakens exactly one dial, and synchronous timing has two such steps", () => {
+  it("each next weaker model differs in one dimension, and synchronous timing can be weakened in two ways", () => {
     const strongest: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
     expect(oneStepBelow(strongest).map(text)).toEqual([
       "fair-loss crash-stop synchronous",
@@ -16,7 +16,7 @@ describe("models around a claim", () => {
     expect(oneStepBelow({ network: "arbitrary", nodes: "byzantine", timing: "asynchronous" })).toEqual([]);
   });
 
-  it("a model one step below is strictly weaker than the claim", () => {
+  it("each next weaker model is strictly weaker than the claimed one", () => {
     for (const claim of allModels) {
       for (const below of oneStepBelow(claim)) {
         expect(isAtMostAsWeakAs(claim, below)).toBe(true);
@@ -26,13 +26,13 @@ describe("models around a claim", () => {
     expect(allModels).toHaveLength(36);
   });
 
-  it("a step is named after the dials that it changes", () => {
+  it("a step to a weaker model is named after the dimensions that it changes", () => {
     const claim: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" };
     expect(describeStep(claim, claim)).toBe("claimed");
     expect(describeStep({ ...claim, nodes: "byzantine", network: "arbitrary" }, claim)).toBe("arbitrary × byzantine");
   });
 
-  it("the matrix cells are the claimed models and those one step below, without duplicates", () => {
+  it("the matrix has one cell for each claimed model and each next weaker one", () => {
     const model: SystemModel = { network: "fair-loss", nodes: "crash-stop", timing: "eventually-synchronous" };
     const both = { model, alsoModels: [{ ...model, timing: "unknown-bound" as const }] };
     expect(modelsAround(both, false).map(text)).toEqual([
@@ -47,7 +47,7 @@ describe("models around a claim", () => {
     expect(modelsAround(both, true)).toHaveLength(allModels.length);
   });
 
-  it("a claim covers stronger models, also through alsoModels", () => {
+  it("a claim covers models that are stronger than its model or one of its alsoModels", () => {
     const model: SystemModel = { network: "fair-loss", nodes: "crash-stop", timing: "eventually-synchronous" };
     expect(isClaimed({ model }, { ...model, timing: "synchronous", network: "reliable" })).toBe(true);
     expect(isClaimed({ model }, { ...model, timing: "unknown-bound" })).toBe(false);

@@ -6,20 +6,23 @@ import { bugsOf } from "./bugs.ts";
 import { counterexampleCommand } from "./commands.ts";
 
 describe("the command of a counterexample", () => {
-  it.each(scenarios.map((one) => [(one as unknown as Scenario).id, one] as const))("%s", (id, scenario) => {
-    for (const counterexample of ((scenario as unknown as Scenario).counterexamples ??
-      []) as readonly ExpectedCounterexample[]) {
-      const command = counterexampleCommand(id, counterexample);
-      expect(command).toMatch(new RegExp(`^run ${id} `));
-      const { model, parameters, bug } = readCommand(command);
-      const known = bugsOf(scenario).find(({ name }) => name === bug);
-      expect(known === undefined).toBe(counterexample.rules === undefined);
-      if (known !== undefined) continue;
-      const asked = prepare(scenario, parameters, model);
-      const stated = prepare(scenario, counterexample.parameters, counterexample.model);
-      expect([asked.parameters, asked.model]).toEqual([stated.parameters, stated.model]);
-    }
-  });
+  it.each(scenarios.map((one) => [(one as unknown as Scenario).id, one] as const))(
+    "each counterexample of %s has a command that selects its settings or its bug",
+    (id, scenario) => {
+      for (const counterexample of ((scenario as unknown as Scenario).counterexamples ??
+        []) as readonly ExpectedCounterexample[]) {
+        const command = counterexampleCommand(id, counterexample);
+        expect(command).toMatch(new RegExp(`^run ${id} `));
+        const { model, parameters, bug } = readCommand(command);
+        const known = bugsOf(scenario).find(({ name }) => name === bug);
+        expect(known === undefined).toBe(counterexample.rules === undefined);
+        if (known !== undefined) continue;
+        const asked = prepare(scenario, parameters, model);
+        const stated = prepare(scenario, counterexample.parameters, counterexample.model);
+        expect([asked.parameters, asked.model]).toEqual([stated.parameters, stated.model]);
+      }
+    },
+  );
 
   it("quotes arguments with spaces", () => {
     expect(counterexampleCommand("a/b", { parameters: { clock: "time of day" }, model: { nodes: "byzantine" } })).toBe(

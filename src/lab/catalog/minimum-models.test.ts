@@ -10,7 +10,7 @@ it.each<[readonly Outcome[], string | undefined]>([
   [["violated", "violated"], undefined],
   [["holds", "unknown"], undefined],
   [["unknown"], undefined],
-])("the verdicts %j end the search at the weakest model %s", (verdicts, expected) => {
+])("after the verdicts %j, the search ends and reports %s as the weakest model", (verdicts, expected) => {
   const problem = { name: "a problem", scenario: "any/scenario" };
   const steps: SearchedStep[] = [];
   for (const verdict of verdicts) steps.push({ ...nextStep(problem, steps)!, verdict });

@@ -10,7 +10,7 @@ const found = (words: string): readonly string[] =>
   (findInCourse(words).scenarios as unknown as readonly Scenario[]).map(({ id }) => id);
 
 describe("the course", () => {
-  it("has each concept once", () => {
+  it("lists each concept once", () => {
     const names = concepts.map(({ name }) => name);
     expect(names.filter((name, at) => names.indexOf(name) !== at)).toEqual([]);
   });
@@ -20,7 +20,7 @@ describe("the course", () => {
     expect(named.filter((id) => !ids.includes(id))).toEqual([]);
   });
 
-  it("has a place for every scenario: add a new one to a concept in src/lab/course", () => {
+  it("lists every scenario (add a new one to a concept in src/lab/course)", () => {
     const taught = concepts.flatMap((concept) => concept.scenarios ?? []);
     expect(ids.filter((id) => !taught.includes(id) && !id.endsWith("-of-four"))).toEqual([]);
   });
@@ -38,11 +38,11 @@ describe("course search", () => {
     ["byzantine-generals", ["byzantine/oral-messages"]],
     ["tcp", ["links/session"]],
     ["consensus/paxs", ["consensus/paxos"]],
-  ])("%s", (words, expected) => {
+  ])('a search for "%s" finds its scenarios', (words, expected) => {
     expect(found(words)).toEqual(expected);
   });
 
-  it("split-brain: leases, elections and Raft", () => {
+  it("a search for split-brain finds the scenarios on leases, elections and Raft", () => {
     expect(found("split-brain")).toEqual([
       "detectors/leader-election",
       "clocks/lease",
@@ -51,17 +51,17 @@ describe("course search", () => {
     ]);
   });
 
-  it("a folder has all of its scenarios, in the order of the course", () => {
+  it("a search for a folder name finds all of its scenarios, in course order", () => {
     expect(found("Clocks").toSorted()).toEqual(ids.filter((id) => id.startsWith("clocks/")).toSorted());
     expect(found("clocks")[0]).toBe("clocks/stopwatch");
     expect(found("raft/course")).toContain("raft/course/figure-8");
   });
 
-  it("a concept without a scenario is found too", () => {
+  it("a search also finds a concept that has no scenario", () => {
     expect(findInCourse("hash ring")).toMatchObject({ scenarios: [], concepts: [{ name: "Consistent hashing" }] });
   });
 
-  it.each(["xyzzy", "", "  ", "-"])("%j finds nothing", (words) => {
+  it.each(["xyzzy", "", "  ", "-"])("a search for %j finds nothing", (words) => {
     expect(findInCourse(words)).toEqual({ scenarios: [], concepts: [] });
   });
 });

@@ -38,7 +38,7 @@ const tally = (): Module<{
 const tallies = byKey(stack(tally(), { links: network() }));
 
 describe("families", () => {
-  it("are refused if two in one stack would receive on the same channel", () => {
+  it("two families in one stack are refused if they would receive on the same channel", () => {
     const two = (): Module<{
       provides: Nothing;
       uses: { one: Many<Links<string>>; other: Many<Links<string>> };
@@ -122,7 +122,7 @@ describe("byKey", () => {
     expect(host.messages.map(({ body }) => body)).toEqual(["anna added 4"]);
   });
 
-  it("needs a module", () => {
+  it("byKey throws if it is given the network instead of a module", () => {
     expect(() => byKey(network())).toThrow(/needs a module, not the network/);
     expect(() => byKey(many(network()))).toThrow(/needs a module, not the network/);
   });

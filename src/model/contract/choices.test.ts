@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { type Choices, type Decision, edited, following, harmless, Odometer, recording, seeded } from "./choices.ts";
 
 describe("seeded choices", () => {
-  it("depend only on seed, name and identity, not on other draws", () => {
+  it("seeded choices depend only on seed, name and identity, not on other draws", () => {
     const one = seeded(7);
     const other = seeded(7);
     for (let count = 0; count < 100; count++) other.below("something else", 3, count, 10);
@@ -10,7 +10,7 @@ describe("seeded choices", () => {
       expect(other.below("delay", 1, count, 1_000)).toBe(one.below("delay", 1, count, 1_000));
   });
 
-  it("differ by seed, by name, by each number of the identity, and for seeds beyond 32 bits", () => {
+  it("seeded choices differ by seed, by name, by each number of the identity, and for seeds beyond 32 bits", () => {
     const row = (choices: Choices, name: string, which: number): number[] =>
       Array.from({ length: 20 }, (_, count) => choices.below(name, which, count, 1_000));
     const rows = [
@@ -23,7 +23,7 @@ describe("seeded choices", () => {
     expect(new Set(rows.map((values) => values.join())).size).toBe(rows.length);
   });
 
-  it("are uniform over ten alternatives, across counts and across seeds", () => {
+  it("seeded choices are uniform over ten alternatives, across counts and across seeds", () => {
     const overCounts = new Array<number>(10).fill(0);
     const overSeeds = new Array<number>(10).fill(0);
     for (let at = 0; at < 50_000; at++) {
@@ -33,7 +33,7 @@ describe("seeded choices", () => {
     for (const count of [...overCounts, ...overSeeds]) expect(Math.abs(count - 5_000)).toBeLessThan(300);
   });
 
-  it("give the same draws on every platform (pinned)", () => {
+  it("seeded choices give the same draws on every platform (pinned)", () => {
     const choices = seeded(42);
     expect([0, 1, 2, 3].map((count) => choices.below("pin", 9, count, 1_000_000))).toMatchInlineSnapshot(`
       [
@@ -47,20 +47,20 @@ describe("seeded choices", () => {
 });
 
 describe("edits", () => {
-  it("force one decision and leave the others", () => {
+  it("an edit forces one decision and leaves the others unchanged", () => {
     const base = seeded(3);
     const forced = edited(base, [{ name: "delay", which: 1, count: 2, value: 0 }]);
     expect(forced.below("delay", 1, 2, 1_000)).toBe(0);
     expect(forced.below("delay", 1, 3, 1_000)).toBe(base.below("delay", 1, 3, 1_000));
   });
 
-  it("can force decisions that a random source never makes", () => {
+  it("an edit can force a decision that a random source never makes", () => {
     expect(seeded(3).forced("omit-call", 0, 0)).toBe(0);
     expect(harmless.forced("omit-call", 0, 0)).toBe(0);
     expect(edited(seeded(3), [{ name: "omit-call", which: 0, count: 0, value: 1 }]).forced("omit-call", 0, 0)).toBe(1);
   });
 
-  it("replay the decisions of a recording", () => {
+  it("edits from a recording replay its decisions", () => {
     const decisions: Decision[] = [];
     const recorded = recording(seeded(11), decisions);
     const first = [recorded.below("a", 0, 0, 50), recorded.chance("b", 0, 0, 0.5), recorded.below("a", 1, 0, 50)];
@@ -70,7 +70,7 @@ describe("edits", () => {
 });
 
 describe("the odometer", () => {
-  it("enumerates every combination once, also where later choices depend on earlier ones", () => {
+  it("the odometer enumerates every combination once, also where later choices depend on earlier ones", () => {
     const odometer = new Odometer();
     const seen: string[] = [];
     do {
@@ -85,20 +85,20 @@ describe("the odometer", () => {
     expect(new Set(seen).size).toBe(seen.length);
   });
 
-  it("does not branch where the probability leaves no choice", () => {
+  it("the odometer does not branch where the probability leaves no choice", () => {
     const odometer = new Odometer();
     expect([odometer.chance("never", 0, 0, 0), odometer.chance("always", 0, 0, 1)]).toEqual([false, true]);
     expect(odometer.next()).toBe(false);
   });
 
-  it("throws if the program depends on something other than its choices", () => {
+  it("the odometer throws if the program depends on something other than its choices", () => {
     const odometer = new Odometer();
     odometer.below("a", 0, 0, 2);
     odometer.next();
     expect(() => odometer.below("a", 0, 0, 3)).toThrow(/outside its choices/);
   });
 
-  it("gives a path that can be followed again", () => {
+  it("following the odometer's path repeats its choices", () => {
     const odometer = new Odometer();
     for (let run = 0; run < 4; run++) {
       odometer.below("a", 0, 0, 3);

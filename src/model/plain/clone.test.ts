@@ -12,7 +12,7 @@ const make = () => ({
 });
 
 describe("clone", () => {
-  it("shares nothing with the original", () => {
+  it("a clone shares no object with the original", () => {
     const original = make();
     const copy = clone(original);
     (copy.list[1] as { two: number }).two = 9;
@@ -26,7 +26,7 @@ describe("clone", () => {
     expect([...original.map.keys()][1]).not.toBe(keys[1]);
   });
 
-  it("can be changed when the original is frozen", () => {
+  it("a clone of a frozen value is mutable", () => {
     const copy = clone(freeze(make()));
     copy.list.push(4);
     copy.map.set("b", 1);

@@ -144,7 +144,7 @@ describe("decode", () => {
     expect(Reflect.get({}, "a")).toBeUndefined();
   });
 
-  it("shares no memory with its bytes, and takes a Buffer or a part of one", () => {
+  it("accepts a slice of a Buffer, and returns a value that shares no memory with it", () => {
     const bytes = Buffer.concat([Buffer.from([7]), encode({ frame: new Uint8Array([1, 2]) })]);
     const value = decode(bytes.subarray(1)) as { frame: Uint8Array };
     bytes.fill(0);

@@ -70,7 +70,7 @@ const distinct: readonly unknown[] = [
 ];
 
 describe("the names of fields", () => {
-  it("hash the same regardless of earlier hashes and cache evictions", () => {
+  it("field names hash the same regardless of earlier hashes and cache evictions", () => {
     const names = Array.from({ length: 2_000 }, (_, at) => `field${at % 7}${String.fromCharCode(97 + (at % 26))}${at}`);
     const hashes = names.map((name) => hashPlain(3, { [name]: 1, kind: name }));
     expect(new Set(hashes).size).toBe(names.length);
@@ -78,7 +78,7 @@ describe("the names of fields", () => {
       expect(hashPlain(3, { [name]: 1, kind: name })).toBe(hashes[at]);
   });
 
-  it("hash as text does", () => {
+  it("a field name is hashed like any other text", () => {
     const object = 0x76e7f8c9;
     const end = 0x07f809db;
     for (const name of ["a", "ab", "abc", "prevLogIndex", "é", "\u{1f600}x"])
@@ -100,7 +100,7 @@ describe("hashPlain", () => {
     expect(roll(["ab", ""])).not.toBe(roll(["a", "b"]));
   });
 
-  it("gives signed 32-bit integers, and 53-bit whole numbers", () => {
+  it("hashes are signed 32-bit integers or 53-bit whole numbers", () => {
     for (const value of distinct) {
       const hash = hashPlain(0, value);
       expect(hash | 0).toBe(hash);
@@ -121,7 +121,7 @@ describe("hashPlain", () => {
     expect(toHex53(hashPlain53(value))).toBe("0531c02b12deb9");
   });
 
-  it("collides as rarely as chance does", () => {
+  it("hashes collide no more often than random values would", () => {
     const count = 300_000;
     const hashes = new Int32Array(count);
     const prints = new Float64Array(count);

@@ -116,7 +116,7 @@ describe("a family that forgets", () => {
     expect(encode(again.machine.volatile())).toEqual(encode(host.machine.volatile()));
   });
 
-  it("gives a new member the shared module's facts, even if all earlier members are forgotten", () => {
+  it("a new member receives a shared module's earlier indications, even if all earlier members are forgotten", () => {
     const host = manualHost(bound());
     host.machine.boot();
     host.machine.request("say", [1, "fact a"]);

@@ -4,7 +4,7 @@ import type { Module, Nothing } from "../contract/module.ts";
 import { stack } from "../contract/stack.ts";
 
 describe("timers (T3)", () => {
-  it("are told apart by name and arguments; setting one again replaces it", () => {
+  it("timers are identified by name and arguments, and setting one again replaces it", () => {
     const ticking = (): Module<{
       provides: Nothing;
       uses: Record<never, never>;
@@ -49,7 +49,7 @@ describe("timers (T3)", () => {
     host.machine.fire(box);
   };
 
-  it("are removed once they have fired, so 150,000 in sequence use bounded memory", () => {
+  it("fired timers are removed, so 150,000 timers in sequence use bounded memory", () => {
     const host = manualHost(stack(retrying(), {}));
     for (let number = 0; number < 150_000; number++) {
       host.machine.request("retry", [number]);
@@ -58,7 +58,7 @@ describe("timers (T3)", () => {
     expect(host.machine.at("")!.timers.size).toBeLessThan(5_000);
   });
 
-  it("are limited to 400,000 pending ones, not counting those that have fired", () => {
+  it("at most 400,000 timers may be pending, and fired ones do not count", () => {
     const host = manualHost(stack(retrying(), {}));
     const setUntil = (end: number, first: number): void => {
       for (let number = first; host.armed.length < end; number++) host.machine.request("retry", [number]);

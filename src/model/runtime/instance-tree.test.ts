@@ -55,7 +55,7 @@ const slotted = () => {
 };
 
 describe("families and sharing", () => {
-  it("members are created by their first request or message, and messages carry their key", () => {
+  it("family members are created by their first request or message, and messages carry their key", () => {
     const host = manualHost(slotted());
     host.machine.boot();
     host.machine.request("say", [3, "x"]);
@@ -78,7 +78,7 @@ describe("families and sharing", () => {
     expect(host.deliver("slot[].links", 2, "fine", [2])).toBe(true);
   });
 
-  it("a record on disk brings its member back at boot", () => {
+  it("a record on disk recreates its family member at boot", () => {
     const bound = slotted();
     const first = manualHost(bound);
     first.machine.boot();
@@ -88,7 +88,7 @@ describe("families and sharing", () => {
     expect(again.machine.at("slot[5]")?.module.name).toBe("member");
   });
 
-  it("a shared module has one instance, and repeats its facts only to a user that joins late", () => {
+  it("a shared module has one instance, and repeats earlier indications only to a user that joins late", () => {
     const host = manualHost(slotted());
     host.machine.boot();
     host.machine.request("say", [1, "fact a"]);
@@ -159,7 +159,7 @@ describe("channels between roles", () => {
     counter: stack(counter(), { askers: count.callee, log: log.caller }),
   });
 
-  it("deliver what one end sends to the other end", () => {
+  it("a channel between roles delivers what one end sends to the other end", () => {
     const host = manualHost(bound);
     host.machine.request("ask", [1, "four"]);
     expect(host.messages.map(({ to, body, channel: number }) => [to, body, host.channels.nameOf(number)])).toEqual([
@@ -176,7 +176,7 @@ describe("channels between roles", () => {
     expect(host.answers.map(({ args }) => args)).toEqual([[1, 4]]);
   });
 
-  it("drop a message for an end that no module uses", () => {
+  it("a message for a channel end that no module uses is dropped", () => {
     expect(manualHost(bound).deliver("log/callee", 2, "x")).toBe(false);
   });
 });

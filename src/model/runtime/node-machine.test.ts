@@ -58,7 +58,7 @@ describe("a step", () => {
     expect(host.deliver("elsewhere", 2, "hi")).toBe(false);
   });
 
-  it("names the request that a module does not have", () => {
+  it("a request that a module does not handle gives an error that names it", () => {
     const { machine } = manualHost(stack(echo(), { links: network() }));
     expect(() => machine.request("shout", [])).toThrow(/echo has no request shout; it has say/);
   });
@@ -85,7 +85,7 @@ describe("a step", () => {
 });
 
 describe("whenever", () => {
-  it("runs after each handler of its module, whichever made the condition true", () => {
+  it("`whenever` runs after every handler, so it fires whichever handler made its condition true", () => {
     const pairing = (): Module<{
       provides: Echo;
       uses: { links: Links<string> };
@@ -125,7 +125,7 @@ const plainly = (): Module<Plainly> => ({
 });
 
 describe("a type bundle", () => {
-  it("may extend Spec", () => {
+  it("a module's type bundle may extend Spec", () => {
     const host = manualHost(stack(plainly(), { links: network() }));
     host.machine.request("say", ["hello"]);
     expect(host.messages.length).toBe(1);

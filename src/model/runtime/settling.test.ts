@@ -5,7 +5,7 @@ import type { Links, Module } from "../contract/module.ts";
 import { network, stack } from "../contract/stack.ts";
 
 describe("settled", () => {
-  it("is called once for a module that handled events, when the host has no more input", () => {
+  it("`settled` is called once for a module that handled events, when the host has no more input", () => {
     const batching = (): Module<{
       provides: Echo;
       uses: { links: Links<readonly string[]> };
@@ -33,7 +33,7 @@ describe("settled", () => {
 });
 
 describe("idle", () => {
-  it("suppresses the request for `settled` while it is true, but does not cancel an earlier one", () => {
+  it("an idle module requests no `settled` call, but an earlier request stays pending", () => {
     const batching = (): Module<{
       provides: Echo;
       uses: { links: Links<readonly string[]> };

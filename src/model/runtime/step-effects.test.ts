@@ -76,7 +76,7 @@ describe("durable before visible", () => {
     expect(frames.map(({ position }) => position)).toEqual([1, 2]);
   });
 
-  it("an early send skips the wait for its module's log writes, but not for its records", () => {
+  it("an early send does not wait for its module's log writes, but does wait for its record writes", () => {
     const { machine, gate, messages } = manualHost(stack(voter(), { links: network() }));
     machine.request("append", ["x"]);
     expect(messages.map(({ body }) => body)).toEqual(["early x"]);
@@ -94,7 +94,7 @@ describe("durable before visible", () => {
     expect(messages.at(-1)?.body).toBe("late y");
   });
 
-  it("an early send waits for the records of its own step, also for those written after it", () => {
+  it("an early send waits for all record writes of its step, including those made after the send", () => {
     const { machine, gate, messages, frames } = manualHost(stack(voter(), { links: network() }));
     machine.request("sendThenVote", []);
     // A crash now loses the vote, so no message of this step may have been sent.
@@ -116,7 +116,7 @@ describe("durable before visible", () => {
 });
 
 describe("volatile state", () => {
-  it("restored together with the disk, lets a node continue as before", () => {
+  it("a node restored from its volatile state and its disk continues as before", () => {
     const bound = stack(voter(), { links: network() });
     const first = manualHost(bound);
     first.machine.request("vote", []);
@@ -127,7 +127,7 @@ describe("volatile state", () => {
     expect(again.messages.map(({ body }) => body)).toEqual(["my vote is me"]);
   });
 
-  it("throws when it is mutated after being sent in a message", () => {
+  it("mutating state after sending it in a message throws", () => {
     const leaky = (): Module<{ provides: Echo; uses: { links: Links<string[]> }; state: { list: string[] } }> => ({
       name: "leaky",
       source: "a test",

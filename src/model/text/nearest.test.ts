@@ -13,7 +13,7 @@ describe("the nearest id", () => {
     ["causal", "broadcast/causal"],
     ["zzzzzzzzzz", undefined],
     ["", undefined],
-  ])("to %j is %s", (word, id) => {
+  ])("the nearest id to %j is %s", (word, id) => {
     expect(nearest(word, ids)).toBe(id);
   });
 

@@ -67,7 +67,7 @@ const replica = () => {
 const answer = (value: string) => ({ kind: "answer", answer: value });
 
 describe("runs of commands", () => {
-  it("of several clients are batched into one entry, with one reply for each client", () => {
+  it("commands of several clients are batched into one entry, with one reply for each client", () => {
     const { send, settle, replies, entries } = replica();
     send(1, { kind: "execute", run: runOf(["a", "bad"]) });
     send(2, { kind: "execute", run: runOf(["b"], 2) });
@@ -85,7 +85,7 @@ describe("runs of commands", () => {
     ]);
   });
 
-  it("report 'machine failed' for an answer that is not plain data", () => {
+  it("a command whose answer is not plain data fails with 'machine failed'", () => {
     const { send, settle, replies } = replica();
     send(1, { kind: "execute", run: runOf(["a", ...Object.keys(strange), "b"]) });
     settle();
@@ -94,7 +94,7 @@ describe("runs of commands", () => {
     expect(replies).toEqual([[1, { kind: "executed", session: 1, first: 0, ends }]]);
   });
 
-  it("repeat the cached answers of duplicates, and apply the new commands", () => {
+  it("in a batch, duplicate commands get their cached answers and new commands are applied", () => {
     const { send, settle, replies } = replica();
     send(1, { kind: "execute", run: runOf(["a"]) });
     settle();
@@ -103,7 +103,7 @@ describe("runs of commands", () => {
     expect(replies.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), answer("ab")] }]);
   });
 
-  it("with malformed bytes or a wrong count are rejected without effect", () => {
+  it("a batch with malformed bytes or a wrong count is rejected without effect", () => {
     const { send, settle, replies } = replica();
     const good = encode(["a", "b"]);
     const wrong = [new Uint8Array([1, 2, 3]), new Uint8Array(2), good.subarray(0, good.length - 1), encode(["a"])];
@@ -120,7 +120,7 @@ describe("runs of commands", () => {
     expect(replies.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), answer("ab")] }]);
   });
 
-  it("are split into entries of bounded size, and an oversized run gets its own entry", () => {
+  it("batches are split into entries of bounded size, and an oversized batch gets its own entry", () => {
     const sent = (count: number, bytes: number) => ({
       client: 1,
       run: runOf([], 0, { count, commands: new Uint8Array(bytes) }),
@@ -136,7 +136,7 @@ describe("runs of commands", () => {
 describe("a state that is not plain data", () => {
   const machine = { name: "dates" };
 
-  it("makes hashes and snapshots throw an error with the state machine's name and the path", () => {
+  it("hashing or snapshotting a state that is not plain data throws with the state machine's name and the path", () => {
     const date = new Map([["today", new Date(0)]]);
     const named = /machine "dates" is not plain data: state\.get\("today"\): an instance of Date/;
     expect(() => hashOf(machine, date)).toThrow(named);

@@ -24,14 +24,14 @@ describe("the apply loop fails an assertion", () => {
     ["an entry arrives inside a snapshot", [header(5)], apply(6), "while a snapshot is being restored"],
     ["a snapshot lacks its header", [], lastChunk(5), "starts with its header"],
     ["a snapshot is older than the state", [apply(6), header(5)], lastChunk(5), "never takes the state back"],
-  ])("if %s", (_what, legal, [name, args], message) => {
+  ])("an assertion fails if %s", (_what, legal, [name, args], message) => {
     const { machine } = manualHost(stack(machineHost(counterMachine, { limits, hashEvery: 100 }), {}));
     machine.boot();
     for (const request of legal) machine.request(...request);
     expect(() => machine.request(name, args)).toThrow(message);
   });
 
-  it("if the log skips an index", () => {
+  it("an assertion fails if the log skips an index", () => {
     const s = newReplica();
     onCommitted(s, {} as ReplicaIO, 1, 1, null);
     expect(() => onCommitted(s, {} as ReplicaIO, 3, 1, null)).toThrow("in order and without gaps");

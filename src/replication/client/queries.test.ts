@@ -51,7 +51,7 @@ it("replaces a stalled answer by that of another server", () => {
   expect(results()).toEqual(["0 of 8,1 of 8"]);
 });
 
-it("keeps a stream at its server beyond the timeout", () => {
+it("once a stream has begun, the client stays with that server beyond the timeout", () => {
   const { part, results, askedIn } = asking(true);
   part(1, 7, 0);
   expect(askedIn(30)).toEqual([]);

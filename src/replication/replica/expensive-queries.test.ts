@@ -18,7 +18,7 @@ const store = (machine = storeMachine()) => {
 it.each([
   ["gets", { key: "large", asArrays: true }],
   ["watches", watch("large")],
-])("a hundred %s of a large value take many steps, and another client is answered in the next", (kind, query) => {
+])("a hundred %s of a large value are spread over many steps, and do not delay another client", (kind, query) => {
   const replica = store();
   if (kind === "watches") replica.query(2, times(100, query));
   replica.execute(1, [{ kind: "put", key: "large", value: large }]);
@@ -57,7 +57,7 @@ it("a client that holds 100,000 watches neither crashes the replica nor starves 
   expect(replica.resultsOf(3)).toHaveLength(1);
 });
 
-it("only a client with thousands of watches polls less often", () => {
+it("a client with thousands of watches is told to poll less often, and other clients are not", () => {
   const replica = store();
   replica.query(2, times(6_000, watch("a")));
   replica.query(3, [watch("a")]);
@@ -76,7 +76,7 @@ const zeros: StateMachine<object, number, Uint8Array, number, Uint8Array> = {
   query: (_state, length) => new Uint8Array(length),
 };
 
-it("a custom state machine answers few queries in a step, since their cost is unknown", () => {
+it("queries of a custom state machine are limited to a few per step, since their cost is unknown", () => {
   const replica = new SteppedReplica(zeros);
   replica.query(2, times(100, 0));
   expect(replica.resultsOf(2)).toHaveLength(16);

@@ -4,7 +4,7 @@ import { type HashReports, isHashedAt, noReports, ownHash, peerHash } from "./ha
 const at = (index: number, hash: number) => ({ index, hash });
 
 describe("hash reports", () => {
-  it("detect divergence in either arrival order", () => {
+  it("hash reports detect divergence, whichever report arrives first", () => {
     const early: HashReports = noReports();
     ownHash(early, 8, 1);
     expect(peerHash(early, 2, at(8, 9), 8)).toEqual({ peer: 2, index: 8, own: 1, peers: 9 });
@@ -15,7 +15,7 @@ describe("hash reports", () => {
     expect([early.divergedAt, late.divergedAt]).toEqual([8, 8]);
   });
 
-  it("are due at powers of two at first, then at a fixed interval", () => {
+  it("hash reports are due at indexes that are powers of two, and later at a fixed interval", () => {
     const indexes = Array.from({ length: 3_100 }, (_, index) => index + 1);
     expect(indexes.filter((index) => isHashedAt(index, 1_000))).toEqual([
       8, 16, 32, 64, 128, 256, 512, 1_000, 2_000, 3_000,
@@ -23,7 +23,7 @@ describe("hash reports", () => {
     expect(indexes.slice(0, 20).filter((index) => isHashedAt(index, 6))).toEqual([6, 12, 18]);
   });
 
-  it("report nothing for equal hashes, or for an index that this replica skipped", () => {
+  it("no divergence is reported for equal hashes, or for an index that this replica skipped", () => {
     const reports: HashReports = noReports();
     ownHash(reports, 8, 1);
     expect(reports.comparedAt).toBe(undefined);
@@ -35,7 +35,7 @@ describe("hash reports", () => {
     expect([reports.comparedAt, reports.divergedAt]).toEqual([8, null]);
   });
 
-  it("keep the first divergent index, in bounded memory", () => {
+  it("the first divergent index is kept, in bounded memory", () => {
     const reports: HashReports = noReports();
     for (let index = 1; index <= 1_000; index++) {
       ownHash(reports, index, index);

@@ -4,7 +4,7 @@ import type { ReplicaOptions } from "./replica-options.ts";
 import { newReplica } from "./replica-state.ts";
 import { serviceReplica } from "./service-replica.ts";
 
-it("a new address is confirmed when it is applied, and refused if the leader steps down first", () => {
+it("an address change succeeds once it is applied, and fails if the leader steps down first", () => {
   const { upon } = erase(serviceReplica({ countMs: 100, snapshotEvery: 100 } as ReplicaOptions));
   const s = newReplica();
   const ends: unknown[] = [];

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { everyMemberKnows, newReplica } from "./replica-state.ts";
 
-it("a feature is used once each current member has announced it, voters and learners", () => {
+it("a feature is used only once every voter and learner has announced it", () => {
   const replica = newReplica<never>();
   replica.configuration = { voters: [0, 1], votersOutgoing: [], learners: [2] };
   const knows = (feature: string): boolean => everyMemberKnows(replica, 0, feature);

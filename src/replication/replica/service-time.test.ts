@@ -27,7 +27,7 @@ const replica = () => {
   return { s, commit, lead };
 };
 
-it("a replica that leads again does not charge leases for time that it never logged", () => {
+it("after a re-election, time that the leader never logged does not count against leases", () => {
   const { s, commit, lead } = replica();
   lead(10_000);
   commit({ kind: "pass", timeMs: 200 });
@@ -36,10 +36,13 @@ it("a replica that leads again does not charge leases for time that it never log
   expect(s.committedMs).toBe(220);
 });
 
-it.each([30, 90, 400, 900, 5_000])("leases age, and never too fast, if the leader changes every %i ms", (termMs) => {
-  const { s, lead } = replica();
-  s.dueMs = 1e9;
-  for (let term = 0; term < 10; term++) lead(termMs);
-  expect(s.committedMs).toBeGreaterThan(7 * termMs);
-  expect(s.committedMs).toBeLessThanOrEqual(10 * termMs);
-});
+it.each([30, 90, 400, 900, 5_000])(
+  "lease time advances, but never faster than real time, if the leader changes every %i ms",
+  (termMs) => {
+    const { s, lead } = replica();
+    s.dueMs = 1e9;
+    for (let term = 0; term < 10; term++) lead(termMs);
+    expect(s.committedMs).toBeGreaterThan(7 * termMs);
+    expect(s.committedMs).toBeLessThanOrEqual(10 * termMs);
+  },
+);

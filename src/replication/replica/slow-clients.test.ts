@@ -27,7 +27,7 @@ it("a query that is sent again replaces its unfinished answer", () => {
 });
 
 describe("clients that read more slowly than they are answered", () => {
-  it("get no further part until they catch up, and do not delay other clients", () => {
+  it("slow readers get no further part until they catch up, and do not delay other clients", () => {
     const { ask, fire, list, partsOf } = replica();
     list(2);
     list(3);
@@ -40,7 +40,7 @@ describe("clients that read more slowly than they are answered", () => {
     expect(partsOf(2)).toEqual([0, 1, 2, 3]);
   });
 
-  it("leave no timer or answer behind when they disconnect", () => {
+  it("slow readers leave no timer or answer behind when they disconnect", () => {
     const { ask, fire, list, partsOf } = replica();
     list(2);
     ask("keepsUp", 2, false);

@@ -31,7 +31,7 @@ const answered = (sessions: ClientSessions<string>, sequence: number, doneBelow 
 };
 
 describe("client sessions", () => {
-  it("answer a duplicate command from the cache", () => {
+  it("sessions answer a duplicate command from the cache", () => {
     const sessions = sessionsOf(7);
     answered(sessions, 0);
     const again = { kind: "again", end: { kind: "answer", answer: "answer 0" } };
@@ -39,14 +39,14 @@ describe("client sessions", () => {
     expect(admit(sessions, command(0), 0, limits)).toEqual(again);
   });
 
-  it("admit commands out of order, each once", () => {
+  it("sessions admit commands out of order, each once", () => {
     const sessions = sessionsOf(7);
     for (const sequence of [2, 0, 3, 1]) answered(sessions, sequence);
     for (const sequence of [0, 1, 2, 3])
       expect(admit(sessions, command(sequence), 0, limits)).toMatchObject({ kind: "again" });
   });
 
-  it("drop acknowledged answers, and reject a late duplicate as 'answer forgotten'", () => {
+  it("sessions drop acknowledged answers, and reject a late duplicate as 'answer forgotten'", () => {
     const sessions = sessionsOf(7);
     answered(sessions, 0);
     answered(sessions, 1);
@@ -55,20 +55,20 @@ describe("client sessions", () => {
     expect(admit(sessions, command(0, 0), 0, limits)).toEqual({ kind: "refused", why: "answer forgotten" });
   });
 
-  it("reject a command beyond commandsMax", () => {
+  it("sessions reject a command beyond commandsMax", () => {
     const sessions = sessionsOf(7);
     for (const sequence of [0, 1, 2, 3]) answered(sessions, sequence);
     expect(admit(sessions, command(4), 0, limits)).toEqual({ kind: "refused", why: "too many commands" });
     answered(sessions, 4, 1);
   });
 
-  it("reject a new session beyond sessionsMax, and keep the existing ones", () => {
+  it("sessions reject a new session beyond sessionsMax, and keep the existing ones", () => {
     const sessions = sessionsOf(7, 8);
     expect(openSession(sessions, 9, 0, limits)).toBe(false);
     expect([...sessions.keys()]).toEqual([7, 8]);
   });
 
-  it("expire after expiryMs without activity, whatever the order of their creation", () => {
+  it("sessions expire after expiryMs without activity, whatever the order of their creation", () => {
     const sessions = sessionsOf(7, 8);
     admit(sessions, command(0, 0, 7), 50, limits);
     expect(expireSessions(sessions, 100, limits)).toBe(0);
@@ -77,7 +77,7 @@ describe("client sessions", () => {
     expect(expireSessions(sessions, 151, limits)).toBe(1);
   });
 
-  it("reject commands of an expired session", () => {
+  it("sessions reject commands of an expired session", () => {
     const sessions = sessionsOf(7);
     answered(sessions, 0);
     expireSessions(sessions, 1_000, limits);
@@ -86,7 +86,7 @@ describe("client sessions", () => {
     expect(sessions.size).toBe(0);
   });
 
-  it("are copied deeply and in order", () => {
+  it("sessions are copied deeply and in order", () => {
     const sessions = sessionsOf(7, 8);
     answered(sessions, 0);
     const copy = copySessions(sessions);

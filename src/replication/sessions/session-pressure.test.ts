@@ -51,7 +51,7 @@ const leader = () => {
 };
 
 describe("a full session table", () => {
-  it("evicts the longest idle session through a log entry", () => {
+  it("a full session table evicts the longest idle session through a log entry", () => {
     const { open, pass, log } = leader();
     for (const token of [1, 2, 3]) expect(open(token)).toMatchObject({ kind: "opened", session: token });
     pass(6);
@@ -62,7 +62,7 @@ describe("a full session table", () => {
     expect(log).toMatchObject([opened, ended(1), opened, opened, ended(2), opened]);
   });
 
-  it("rejects a new client if all sessions are active", () => {
+  it("a full session table rejects a new client if all sessions are active", () => {
     const { open, pass } = leader();
     for (const token of [1, 2, 3]) open(token);
     pass(4);

@@ -39,7 +39,7 @@ it("an answer above answerBytesMax fails at once", () => {
   expect(replicaOfZeros().execute(1, [answerBytesMax + 1])).toEqual(["machine failed"]);
 });
 
-it("the store grants and renews leases for a throttled session, but revokes them in order", () => {
+it("a throttled session can still grant and renew leases, but its revoke is deferred like other commands", () => {
   const replica = new SteppedReplica(storeMachine(), { replica: { epochs: "always" } });
   replica.request("operate", 1, { kind: "enable", feature: "coordination" });
   replica.execute(1, [{ kind: "put", key: "a", value: new Uint8Array(1_500_000) }]);
@@ -56,7 +56,7 @@ it("the store grants and renews leases for a throttled session, but revokes them
   expect(ends.slice(3)).toEqual(["overloaded", "answer", "answer", "overloaded"]);
 });
 
-it("a command after a keep-alive does not overtake a deferred one", () => {
+it("a keep-alive may overtake a deferred command, but the command after it may not", () => {
   const replica = replicaOfZeros();
   expect(replica.execute(1, [heavy, 1, 0])).toEqual(["answer", "overloaded", "answer"]);
   replica.fire(100);
@@ -68,11 +68,14 @@ it.each([
   [0, 1_024, true],
   [0, 1_000, false],
   [1, 1_024, false],
-])("only a full window that blocks keep-alives raises the rate: command %i, then %i", (first, count, isRaised) => {
-  const replica = replicaOfZeros();
-  const commands = new Array<number>(count).fill(10_000);
-  replica.execute(1, [first]);
-  expect(replica.execute(1, commands).at(-1)).toBe("overloaded");
-  replica.fire(100);
-  expect(replica.execute(1, commands, 1).at(-1)).toBe(isRaised ? "answer" : "overloaded");
-});
+])(
+  "a session's rate is raised only if a full window blocks its keep-alives (command %i, then %i commands)",
+  (first, count, isRaised) => {
+    const replica = replicaOfZeros();
+    const commands = new Array<number>(count).fill(10_000);
+    replica.execute(1, [first]);
+    expect(replica.execute(1, commands).at(-1)).toBe("overloaded");
+    replica.fire(100);
+    expect(replica.execute(1, commands, 1).at(-1)).toBe(isRaised ? "answer" : "overloaded");
+  },
+);

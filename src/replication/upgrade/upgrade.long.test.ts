@@ -55,33 +55,33 @@ const notHolding = <State>(machine: Counter<State>, runs = 2): readonly string[]
 const starting = (pattern: string): unknown => expect.stringMatching(new RegExp(`^${pattern}`));
 
 describe("an upgrade", () => {
-  it("holds if the new version changes the state's layout, converts old snapshots and keeps the hash", () => {
+  it("the upgrade check passes if a new state layout converts old snapshots and keeps the hash", () => {
     expect(notHolding(migrated, 200)).toEqual([]);
   });
 
-  it("is violated by a different answer, in the replayed log and between replicas", () => {
+  it("the upgrade check fails if a command's answer differs, in the replayed log and between replicas", () => {
     const found = notHolding({ ...old, apply: (state, by, turn) => `${old.apply(state, by, turn)}!` });
     expect(found).toContainEqual(starting('UPG1 violated.*answers "done", and the new one answers "done!"'));
     expect(found).toContainEqual(starting("UPG3 violated"));
   });
 
-  it("is violated by a different query result", () => {
+  it("the upgrade check fails if a query result differs", () => {
     expect(notHolding({ ...old, query: () => 0 }, 1)).toContainEqual(starting("UPG1 violated.*the query null"));
   });
 
-  it("is violated by a different state hash", () => {
+  it("the upgrade check fails if the state hash differs", () => {
     expect(notHolding({ ...migrated, hash: hashPlain53 }, 1)).toContainEqual(starting("UPG1 violated.*another hash"));
   });
 
-  it("is violated if old snapshots are not converted", () => {
+  it("the upgrade check fails if old snapshots are not converted", () => {
     expect(notHolding(unmigrated, 1)).toContainEqual(starting("UPG2 violated: when the new version restores"));
   });
 
-  it("is violated if snapshots change and the version does not", () => {
+  it("the upgrade check fails if snapshots change and the version does not", () => {
     expect(notHolding({ ...migrated, version: 1 }, 1)).toContainEqual(starting("UPG2 violated.*did not raise"));
   });
 
-  it("is refused for a different name or a lower version", () => {
+  it("an upgrade to a different name or a lower version is refused", () => {
     expect(() => notHolding({ ...old, name: "other" })).toThrow(/keep the name/);
     expect(() => notHolding({ ...old, version: 0 })).toThrow(/swapped/);
   });

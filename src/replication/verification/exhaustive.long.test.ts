@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { ServiceOptions } from "../replicated-service.ts";
 import { appendAppendGet, exploreOneReplica } from "../test-support/one-replica.ts";
 
-it("violates at-most-once if links duplicate messages, because a rejected copy may not be the last one", () => {
+it("at-most-once is violated on links that duplicate messages, because a rejected command may arrive again", () => {
   // Minimal limits keep the search finite, since a duplicated message can arrive any number of times.
   const bounds: ServiceOptions = { limits: { sessionsMax: 1 }, replica: { waitingMax: 1 } };
   const one = appendAppendGet.slice(0, 1);

@@ -6,7 +6,7 @@ import { exploreOneReplica } from "../test-support/one-replica.ts";
 describe("append, append, get under every order of delays, losses and retries", () => {
   const once: ExploreOptions = { network: "multiset", lossesMax: 1, timeoutsMax: 2 };
 
-  it("is linearizable if replicas cache their answers", () => {
+  it("append, append, get is linearizable in every order of retries if replicas cache their answers", () => {
     const result = exploreOneReplica({}, once);
     // The search was exhaustive.
     expect(result.cut).toBe(null);
@@ -17,7 +17,7 @@ describe("append, append, get under every order of delays, losses and retries", 
     ]);
   });
 
-  it("is not linearizable without that cache", () => {
+  it("append, append, get is not linearizable if replicas do not cache their answers", () => {
     const result = exploreOneReplica({ rules: { remembers: () => false } }, once);
     expect(result.verdicts.map(({ property, verdict }) => [property, verdict])).toEqual([
       ["LIN", "violated"],
@@ -27,7 +27,7 @@ describe("append, append, get under every order of delays, losses and retries", 
 });
 
 describe("pipelined commands that move to a new session", () => {
-  it("are applied at most once and get truthful outcomes, in every order of arrival", () => {
+  it("pipelined commands that move to a new session are applied at most once and report correct outcomes", () => {
     const calls: readonly Call[] = ["x", "y", "z"].map((more, at) => ({ request: "execute", args: [at + 1, more] }));
     const result = exploreOneReplica(
       { limits: { expiryMs: 1, commandsMax: 2 }, replica: { passMs: 10, countMs: 10 } },

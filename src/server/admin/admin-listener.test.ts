@@ -27,7 +27,7 @@ describe("the admin pages", () => {
   };
 
   it.each(["10.244.0.17:7800", "replica-0.orders:9100", "any.name", "[fd00::1]:7800"])(
-    "answer health probes with the Host header %s",
+    "the admin pages answer health probes with the Host header %s",
     async (host) => {
       expect(await statusOf("/health/live", { host })).toBe(200);
       expect(await statusOf("/health/ready", { host })).toBe(200);
@@ -35,7 +35,7 @@ describe("the admin pages", () => {
   );
 
   it.each(["10.244.0.17:7800", "127.0.0.1", "[::1]:1", "localhost:9100", "replica-0.orders:80", "REPLICA-0.orders."])(
-    "serve metrics and the trace with the Host header %s",
+    "the admin pages serve metrics and the trace with the Host header %s",
     async (host) => {
       expect(await statusOf("/metrics", { host })).toBe(200);
       expect(await statusOf("/trace", { host })).toBe(200);
@@ -48,7 +48,7 @@ describe("the admin pages", () => {
     { host: "[localhost]" },
     { host: "127.0.0.1", origin: "http://page.example" },
     { host: "127.0.0.1", "sec-fetch-site": "cross-site" },
-  ])("refuse cross-site requests and unknown host names: %o", async (headers) => {
+  ])("the admin pages refuse cross-site requests and unknown host names: %o", async (headers) => {
     expect(await statusOf("/metrics", headers)).toBe(403);
     expect(await statusOf("/trace", headers)).toBe(403);
   });

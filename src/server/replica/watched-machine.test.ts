@@ -3,7 +3,7 @@ import type { StateMachine } from "../../replication/index.ts";
 import { keyValueMachine } from "../../store/index.ts";
 import { watchedMachine } from "./watched-machine.ts";
 
-it("a watched state machine has all members of the original", () => {
+it("the watching wrapper exposes every member of the original state machine", () => {
   const machine: Required<StateMachine<unknown, unknown, unknown, unknown, unknown>> = {
     ...(keyValueMachine() as Required<StateMachine<unknown, unknown, unknown, unknown, unknown>>),
   };

@@ -120,7 +120,7 @@ describe("an exhaustive campaign", () => {
     aBeforeB,
   ]);
 
-  it("is complete if it tried every schedule, and incomplete if it stopped at a violation", () => {
+  it("an exhaustive campaign is complete if it tried every schedule, and incomplete if it stopped at a violation", () => {
     const exactly = talking({ ...fairLoss, network: "reliable" }, [calls(0, ["tell", 1, "b"])], {}, [aBeforeB]);
     const { complete, runs, verdicts } = runCampaign(prepare(exactly), { exhaustive: true, crashesMax: 0 });
     expect([complete, runs]).toEqual([false, 1]);
@@ -165,7 +165,7 @@ const poking = (poke: (io: { poke(): void }) => void) => {
 };
 
 describe("a faulty protocol", () => {
-  it("gets a violated verdict with the error message if a handler throws", () => {
+  it("a handler that throws gives a violated verdict with the error message", () => {
     const throwing = poking(() => {
       throw new Error("no such ballot");
     });
@@ -176,7 +176,7 @@ describe("a faulty protocol", () => {
     });
   });
 
-  it("is stopped by the event budget if it never terminates", () => {
+  it("a protocol that never terminates is stopped by the event budget", () => {
     const result = runOnce(
       prepare(poking((io) => io.poke())),
       { kind: "seed", seed: 1, edits: [] },
@@ -199,12 +199,12 @@ describe("invalid input", () => {
     [() => parseReplay("hello"), /starts with "q1:"/],
     [() => parseReplay("q1:AAAA"), /damaged or truncated/],
     [() => parseReplay("q1:A*"), /but found "\*"/],
-  ])("throws UsageError with an explanation (%#)", (use, message) => {
+  ])("invalid input throws UsageError with an explanation (%#)", (use, message) => {
     expect(use).toThrow(UsageError);
     expect(use).toThrow(message);
   });
 
-  it("includes a replay string truncated at any position", () => {
+  it("a replay string truncated at any position throws UsageError", () => {
     const whole = replayString({
       scenario: "a/b",
       code: "c",

@@ -36,32 +36,32 @@ const verdictOf = (
 };
 
 describe("a verdict from random runs", () => {
-  it("is holds after ten runs, which inject every fault of the model", () => {
+  it('the verdict is "holds" after ten runs that inject every fault of the model', () => {
     const verdict = verdictOf(fairLoss, { f: 1 }, { runs: 10 });
     expect(verdict).toMatchObject({ verdict: "holds", strength: { by: "seeds", runs: 10 } });
     expect(verdict.notTried).toBeUndefined();
   });
 
-  it("lists the faults that a single run did not inject", () => {
+  it("the verdict lists the faults that a single run did not inject", () => {
     const verdict = verdictOf(fairLoss, { f: 1 }, { runs: 1 });
     expect(verdict).toMatchObject({ verdict: "holds", strength: { by: "seeds", runs: 1 } });
     expect(verdict.notTried).toMatch(/^faults that were never injected: .*partition/);
   });
 
-  it("is unknown if a declared fault can never be injected", () => {
+  it("the verdict is unknown if a declared fault can never be injected", () => {
     const verdict = verdictOf(asynchronous, { f: 0, faults: { clockSteps: 1, candidates: [] } }, { runs: 20 });
     expect(verdict.verdict).toBe("unknown");
     expect(verdict.clause).toMatch(/^faults that were never injected: .*clock-step/);
   });
 
-  it("covers one crash if a crash-stop scenario does not declare f", () => {
+  it("a crash-stop scenario that does not declare f is tested with one crash", () => {
     expect(verdictOf(asynchronous, {}, { runs: 10 }, violatedAfter(0, 1)).verdict).toBe("violated");
     expect(verdictOf(asynchronous, { f: 0 }, { runs: 10 }, violatedAfter(0, 1)).verdict).toBe("holds");
   });
 });
 
 describe("an exhaustive search", () => {
-  it("raises the fault level until no more faults can occur or the runs are used up", () => {
+  it("an exhaustive search raises the fault level until no more faults can occur or the runs are used up", () => {
     const whole = verdictOf(fairLoss, { f: 1 }, { exhaustive: true, runs: 10_000 });
     expect([whole.verdict, whole.strength.by, whole.strength.within]).toEqual(["holds", "exhaustive", undefined]);
     const runs = whole.strength.runs! - 1;
@@ -72,13 +72,13 @@ describe("an exhaustive search", () => {
     });
   });
 
-  it("reports unknown if it ends before it has tried each kind of fault", () => {
+  it("an exhaustive search reports unknown if it ends before it has tried each kind of fault", () => {
     const full = verdictOf(fairLoss, { f: 1 }, { exhaustive: true, runs: 4_000 });
     const short = verdictOf(fairLoss, { f: 1 }, { exhaustive: true, runs: 8 });
     expect([full.verdict, short.verdict]).toEqual(["holds", "unknown"]);
   });
 
-  it("tries a crash in a crash-recovery scenario that sets no crash budget", () => {
+  it("an exhaustive search tries a crash in a crash-recovery scenario that sets no crash budget", () => {
     const recovering: SystemModel = { ...asynchronous, nodes: "crash-recovery" };
     expect(verdictOf(recovering, {}, { exhaustive: true }, violatedAfter(0, 1)).verdict).toBe("violated");
   });

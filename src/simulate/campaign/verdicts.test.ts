@@ -26,7 +26,7 @@ const heard: AnyProperty = property<{ told: number; heard: number }>({
 });
 
 describe("a verdict on liveness", () => {
-  it("is unknown if more than f nodes crash in every run", () => {
+  it("a liveness verdict is unknown if more than f nodes crash in every run", () => {
     const scenario = talking(
       reliable,
       [calls(0, ["tell", 1, "a"])],
@@ -37,7 +37,7 @@ describe("a verdict on liveness", () => {
     expect(verdict).toMatchObject({ verdict: "unknown", exercised: 0 });
   });
 
-  it("is unknown if every run exceeds the event budget", () => {
+  it("a liveness verdict is unknown if every run exceeds the event budget", () => {
     const scenario = talking(reliable, [calls(0, ["tell", 1, "a"])], { faults: noFaults }, [heard]);
     const [verdict] = runCampaign(prepare(scenario), { runs: 5, eventsMax: 1 }).verdicts;
     expect(verdict?.verdict).toBe("unknown");
@@ -45,7 +45,7 @@ describe("a verdict on liveness", () => {
 });
 
 describe("a verdict", () => {
-  it("does not depend on tracing, even if the event budget ends the run", () => {
+  it("a verdict does not depend on tracing, even if the event budget ends the run", () => {
     const scenario = talking(
       reliable,
       [calls(0, ...Array.from({ length: 100 }, () => ["tell", 1, "a"] as const))],
@@ -59,7 +59,7 @@ describe("a verdict", () => {
     }
   });
 
-  it("is violated, with an explanation, if the violation cannot be reproduced", () => {
+  it("a violation that cannot be reproduced is still reported, with an explanation", () => {
     let runs = 0;
     const fickle = property<object>({
       id: "FICKLE",
@@ -133,7 +133,7 @@ const ticking = (): Module<{
 });
 
 describe("an exhaustive verdict", () => {
-  it("covers a crash between two sends of one step", () => {
+  it("an exhaustive search covers a crash between two sends of one step", () => {
     const both: AnyProperty = property<{ heard: number[] }>({
       id: "BOTH",
       kind: "safety",
@@ -181,7 +181,7 @@ describe("an exhaustive verdict", () => {
 
   const ticks = { stack: stack(ticking(), { links: network() }), faults: noFaults, windowMs: 100, patienceMs: 300 };
 
-  it("covers a late delivery, because a run does not end while messages are in transit", () => {
+  it("an exhaustive search covers a late delivery, because a run does not end while messages are in transit", () => {
     // After 100 ms the client has finished and no obligation is pending, but the message can still arrive.
     const inTime = property<object>({
       id: "IN-TIME",
@@ -206,7 +206,7 @@ describe("an exhaustive verdict", () => {
   });
 
   it.each(["eventually-synchronous", "unknown-bound"] as const)(
-    "covers arbitrarily late messages under %s timing",
+    "an exhaustive search covers arbitrarily late messages under %s timing",
     (timing) => {
       const scenario = talking(
         { ...reliable, timing },
@@ -233,7 +233,7 @@ describe("an exhaustive verdict", () => {
     },
   );
 
-  it("is unknown, not violated, if a run has too many pending events", () => {
+  it("an exhaustive verdict is unknown, not violated, if a run has too many pending events", () => {
     const bursting = (): Module<{
       provides: Nothing;
       uses: { links: Links<number> };

@@ -84,7 +84,7 @@ describe("TimedAgenda: an item pushed for the current instant", () => {
   const nodesOf = (agenda: Agenda, count: number): number[] =>
     Array.from({ length: count }, () => (agenda.pop() as { readonly node: number }).node);
 
-  it("comes after older items of that instant and before later items", () => {
+  it("an item pushed for the current instant comes after older items of that instant and before later ones", () => {
     const agenda = new TimedAgenda();
     for (const node of [1, 2]) agenda.push(10, settle(node));
     agenda.push(11, settle(6));

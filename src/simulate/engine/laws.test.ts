@@ -28,7 +28,7 @@ const teller = (
 };
 
 describe("the check for hidden state", () => {
-  it("fails a module that keeps a field in a closure", () => {
+  it("the hidden-state check fails a module that keeps a field in a closure", () => {
     // The counter is shared by all runs, so the second run starts from a different value.
     let sent = 0;
     const hidden = teller((_s, io, to) => io.links.send(to, ++sent));
@@ -37,7 +37,7 @@ describe("the check for hidden state", () => {
     expect(rebuilt.hash).not.toBe(plain.hash);
   });
 
-  it("fails a module whose state is not plain data", () => {
+  it("the hidden-state check fails a module whose state is not plain data", () => {
     const classy = teller((s) => {
       (s as { list: unknown }).list = new (class Held {})();
     });
@@ -45,7 +45,7 @@ describe("the check for hidden state", () => {
     expect(violations.map(({ clause }) => clause).join()).toMatch(/class|plain data/);
   });
 
-  it("passes a module that keeps everything in its state", () => {
+  it("the hidden-state check passes a module that keeps everything in its state", () => {
     const honest = teller((s, io, to, text) => {
       s.list.push(text);
       io.links.send(to, s.list.length);
@@ -57,7 +57,7 @@ describe("the check for hidden state", () => {
 });
 
 describe("frozen messages", () => {
-  it("report a module that mutates a value after sending it", () => {
+  it("a module that mutates a value after sending it is reported", () => {
     const leaky = teller((s, io, to, text) => {
       s.list.push(text);
       io.links.send(to, s.list);
@@ -68,7 +68,7 @@ describe("frozen messages", () => {
     );
   });
 
-  it("report a mutation within the sending step in random runs, exhaustive runs and state-space search", () => {
+  it("a mutation within the sending step is reported in random runs, exhaustive runs and state-space search", () => {
     const atOnce = teller((s, io, to, text) => {
       io.links.send(to, s.list);
       s.list.push(text);
@@ -81,7 +81,7 @@ describe("frozen messages", () => {
 });
 
 describe("io.random", () => {
-  it.each([[0], [-1], [1.5], [Number.NaN]])("with the bound %s is reported as a protocol error", (below) => {
+  it.each([[0], [-1], [1.5], [Number.NaN]])("io.random with the bound %s is reported as a protocol error", (below) => {
     const drawing = teller((_s, io) =>
       (io as unknown as { random(name: string, below: number): number }).random("coin", below),
     );

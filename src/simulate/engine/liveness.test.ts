@@ -50,7 +50,7 @@ const campaign = (delaysMs: readonly number[], properties: readonly AnyProperty[
   runCampaign(waiting(delaysMs, properties), { runs: 3 });
 
 describe("a liveness obligation", () => {
-  it("gets no verdict if it is met after the timeout, but within eight times the timeout", () => {
+  it("an obligation gets no verdict if it is met after the timeout, but within eight times the timeout", () => {
     const { overdue, violations, ended } = run([500]);
     expect([overdue, violations, ended]).toEqual([[{ property: "ENDS", clause: "process p0 waits" }], [], "patience"]);
     const [verdict] = campaign([500]).verdicts;
@@ -58,7 +58,7 @@ describe("a liveness obligation", () => {
     expect(verdict?.clause).toMatch(/^the liveness timeout ended 3 runs too early.*process p0 waits$/);
   });
 
-  it("is violated, with a counterexample, if it is still pending after eight times the timeout", () => {
+  it("an obligation is violated, with a counterexample, if it is still pending after eight times the timeout", () => {
     expect(run([5_000])).toMatchObject({ overdue: [], ended: "violated" });
     expect(campaign([5_000]).verdicts[0]).toMatchObject({
       verdict: "violated",
@@ -67,12 +67,12 @@ describe("a liveness obligation", () => {
     });
   });
 
-  it("holds if it is met before the timeout", () => {
+  it("an obligation holds if it is met before the timeout", () => {
     expect(run([50])).toMatchObject({ overdue: [], violations: [], ended: "quiet" });
     expect(campaign([50]).verdicts[0]?.verdict).toBe("holds");
   });
 
-  it("of a lasting property is rechecked only at the end of the extension", () => {
+  it("an eventually-always property is rechecked only at the end of the extended run", () => {
     // When the extension ends at 810 ms, the first wait has completed and the second has not.
     const again = run([300, 5_000], [eventuallyIdle]);
     expect(again.violations.map(({ property: id }) => id)).toEqual(["PEACE"]);
@@ -80,7 +80,7 @@ describe("a liveness obligation", () => {
     expect(run([500], [eventuallyIdle]).overdue.map(({ property: id }) => id)).toEqual(["PEACE"]);
   });
 
-  it("gets no verdict if clients keep completing calls throughout the extension", () => {
+  it("an obligation gets no verdict if clients keep completing calls throughout the extended run", () => {
     const { violations, overdue } = run(
       Array.from({ length: 100 }, () => 30),
       [eventuallyIdle],
@@ -88,7 +88,7 @@ describe("a liveness obligation", () => {
     expect([violations, overdue.length]).toEqual([[], 1]);
   });
 
-  it("is resolved without changing the run's events, hash or duration", () => {
+  it("extending a run to resolve an obligation does not change its events, hash or duration", () => {
     const [late, never] = [run([500]), run([5_000])];
     for (const { events, trace, durationMs } of [late, never])
       expect([events, trace?.events.length, durationMs <= 10 + patienceMs]).toEqual([late.events, late.events, true]);
@@ -96,7 +96,7 @@ describe("a liveness obligation", () => {
     expect([unwaited.hash, unwaited.events, unwaited.overdue]).toEqual([late.hash, late.events, []]);
   });
 
-  it("gets no verdict if it is pending at the timeout of an exhaustive run", () => {
+  it("an obligation gets no verdict if it is pending at the timeout of an exhaustive run", () => {
     const source = { kind: "path", path: [], crashesMax: 0, lossesMax: 0 } as const;
     const two = talking(
       reliable,

@@ -25,17 +25,17 @@ const marking = (mark: string, marks: readonly string[]): AnyScenario => {
 };
 
 describe("a mark", () => {
-  it("is counted across the runs of a campaign", () => {
+  it("a mark is counted across the runs of a campaign", () => {
     const { marks } = runCampaign(prepare(marking("rare", ["rare"])), { runs: 3 });
     expect([...marks]).toEqual([["marking: rare", 6]]);
   });
 
-  it("that no run reaches is reported by the conformance suite", () => {
+  it("a mark that no run reaches is reported by the conformance suite", () => {
     expect(unreachedMarks([marking("rare", ["rare", "never taken"])])).toEqual(["marking: never taken"]);
     expect(unreachedMarks([marking("rare", ["rare"])])).toEqual([]);
   });
 
-  it("that the module does not declare is a protocol error", () => {
+  it("a mark that the module does not declare is a protocol error", () => {
     const [violation] = runOnce(prepare(marking("misspelt", ["rare"])), {
       kind: "seed",
       seed: 1,

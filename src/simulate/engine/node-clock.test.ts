@@ -4,13 +4,13 @@ import { epochMs, NodeClock } from "./node-clock.ts";
 const secondUs = 1_000_000;
 
 describe("the clocks of a simulated node", () => {
-  it("gain 4.32 seconds a day at 50 parts per million", () => {
+  it("a clock that drifts by 50 parts per million gains 4.32 seconds a day", () => {
     const clock = new NodeClock(0, 50, 0);
     const dayUs = 86_400 * secondUs;
     expect(clock.read("monotonic", dayUs) - 86_400_000).toBe(4_320);
   });
 
-  it("apply a step to the wall clock only", () => {
+  it("a clock step affects only the wall clock", () => {
     const clock = new NodeClock(250, 0, 5_000);
     expect(clock.read("wall", secondUs) - epochMs).toBe(1_250);
     clock.step(-3_000);
@@ -18,7 +18,7 @@ describe("the clocks of a simulated node", () => {
     expect(clock.read("monotonic", secondUs)).toBe(6_000);
   });
 
-  it("change their drift rate without a jump", () => {
+  it("changing the drift rate does not make the clocks jump", () => {
     const clock = new NodeClock(0, 0, 0);
     clock.drift(1_000, 10 * secondUs);
     expect(clock.read("monotonic", 10 * secondUs)).toBe(10_000);
@@ -28,7 +28,7 @@ describe("the clocks of a simulated node", () => {
     expect(clock.read("monotonic", 13 * secondUs)).toBe(13_000);
   });
 
-  it("shorten a timer's true duration if they run fast", () => {
+  it("a fast clock shortens a timer's true duration", () => {
     expect(new NodeClock(0, 1_000, 0).trueUs(1_001_000)).toBe(1_000_000);
   });
 });

@@ -54,21 +54,21 @@ describe("a process that starts later", () => {
   const { trace, struck } = runOnce(prepare(late(300)), { kind: "seed", seed: 1, edits: [] }, { trace: true });
   const events = trace!.events.filter(({ node }) => node === 1);
 
-  it("boots once, at its start time, as incarnation 0", () => {
+  it("a late-starting process boots once, at its start time, as incarnation 0", () => {
     expect(events[0]).toMatchObject({ kind: "drop", name: "node is down" });
     const boots = events.filter(({ kind }) => kind === "boot" || kind === "recover");
     expect(boots.map(({ kind, at, incarnation }) => [kind, at, incarnation])).toEqual([["boot", 300, 0]]);
     expect(struck.has("recovery")).toBe(false);
   });
 
-  it("receives only later messages, and its client waits until it is up", () => {
+  it("a late-starting process receives only later messages, and its client waits until it is up", () => {
     expect(events.flatMap(({ kind, name, data }) => (kind === "answer" ? [[name, data]] : []))).toEqual([
       ["heard", ["after 500"]],
     ]);
     expect(events.flatMap(({ kind, at }) => (kind === "call" ? [at] : []))).toEqual([305]);
   });
 
-  it("is rejected if its start time is negative", () => {
+  it("a negative start time is rejected", () => {
     expect(() => prepare(late(-1))).toThrow(/process two must start at time 0 or later/);
   });
 });

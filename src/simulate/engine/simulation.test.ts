@@ -43,7 +43,7 @@ describe("a sync", () => {
     { faults: quiet },
   );
 
-  it("covers several writes as a group commit, and outputs wait for it", () => {
+  it("one sync covers several writes as a group commit, and outputs wait for it", () => {
     const result = run(writing, { syncMsMin: 0, syncMsMax: 20 });
     const [written, synced] = [of(result, "disk", "write"), of(result, "disk", "sync")];
     expect(written.length).toBe(200);
@@ -146,23 +146,23 @@ describe("partitions", () => {
     planned([{ kind: "partition", at: 0, until: 500, form, left: [0], right: [1] }]);
   const both = [calls(0, ["tell", 1, "there"]), calls(1, ["tell", 0, "back"])];
 
-  it("delay messages on a reliable network", () => {
+  it("partitions delay messages on a reliable network", () => {
     const result = run(talking(model, both, cut("full")));
     expect(of(result, "deliver").length).toBe(2);
     for (const { at } of of(result, "deliver")) expect(at).toBeGreaterThan(500);
   });
 
-  it("drop messages on a fair-loss network", () => {
+  it("partitions drop messages on a fair-loss network", () => {
     const result = run(talking({ ...model, network: "fair-loss" }, both, cut("full")), { loss: 0, duplication: 0 });
     expect(of(result, "drop", "cut off").length).toBe(2);
   });
 
-  it("cut only one direction if they are one-way", () => {
+  it("partitions cut only one direction if they are one-way", () => {
     const result = run(talking({ ...model, network: "fair-loss" }, both, cut("one-way")), { loss: 0, duplication: 0 });
     expect(of(result, "deliver").map(({ data }) => data)).toEqual(["back"]);
   });
 
-  it("keep the bridge node connected to both sides", () => {
+  it("partitions keep the bridge node connected to both sides", () => {
     const all = [0, 1, 2].map((node) =>
       calls(node, ...[0, 1, 2].filter((to) => to !== node).map((to) => ["tell", to, `${node}>${to}`] as const)),
     );
@@ -215,7 +215,7 @@ describe("the node model", () => {
     expect([[7], [8]]).toContainEqual(of(unsynced, "answer", "restarted")[0]?.data);
   });
 
-  it("a crash with `outputs` lets exactly that many outputs leave", () => {
+  it("a crash with `outputs: 2` lets the node send exactly two messages first", () => {
     const script = {
       node: 0,
       calls: [
@@ -357,7 +357,7 @@ describe("a run", () => {
     { f: 1 },
   );
 
-  it("has a hash that depends on the seed but not on tracing", () => {
+  it("a run has a hash that depends on the seed but not on tracing", () => {
     const source = { kind: "seed", seed: 5, edits: [] } as const;
     const prepared = prepare(scenario);
     const plain = runOnce(prepared, source);
@@ -368,13 +368,13 @@ describe("a run", () => {
     );
   });
 
-  it("numbers its events consecutively, with causes before effects", () => {
+  it("a run numbers its events consecutively, with causes before effects", () => {
     const { traceEvents } = run(scenario);
     expect(traceEvents.map(({ id }) => id)).toEqual(traceEvents.map((_, at) => at));
     for (const { id, cause } of traceEvents) if (cause !== undefined) expect(cause).toBeLessThanOrEqual(id);
   });
 
-  it("traces its random decisions and, with `details`, each step's state changes", () => {
+  it("a run traces its random decisions and, with `details`, each step's state changes", () => {
     const lossy = talking({ network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" }, [
       tells(30, 5),
       calls(1, ["write", 3], ["wait", 40]),

@@ -25,7 +25,7 @@ const possibleSends = (words: readonly Word[], seen: readonly Word[], own: reado
 describe("a Byzantine node with the arbitrary behaviour", () => {
   const [attack, retreat, mine] = [message("attack"), message("retreat"), message("mine")];
 
-  it("may send its own message, nothing, or any message of the vocabulary", () => {
+  it("a Byzantine node may send its own message, nothing, or any message of the vocabulary", () => {
     expect(possibleSends([attack, retreat], [], [mine]).map((said) => said.map(({ body }) => body))).toEqual([
       ["mine"],
       [],
@@ -34,7 +34,7 @@ describe("a Byzantine node with the arbitrary behaviour", () => {
     ]);
   });
 
-  it("may send a message when its protocol sends none", () => {
+  it("a Byzantine node may send a message when its protocol sends none", () => {
     expect(possibleSends([attack, retreat], [], []).map((said) => said.map(({ body }) => body))).toEqual([
       [],
       ["attack"],
@@ -42,7 +42,7 @@ describe("a Byzantine node with the arbitrary behaviour", () => {
     ]);
   });
 
-  it("may replace each of several messages", () => {
+  it("a Byzantine node may replace each of several messages", () => {
     const said = new Adversary(choosing(2), new Set([traitor]), [attack]).says(traitor, "arbitrary", 1, [mine, mine]);
     expect(said.map(({ body }) => body)).toEqual(["attack", "attack"]);
   });
@@ -53,30 +53,30 @@ describe("a symbolic signature (AL3)", () => {
   const sentByAdversary = (signature: Signed<unknown>, seen: readonly Word[] = []): Signed<unknown> =>
     possibleSends([message(signature)], seen, [])[1]![0]!.body as Signed<unknown>;
 
-  it("of a correct node cannot be forged", () => {
+  it("a correct node's signature cannot be forged", () => {
     expect(verifySymbolically(sentByAdversary(signed(correct, "attack")))).toBe(false);
   });
 
-  it("of a Byzantine node can be created for any body", () => {
+  it("a Byzantine node's signature can be created for any body", () => {
     expect(verifySymbolically(sentByAdversary(signed(traitor, "attack")))).toBe(true);
   });
 
-  it("of a correct node can be replayed once observed, even inside another message", () => {
+  it("a correct node's signature can be replayed once observed, even inside another message", () => {
     const seen = [message({ forwarded: [signSymbolically(correct, "attack")] })];
     expect(verifySymbolically(sentByAdversary(signed(correct, "attack"), seen))).toBe(true);
   });
 
-  it("cannot be moved to another body", () => {
+  it("a signature cannot be moved to another body", () => {
     const seen = [message(signSymbolically(correct, "attack"))];
     expect(verifySymbolically(sentByAdversary(signed(correct, "retreat"), seen))).toBe(false);
   });
 
-  it("stays invalid if the adversary observed only a forged copy", () => {
+  it("a signature stays invalid if the adversary observed only a forged copy", () => {
     const seen = [message(signed(correct, "attack"))];
     expect(verifySymbolically(sentByAdversary(signed(correct, "attack"), seen))).toBe(false);
   });
 
-  it("of a Byzantine node is valid around a forged one, which stays invalid", () => {
+  it("a Byzantine node can validly sign a forged signature, which itself stays invalid", () => {
     const outer = sentByAdversary(signed(traitor, signed(correct, "attack")));
     expect(verifySymbolically(outer)).toBe(true);
     expect(verifySymbolically(outer.body as Signed<unknown>)).toBe(false);

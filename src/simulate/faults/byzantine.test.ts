@@ -45,14 +45,14 @@ const told = {
 };
 
 describe("a Byzantine node", () => {
-  it("also tampers with messages that are released by a sync", () => {
+  it("a Byzantine node also tampers with messages that are released by a sync", () => {
     const scenario = talking(model, [told], { ...traitorZero, stack: stack(careful(), { links: network() }) });
     const { struck, deliveries } = runOnce(prepare(scenario), seed(1));
     expect(struck.get("traitor silent")).toBeGreaterThan(3);
     expect(deliveries).toBeLessThan(20);
   });
 
-  it("is hidden from state invariants", () => {
+  it("a Byzantine node is hidden from state invariants", () => {
     const neverTold: AnyProperty = property<object>({
       id: "NEVER-TOLD",
       kind: "safety",

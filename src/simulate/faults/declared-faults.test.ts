@@ -11,7 +11,7 @@ const weak: SystemModel = { network: "arbitrary", nodes: "crash-recovery", timin
 const script = calls(0, ["write", 1], ["tell", 1, "a"], ["tell", 1, "b"]);
 
 describe("the faults that a scenario declares", () => {
-  it("are those that its model, settings and fault budget allow", () => {
+  it("the declared faults are those that the model, the settings and the fault budget allow", () => {
     const strong: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
     expect(declaredFaults(prepare(talking(strong, [script], { f: 0 })))).toEqual([]);
     // A crash-stop scenario that does not declare `f` still gets one crash.
@@ -37,13 +37,13 @@ describe("the faults that a scenario declares", () => {
     ]);
   });
 
-  it("include its scripted faults, even one scheduled after the end of every run", () => {
+  it("the declared faults include scripted ones, even one scheduled after the end of every run", () => {
     const setup = { f: 0, faults: quiet, plan: [{ kind: "leap-second", at: 500_000 }] } as const;
     const reliable: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
     expect(declaredFaults(prepare(talking(reliable, [script], setup)))).toEqual(["leap-second"]);
   });
 
-  it("include a fault that is never injected because it has no candidate nodes", () => {
+  it("the declared faults include one that is never injected because no node is eligible", () => {
     const budget: FaultBudget = { ...quiet, clockSteps: 1, candidates: [] };
     const prepared = prepare(
       talking({ ...weak, network: "reliable", nodes: "crash-stop" }, [script], { faults: budget }),

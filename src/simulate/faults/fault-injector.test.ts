@@ -22,7 +22,7 @@ const writes = (more: Partial<Setup>, afterMs = 0, model = asynchronous) =>
   );
 
 describe("the end of a fault", () => {
-  it("restarts a node that crashed on a full disk, even after the fault window", () => {
+  it("a node that crashed on a full disk is restarted, even after the fault window", () => {
     const plan: Fault[] = [{ kind: "full-disk", at: 10, until: 150, node: 0 }];
     const { trace } = runOnce(writes({ plan, f: 0 }, 120), seed(1), { trace: true });
     const life = trace!.events.filter(({ kind }) => kind === "crash" || kind === "recover");
@@ -32,7 +32,7 @@ describe("the end of a fault", () => {
     ]);
   });
 
-  it("lies within the fault window for every random fault", () => {
+  it("every random fault ends within the fault window", () => {
     const budget: FaultBudget = { partitions: 3, pauses: 3, slowNodes: 3, slowDisks: 3, fullDisks: 3 };
     const prepared = prepare(talking({ ...asynchronous, network: "fair-loss" }, [], { faults: budget, windowMs: 200 }));
     for (let number = 1; number <= 200; number++) {
@@ -46,7 +46,7 @@ describe("the end of a fault", () => {
 });
 
 describe("a crash", () => {
-  it("is not counted while it waits for outputs that never come", () => {
+  it("a crash scheduled after two outputs is not counted if those outputs never occur", () => {
     const plan: Fault[] = [{ kind: "crash", at: 10, node: 1, outputs: 2 }];
     const { struck, trace } = runOnce(writes({ plan, f: 1 }), seed(1), { trace: true });
     expect(trace!.events.filter(({ kind }) => kind === "crash")).toEqual([]);
@@ -55,7 +55,7 @@ describe("a crash", () => {
 });
 
 describe("a synchronous system", () => {
-  it("never gets a slow disk", () => {
+  it("a synchronous system never gets a slow disk", () => {
     const prepared = writes({ faults: {} }, 0, { ...asynchronous, timing: "synchronous" });
     for (let number = 1; number <= 100; number++)
       expect(runOnce(prepared, seed(number)).plan.filter(({ kind }) => kind === "slow-disk")).toEqual([]);

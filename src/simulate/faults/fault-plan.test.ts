@@ -12,7 +12,7 @@ const count = (plan: readonly Fault[], kind: Fault["kind"]): number =>
   plan.filter((fault) => fault.kind === kind).length;
 
 describe("drawn fault plans", () => {
-  it("have at most f permanently crashed or Byzantine nodes", () => {
+  it("fault plans have at most f permanently crashed or Byzantine nodes", () => {
     for (const plan of plans({ network: "reliable", nodes: "byzantine", timing: "asynchronous" }, {}, 1))
       expect(count(plan, "byzantine") + count(plan, "crash")).toBeLessThanOrEqual(1);
     for (const plan of plans({ network: "reliable", nodes: "crash-stop", timing: "asynchronous" }, {}, 2)) {
@@ -22,12 +22,12 @@ describe("drawn fault plans", () => {
     }
   });
 
-  it("can include partitions when the only candidate node is Byzantine", () => {
+  it("fault plans can include partitions when the only candidate node is Byzantine", () => {
     const all = plans({ network: "reliable", nodes: "byzantine", timing: "asynchronous" }, { candidates: [0] });
     expect(all.some((plan) => count(plan, "byzantine") > 0 && count(plan, "partition") > 0)).toBe(true);
   });
 
-  it("have no pause, partition or slow node under synchronous timing", () => {
+  it("fault plans have no pause, partition or slow node under synchronous timing", () => {
     for (const plan of plans(
       { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
       { pauses: 3, partitions: 3, slowNodes: 3 },
@@ -36,7 +36,7 @@ describe("drawn fault plans", () => {
     }
   });
 
-  it("recover no node under crash-stop, and every node under crash-recovery", () => {
+  it("fault plans recover no node under crash-stop, and every node under crash-recovery", () => {
     for (const plan of plans({ network: "reliable", nodes: "crash-stop", timing: "asynchronous" }, {})) {
       for (const fault of plan) if (fault.kind === "crash") expect(fault.recoverAt).toBe(undefined);
     }
@@ -48,7 +48,7 @@ describe("drawn fault plans", () => {
     for (const fault of recovering) if (fault.kind === "crash") expect(fault.recoverAt).toBeGreaterThan(fault.at);
   });
 
-  it("recover nodes within downMsMax", () => {
+  it("fault plans recover nodes within downMsMax", () => {
     const recovering = plans(
       { network: "reliable", nodes: "crash-recovery", timing: "asynchronous" },
       { crashes: 3, downMsMax: 5 },
@@ -58,7 +58,7 @@ describe("drawn fault plans", () => {
     expect(Math.max(...down)).toBeLessThan(6);
   });
 
-  it("include each allowed kind of fault in some runs but not in all", () => {
+  it("fault plans include each allowed kind of fault in some runs but not in all", () => {
     const budget: FaultBudget = {
       crashes: 2,
       partitions: 2,
@@ -93,7 +93,7 @@ describe("drawn fault plans", () => {
       ).toBe(true);
   });
 
-  it("have partitions in which only the bridge is on both sides", () => {
+  it("a partition has a node on both sides only if it is a bridge partition", () => {
     for (const fault of plans({ network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" }, {}).flat()) {
       if (fault.kind !== "partition") continue;
       const both = fault.left.filter((node) => fault.right.includes(node));

@@ -22,7 +22,7 @@ const delaysMs = (model: SystemModel, set: Readonly<Record<string, number | stri
 const mean = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0) / all.length;
 
 describe("the delay distribution", () => {
-  it("exponential: has logarithmic quantiles", () => {
+  it("the exponential distribution has logarithmic quantiles", () => {
     const table = delayQuantiles("exponential", false);
     for (const [left, logarithm] of [
       [1024, 0],
@@ -35,7 +35,7 @@ describe("the delay distribution", () => {
   });
 
   it.each(["uniform", "exponential", "heavy-tailed"] as const)(
-    "%s: has non-decreasing quantiles, which stay within the bound if there is one",
+    "the %s distribution has non-decreasing quantiles, within its bound if it has one",
     (kind) => {
       for (const isBounded of [true, false]) {
         const table = delayQuantiles(kind, isBounded);
@@ -45,7 +45,7 @@ describe("the delay distribution", () => {
     },
   );
 
-  it("is selected by the `delays` setting", () => {
+  it("the `delays` setting selects the distribution", () => {
     const delays = { delayMsMin: 0, delayMsMax: 100 };
     const [uniform, exponential] = (["uniform", "exponential"] as const).map((kind: DelayDistribution) =>
       delaysMs(reliable, { ...delays, delays: kind }),
@@ -60,7 +60,7 @@ describe("the delay distribution", () => {
 });
 
 describe("knobs: drawn", () => {
-  it("varies the loss rate between runs, from zero to the configured value", () => {
+  it("with drawn knobs, the loss rate varies between runs from zero to the configured value", () => {
     const scenario = talking({ ...reliable, network: "fair-loss" }, [tells], { faults: quiet });
     const prepared = prepare(scenario, { knobs: "drawn", loss: 0.4, duplication: 0 });
     const lost = Array.from({ length: 40 }, (_, at) => runOnce(prepared, seed(at)).struck.get("loss") ?? 0);
@@ -78,20 +78,20 @@ describe("Setup.swarm", () => {
   const lostIn = (set: Readonly<Record<string, number>>): readonly number[] =>
     Array.from({ length: 20 }, (_, at) => runOnce(prepare(scenario, set), seed(at)).struck.get("loss") ?? 0);
 
-  it("draws a different variant for each run, determined by the seed", () => {
+  it("Setup.swarm draws a different variant for each run, determined by the seed", () => {
     const lost = lostIn({});
     expect(lost.some((count) => count === 0)).toBe(true);
     expect(lost.some((count) => count > 150)).toBe(true);
     expect(lostIn({})).toEqual(lost);
   });
 
-  it("does not override a setting that the user set", () => {
+  it("Setup.swarm does not override a setting that the user set", () => {
     expect(Math.min(...lostIn({ loss: 0.5 }))).toBeGreaterThan(150);
   });
 });
 
 describe("copyDelayMsMax", () => {
-  it("delays duplicates but not the original messages", () => {
+  it("copyDelayMsMax delays duplicates but not the original messages", () => {
     const set = { loss: 0, duplication: 1, delayMsMin: 1, delayMsMax: 2, copyDelayMsMax: 100 };
     const delays = delaysMs({ ...reliable, network: "fair-loss" }, set);
     expect(delays.filter((delay) => delay <= 2).length).toBeGreaterThanOrEqual(400);
@@ -101,7 +101,7 @@ describe("copyDelayMsMax", () => {
 });
 
 describe("severance", () => {
-  it("makes an arbitrary network drop everything on a link, even after the fault window", () => {
+  it("`severance` makes an arbitrary network drop all messages on a link, even after the fault window", () => {
     const late = {
       node: 0,
       calls: [

@@ -50,17 +50,17 @@ const deliveriesWith = (edits: readonly Edit[]): readonly number[] => {
 const first = (fate: MessageFate): Edit => fateEdit({ from: 0, to: 1, order: 0 }, 2, fate);
 
 describe("an edit of a message's fate", () => {
-  it("delivers a message that the network would have lost", () => {
+  it("an edit can deliver a message that the network would have lost", () => {
     expect(deliveriesWith([])).toEqual([]);
     expect(deliveriesWith([first({ kind: "arrives", afterUs: 7_500 })])).toEqual([17.5]);
   });
 
-  it("adds a duplicate", () => {
+  it("an edit can duplicate a message", () => {
     const arrives = { name: "loss", which: 1, count: 0, value: 0 };
     expect(deliveriesWith([arrives, first({ kind: "arrives twice", afterUs: 30_000 })])).toEqual([11, 40]);
   });
 
-  it("prevents a delivery", () => {
+  it("an edit can prevent a delivery", () => {
     const arrives = { name: "loss", which: 1, count: 0, value: 0 };
     expect(deliveriesWith([arrives])).toEqual([11]);
     expect(deliveriesWith([arrives, first({ kind: "never arrives" })])).toEqual([]);

@@ -50,7 +50,7 @@ describe("a saved run", () => {
     expect(runSaved(talkers(false, "x"), text)).toEqual([]);
   });
 
-  it("in format 1 refers to processes by their former names", () => {
+  it("a run saved in format 1 replays with the former process names", () => {
     const scenario = talkers(true, "x");
     const renamed = {
       ...scenario,

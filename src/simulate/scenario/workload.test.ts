@@ -7,7 +7,7 @@ import { prepare } from "./prepare.ts";
 const model: SystemModel = { network: "reliable", nodes: "crash-recovery", timing: "synchronous" };
 
 describe("a client whose node recovers", () => {
-  it("keeps its delays between calls, and makes a call only once if it was scheduled before the crash", () => {
+  it("after its node recovers, a client makes each call once and keeps the delays between calls", () => {
     const script = {
       node: 0,
       calls: Array.from({ length: 4 }, (_, at) => ({ request: "tell", args: [1, `m${at}`], afterMs: 100 })),

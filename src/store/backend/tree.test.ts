@@ -125,7 +125,7 @@ describe("the persistent tree", () => {
     );
   });
 
-  it("never changes an older tree", () => {
+  it("a write never changes an older version of the tree", () => {
     let root = emptyTree();
     const views: { readonly root: TreeNode; readonly entries: [string, number][] }[] = [];
     for (let step = 0; step < 2_000; step++) {
@@ -136,7 +136,7 @@ describe("the persistent tree", () => {
     for (const view of views) expect(entriesOf(view.root)).toEqual(view.entries);
   });
 
-  it("changes only nodes of the current edition in place", () => {
+  it("a write mutates only nodes of the current edition, so earlier views stay unchanged", () => {
     let root = emptyTree();
     let edition = 1;
     const views: { readonly root: TreeNode; readonly entries: [string, number][] }[] = [];
@@ -242,7 +242,7 @@ describe("a store restored from chunks", () => {
     expect(allOf(copy)).toEqual(allOf(state));
   };
 
-  it("equals the original, and stays equal under the same writes", () => {
+  it("a store restored from chunks equals the original, also after the same writes", () => {
     const sizes = fc.array(fc.oneof(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 10, max: 120 })), {
       minLength: 1,
       maxLength: 5,
@@ -269,7 +269,7 @@ describe("a store restored from chunks", () => {
     );
   });
 
-  it("has evenly filled leaves, and no thin leaf unless its chunk is small", () => {
+  it("a store restored from chunks has evenly filled leaves", () => {
     const copy = fromTexts(storeOf(Array.from({ length: 330 }, (_, at) => [String(at + 1_000), 256, at])), [110, 3]);
     const widths: number[] = [];
     treeLeaves(copy.root, "", ({ keys }) => widths.push(keys.length) > 0);
@@ -277,7 +277,7 @@ describe("a store restored from chunks", () => {
     expect(widths).toEqual([28, 28, 28, 29, 28, 28, 28, 29, 26, 26, 26, 26]);
   });
 
-  it("refuses a value that is not a byte string", () => {
+  it("restoring from chunks refuses a value that is not a byte string", () => {
     const entries = Array.from({ length: 10 }, (_, at) => [`k${at}`, at === 7 ? "\u0100" : "v", 2, 2, 1]).flat();
     expect(() => addTextSlice(emptyStore(), { revision: 2, entries })).toThrow("a value is bytes");
   });

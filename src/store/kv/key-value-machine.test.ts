@@ -28,7 +28,7 @@ const done = (state: KeyValueState, command: KeyValueOperation): KeyValueRespons
 };
 
 describe("revisions, as in etcd", () => {
-  it("start at 1, and increase by one with each command that writes", () => {
+  it("revisions start at 1, and increase by one with each command that writes", () => {
     const state = machine.init();
     expect(state.revision).toBe(1);
     expect(apply(state, put("a", "1")).revision).toBe(2);
@@ -37,7 +37,7 @@ describe("revisions, as in etcd", () => {
     expect(apply(state, { kind: "delete", key: "a" }).revision).toBe(3);
   });
 
-  it("of a key record its first put, its last put and the number of puts, until it is deleted", () => {
+  it("a key records its create revision, mod revision and version, which a delete resets", () => {
     const state = storeOf(put("a", "1"), put("a", "2"), put("b", "1"));
     expect(entries(state)).toEqual([
       { key: "a", value: "2", createRevision: 2, modRevision: 3, version: 2 },
@@ -48,7 +48,7 @@ describe("revisions, as in etcd", () => {
     expect(entries(state)[0]).toEqual({ key: "a", value: "3", createRevision: 6, modRevision: 6, version: 1 });
   });
 
-  it("are shared by all writes of a transaction, whose later operations see the earlier ones", () => {
+  it("all writes of a transaction share one revision, and later operations see the earlier ones", () => {
     const state = storeOf(put("a", "1"));
     const response = done(state, {
       kind: "transaction",
@@ -71,7 +71,7 @@ describe("ranges", () => {
     return result.kind === "done" ? result.response.entries.map(({ key }) => key) : [result.why];
   };
 
-  it("select one key, a span or all keys from one on, and nothing if the end is below the key", () => {
+  it("a range selects one key, a span or an open-ended span, and nothing if its end is below its start", () => {
     expect(keysOf({ key: "a" })).toEqual(["a"]);
     expect(keysOf({ key: "a", end: "b" })).toEqual(["a", "aa"]);
     expect(keysOf({ key: "aa", end: "\0" })).toEqual(["aa", "b", "c"]);
@@ -79,12 +79,12 @@ describe("ranges", () => {
     expect(keysOf({ key: "" })).toEqual(["empty key"]);
   });
 
-  it("return keys in byte order", () => {
+  it("ranges return keys in byte order", () => {
     const high = storeOf(put("\xff", ""), put("a", ""), put("\x01", ""), put("a\0", ""), put("\x7f", ""));
     expect(entries(high).map(({ key }) => key)).toEqual(["\x01", "a", "a\0", "\x7f", "\xff"]);
   });
 
-  it("count all keys despite limit and revision filters, and set more only because of the limit", () => {
+  it("a range's count ignores the limit and revision filters, and `more` is set only by the limit", () => {
     expect(machine.query(state, { ...all, limit: 3 })).toMatchObject({ response: { count: 4, more: true } });
     expect(machine.query(state, { ...all, limit: 4 })).toMatchObject({ response: { count: 4, more: false } });
     const bounded = machine.query(state, { ...all, modRevisionMin: 4 });
@@ -93,7 +93,7 @@ describe("ranges", () => {
     expect(machine.query(state, { ...all, countOnly: true })).toMatchObject({ response: { entries: [], count: 4 } });
   });
 
-  it("sort before they apply the limit", () => {
+  it("ranges sort before they apply the limit", () => {
     expect(keysOf({ ...all, limit: 2, sort: { by: "value", descending: false } })).toEqual(["c", "b"]);
     expect(keysOf({ ...all, sort: { by: "key", descending: true } })).toEqual(["c", "b", "aa", "a"]);
     expect(keysOf({ ...all, limit: 1, sort: { by: "mod", descending: true } })).toEqual(["c"]);
@@ -115,7 +115,7 @@ describe("long answers, in parts", () => {
     return { parts: parts.length, result: join(parts) };
   };
 
-  it("join to the same result as a query in one piece", () => {
+  it("the parts of a long answer join to the same result as an unsplit query", () => {
     for (const request of [
       all,
       { ...all, limit: 7 },
@@ -131,7 +131,7 @@ describe("long answers, in parts", () => {
     expect(whole({ ...all, countOnly: true }).parts).toBe(1);
   });
 
-  it("read one revision despite writes between the parts", () => {
+  it("all parts of a long answer read one revision, despite writes between them", () => {
     const before = machine.query(state, all);
     let written = 0;
     const { result } = whole(all, () => void done(state, { kind: "delete", key: `k${30 + written++}` }));
@@ -148,7 +148,7 @@ describe("transactions", () => {
     return response.kind === "transaction" && response.succeeded;
   };
 
-  it("compare the revisions and version of an absent key as 0, and fail every comparison of its value", () => {
+  it("comparisons treat an absent key's revisions and version as 0, and always fail on its value", () => {
     const state = storeOf(put("a", "1"));
     expect(holds(state, { key: "x", target: "create", relation: "=", value: 0 })).toBe(true);
     expect(holds(state, { key: "x", target: "version", relation: "<", value: 1 })).toBe(true);
@@ -157,13 +157,13 @@ describe("transactions", () => {
     expect(holds(state, { key: "a", target: "mod", relation: ">", value: 1 })).toBe(true);
   });
 
-  it("require a comparison to hold for every key of its range", () => {
+  it("a comparison over a range must hold for every key in it", () => {
     const state = storeOf(put("a", "1"), put("b", "2"));
     expect(holds(state, { ...all, target: "version", relation: "=", value: 1 })).toBe(true);
     expect(holds(state, { ...all, target: "value", relation: "=", value: "1" })).toBe(false);
   });
 
-  it("are refused if a branch writes a key twice, including deletions and nested transactions", () => {
+  it("transactions are refused if a branch writes a key twice, including deletions and nested transactions", () => {
     const deletion: KeyValueOperation = { kind: "delete", key: "a", end: "c" };
     const inner: KeyValueOperation = { kind: "transaction", compare: [], success: [put("a", "1")], failure: [] };
     const both: KeyValueOperation = {
@@ -196,7 +196,7 @@ describe("limits", () => {
     return answer.kind === "refused" ? answer.why : null;
   };
 
-  it("refuse oversized and malformed commands, each with its reason", () => {
+  it("oversized and malformed commands are refused, each with its reason", () => {
     expect(why(put("", "1"))).toBe("empty key");
     expect(why(put("12345", "1"))).toBe("key too large");
     expect(why(put("a", "123456789"))).toBe("value too large");
@@ -208,7 +208,7 @@ describe("limits", () => {
       expect(why(nonsense)).toBe("malformed");
   });
 
-  it("make a full store refuse commands that grow it, atomically, and accept the others", () => {
+  it("a full store atomically refuses commands that grow it, and accepts the others", () => {
     const state = small.init();
     let written = 0;
     while (why(put(`k${written}`, "x"), state) === null) written++;
@@ -268,7 +268,7 @@ describe("snapshots and hashes", () => {
     );
   });
 
-  it("chunks show one revision despite writes between them", () => {
+  it("snapshot chunks show one revision despite writes between them", () => {
     const state = storeOf(
       ...Array.from({ length: 3_000 }, (_, at) => put(`k${String(at).padStart(5, "0")}`, "x".repeat(100))),
     );
@@ -308,7 +308,7 @@ describe("snapshots and hashes", () => {
     expect(entries(state).map(({ value }) => value)).toEqual([text]);
   });
 
-  it("asArrays returns arrays, also when sorted, that later puts do not change", () => {
+  it("asArrays returns values as arrays that later puts do not change, also in a sorted range", () => {
     const state = storeOf(put("a", "2"), put("b", "1"), put("c", "x".repeat(2_000)));
     const asked = (more: Partial<RangeRequest>) => {
       const result = machine.query(state, { ...all, asArrays: true, ...more });
@@ -339,7 +339,7 @@ describe("snapshots and hashes", () => {
 });
 
 describe("byte strings", () => {
-  it("convert to arrays and back, and sort in byte order", () => {
+  it("byte strings convert to arrays and back, and sort in byte order", () => {
     const bytes = Uint8Array.from({ length: 20_000 }, (_, at) => (at * 7) % 256);
     expect(arrayOf(bytesOf(bytes))).toEqual(bytes);
     expect(isBytes(bytesOf(bytes))).toBe(true);

@@ -10,7 +10,7 @@ const { answers } = new Engine("test", () => 0);
 const run = async (id: string, change: Partial<RunRequest> = {}): Promise<ShownRun> =>
   answers.run({ request: { ...plainRequest(id), ...change }, layout: { isFolded: false, axis: "order" } });
 
-it("arrows go forward, and each answered operation has a linearization point inside it", async () => {
+it("messages arrive after they are sent, and each answered operation contains its linearization point", async () => {
   const { messages, operations, linearization } = (await run("registers/abd")).scene;
   expect(
     messages.outcome.every((one, row) => one !== outcomes.delivered || messages.endsAt[row]! > messages.sentAt[row]!),
@@ -21,7 +21,7 @@ it("arrows go forward, and each answered operation has a linearization point ins
     expect(linearization.some((point) => point.node === node && point.at >= from && point.at <= until)).toBe(true);
 });
 
-it("folding leaves out most of Raft's messages, and counts them", async () => {
+it("the folded view hides most of Raft's messages, and counts the hidden ones", async () => {
   const all = (await run("consensus/raft-stale-read", { set: { operations: 2, n: 3 } })).scene;
   const few = (await answers.layOut({ layout: { isFolded: true } })).scene;
   expect(few.messages.count).toBeLessThan(all.messages.count / 2);
@@ -37,7 +37,7 @@ it("marks messages that a partition or a protocol holds back", async () => {
   expect((await run("broadcast/total-order-lamport")).scene.bands.map(({ kind }) => kind)).toContain("held back");
 });
 
-it("dropping a message that was sent earlier keeps the steps since, and decides no property", async () => {
+it("dropping an earlier message keeps the other steps, and reports no property as holding", async () => {
   const model = { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" } as const;
   const after = async (path: readonly number[]): Promise<ShownRun["summary"]> =>
     (await run("broadcast/best-effort", { model, steps: { path, crashesMax: 1, lossesMax: 1_000 } })).summary;
@@ -62,7 +62,7 @@ it("a bridge between the sides of a partition is not cut off", async () => {
   expect(bands).toMatchObject([{ node: 0, text: "cut off from s3" }]);
 });
 
-it("a message that a reliable network never delivers does not count against liveness", async () => {
+it("liveness is unknown, not violated, if an edit withholds a message on a reliable network", async () => {
   const edits = [1, 2, 3, 5, 6, 7].map((which) => ({ name: "never", which, count: 0, value: 1 }));
   const model = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" } as const;
   const { verdicts } = (await run("broadcast/best-effort", { edits, model })).summary;
@@ -73,7 +73,7 @@ it("folding keeps equal messages that belong to different operations", async () 
   expect((await run("registers/abd")).scene.foldable).toBe(0);
 });
 
-it("a first run has no faults and decides every property, and the description mentions no command-line option", async () => {
+it("the fault-free first run satisfies every property, and the scenario's description names no command-line option", async () => {
   const id = "broadcast/best-effort";
   const { summary } = await run(id, await answers.faultFree({ request: plainRequest(id) }));
   expect(summary.untried).toContain("crash");

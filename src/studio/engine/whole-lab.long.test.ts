@@ -3,7 +3,7 @@ import { raftExercises, scenarios } from "../../lab/index.ts";
 import { Engine } from "./engine.ts";
 import { plainRequest } from "./run-request.ts";
 
-it.each([...scenarios, ...raftExercises].map(({ id }) => id))("%s opens in each mode, and by its link", async (id) => {
+it.each([...scenarios, ...raftExercises].map(({ id }) => id))("%s opens in each mode and from its link", async (id) => {
   const { answers } = new Engine("0123456789ab", () => 0);
   for (const story of (await answers.describe({ id })).stories.keys())
     expect((await answers.tell({ id, story })).scene.captions).not.toEqual([]);

@@ -12,7 +12,7 @@ import { lamportTotalOrderScenario, sequencerScenario } from "./total-order.scen
 const timeout = 120_000;
 
 describe("total order by Lamport clocks", { timeout }, () => {
-  it("stays safe but blocks if a process crashes", () => {
+  it("Lamport total order stays safe but blocks if a process crashes", () => {
     const prepared = prepare(lamportTotalOrderScenario, { f: 1 });
     const broken = new Set<string>();
     for (let seed = 1; seed <= runsOf(100, 500); seed++) {
@@ -24,7 +24,7 @@ describe("total order by Lamport clocks", { timeout }, () => {
     expect([...broken].filter((property) => !["TOB1", "TOB4"].includes(property))).toEqual([]);
   });
 
-  it("delivers nothing if one process crashes at the start", () => {
+  it("Lamport total order delivers nothing if one process crashes at the start", () => {
     const definition = lamportTotalOrderScenario as unknown as Scenario;
     const silent = {
       ...definition,
@@ -95,14 +95,14 @@ describe("the message size of causal broadcast", { timeout }, () => {
       .map(({ node, data }) => `${node}: ${String((data as readonly unknown[])[1])}`)
       .sort();
 
-  it("delivers the same with waiting, without, and with garbage collection", () => {
+  it("the waiting, no-waiting and garbage-collecting causal broadcasts deliver the same messages", () => {
     const all = delivered(run(waitingCausalScenario, 10));
     expect(all).toHaveLength(3 * 3 * 10);
     expect(delivered(run(noWaitingCausalScenario, 10))).toEqual(all);
     expect(delivered(run(garbageCollectingCausalScenario, 10))).toEqual(all);
   });
 
-  it("grows with the history without waiting, but stays bounded with waiting or garbage collection", () => {
+  it("messages of no-waiting causal broadcast grow with the history, but waiting or garbage collection bounds them", () => {
     const growth = (scenario: AnyScenario): number => largest(run(scenario, 40)) / largest(run(scenario, 10));
     expect(growth(noWaitingCausalScenario)).toBeGreaterThan(3);
     expect(growth(waitingCausalScenario)).toBeLessThan(1.2);
@@ -128,11 +128,11 @@ describe("sequencer-based total order is only as uniform as the broadcast below 
       runs,
     );
 
-  it("a crash breaks uniform agreement over reliable broadcast", () => {
+  it("a crash breaks uniform agreement if the sequencer uses regular reliable broadcast", () => {
     expect(broken("reliable", 1_000)).toBe("UTOB4");
   });
 
-  it("uniform agreement holds over uniform reliable broadcast", () => {
+  it("uniform agreement holds if the sequencer uses uniform reliable broadcast", () => {
     expect(broken("uniform", runsOf(100, 1_000))).toBeUndefined();
   });
 });

@@ -71,15 +71,15 @@ const ordersOver = (broadcast: Bound<Broadcast<string>>): readonly string[] => {
 describe("the delivery orders when A sends 1 and 3, and B sends 2 in reply to 1", () => {
   const below = <M>(): Bound<Broadcast<M>> => stack(bestEffortBroadcast<M>(), { links: network() });
 
-  it("reliable broadcast: all six", () => {
+  it("reliable broadcast allows all six delivery orders of three messages", () => {
     expect(ordersOver(below())).toEqual(["123", "132", "213", "231", "312", "321"]);
   });
 
-  it("FIFO broadcast: 1 before 3", () => {
+  it("FIFO broadcast delivers message 1 before message 3 of the same sender", () => {
     expect(ordersOver(stack(fifoBroadcast(), { reliable: below() }))).toEqual(["123", "132", "213"]);
   });
 
-  it("causal broadcast: 1 before 2 and 3", () => {
+  it("causal broadcast delivers message 1 before its reply 2 and before message 3 of the same sender", () => {
     expect(ordersOver(stack(waitingCausalBroadcast(), { reliable: below() }))).toEqual(["123", "132"]);
   });
 });

@@ -3,7 +3,7 @@ import { Odometer } from "../../model/index.ts";
 import { pickTargets } from "./pick-targets.ts";
 
 describe("targets of gossip", () => {
-  it("are uniformly distributed over the subsets of the other processes", () => {
+  it("gossip targets are uniformly distributed over the subsets of the other processes", () => {
     const odometer = new Odometer();
     const counts = new Map<string, number>();
     do {
@@ -15,7 +15,7 @@ describe("targets of gossip", () => {
     expect(new Set(counts.values()).size).toBe(1);
   });
 
-  it("are all other processes if the fan-out exceeds their number", () => {
+  it("all other processes are targets if the fan-out exceeds their number", () => {
     expect([...pickTargets([1, 3, 5], 3, 7, (_name, below) => below - 1)].sort()).toEqual([1, 5]);
   });
 });

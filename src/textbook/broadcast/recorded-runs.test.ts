@@ -34,15 +34,18 @@ const verdicts = (
 };
 
 describe("checking a saved trace gives the same safety verdicts as the live run", () => {
-  it.each(scenarios.map((scenario) => [scenario.id, scenario] as const))("%s", (_, scenario) => {
-    let broken = 0;
-    for (let which = -1; which < (scenario.counterexamples?.length ?? 0); which++) {
-      for (let seed = 1; seed <= 4; seed++) {
-        const { live, recorded, broken: violations } = verdicts(scenario, seed, which);
-        expect(recorded, `seed ${seed}`).toEqual(live);
-        broken += violations;
+  it.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
+    "a saved trace of %s gets the same safety verdicts as the live run",
+    (_, scenario) => {
+      let broken = 0;
+      for (let which = -1; which < (scenario.counterexamples?.length ?? 0); which++) {
+        for (let seed = 1; seed <= 4; seed++) {
+          const { live, recorded, broken: violations } = verdicts(scenario, seed, which);
+          expect(recorded, `seed ${seed}`).toEqual(live);
+          broken += violations;
+        }
       }
-    }
-    expect(broken).toBeGreaterThan(0);
-  });
+      expect(broken).toBeGreaterThan(0);
+    },
+  );
 });

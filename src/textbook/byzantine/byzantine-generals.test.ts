@@ -14,7 +14,7 @@ const verdictsOf = ({ verdicts }: ReturnType<typeof runCampaign>) =>
   Object.fromEntries(verdicts.map(({ property, verdict, strength }) => [property, `${verdict} by ${strength.by}`]));
 
 describe("oral messages with one traitor, over all its possible lies", () => {
-  it("four generals: no counterexample", () => {
+  it("oral messages with four generals tolerate every lie of one traitor", () => {
     const result = exhaustively(oralMessagesScenario, exactDelays);
     expect(verdictsOf(result)).toEqual({
       IC0: "holds by exhaustive",
@@ -26,7 +26,7 @@ describe("oral messages with one traitor, over all its possible lies", () => {
     expect(result.runs).toBe(2 * (10 ** 3 + 3 * 10 ** 2));
   });
 
-  it("three generals: IC2 fails, IC1 does not", () => {
+  it("oral messages with three generals and one traitor violate IC2 but not IC1", () => {
     const result = exhaustively(oralMessagesScenario, { n: 3, ...exactDelays });
     expect(verdictsOf(result)).toEqual({
       IC0: "holds by exhaustive",
@@ -44,7 +44,7 @@ describe("n = 3f fails, n = 3f + 1 holds", () => {
     { f: 2, n: 6, expected: "violated" },
     { f: 2, n: 7, expected: "holds" },
   ])
-    it(`oral messages with n = ${n}, f = ${f}`, () => {
+    it(`oral messages satisfy IC2 only if n > 3f: n = ${n}, f = ${f}`, () => {
       const { verdicts } = runCampaign(prepare(oralMessagesScenario, { n, f }), {
         runs: 300,
         cover: "outside",
@@ -56,7 +56,7 @@ describe("n = 3f fails, n = 3f + 1 holds", () => {
 });
 
 describe("signed messages", () => {
-  it("three generals tolerate one traitor, over all its possible lies", () => {
+  it("with signed messages, three generals tolerate one traitor, over all its possible lies", () => {
     expect(verdictsOf(exhaustively(signedMessagesScenario, { ...exactDelays, outOfTurn: false }))).toEqual({
       IC0: "holds by exhaustive",
       IC1: "holds by exhaustive",
@@ -64,7 +64,7 @@ describe("signed messages", () => {
     });
   });
 
-  it("four generals tolerate two traitors", () => {
+  it("with signed messages, four generals tolerate two traitors", () => {
     const { verdicts } = runCampaign(prepare(signedMessagesScenario, { n: 4, f: 2 }), { runs: 300, cover: "outside" });
     expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds", "holds", "holds"]);
   });

@@ -5,12 +5,12 @@ import { runStory } from "../../simulate/index.ts";
 import { consistentBroadcastScenario } from "./consistent-broadcast.scenario.ts";
 import { equivocation } from "./equivocation.story.ts";
 
-it("signed echoes make a certificate although a traitor first echoes another message", () => {
+it("with signed echoes, all properties hold even if a traitor first echoes a different message", () => {
   const result = runsOf("byzantine/consistent-broadcast", seeds(100, 1_000), { parameters: { echoes: "signed" } });
   expect(result).toEqual({ violated: [], unexercised: [] });
 });
 
-it("in the example run, the process that got the other message delivers nothing", () => {
+it("in the equivocation example, the process that received the conflicting message delivers nothing", () => {
   const { events } = runStory(consistentBroadcastScenario, equivocation).trace;
   expect(events.filter(({ kind }) => kind === "answer")).toMatchObject([{ node: 1, data: [0, "attack"] }]);
 });

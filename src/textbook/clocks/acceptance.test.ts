@@ -83,14 +83,14 @@ describe("happens-before", () => {
 });
 
 describe("the stamps of the figure", () => {
-  it("Lamport: (1,A) (2,A) (3,B) (4,B) (1,C) (5,C)", () => {
+  it("the figure's Lamport stamps are (1,A) (2,A) (3,B) (4,B) (1,C) (5,C)", () => {
     const stamps = stampsOf(figureOf(lamportClock())) as readonly LamportStamp[];
     expect(stamps.map(({ time, node }) => `(${time},${"ABC"[node]})`).join(" ")).toBe(
       "(1,A) (2,A) (3,B) (4,B) (1,C) (5,C)",
     );
   });
 
-  it("vectors: ⟨1,0,0⟩ ⟨2,0,0⟩ ⟨2,1,0⟩ ⟨2,2,0⟩ ⟨0,0,1⟩ ⟨2,2,2⟩", () => {
+  it("the figure's vector stamps are ⟨1,0,0⟩ ⟨2,0,0⟩ ⟨2,1,0⟩ ⟨2,2,0⟩ ⟨0,0,1⟩ ⟨2,2,2⟩", () => {
     expect(stampsOf(figureOf(vectorClock()))).toEqual([
       [1, 0, 0],
       [2, 0, 0],
@@ -128,7 +128,7 @@ describe("incomplete clock rules", () => {
 });
 
 describe("clocks that tick 6, 8 and 10", () => {
-  it("m3, sent at 60, arrives at 56 and sets the clock to 61; m4, sent at 69, arrives at 54 and sets it to 70", () => {
+  it("a Lamport clock at 56 jumps to 61 on a message sent at 60, and one at 54 jumps to 70 on a message sent at 69", () => {
     const start = { request: "local", args: ["start"] };
     const trace = exactly(10, {
       processes: stamping(3, tickingLamportClock({ ticks: [6, 8, 10], unitMs: 10 })),
@@ -166,14 +166,14 @@ describe("clocks that tick 6, 8 and 10", () => {
 describe("NTP", () => {
   const minutes = (hours: number, rest: number): number => hours * 60 + rest;
 
-  it("t1 = 3:31, t2 = 3:30, t3 = 3:31, t4 = 3:34 give δ = 2 min and θ = −2 min", () => {
+  it("NTP timestamps t1 = 3:31, t2 = 3:30, t3 = 3:31, t4 = 3:34 give δ = 2 min and θ = −2 min", () => {
     expect(ntpEstimate(minutes(3, 31), minutes(3, 30), minutes(3, 31), minutes(3, 34))).toEqual({
       offset: -2,
       delay: 2,
     });
   });
 
-  it("slews below 125 ms, steps below 1,000 s, panics from there on", () => {
+  it("NTP slews an offset below 125 ms, steps one below 1,000 s, and panics at a larger one", () => {
     expect([0, 124.999, -124.999].map(correctionOf)).toEqual(["slew", "slew", "slew"]);
     expect([125, -125, 999_999].map(correctionOf)).toEqual(["step", "step", "step"]);
     expect([1_000_000, -1_000_000].map(correctionOf)).toEqual(["panic", "panic"]);
@@ -240,7 +240,7 @@ describe("NTP", () => {
     expect(timing("monotonic", -200)).toBe(50);
   });
 
-  it("50 parts per million are 4.32 s a day", () => {
+  it("a drift of 50 parts per million is 4.32 s a day", () => {
     expect(driftMs(50, 24 * 3_600_000)).toBe(4_320);
   });
 });
@@ -249,14 +249,14 @@ describe("leap seconds", () => {
   const leap = { at: 100_000, smearMs: 40_000 };
   const every = Array.from({ length: 1_200 }, (_, tick) => tick * 100);
 
-  it("a leaping clock shows one second twice, a smeared one never goes back", () => {
+  it("a leap second repeats one second on a stepping clock, but a smeared clock never goes back", () => {
     const backwards = (clock: (elapsed: number) => number): number =>
       every.filter((now, at) => at > 0 && clock(now) < clock(every[at - 1]!)).length;
     expect(backwards((now) => leapingTime(now, leap))).toBe(1);
     expect(backwards((now) => smearedTime(now, leap))).toBe(0);
   });
 
-  it("both agree outside the window, and differ by at most the leap second in it", () => {
+  it("stepping and smeared clocks agree outside the smear window, and differ by at most the leap second inside it", () => {
     for (const now of every) {
       const differenceMs = leapingTime(now, leap) - smearedTime(now, leap);
       expect(differenceMs).toBeGreaterThanOrEqual(0);
@@ -267,7 +267,7 @@ describe("leap seconds", () => {
 });
 
 describe("Berkeley", () => {
-  it("3:00, 3:25 and 2:50 are adjusted by +5, −20 and +15", () => {
+  it("Berkeley adjusts clocks at 3:00, 3:25 and 2:50 by +5, −20 and +15 minutes", () => {
     expect(berkeleyAdjustments([180, 205, 170])).toEqual([5, -20, 15]);
   });
 });
@@ -287,7 +287,7 @@ describe("the moon is made of cheese", () => {
   const question = "The moon is made of cheese!";
   const answer = "Oh no it isn't!";
 
-  it("C can receive the reply first and with an earlier wall time, but vector clocks put the question first", () => {
+  it("wall-clock timestamps can order a reply before its question, but vector clocks order the question first", () => {
     let inverted = 0;
     for (let seed = 1; seed <= 300; seed++) {
       const byTime = heard("time of day", seed);

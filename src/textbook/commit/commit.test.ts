@@ -41,7 +41,7 @@ describe("the coordinator crashes after all participants have voted yes", () => 
     ["two-phase commit", twoPhaseCommitScenario],
     ["two-phase commit with cooperative termination", cooperativeTerminationScenario],
   ] as const) {
-    it(`${name}: all participants block in doubt, which violates only NBAC1`, () => {
+    it(`${name}: a coordinator crash after the votes blocks all participants, which violates only NBAC1`, () => {
       const parameters = { participants: 3, coordinatorStopsAtMs: stopAtMs, nonBlocking: true };
       const { answers, broken } = answersOf(scenario, parameters);
       expect(answers.map(({ node, name: answer, data }) => [node, answer, data])).toEqual([
@@ -200,7 +200,7 @@ const peers: readonly {
 
 describe("a participant in doubt asks another", () => {
   for (const { state, reach, outcome } of peers) {
-    it(`that is in state ${state}: ${outcome.join()}`, () => {
+    it(`a participant in doubt that asks a peer in state ${state} reacts with: ${outcome.join()}`, () => {
       const peer = new ManualParticipant(2);
       reach(peer);
       peer.receives(1, { kind: "ask", transaction: 1 });
@@ -210,7 +210,7 @@ describe("a participant in doubt asks another", () => {
     });
   }
 
-  it("in state INIT, which then aborts and later votes no", () => {
+  it("a participant that is asked for the outcome in state INIT aborts, and later votes no", () => {
     const peer = new ManualParticipant(2);
     peer.votes();
     expect(peer.receives(1, { kind: "ask", transaction: 1 })).toEqual(["gaveUp", "decide abort", "decide to 1"]);

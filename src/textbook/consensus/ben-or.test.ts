@@ -21,11 +21,11 @@ const histogram = (rounds: readonly number[]): readonly number[] =>
   Array.from({ length: Math.max(...rounds) }, (_, at) => rounds.filter((round) => round === at + 1).length);
 
 describe("how many rounds Ben-Or's algorithm takes", () => {
-  it("one round if all propose the same value", () => {
+  it("Ben-Or takes one round if all processes propose the same value", () => {
     expect(histogram(roundsToDecide({ unanimous: true }, 300))).toEqual([300]);
   });
 
-  it("a geometrically distributed number otherwise", () => {
+  it("Ben-Or takes a geometrically distributed number of rounds if the proposals differ", () => {
     const rounds = roundsToDecide({}, 1_000);
     const undecidedAfter = (round: number): number => rounds.filter((each) => each > round).length;
     expect(undecidedAfter(1)).toBeGreaterThan(0);

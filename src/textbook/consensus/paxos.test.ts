@@ -10,7 +10,7 @@ const broken = (rules: Partial<PaxosChanges>, model: Partial<SystemModel> = {}) 
 describe("an acceptor that requires a ballot strictly above its promise", () => {
   const prepared = broken({ mayAccept: (promised, ballot) => ballot > promised });
 
-  it("violates termination in every run, and never agreement", () => {
+  it("an acceptor that needs a ballot above its promise violates termination in every run, but never agreement", () => {
     for (let seed = 1; seed <= 200; seed++) {
       const { violations } = runOnce(
         prepared,
@@ -21,7 +21,7 @@ describe("an acceptor that requires a ballot strictly above its promise", () => 
     }
   });
 
-  it("violates termination even without message loss or restarts", () => {
+  it("an acceptor that needs a ballot above its promise violates termination even without loss or restarts", () => {
     const { violations } = runOnce(
       broken({ mayAccept: (promised, ballot) => ballot > promised }, { network: "reliable", nodes: "crash-stop" }),
       { kind: "seed", seed: 1, edits: [] },
@@ -40,11 +40,11 @@ describe("an acceptor that forgets its promise when it restarts", () => {
       shrinkRunsMax: 200,
     }).verdicts.find(({ property }) => property === "C4")?.verdict;
 
-  it("violates C4 under crash-recovery", () => {
+  it("an acceptor that forgets its promise violates C4 under crash-recovery", () => {
     expect(outcome("crash-recovery")).toBe("violated");
   });
 
-  it("is harmless under crash-stop", () => {
+  it("an acceptor that forgets its promise is harmless under crash-stop", () => {
     expect(outcome("crash-stop")).toBe("holds");
   });
 });

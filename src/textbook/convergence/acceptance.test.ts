@@ -11,12 +11,12 @@ describe("B6: replica A has x, and replica B does not", () => {
   const withX = set.update(set.initial, add, atA);
   const removed = set.update(withX, remove, atB);
 
-  it("the elements alone cannot distinguish a lost add from a lost remove", () => {
+  it("a merge of plain sets cannot distinguish a lost add from a lost remove", () => {
     const elements = (state: ObservedRemoveState<string>): unknown => state.entries;
     expect([elements(withX), elements(set.initial)]).toEqual([elements(withX), elements(removed)]);
   });
 
-  it("with tags and tombstones, the merge distinguishes them", () => {
+  it("a merge with tags and tombstones distinguishes a lost add from a lost remove", () => {
     expect(set.value(set.merge(withX, set.initial))).toEqual(["x"]);
     expect(set.value(set.merge(withX, removed))).toEqual([]);
     expect(set.value(set.merge(removed, withX))).toEqual([]);

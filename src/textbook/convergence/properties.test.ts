@@ -25,12 +25,12 @@ const changed = (value: number, own: number) =>
   ({ kind: "indication", name: "changed", args: [value, [{ upTo: own, beyond: [] }]] }) as const;
 
 describe("CRDT1", () => {
-  it("accepts a value that is the sum of the updates, and rejects another", () => {
+  it("CRDT1 accepts a value that is the sum of the updates, and rejects another", () => {
     expect(clauses(update(2), changed(2, 1), update(3), changed(5, 2))).toEqual([]);
     expect(clauses(update(2), changed(3, 1))).toHaveLength(1);
   });
 
-  it("reports a violation, without throwing, for an update that was never requested", () => {
+  it("CRDT1 reports a violation, without throwing, for an update that was never requested", () => {
     expect(clauses(changed(7, 1))).toEqual([expect.stringContaining("which was never requested")]);
     expect(clauses(update(2), changed(2, 1), changed(9, 4))).toHaveLength(1);
   });

@@ -31,12 +31,12 @@ const traffic = (replica: AnyBound): { readonly idle: readonly unknown[]; readon
 };
 
 describe("one of 300 keys changes", () => {
-  it("Merkle trees find it with depth + 3 messages, and confirm equality with one", () => {
+  it("Merkle trees find one changed key of 300 with depth + 3 messages, and confirm equality with one message", () => {
     const { idle, changed } = traffic(stack(merkleAntiEntropy({ depth: 8 }), { links: network() }));
     expect([idle.length, changed.length]).toEqual([1, 11]);
   });
 
-  it("its delta is less than a twentieth of the whole state, and idle replicas send nothing", () => {
+  it("the delta for one changed key of 300 is under a twentieth of the state, and idle replicas send nothing", () => {
     const type = observedRemoveMap<string>();
     const deltas = traffic(stack(deltaReplication({ type }), { links: network() }));
     const states = traffic(stack(stateBasedReplication({ type }), { links: network() }));

@@ -41,7 +41,7 @@ describe("the system models in which each failure detector works", () => {
 });
 
 describe("a timeout that grows in small steps", () => {
-  it("leaves EPFD2 undecided, not violated, if a run ends before it has converged", () => {
+  it("a slowly growing timeout leaves EPFD2 undecided, not violated, if the run ends before it converges", () => {
     const prepared = prepare(eventuallyPerfectDetectorScenario, { stepMs: 10 });
     const { verdicts } = runCampaign(prepared, { runs: 100, cover: "outside", shrinkRunsMax: 0 });
     const verdict = verdicts.find(({ property }) => property === "EPFD2");

@@ -12,11 +12,11 @@ describe("φ", () => {
     [3, 1.34989803e-3],
     [6, 9.86587645e-10],
     [20, 2.75362412e-89],
-  ])("at %d deviations matches the normal distribution's tail of %d", (z, tail) => {
+  ])("φ at %d standard deviations matches the normal distribution's tail of %d", (z, tail) => {
     expect(phiOfDeviations(z)).toBeCloseTo(-Math.log10(tail), 7);
   });
 
-  it("keeps growing where the probability underflows", () => {
+  it("φ keeps growing where the probability underflows", () => {
     expect(phiOfDeviations(1e6)).toBeLessThan(phiOfDeviations(1e6 + 1));
   });
 

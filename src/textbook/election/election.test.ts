@@ -4,7 +4,7 @@ import { runStory } from "../../simulate/index.ts";
 import { bullyScenario, changRobertsScenario } from "./election.scenario.ts";
 import { coordinatorCrashes } from "./election.story.ts";
 
-it("B41 bully: 7 dies, 4 starts, 5 and 6 answer, 6 wins", () => {
+it("B41: in the bully election, 6 wins after 7 crashes and 4 starts the election", () => {
   const { events } = runStory(bullyScenario, coordinatorCrashes).trace;
   const toFour = events.filter(({ kind, peer }) => kind === "send" && peer === 4);
   expect(toFour.map(({ node, data }) => [node, data])).toEqual([
@@ -15,6 +15,6 @@ it("B41 bully: 7 dies, 4 starts, 5 and 6 answer, 6 wins", () => {
   expect(storyIndications(bullyScenario).slice(8)).toEqual([6, 0, 1, 2, 3, 4, 5].map((node) => `p${node} elected [6]`));
 });
 
-it("B41 ring: two simultaneous initiators get the same winner", () => {
+it("B41: in the ring election, two simultaneous initiators get the same winner", () => {
   expect(storyIndications(changRobertsScenario)).toEqual([3, 0, 1, 2].map((node) => `p${node} elected [3]`));
 });

@@ -14,7 +14,7 @@ it.each([
   ["administrator", { administrators: 1 }],
   ["transport-cost", { budgetBytes: 1_000_000 }],
   ["homogeneous", { server: "little-endian" }],
-])("the bug of fallacies/%s is harmless where the assumption is true", (name, set) => {
+])("the bug of fallacies/%s is harmless if the fallacy's assumption holds", (name, set) => {
   const scenario = fallaciesScenarios.find(({ id }) => id === `fallacies/${name}`)!;
   const prepared = prepare(scenario, set, { network: "reliable" }, { rules: scenario.counterexamples![0]!.rules! });
   const { verdicts } = runCampaign(prepared, { runs: 20 });

@@ -41,7 +41,7 @@ const arbitrary = (seed: number): FiniteProtocol<string, string> => {
 };
 
 describe("the two generals", () => {
-  it("has exactly the four outcomes of the table", () => {
+  it("with one messenger each way, the four loss patterns give four different outcomes", () => {
     const plays = everyPlay(oneMessengerEach).map((play) => [play.caught.map(({ from }) => from), resultOf(play)]);
     expect(plays).toEqual([
       [[], "the city is captured"],
@@ -56,7 +56,7 @@ describe("the two generals", () => {
 
 describe("no finite protocol solves the problem", () => {
   it.each(honest.map((protocol) => [protocol.name, protocol] as const))(
-    "finds the messenger whose loss breaks %s",
+    "finds the message whose loss makes the generals disagree in %s",
     (_name, protocol) => {
       const failure = failureOf(protocol);
       expect(failure.kind).toBe("breaks");
@@ -72,7 +72,7 @@ describe("no finite protocol solves the problem", () => {
   );
 
   it.each(honest.map((protocol) => [protocol.name, protocol] as const))(
-    "an enumeration of every loss agrees for %s",
+    "enumerating all loss patterns confirms the counterexample for %s",
     (_name, protocol) => {
       const breaking = breakingPlays(protocol);
       expect(breaking.length).toBeGreaterThan(0);
@@ -124,7 +124,7 @@ describe("no finite protocol solves the problem", () => {
     ]);
   });
 
-  it("each labelled messenger divides the risk by ten at 10 % loss, but it never reaches zero", () => {
+  it("at 10 % loss, each additional labelled messenger divides the risk of disagreement by ten", () => {
     const curve = [1, 2, 3, 4, 5, 6].map((messengers) => disagreement(labelledMessengers(messengers), 0.1));
     curve.forEach((probability, at) => {
       expect(probability).toBeCloseTo(1 / [10, 100, 1_000, 10_000, 100_000, 1_000_000][at]!, 12);

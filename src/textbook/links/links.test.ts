@@ -25,7 +25,7 @@ const fiveWords: AnyScenario = scenario({
 });
 
 describe("FIFO link", () => {
-  it("delivers five words in the order of sending, whatever the order of arrival", () => {
+  it("a FIFO link delivers five words in the order of sending, whatever the order of arrival", () => {
     const prepared = prepare(fiveWords);
     const arrivals = new Set<string>();
     const deliveries = new Set<string>();
@@ -44,7 +44,7 @@ describe("FIFO link", () => {
     expect([...deliveries]).toEqual(["hello how are you ?"]);
   });
 
-  it("keeps a separate sequence per receiver, in every interleaving of two streams", () => {
+  it("a FIFO link keeps a separate sequence per receiver, in every interleaving of two streams", () => {
     const prepared = prepare(fifoLinkScenario, { n: 3, messages: 4, f: 0 });
     const { verdicts, complete } = runCampaign(prepared, { exhaustive: true, crashesMax: 0 });
     expect(complete).toBe(true);
@@ -56,7 +56,7 @@ describe("FIFO link", () => {
     ]);
   });
 
-  it("exercise 5: violates PL1 within 6 events under crash-recovery, unless its counters are durable", () => {
+  it("exercise 5: a FIFO link violates PL1 within 6 events under crash-recovery, unless its counters are durable", () => {
     const volatile = prepare(fifoLinkScenario, { n: 2, messages: 2 }, { nodes: "crash-recovery" });
     const broken = runCampaign(volatile, { runs: 2_000, first: "PL1", cover: "outside" });
     const verdict = broken.verdicts.find(({ property }) => property === "PL1");
@@ -96,7 +96,7 @@ describe("links made stronger", () => {
 });
 
 describe("bridge", () => {
-  it("cuts p0 from p2 in every run, and the messages between them go through p1", () => {
+  it("in the bridge scenario, p0 and p2 cannot communicate directly, so p1 relays their messages", () => {
     const prepared = prepare(bridgeScenario);
     const { trace, violations } = runOnce(prepared, { kind: "seed", seed: 1, edits: [] }, { trace: true });
     const delivered = (trace?.events ?? []).filter(({ kind }) => kind === "deliver");

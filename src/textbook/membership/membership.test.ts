@@ -7,7 +7,7 @@ import { swimScenario } from "./swim.scenario.ts";
 import { viewSynchronyScenario } from "./views.scenario.ts";
 
 describe("SWIM", () => {
-  it("spreads a refutation to all members that had the suspicion", () => {
+  it("SWIM spreads a refutation to all members that had the suspicion", () => {
     expect(storyIndications(swimScenario)).toEqual([
       "p0 suspect [1,0]",
       "p2 suspect [1,0]",
@@ -17,7 +17,7 @@ describe("SWIM", () => {
     ]);
   });
 
-  it("detects a crash as soon as the paper says, within three standard errors", () => {
+  it("SWIM detects a crash as soon as the paper says, within three standard errors", () => {
     const parameters = { n: 6, selection: "random", delayMsMin: 0, delayMsMax: 0 };
     const prepared = prepare(swimScenario, parameters, { network: "reliable", timing: "synchronous" });
     const periods: number[] = [];
@@ -36,7 +36,7 @@ describe("SWIM", () => {
 });
 
 describe("view synchrony", () => {
-  it("delivers the last message of a crashed sender before the new view", () => {
+  it("view synchrony delivers the last message of a crashed sender before the new view", () => {
     expect(storyIndications(viewSynchronyScenario).slice(1)).toEqual([
       'p1 deliver [2,"c1"]',
       'p0 deliver [2,"c1"]',
@@ -45,7 +45,7 @@ describe("view synchrony", () => {
     ]);
   });
 
-  it("holds if a second process crashes during the view change", () => {
+  it("view synchrony holds if a second process crashes during the view change", () => {
     const { verdicts } = runCampaign(prepare(viewSynchronyScenario, { n: 5, f: 2 }), {
       runs: runsOf(20, 1_000),
       cover: "outside",

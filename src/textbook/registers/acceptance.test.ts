@@ -13,7 +13,7 @@ const countOf = ({ result, slice }: Counterexample, kind: TraceEvent["kind"]): n
   result.trace!.events.filter((event: TraceEvent) => slice.has(event.id) && event.kind === kind).length;
 
 describe("linearizability of quorum reads", () => {
-  it("without the write-back, one write and two reads violate it", () => {
+  it("quorum reads without write-back violate linearizability with one write and two reads", () => {
     const found = findCounterexample("registers/abd-one-writer", "LIN", {
       parameters: { writes: 1 },
       rules: { writesBack: () => false },
@@ -28,13 +28,13 @@ describe("linearizability of quorum reads", () => {
     expect(valueIn(reads[1]!)).not.toBe(valueIn(reads[0]!));
   });
 
-  it("with the write-back, it holds", () => {
+  it("quorum reads with write-back are linearizable", () => {
     expect(runsOf("registers/abd-one-writer", isCampaign ? 2_000 : 300).violated).toEqual([]);
   });
 });
 
 describe("a regular register is not atomic", () => {
-  it("during a write, one read returns the new value and a later read the old one", () => {
+  it("during a write to a regular register, one read can return the new value and a later read the old one", () => {
     const found = findCounterexample("registers/majority-voting", "ONAR3", {
       parameters: { claim: "atomic", writes: 1 },
     });
@@ -47,7 +47,7 @@ describe("a regular register is not atomic", () => {
 });
 
 describe("R + W = N", () => {
-  it("reads a stale value in four deliveries: the write and its acknowledgement, the read and its answer", () => {
+  it("with R + W = N, a read returns a stale value after only four deliveries", () => {
     const found = findCounterexample("registers/quorums", "ONRR2", { parameters: { n: 2, R: 1, W: 1, writes: 1 } });
     expect(countOf(found, "deliver")).toBe(4);
   });

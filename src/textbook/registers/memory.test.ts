@@ -11,7 +11,7 @@ describe("shared memory by broadcast", () => {
     expect(runStory(sequentialMemoryScenario, story).violated).toEqual(["LIN"]);
   });
 
-  it("B45: two missed flags violate sequential consistency, and no weaker model", () => {
+  it("B45: if both Dekker processes miss the other's flag, sequential consistency is violated, but no weaker model", () => {
     expect(runStory(sequentialMemoryScenario, dekkerFails).violated).toEqual(["DSM2"]);
   });
 
@@ -21,7 +21,7 @@ describe("shared memory by broadcast", () => {
     { program: "iriw" },
     { order: "causal", claim: "causal" },
     { order: "fifo", claim: "pram" },
-  ])("holds with %j", (parameters) => {
+  ])("shared memory satisfies its claimed consistency model with %j", (parameters) => {
     expect(runsOf("registers/sequential-consistency", seeds(20, 1_000), { parameters })).toEqual({
       violated: [],
       unexercised: [],

@@ -5,7 +5,7 @@ import { quorumsScenario } from "./regular-register.scenario.ts";
 it.each([
   { R: 1, W: 2, stale: false },
   { R: 1, W: 1, stale: true },
-])("every order of one write and one read, n = 2, R = $R, W = $W", ({ R, W, stale }) => {
+])("with n = 2, R = $R and W = $W, a stale read is possible exactly if R + W ≤ n", ({ R, W, stale }) => {
   const { verdicts } = runCampaign(prepare(quorumsScenario, { n: 2, R, W, writes: 1, reads: 1, pauseMsMax: 0 }), {
     exhaustive: true,
     crashesMax: 0,

@@ -36,7 +36,7 @@ describe("$1,000, +$100 ‖ +1 %", () => {
 });
 
 describe("compare-and-set on a register", () => {
-  it("two concurrent calls that expect the initial value both succeed", () => {
+  it("with compare-and-set built on a register, two concurrent calls can both succeed, which is not linearizable", () => {
     const { result, slice } = findCounterexample("replication/compare-and-set", "LIN", {
       parameters: { on: "register", workload: "race" },
     });

@@ -35,11 +35,11 @@ describe("the like button", () => {
   const pressed = (service: string): readonly unknown[] =>
     answersOf(traceOf(atLeastOnceScenario, { clients: 1, calls: 1, service }, [lose(2, 0, 1, 0)]), 1);
 
-  it("a counter goes from 12,300 to 12,302 if the acknowledgement is lost and the client retries", () => {
+  it("a like counter goes from 12,300 to 12,302 if the acknowledgement is lost and the client retries", () => {
     expect(pressed("counter")).toEqual([["like", [1, 12_302]]]);
   });
 
-  it("a set of user ids has 12,301", () => {
+  it("a retried like counts once if the likes are stored as a set of user ids", () => {
     expect(pressed("set of users")).toEqual([["likeAs", [1, 12_301]]]);
   });
 });
@@ -60,7 +60,7 @@ describe("add and remove", () => {
     expect(outcomes("timestamps and tombstones")).toEqual(["holds"]);
   });
 
-  it("a lost add and a lost remove leave equal replicas, unless timestamps are stored", () => {
+  it("a lost add and a lost remove produce the same replica states, unless timestamps are stored", () => {
     const add = { method: "add", args: ["x", 1] };
     const remove = { method: "remove", args: ["x", 2] };
     const apply = <S>(
@@ -99,12 +99,12 @@ describe("no reply", () => {
     for (const other of others) expect(other).toEqual(first);
   });
 
-  it("the three runs look different to the server", () => {
+  it("a lost request, a crashed server and a lost reply look different to the server", () => {
     const views = runs.map(({ trace }) => JSON.stringify(viewOf(trace, server)));
     expect(new Set(views).size).toBe(3);
   });
 
-  it("the failed call was executed only if the reply was lost", () => {
+  it("of the three calls without a reply, only the one whose reply was lost was executed", () => {
     const executed = runs.map(({ trouble, trace }) => [
       trouble,
       answersOf(trace, server).some((answer) => equal(answer, ["executed", [client, 2, "like", 0]])),
@@ -118,14 +118,14 @@ describe("no reply", () => {
 });
 
 describe("RPC1: the codec", () => {
-  it("rejects every truncated encoding, and one with a trailing byte", () => {
+  it("the codec rejects every truncated encoding, and one with a trailing byte", () => {
     const bytes = encode(["values", 1, { a: [1, "two", null] }]);
     for (let length = 0; length < bytes.length; length++)
       expect(marshallingRules.read(bytes.subarray(0, length))).toBeUndefined();
     expect(marshallingRules.read(Uint8Array.from([...bytes, 0]))).toBeUndefined();
   });
 
-  it("round-trips values, and re-encodes them to the same bytes", () => {
+  it("the codec round-trips values, and re-encodes them to the same bytes", () => {
     const values: readonly Plain[] = [Number.MAX_SAFE_INTEGER, 2n ** 64n, undefined, new Map([[1, new Set(["a"])]])];
     for (const value of values) {
       const bytes = marshallingRules.write(value);
@@ -138,7 +138,7 @@ describe("RPC1: the codec", () => {
 });
 
 describe("the same stack over bytes", () => {
-  it("at-most-once calls through a typed stub hold with marshalling, and send only bytes", () => {
+  it("at-most-once RPC keeps its properties with marshalling, and sends only bytes", () => {
     const prepared = prepare(atMostOnceScenario, { wire: "bytes" });
     const { verdicts } = runCampaign(prepared, { runs: 300 });
     expect(verdicts.map(({ property, verdict }) => [property, verdict])).toEqual([
@@ -155,7 +155,7 @@ describe("the same stack over bytes", () => {
 
 describe("mutants of remote calls", () => {
   for (const { id, scenario, rules, violates, seedsMax = 2_000 } of rpcMutants) {
-    it(`${id} is found, by ${violates.join(" or ")}`, () => {
+    it(`the mutant ${id} violates ${violates.join(" or ")}`, () => {
       const home = rpcScenarios.find((candidate) => (candidate as unknown as { id: string }).id === scenario)!;
       const prepared = prepare(home, {}, {}, { rules, mutant: id });
       const { verdicts } = runCampaign(prepared, { runs: seedsMax, first: violates[0]!, shrinkRunsMax: 0 });

@@ -64,7 +64,7 @@ it("transactions and moves complete although every group loses a replica", () =>
   }
 });
 
-it("eight groups reach their capacity, unless one shard is hot", () => {
+it("eight groups reach their full throughput under even load, but not with one hot shard", () => {
   const clausesOf = (load: string) =>
     runOnce(prepare(throughputScenario, { groups: 8, load }), seeded(1)).violations.map(({ clause }) => clause);
   expect(clausesOf("even")).toEqual([]);

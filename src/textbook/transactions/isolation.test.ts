@@ -15,18 +15,18 @@ it("write skew violates serializability, but not snapshot isolation", () => {
   expect(runStory(snapshotIsolationScenario, { ...writeSkew, parameters: { clients: 2 } }).violated).toEqual([]);
 });
 
-it("with locks, the younger of the same two transactions aborts", () => {
+it("two-phase locking prevents write skew by aborting the younger transaction", () => {
   expect(answersOfStory(twoPhaseLockingScenario, "aborted")).toEqual(["client 2"]);
   expect(answersOfStory(twoPhaseLockingScenario, "committed")).toHaveLength(1);
 });
 
-it("validating reads makes snapshots strictly serializable", () => {
+it("validating reads makes snapshot isolation strictly serializable", () => {
   expect(isolationOf(prepare(snapshotIsolationScenario, { validatesReads: true, claim: "strict-serializable" }))).toBe(
     "holds",
   );
 });
 
-it("short read locks still give read committed", () => {
+it("two-phase locking that releases read locks early still gives read committed", () => {
   const rules = { bug: "releases-read-locks-early" };
   expect(isolationOf(prepare(twoPhaseLockingScenario, { claim: "read-committed" }, {}, { rules }))).toBe("holds");
 });

@@ -81,13 +81,16 @@ describe("a trace for Perfetto", () => {
     check(records);
   });
 
-  it.each(["v1-paxos-forgets", "v1-partition", "v1-every-kind"])("of %s contains every event once", (name) => {
-    const trace = corpus(name);
-    const records = recordsOf(trace);
-    const events = records.flatMap(({ args }) => args?.event ?? []);
-    expect(events.sort((a, b) => a - b)).toEqual(trace.events.map(({ id }) => id));
-    check(records);
-  });
+  it.each(["v1-paxos-forgets", "v1-partition", "v1-every-kind"])(
+    "the export of %s contains every event once",
+    (name) => {
+      const trace = corpus(name);
+      const records = recordsOf(trace);
+      const events = records.flatMap(({ args }) => args?.event ?? []);
+      expect(events.sort((a, b) => a - b)).toEqual(trace.events.map(({ id }) => id));
+      check(records);
+    },
+  );
 
   it("keeps causes before effects if all events have the same time", () => {
     const steps = fc.array(fc.tuple(fc.nat(2), fc.nat(2), fc.boolean()), { minLength: 10, maxLength: 60, size: "max" });

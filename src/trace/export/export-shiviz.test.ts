@@ -47,7 +47,7 @@ const complaints = (events: readonly Parsed[]): string[] => {
 };
 
 describe("a log for ShiViz", () => {
-  it("has two empty lines, then two lines per event", () => {
+  it("the log has two empty lines, then two lines per event", () => {
     const build = new TraceBuilder(["a", "b c"]);
     build.add("call", 0, { name: "go" });
     const send = build.send(0, 1, { kind: "hello", to: "b" });
@@ -70,14 +70,14 @@ describe("a log for ShiViz", () => {
     );
   });
 
-  it.each(["v1-paxos-forgets", "v1-partition", "v1-every-kind"])("of %s satisfies ShiViz's rules", (name) => {
+  it.each(["v1-paxos-forgets", "v1-partition", "v1-every-kind"])("the log of %s satisfies ShiViz's rules", (name) => {
     const trace = corpus(name);
     const events = parse(exportShiviz(trace));
     expect(events).toHaveLength(trace.events.length);
     expect(complaints(events)).toEqual([]);
   });
 
-  it("fails those rules if a clock skips a value or refers to an unknown host or event", () => {
+  it("the check of ShiViz's rules fails if a clock skips a value or refers to an unknown host or event", () => {
     const log = exportShiviz(corpus("v1-paxos-forgets"));
     expect(complaints(parse(log.replace('n1 {"n1":2}', 'n1 {"n1":7}')))).not.toEqual([]);
     expect(complaints(parse(log.replace('n1 {"n1":2}', 'n1 {"n1":2,"n9":1}')))).not.toEqual([]);

@@ -55,7 +55,7 @@ const contrast = (one: string, other: string): number => {
 };
 
 describe("a space-time diagram as SVG", () => {
-  it.each(names)("of %s is self-contained XML with a tooltip for every drawn event", (name) => {
+  it.each(names)("the SVG of %s is self-contained XML with a tooltip for every drawn event", (name) => {
     const trace = corpus(name);
     const picture = exportSvg(trace, { all: true });
     const elements = elementsOf(picture);
@@ -83,7 +83,7 @@ describe("a space-time diagram as SVG", () => {
     expect(picture).toContain("cut off: append");
   });
 
-  it("rings marked events, and omits undelivered messages from a slice", () => {
+  it("circles marked events, and omits undelivered messages from a slice", () => {
     const trace = corpus("v1-links-restart");
     const marked = new Set(trace.events.filter(({ kind }) => kind === "answer").map(({ id }) => id));
     const picture = exportSvg(trace, { marked, only: causalSlice(trace, [...marked]) });

@@ -10,7 +10,7 @@ const names = readdirSync(folder).filter((name) => name.endsWith(".jsonl"));
 const versionOf = (name: string): number => Number(/^v(\d+)-/.exec(name)?.[1]);
 
 describe("the corpus of old traces", () => {
-  it("covers exactly the format versions so far", () => {
+  it("the corpus covers every trace format version so far, and no other", () => {
     const versions = Array.from({ length: traceVersion }, (_, index) => index + 1);
     expect([...new Set(names.map(versionOf))].sort()).toEqual(versions);
   });

@@ -128,7 +128,7 @@ describe("the error for a malformed trace file states the line, the problem and 
     ],
     [withField(3, "decision", { name: "d", value: 0 }), "line 3: decision.alternatives: expected an integer, found"],
     [withField(3, "changes", [{ path: 1 }]), "line 3: changes[0].path: expected a string, found 1"],
-  ])("%#", (text, message) => {
+  ])("the error for malformed file %# states the line, the problem and a remedy", (text, message) => {
     const error = errorOf(text);
     expect(error.message.slice(0, message.length)).toBe(message);
     expect(error.message).toMatch(/; |as --trace FILE writes it/);
@@ -136,7 +136,7 @@ describe("the error for a malformed trace file states the line, the problem and 
     expect(error.line).toBe(Number(/^line (\d+)/.exec(message)![1]));
   });
 
-  it("for a line that exceeds the length limit", () => {
+  it("the error for an overlong line states the line, the problem and a remedy", () => {
     const error = errorOf([lines()[0]!, `{"x":"${"x".repeat(TRACE_LINE_LENGTH_MAX)}"}`]);
     expect(error.message).toMatch(/^line 2: found 16777224 characters, but the limit is 16777216/);
   });

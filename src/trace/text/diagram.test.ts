@@ -227,7 +227,7 @@ describe("a diagram of 80 columns", () => {
 });
 
 describe("a diagram", () => {
-  it("counts the rows beyond rowsMax", () => {
+  it("reports the number of rows omitted beyond rowsMax", () => {
     expect(drawDiagram(corpus("v1-partition"), { rowsMax: 3 })).toMatch(/\n +… and 17 more rows\n$/);
     const whole = drawDiagram(corpus("v1-partition")).split("\n");
     const both = drawDiagram(corpus("v1-partition"), { rowsMax: 5, rowsLast: 2 }).split("\n");
@@ -236,7 +236,7 @@ describe("a diagram", () => {
     expect(both.slice(gap + 1)).toEqual(whole.slice(gap + 1 - both.length));
   });
 
-  it("adds only colour codes with `colour`", () => {
+  it("`colour` adds colour codes and changes nothing else", () => {
     const trace = corpus("v1-partition");
     const coloured = drawDiagram(trace, { colour: true });
     expect(coloured).toContain("\u001b[");
@@ -269,7 +269,7 @@ describe("a message", () => {
   const kinds = (build: TraceBuilder): string[] =>
     rowsOf(build).map((row) => (row.kind === "arrow" ? `${row.line} ${row.event.data}` : row.kind));
 
-  it("takes one row if its sender does nothing before the delivery", () => {
+  it("a message takes one row if its sender does nothing before the delivery", () => {
     const build = new TraceBuilder(["a", "b"]);
     const send = build.send(0, 1, "m");
     build.add("timer", 1);
@@ -277,7 +277,7 @@ describe("a message", () => {
     expect(kinds(build)).toEqual(["mark", "direct m"]);
   });
 
-  it("takes two rows if its sender has another event before the delivery", () => {
+  it("a message takes two rows if its sender has another event before the delivery", () => {
     const build = new TraceBuilder(["a", "b"]);
     const send = build.send(0, 1, "m");
     build.add("crash", 0);
@@ -285,7 +285,7 @@ describe("a message", () => {
     expect(kinds(build)).toEqual(["sends", "mark", "late m"]);
   });
 
-  it("takes two rows if a later message overtakes it", () => {
+  it("a message takes two rows if a later message overtakes it", () => {
     const build = new TraceBuilder(["a", "b"]);
     const slow = build.send(0, 1, "slow");
     const fast = build.send(0, 1, "fast");
@@ -294,7 +294,7 @@ describe("a message", () => {
     expect(kinds(build)).toEqual(["sends", "direct fast", "late slow"]);
   });
 
-  it("takes two rows if another message of its broadcast does", () => {
+  it("all messages of a broadcast take two rows if one of them does", () => {
     const build = new TraceBuilder(["a", "b", "c"]);
     const [toB, toC] = build.broadcast(0, [1, 2], "m");
     build.deliver(toB!);
@@ -304,7 +304,7 @@ describe("a message", () => {
     expect(rowsOf(build)).toMatchObject([{ to: [1, 2], label: "m1" }, { label: "m1" }, {}, { label: "m1" }]);
   });
 
-  it("is drawn from its sender even if only its delivery is selected", () => {
+  it("a message is drawn from its sender even if only its delivery is selected", () => {
     const build = new TraceBuilder(["a", "b"]);
     const send = build.send(0, 1, "m");
     build.add("timer", 0);
@@ -342,7 +342,7 @@ const rowOfEvents = (trace: Trace): ReadonlyMap<EventId, number> => {
 };
 
 describe("diagrams of random runs", () => {
-  it("draw causes above effects, and number the counted events", () => {
+  it("diagrams of random runs draw causes above effects, and number the counted events", () => {
     let folded = 0;
     fc.assert(
       fc.property(runs, (trace) => {

@@ -19,7 +19,7 @@ const relay = () => {
 };
 
 describe("logical clocks", () => {
-  it("are derived from program order and message edges", () => {
+  it("logical clocks are derived from program order and message edges", () => {
     const { build } = relay();
     const causality = causalityOf(build.trace());
     expect(build.events.map(({ id }) => [causality.lamport(id), ...causality.vector(id)])).toEqual([
@@ -33,7 +33,7 @@ describe("logical clocks", () => {
     ]);
   });
 
-  it("distinguish ordered from concurrent events", () => {
+  it("logical clocks distinguish ordered from concurrent events", () => {
     const { build, own, start, other, heard, end } = relay();
     const { happensBefore, concurrent } = causalityOf(build.trace());
     expect(happensBefore(start, end)).toBe(true);
@@ -46,7 +46,7 @@ describe("logical clocks", () => {
     expect(concurrent(own, heard)).toBe(true);
   });
 
-  it("give a causal chain between two events, and its text", () => {
+  it("logical clocks give a causal chain between two events, and its text", () => {
     const { build, own, start, other, first, heard, end } = relay();
     const { chain } = causalityOf(build.trace());
     expect(chain(start, end)).toEqual([
@@ -62,7 +62,7 @@ describe("logical clocks", () => {
     expect(chain(end, end)).toBeUndefined();
   });
 
-  it("choose the chain with the fewest messages", () => {
+  it("logical clocks choose the chain with the fewest messages", () => {
     const build = new TraceBuilder(["p", "q", "r"]);
     const first = build.send(0, 1, "by way of q");
     const direct = build.send(0, 2, "direct");
@@ -73,14 +73,14 @@ describe("logical clocks", () => {
     expect(chainText(causalityOf(build.trace()).chain(first, end)!)).toBe("e0 ⇒ m1 ⇒ e4 ⇒ e5");
   });
 
-  it("collect the causal past of an event", () => {
+  it("logical clocks collect the causal past of an event", () => {
     const { build, heard, end } = relay();
     const { causalPast } = causalityOf(build.trace());
     expect([...causalPast(heard)].sort()).toEqual([1, 2, 3]);
     expect([...causalPast(end)].sort()).toEqual([0, 1, 2, 3, 5, 6]);
   });
 
-  it("exclude drops and faults from program order", () => {
+  it("logical clocks exclude drops and faults from program order", () => {
     const build = new TraceBuilder(["p", "q"]);
     const partition = build.add("fault", undefined, { name: "partition" });
     const send = build.send(0, 1, "lost");
@@ -99,7 +99,7 @@ describe("logical clocks", () => {
     expect([...causalSlice(build.trace(), [send, later])].sort()).toEqual([0, 1, 2, 3, 4]);
   });
 
-  it("work on a partial trace whose ids have gaps", () => {
+  it("logical clocks work on a partial trace whose ids have gaps", () => {
     const { build, start, heard } = relay();
     const trace = build.trace();
     const slice: Trace = { header: trace.header, events: trace.events.filter(({ id }) => id !== 0 && id !== 4) };
@@ -137,7 +137,7 @@ const closure = ({ events }: Trace): ReadonlySet<string> => {
 };
 
 describe("logical clocks of random runs", () => {
-  it("agree with the definition of happened-before, and yield connected chains", () => {
+  it("logical clocks of random runs agree with the definition of happened-before, and yield connected chains", () => {
     fc.assert(
       fc.property(runs, (trace) => {
         const pairs = closure(trace);

@@ -48,7 +48,7 @@ describe("a condensed run", () => {
     expect(trace.events.map(({ node, peer }) => node === peer)).toEqual(new Array(16).fill(false));
   });
 
-  it("is unchanged if it is short", () => {
+  it("leaves a short run unchanged", () => {
     const trace = beating(5).trace();
     expect(condense(trace).trace.events).toEqual(trace.events);
   });

@@ -12,7 +12,7 @@ describe("the text of a message", () => {
     ["hello", '"hello"'],
     [[1, 2], "[1, 2]"],
     [{}, "{}"],
-  ])("of %j is %s", (message, text) => {
+  ])("the text of %j is %s", (message, text) => {
     expect(messageText(message, 60)).toBe(text);
   });
 

@@ -14,7 +14,7 @@ describe("the summary of a run with a violation", () => {
   const clause = `process p1 decides "<b>", which process p0 did not propose in event ${call}`;
   const saved = withViolation(build.trace(), { property: "C2", kind: "safety", clause, events: [answer] });
 
-  it("has the escaped violation text as its title, even after a round trip through a file", () => {
+  it("the title is the escaped violation text, even after a round trip through a file", () => {
     const picture = exportSvg(readTrace(writeTrace(saved)));
     const sentence = "Process p1 decides &quot;&lt;b&gt;&quot;, which process p0 did not propose in event 0.";
     expect(picture).toContain(`<title>${sentence}</title>`);
@@ -49,7 +49,7 @@ describe("the summary of a run without a violation", () => {
     expect(trace.events.filter(({ kind }) => kind === "answer")).toHaveLength(15);
   });
 
-  it("is split into strips, each with the lane names, if it is too wide for a slide", () => {
+  it("a summary too wide for a slide is split into strips, each with the lane names", () => {
     const long = new TraceBuilder(["p0", "p1"]);
     for (let round = 0; round < 20; round++) long.deliver(long.send(round % 2, 1 - (round % 2), "x".repeat(round + 1)));
     const picture = exportSvg(long.trace());

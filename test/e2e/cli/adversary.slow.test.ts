@@ -20,7 +20,7 @@ const report = async (...args: readonly string[]): Promise<Report> =>
 const diagramIn = (text: string): string => /\n( +# +ms[\s\S]+?)\n\n/.exec(text)?.[1] ?? "";
 
 describe("an adversary that keeps Paxos undecided", () => {
-  it("is replayed with the same schedule and the same hash", async () => {
+  it("the adversary's run against Paxos replays with the same schedule and hash", async () => {
     const { stdout, status } = await quorateHere(["run", "consensus/flp", "--runs", "5"]);
     expect(status).toBe(1);
     expect(stdout).toContain("Termination (C1): violated by an adversary's schedule, in none of 5");
@@ -32,7 +32,7 @@ describe("an adversary that keeps Paxos undecided", () => {
     expect(diagramIn(again.stdout)).toBe(diagramIn(stdout));
   });
 
-  it("cannot prevent a decision with a failure detector, and that run replays too", async () => {
+  it("the adversary cannot prevent a decision with a failure detector, and that run replays too", async () => {
     const { adversary, verdicts } = await report("run", "consensus/flp", "--set", "wayOut=detector", "--runs", "5");
     expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds", "holds", "holds", "holds"]);
     expect(adversary!.text).toMatch(/^The adversary loses\..* p0, p1 and p2 decide 0 within \d+ steps\.$/);
@@ -40,7 +40,7 @@ describe("an adversary that keeps Paxos undecided", () => {
   });
 
   it.each(["consensus/paxos", "consensus/paxos-led", "consensus/raft-figure-2", "commit/total-order"])(
-    "is mentioned in the verdicts of %s only with asynchronous timing",
+    "the verdicts of %s mention the adversary only under asynchronous timing",
     async (id) => {
       const named = async (timing: string): Promise<readonly unknown[]> =>
         (await report("run", id, "--timing", timing, "--runs", "40")).verdicts.flatMap(
@@ -51,7 +51,7 @@ describe("an adversary that keeps Paxos undecided", () => {
     },
   );
 
-  it("is named in the matrix", async () => {
+  it("the matrix for Paxos notes that an adversary can prevent consensus", async () => {
     const { stdout } = await quorateHere(["matrix", "consensus/paxos", "--seconds", "200", "--markdown", "--no-cache"]);
     expect(stdout).toMatch(
       /asynchronous: holds under random schedules \([\d,]+ seeds?\), but an adversary's can prevent consensus: `npx quorate run consensus\/flp`/,

@@ -50,13 +50,13 @@ describe("cluster commands with invalid input", () => {
       ["up", "--data", join(folder, "new"), "--machine", join(folder, "empty.mjs")],
       /empty\.mjs exports no state machine/,
     ],
-  ])("%j", async (args, sentence) => {
+  ])("%j is refused in one sentence", async (args, sentence) => {
     const said = await refusalOf(...args);
     expect(said).toMatch(sentence);
     expect(isOneSentence({ status: 64, stdout: "", stderr: said })).toBe(true);
   });
 
-  it("leave no files behind", () => {
+  it("refused commands leave no files behind", () => {
     expect(readdirSync(full)).toEqual(["letter.txt"]);
     expect(readdirSync(join(folder, "new"))).toEqual([]);
   });
@@ -68,7 +68,7 @@ describe("cluster commands with invalid input", () => {
     [["kv", "putt", "a", "b"], /unknown command 'putt'\n\(Did you mean put\?\)/],
     [["kv", "put", "a", "b", "--timeout", "0"], /a number of seconds above 0/],
     [["serve"], /required option '--config <FILE>' not specified/],
-  ])("usage: %j", async (args, sentence) => {
+  ])("%j is refused with a usage error", async (args, sentence) => {
     expect(await refusalOf(...args)).toMatch(sentence);
   });
 
@@ -101,7 +101,7 @@ describe("cluster commands with invalid input", () => {
     [{ ...replica, quotaByte: 1 }, /unknown field quotaByte; the fields here are/],
     [{ ...replica, machine: "none.mjs" }, /none\.mjs cannot be loaded/],
     [{ ...replica, machine: "empty.mjs" }, /empty\.mjs exports no state machine/],
-  ])("replica config file: %j", async (content, sentence) => {
+  ])("serve refuses the replica config %j with the reason", async (content, sentence) => {
     const file = join(folder, "replica.json");
     writeFileSync(file, typeof content === "string" ? content : JSON.stringify(content));
     expect(await refusalOf("serve", "--config", file)).toMatch(sentence);

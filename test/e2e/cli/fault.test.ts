@@ -118,7 +118,7 @@ describe("an internal error", () => {
     expect(rest).toEqual([""]);
   });
 
-  it("does not occur in the unmodified copy", () => {
+  it("the same command exits with 0 if no internal error is injected", () => {
     const main = join(dist, "cli", "main.js");
     expect(spawnSync(process.execPath, [main, ...run]).status).toBe(0);
   });

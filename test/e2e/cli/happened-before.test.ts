@@ -32,7 +32,7 @@ describe("quorate happened-before", () => {
     expect(ordered.join(" ")).toBe("ab ac ad af bc bd bf cd cf df ef");
   });
 
-  it("prints the chain, also for the reverse question", async () => {
+  it("prints the causal chain between two events, in whichever order they are given", async () => {
     expect((await ask(a, f)).stdout).toMatch(/^Yes.*2 messages.*A +sends.*B +receives.*B +sends.*C +receives/s);
     expect((await ask(f, a)).stdout).toMatch(/^No, the reverse.*2 messages/);
     expect(JSON.parse((await ask(a, e, "--json")).stdout)).toMatchObject({ relation: "concurrent", chain: [] });

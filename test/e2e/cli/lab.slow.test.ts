@@ -39,7 +39,7 @@ const isOf = (type: string, range: readonly unknown[], value: unknown): boolean 
 };
 
 describe("quorate lab", () => {
-  it("takes several words without quotes", async () => {
+  it("accepts a search of several words without quotes", async () => {
     expect((await quorateHere(["lab", "two", "generals"])).stdout).toContain("generals/two");
   });
 
@@ -121,7 +121,7 @@ describe("help and version", () => {
     expect((await quorateHere(["help", "kv", "put"])).stdout).toMatch(/^Usage: quorate kv put/);
   });
 
-  it("names every command", async () => {
+  it("help lists every command", async () => {
     const { stdout } = await quorateHere(["--help"]);
     for (const name of commands) expect(stdout).toContain(`\n  ${name}`);
   });
@@ -143,7 +143,7 @@ describe("quorate export", () => {
     ["mermaid", /^sequenceDiagram/],
     ["perfetto", /"traceEvents":/],
     ["svg", /^<svg /],
-  ])("to %s, on stdout and in a file", async (format, beginning) => {
+  ])("quorate export writes %s to stdout and to a file", async (format, beginning) => {
     if (!existsSync(trace)) await quorateHere(["run", "links/perfect", "--runs", "1", "--trace", trace]);
     const { status, stdout } = await quorateHere(["export", trace, "--to", format]);
     expect(status).toBe(0);
@@ -172,7 +172,7 @@ describe("quorate export", () => {
     ["a truncated first line", '{"format":"quorate-trace","ver', /line 1: the line is truncated/],
     ["a newer version", '{"format":"quorate-trace","version":999}\n', /line 1: .*version/],
     ["nothing", "", /empty/],
-  ])("refuses %s with one sentence", async (_what, text, sentence) => {
+  ])("quorate export refuses %s with one sentence", async (_what, text, sentence) => {
     const path = join(folder, "bad.jsonl");
     writeFileSync(path, text);
     const finished = await quorateHere(["export", path, "--to", "svg"]);
@@ -181,7 +181,7 @@ describe("quorate export", () => {
     expect(isOneSentence(finished)).toBe(true);
   });
 
-  it("refuses an unusable path and an unknown format", async () => {
+  it("quorate export refuses an unusable path and an unknown format", async () => {
     expect((await quorateHere(["export", join(folder, "none"), "--to", "svg"])).stderr).toMatch(
       /there is no such file/,
     );
@@ -211,7 +211,7 @@ describe("quorate matrix", () => {
     readonly replay?: string;
   }
 
-  it("holds in the claimed model, finds violations in weaker ones, and caches by code version", async () => {
+  it("quorate matrix passes the claimed model, finds violations in weaker ones, and caches by code version", async () => {
     const { cells } = await json<{ cells: Cell[] }>("matrix", "links/perfect", "--seconds", "200");
     expect(cells.map(({ model: { network, nodes, timing } }) => [network, nodes, timing].join(" "))).toEqual([
       "fair-loss crash-stop asynchronous",
@@ -231,7 +231,7 @@ describe("quorate matrix", () => {
     expect(again.cells).toEqual(cells);
   });
 
-  it("reports cells that it had no time for as unknown, and exits with 2", async () => {
+  it("quorate matrix reports cells that it had no time for as unknown, and exits with 2", async () => {
     const { status, stdout } = await quorateHere(["matrix", "--seconds", "0.001", "--no-cache", "--json"], { env });
     expect(status).toBe(2);
     const { cells } = JSON.parse(stdout) as { cells: Cell[] };
@@ -239,7 +239,7 @@ describe("quorate matrix", () => {
     expect(cells.some(({ verdict, strength }) => verdict === "unknown" && strength.runs === 0)).toBe(true);
   });
 
-  it("prints a Markdown table with --markdown", async () => {
+  it("quorate matrix prints a Markdown table with --markdown", async () => {
     const { stdout, status } = await quorateHere(["matrix", "links/perfect", "--markdown", "--seconds", "200"], {
       env,
     });
@@ -249,7 +249,7 @@ describe("quorate matrix", () => {
 });
 
 describe("quorate mutants", () => {
-  it("finds a known bug and does not report an equivalent mutant", async () => {
+  it("quorate mutants finds a known bug and does not report an equivalent mutant", async () => {
     const bug = mutants.find(({ id }) => id === "paxos/P1")!;
     const none = mutants.find(({ id }) => id === "paxos/P5e")!;
     const { status, stdout } = await quorateHere(["mutants", bug.id, none.id, "--search", "seeds", "--json"], { env });
@@ -269,7 +269,7 @@ describe("quorate mutants", () => {
     ]);
   });
 
-  it("exits with 2 if time runs out before a bug is found", async () => {
+  it("quorate mutants exits with 2 if time runs out before a bug is found", async () => {
     const { status, stdout } = await quorateHere(["mutants", "--seconds", "0.001", "--no-cache"], { env });
     expect(status).toBe(2);
     expect(stdout).toContain("not reached");
@@ -277,7 +277,7 @@ describe("quorate mutants", () => {
 });
 
 describe("a command in a clone", () => {
-  it("reuses an up-to-date build", () => {
+  it("a command in a clone reuses an up-to-date build", () => {
     const root = fileURLToPath(new URL("../../..", import.meta.url));
     const bin = join(root, "bin", "quorate.mjs");
     const builtAt = (): number => statSync(join(root, "dist", ".stamp")).mtimeMs;
@@ -289,7 +289,7 @@ describe("a command in a clone", () => {
 });
 
 describe("quorate demo", () => {
-  it("shows a protocol that holds and the same one with a known bug", () => {
+  it("quorate demo shows a protocol that holds and the same one with a known bug", () => {
     const { status, stdout } = quorate(["demo"]);
     expect(stdout).toMatch(
       /✔ Agreement \(C4\): no violation[\s\S]*known bug[\s\S]*✘ Agreement \(C4\): violated[\s\S]*\(C4\) is violated\.[\s\S]*Next steps/,

@@ -20,12 +20,12 @@ ${quotingScenario.replace("violated(words", 'violated(load("./late.cjs")')}`,
   return quorate([command, "mine.ts", "--json", "--workers", "1", ...options], { cwd, env }).stdout;
 };
 
-it("matrix caches no verdict on code that was required during the search", () => {
+it("matrix does not reuse a cached verdict after a file loaded by require() during the search has changed", () => {
   for (const reason of ["old reason", "new reason"])
     expect(outputWith(reason, "matrix", "--shard", "1/100")).toContain(reason);
 });
 
-it("merge refuses shards only if they required different code", () => {
+it("merge refuses shards only if they loaded different code by require()", () => {
   const shard = (reason: string, part: string) => outputWith(reason, "run", "--runs", "200", "--shard", part);
   writeFiles(cwd, { first: shard("old", "1/2"), same: shard("old", "2/2"), changed: shard("new", "2/2") });
   expect(quorate(["merge", "first", "same"], { cwd }).status).toBe(1);
@@ -48,7 +48,7 @@ export const { words } = createRequire(import.meta.url)("./outer.mjs");`,
   expect(quorate(["merge", "first", "changed"], { cwd }).status).toBe(64);
 });
 
-it("the hash changes if an alias points to another of the loaded files", async () => {
+it("the code hash changes if an import alias is pointed at another loaded file", async () => {
   const hashWith = (target: string) => {
     writeFiles(cwd, {
       "alias/package.json": JSON.stringify({ imports: { "#rule": target } }),

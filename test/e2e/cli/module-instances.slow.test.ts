@@ -24,7 +24,7 @@ describe.each([
   ["a replica", asReplica],
   ["a simulation", ["run"]],
 ])("in %s", (_, args) => {
-  it.each(["mjs", "ts"])("computed imports and require share each .%s module", (end) => {
+  it.each(["mjs", "ts"])("computed import() and require() load one instance of each .%s module", (end) => {
     const plugin = `import { add } from "./count.${end}"; add();`;
     const files = {
       [`main.${end}`]: `${requiring} import { count } from "./count.${end}";
@@ -40,7 +40,7 @@ const result = [count, require("./count.${end}").count];`,
     expect(messagesOf(args, files)).toContain("<3,3>");
   });
 
-  it("import and require share CommonJS and JSON, also by names that Node does not detect", () => {
+  it("import and require share one instance of CommonJS and JSON modules, even for exports that Node cannot detect", () => {
     const files = {
       "main.ts": `${requiring} import { a, b as c } from "./a.cjs"; import typed from "./b.cts";
 import json, { list } from "./c.json";
@@ -55,7 +55,7 @@ const result = [a === require("./a.cjs").a, c, typed === require("./b.cts"), jso
   });
 });
 
-it("re-exports types without `type`, and keeps the values beside them live", () => {
+it("a type can be re-exported without `type`, and values in the same export stay live bindings", () => {
   const files = {
     "main.ts": 'import { count, add } from "./index"; add(); const result = count;',
     "index.ts": 'export { Shape as Form, count, add } from "./all";',
@@ -66,7 +66,7 @@ it("re-exports types without `type`, and keeps the values beside them live", () 
 });
 
 describe("a state machine of release 0.2.0", () => {
-  it("in JavaScript runs exactly as in Node, even without esbuild", () => {
+  it("a JavaScript state machine of 0.2.0 runs exactly as in Node, even without esbuild", () => {
     const files = {
       "main.mjs": `import sloppy from "./sloppy.cjs"; import one from "./a.mjs?1"; import two from "./a.mjs?2";
 let early; try { early = late; } catch (error) { early = error.name; } const late = 1;
@@ -78,7 +78,7 @@ const result = [sloppy, one === two, early, typeof require, (a)=>a+0x1];`,
     expect(messages).toContain("<8,false,ReferenceError,undefined,(a)=>a+0x1>");
   });
 
-  it("keeps its class fields whatever tsconfig.json says, with a warning", () => {
+  it("a state machine of 0.2.0 keeps its class fields whatever tsconfig.json says, with a warning", () => {
     const messages = messagesOf(asReplica, {
       "main.ts": "class State { owner?: string }\nexport const result = Object.keys(new State());",
       "tsconfig.json": '{ "compilerOptions": { "target": "es2020" } }',
@@ -87,7 +87,7 @@ const result = [sloppy, one === two, early, typeof require, (a)=>a+0x1];`,
     expect(messages).toContain("main.ts may run differently");
   });
 
-  it("runs an unused import where Node strips types", () => {
+  it("an unused import is executed if this Node version strips types", () => {
     const messages = messagesOf(asReplica, {
       "main.ts": 'import { unused } from "./plugin.ts"; import { result } from "./list.ts";',
       "plugin.ts": 'import { result } from "./list.ts"; export const unused = result.push("ran");',
@@ -145,7 +145,7 @@ describe("a replica's loader", () => {
   it.each([
     ["require('node:os')", false],
     ["__dirname", !stripsTypes],
-  ])("warns only of CommonJS names that the file does not declare: %s", (use, warns) => {
+  ])("warns about a CommonJS name only if the file does not declare it: %s", (use, warns) => {
     const messages = messagesOf(asReplica, { "main.ts": `${requiring} export const result = Boolean(${use});` });
     expect(messages).toContain("<true>");
     expect(messages.includes("uses names of CommonJS")).toBe(warns);

@@ -18,7 +18,7 @@ describe("quorate play", () => {
     expect(situations.length).toBe(raftSituations.length);
   });
 
-  it("runs a scripted scenario as text or as a diagram, and writes its trace", async () => {
+  it("quorate play runs a scripted scenario as text or as a diagram, and writes its trace", async () => {
     const file = join(folder, "prevote.jsonl");
     const { status, stdout } = await quorateHere(["play", "raft/prevote", "--trace", file]);
     expect(status).toBe(0);

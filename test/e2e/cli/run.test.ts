@@ -132,7 +132,7 @@ describe("quorate run", () => {
 describe("quorate replay", () => {
   const violated = report(...forgetful).verdicts.find(({ property }) => property === "PL2")!;
 
-  it("reproduces the original verdict, with the same hash each time", () => {
+  it("quorate replay reproduces the original verdict, with the same hash each time", () => {
     const first = report("replay", violated.replay!);
     expect(first).toMatchObject({ scenario: "links/perfect", runs: 1 });
     const again = first.verdicts.find(({ property }) => property === "PL2")!;
@@ -140,7 +140,7 @@ describe("quorate replay", () => {
     expect(report("replay", violated.replay!).hash).toBe(first.hash);
   });
 
-  it("refuses a string from another code version, unless --anyway is given", async () => {
+  it("quorate replay refuses a string from another code version, unless --anyway is given", async () => {
     const { parseReplay, replayString } = await import("../../../src/simulate/index.ts");
     const other = replayString({ ...parseReplay(violated.replay!), code: "0123456789ab" });
     const refused = await quorateHere(["replay", other]);
@@ -158,7 +158,7 @@ describe("quorate replay", () => {
     ["q1:AAAA", /damaged or truncated/],
     ["q1:####", /but found "#"/],
     [violated.replay!.slice(0, 60), /damaged or truncated/],
-  ])("refuses %s with one sentence", async (string, sentence) => {
+  ])("quorate replay refuses %s with one sentence", async (string, sentence) => {
     const finished = await quorateHere(["replay", string]);
     expect(finished.status).toBe(64);
     expect(finished.stderr).toMatch(sentence);

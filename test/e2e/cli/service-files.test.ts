@@ -57,24 +57,24 @@ const runAndStop = async ([program = "", ...rest]: readonly string[]): Promise<n
 };
 
 describe("the documented systemd unit", () => {
-  it("starts a replica that stops cleanly at SIGTERM", async () => {
+  it("the systemd unit starts a replica that stops cleanly at SIGTERM", async () => {
     expect(await runAndStop(settingOf(unit, "ExecStart", "=").split(" "))).toBe(0);
   });
 
-  it("restarts a replica unless its exit code indicates a permanent error", () => {
+  it("the systemd unit restarts a replica unless its exit code indicates a permanent error", () => {
     expect(settingOf(unit, "RestartPreventExitStatus", "=").split(" ").map(Number)).toEqual(permanentExitCodes);
     expect(settingOf(unit, "Restart", "=")).toBe("on-failure");
     expect(settingOf(unit, "StartLimitIntervalSec", "=")).toBe("0");
   });
 
-  it("starts at boot, after the network, in a dedicated working directory", () => {
+  it("the systemd unit starts at boot, after the network, in a dedicated working directory", () => {
     expect(settingOf(unit, "After", "=")).toBe("network-online.target");
     expect(settingOf(unit, "Wants", "=")).toBe("network-online.target");
     expect(settingOf(unit, "WantedBy", "=")).toBe("multi-user.target");
     expect(settingOf(unit, "WorkingDirectory", "=")).toBe("/var/lib/orders");
   });
 
-  it("matches the page's table of exit codes", () => {
+  it("the systemd unit matches the documented table of exit codes", () => {
     const rows = [...page.matchAll(/^\| (\d+) \| .* \| (leaves it stopped|starts it again) \|$/gm)];
     const stopped = rows.filter(([, , what]) => what === "leaves it stopped").map(([, code]) => Number(code));
     expect(stopped).toEqual([0, ...permanentExitCodes]);
@@ -83,7 +83,7 @@ describe("the documented systemd unit", () => {
 });
 
 describe("the documented container", () => {
-  it("starts a replica without a shell, so that SIGTERM reaches it", async () => {
+  it("the container starts a replica without a shell, so that SIGTERM reaches it", async () => {
     const words = ["ENTRYPOINT", "CMD"].flatMap((name) => JSON.parse(settingOf(container, name, " ")) as string[]);
     expect(await runAndStop(words)).toBe(0);
   });

@@ -28,7 +28,7 @@ describe("a campaign in shards", () => {
     broken = await halves("run broadcast/eager-reliable --bug no-relay --runs 400");
   });
 
-  it("runs each seed once", async () => {
+  it("the shards together run each seed once", async () => {
     expect(holding.map((path) => JSON.parse(readFileSync(path, "utf8")))).toMatchObject([
       { seed: 5, runs: 20 },
       { seed: 25, runs: 21 },
@@ -44,7 +44,7 @@ describe("a campaign in shards", () => {
     expect(await quorateHere(["replay", replay!])).toMatchObject({ status: 1 });
   });
 
-  it("is undecided while a shard is missing", async () => {
+  it("the merged verdict is undecided while a shard is missing", async () => {
     const { status, stderr } = await quorateHere(["merge", holding[0], "--junit", junit]);
     expect([status, stderr]).toEqual([2, expect.stringContaining("interrupted: 2.")]);
     expect(readFileSync(junit, "utf8")).toContain('failures="0" errors="1"');
@@ -53,7 +53,7 @@ describe("a campaign in shards", () => {
   it.each([
     ["SIGTERM", 143],
     ["SIGHUP", 129],
-  ] as const)("keeps the runs of a shard that gets %s", async (signal, exitCode) => {
+  ] as const)("a shard that is stopped by %s still reports its completed runs", async (signal, exitCode) => {
     const { status, stdout } = await interruptedSearch(
       "run links/perfect --runs 100000000 --workers 1 --shard 1/1 --json".split(" "),
       signal,
@@ -63,19 +63,19 @@ describe("a campaign in shards", () => {
     expect([runs > 0, missingShards]).toEqual([true, [1]]);
   });
 
-  it.each([0, 500])("is reported although a killed shard wrote only %i bytes", async (bytes) => {
+  it.each([0, 500])("merge reports the other shards' verdict if a killed shard wrote only %i bytes", async (bytes) => {
     const torn = save(readFileSync(broken[1]).subarray(0, bytes));
     const stderr = expect.stringContaining(`${torn} is empty or truncated`);
     expect(await quorateHere(["merge", torn, broken[0]])).toMatchObject({ status: 1, stderr });
     expect(await quorateHere(["merge", torn, holding[0]])).toMatchObject({ status: 2, stderr });
   });
 
-  it("is found by a pattern that the shell did not expand", async () => {
+  it("merge finds shard files by a pattern that the shell did not expand", async () => {
     for (const [at, path] of holding.entries()) writeFileSync(join(folder, `shard (${at}).json`), readFileSync(path));
     expect(await jsonOf("merge", join(`${folder}*`, "shard (?).*"))).toMatchObject({ runs: 41 });
   });
 
-  it("is read as PowerShell saves it", async () => {
+  it("merge reads shard files as PowerShell saves them", async () => {
     const saved = save(Buffer.from(`\ufeff${readFileSync(holding[0], "utf8").replaceAll("\n", "\r\n")}`, "utf16le"));
     expect(await quorateHere(["merge", saved, holding[1]])).toMatchObject({ status: 0 });
   });
@@ -87,7 +87,7 @@ describe("a campaign in shards", () => {
     ["not the result of a shard", () => ["merge", save("null")]],
     ["the file is empty", () => ["merge", save("")]],
     ["--runs with at least 20", () => ["run", "links/perfect", "--shard", "1/2"]],
-  ])("is refused: %s", async (reason, args) => {
+  ])("merge refuses invalid input: %s", async (reason, args) => {
     const finished = await quorateHere(args());
     expect(finished).toMatchObject({ status: 64, stderr: expect.stringContaining(reason) });
     expect(isOneSentence(finished)).toBe(true);
@@ -108,7 +108,7 @@ it("merges the shards of a matrix into a table with each cell once", async () =>
   expect((await quorateHere(["merge", shards[1]])).stdout).toContain("links/fifo");
 });
 
-it("keeps text from a history as text in JUnit XML", async () => {
+it("escapes markup from a history in JUnit XML", async () => {
   const events = ["invoke", "ok"].map((type) => ({
     process: 0,
     type,

@@ -30,7 +30,7 @@ const refusalOf = async (fields: object, peer = "127.0.0.1:0"): Promise<readonly
 };
 
 describe("a replica that cannot start yet exits with 75 and names the cause and the remedy", () => {
-  it("when another process has its port", async () => {
+  it("a replica exits with 75 if another process has its port", async () => {
     const other = createServer().listen(0, "127.0.0.1");
     await once(other, "listening");
     const address = `127.0.0.1:${(other.address() as AddressInfo).port}`;
@@ -42,14 +42,14 @@ describe("a replica that cannot start yet exits with 75 and names the cause and 
     ]);
   });
 
-  it("when its machine does not have its address yet", async () => {
+  it("a replica exits with 75 if its host does not have its address yet", async () => {
     expect(await refusalOf({}, "192.0.2.1:7600")).toEqual([
       75,
       expect.stringContaining("does not have the address 192.0.2.1, or not yet. Wait until its network is up"),
     ]);
   });
 
-  it("when another process holds its directory", async () => {
+  it("a replica exits with 75 if another process holds its directory", async () => {
     const directory = join(folder, "held");
     mkdirSync(directory);
     const lock = await DirectoryLock.take(directory);
@@ -58,7 +58,7 @@ describe("a replica that cannot start yet exits with 75 and names the cause and 
     expect(refusal).toEqual([75, expect.stringContaining(`is in use by process ${process.pid}. Stop it first`)]);
   });
 
-  it("when the clock of its machine is not set yet, but not when its certificate has expired", async () => {
+  it("a replica exits with 75 if the clock is not set yet, but with 64 if its certificate has expired", async () => {
     const { members } = await issueCertificates({ cluster: "orders", directory: folder, members: [0], days: 1 });
     const { authorityFile: authority, certificateFile: certificate, keyFile: key } = members.get(0)!;
     const fields = { security: { kind: "tls", authority, certificate, key } };
@@ -84,7 +84,7 @@ describe("system errors map to an exit code and a remedy", () => {
       /start the replica as its owner/,
     ],
     ["a file in place of the directory", storageError("make", "data", { code: "EEXIST" }), 74, /Name a directory/],
-  ])("%s", (_, error, exitCode, sentence) => {
+  ])("%s gives its exit code and a remedy", (_, error, exitCode, sentence) => {
     expect(failureOf(error)).toEqual({ exitCode, message: expect.stringMatching(sentence) });
   });
 });

@@ -14,7 +14,7 @@ describe("quorate swim", () => {
     expect(beliefs[3]![2]).toBeGreaterThan(beliefs[2]![2]);
   });
 
-  it("lists a member, refuses its port to another, and leaves on a signal", async () => {
+  it("a member is listed as alive, keeps a second member off its port, and leaves on SIGTERM", async () => {
     const { child, finished } = startQuorate(["swim", "join", "--json"]);
     try {
       const { self } = JSON.parse(String((await once(child.stdout!, "data"))[0])) as { self: number };

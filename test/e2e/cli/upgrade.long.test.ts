@@ -17,7 +17,7 @@ const writeCounter = (file: string, step: number): void =>
 
 const run = (line: string) => quorate(line.split(" "), { cwd });
 
-it("replays a wrong upgrade by the printed command, as long as both files are unchanged", () => {
+it("the printed command replays an upgrade violation as long as both files are unchanged", () => {
   writeCounter("old.mjs", 1);
   writeCounter("new.mjs", 2);
   const violated = { status: 1, stdout: expect.stringContaining("Old logs replay the same (UPG1) is violated") };

@@ -64,26 +64,26 @@ beforeAll(() => writeFileSync(join(folder, "words.ts"), 'export const greeting: 
 afterAll(() => rmSync(folder, { recursive: true }));
 
 describe("a protocol file outside the repository", () => {
-  it("runs, with imports from quorate and from a sibling file", () => {
+  it("a protocol file can import from quorate and from a sibling file", () => {
     const { status, stdout, stderr } = quorate(["run", save(source("")), "--runs", "20"], { cwd: folder });
     expect(stderr).toBe("");
     expect(stdout).toMatch(/A ping\nmy\/ping[\s\S]*✔ .*PING\): no violation in 20 random runs/);
     expect(status).toBe(0);
   });
 
-  it("gets an exact verdict from --exhaustive if it is small", async () => {
+  it("a small protocol gets an exact verdict from --exhaustive", async () => {
     const { status, stdout } = await quorateHere(["run", save(source("")), "--exhaustive"]);
     expect(stdout).toMatch(/✔ .*PING\): holds in all \d+ runs?/);
     expect(status).toBe(0);
   });
 
-  it("is undecided, with exit code 2, if its property was never checked", async () => {
+  it("the verdict is undecided, with exit code 2, if the property was never checked", async () => {
     const { status, stdout } = await run(save(source("return")));
     expect(stdout).toMatch(/\? .*PING\): undecided, no case in 20 random runs/);
     expect(status).toBe(2);
   });
 
-  it("that changes a message after sending it is violated in every kind of search, with the line", async () => {
+  it("mutating a sent message is reported with its line in every kind of search", async () => {
     const list = `
 const list: Module<{
   provides: { requests: { ping: () => void }; indications: { pong: (text: string) => void } };
@@ -123,7 +123,7 @@ const list: Module<{
     }
   });
 
-  it("is undecided, not violated, if checking a property times out", async () => {
+  it("the verdict is undecided, not violated, if checking a property times out", async () => {
     const slow = source("").replace("init: () => ({}),", "init: () => ({}), end: () => { for (;;); },");
     const { status, stdout } = await quorateHere(["run", save(slow), "--step-seconds", "1"]);
     expect(stdout).toMatch(
@@ -133,7 +133,7 @@ const list: Module<{
     expect(status).toBe(2);
   });
 
-  it("is undecided in a state search if its workloads cannot be enumerated in time", async () => {
+  it("a state search is undecided if the workloads cannot be enumerated in time", async () => {
     const args = 'args: [], afterMs: Array.from({ length: 100 }, () => draw.below("pause", 100))[0]';
     const many = source("").replace("workload: ()", "workload: (draw)").replace("args: []", args);
     const { status, stdout } = await quorateHere(["explore", save(many), "--seconds", "0.2"]);
@@ -150,7 +150,7 @@ const list: Module<{
       /waits until \["pung"\].*indications seen are pong/,
     ],
     ["a table of handlers", "links: {", "linsk: {", /handlers for "linsk".*Did you mean "links"/],
-  ])("is refused with a suggestion if it misspells %s", async (_what, right, wrong, sentence) => {
+  ])("a file is refused with a suggestion if it misspells %s", async (_what, right, wrong, sentence) => {
     const { status, stderr } = await run(save(source("").replace(right, wrong)));
     expect(stderr).toMatch(sentence);
     expect(status).toBe(64);
@@ -177,14 +177,14 @@ const list: Module<{
     expect((await quorateHere(["replay", ofTheProgram])).stderr).toContain("pass its path too");
   });
 
-  it("is undecided if a declared fault was never injected", async () => {
+  it("the verdict is undecided if a declared fault was never injected", async () => {
     const late = 'plan: [{ kind: "leap-second", at: 500_000 }],\n    workload:';
     const { status, stdout } = await run(save(source("").replace("workload:", late)));
     expect(stdout).toMatch(/\? .*PING\): undecided[\s\S]*faults that were never injected: leap-second/);
     expect(status).toBe(2);
   });
 
-  it("replays only while the file is unchanged, unless --anyway is given", async () => {
+  it("a run replays only while its file is unchanged, unless --anyway is given", async () => {
     const path = save(source("text = 'bye'"));
     const { status, stdout } = await run(path);
     expect(status).toBe(1);
@@ -309,7 +309,7 @@ const list: Module<{
     expect(finished.status).toBe(64);
   });
 
-  it("is refused with a list of supported extensions if it is not a module", async () => {
+  it("a file is refused with a list of supported extensions if it is not a module", async () => {
     const path = join(folder, "settings.json");
     writeFileSync(path, "{}");
     const finished = await run(path);
@@ -320,7 +320,7 @@ const list: Module<{
     expect(finished.status).toBe(64);
   });
 
-  it("needs #NAME if it exports several scenarios", async () => {
+  it("a file that exports several scenarios needs #NAME", async () => {
     const path = save(source("").concat("export const other: AnyScenario = pingScenario;\n"));
     expect((await run(path)).stderr).toMatch(
       /exports several scenarios: add #NAME to the path, one of other, pingScenario/,
@@ -330,7 +330,7 @@ const list: Module<{
 });
 
 describe("a file in place of a scenario id", () => {
-  it("quorate lab describes it", async () => {
+  it("quorate lab describes a scenario file", async () => {
     const path = save(source(""));
     const { status, stdout } = await quorateHere(["lab", path]);
     expect(stdout).toMatch(
@@ -418,7 +418,7 @@ describe("a file in place of a scenario id", () => {
 });
 
 describe("without esbuild", () => {
-  it("the command names the remedy and exits with 69", () => {
+  it("without esbuild, the command names the remedy and exits with 69", () => {
     const installed = join(folder, "installed", "node_modules");
     mkdirSync(join(installed, "quorate"), { recursive: true });
     for (const part of ["dist", "package.json"])

@@ -25,7 +25,7 @@ const expectChanged = async (replay: string, files: Files): Promise<void> =>
   expect((await quorateHere(["replay", replay, project(files)])).stderr).toContain("mine.ts has changed");
 
 describe("a user's project", () => {
-  it("loads as under tsx; its hash covers packages, and ignores its folder and line ends", async () => {
+  it("a project loads as with tsx, and its hash covers packages but not its location or line endings", async () => {
     const { clause, replay } = await violationOf(project(ordinaryProject));
     expect(clause).toBe(ordinaryWords);
     const onWindows = Object.entries(ordinaryProject).map(([path, text]) => [path, text.replaceAll("\n", "\r\n")]);
@@ -74,12 +74,15 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
     expect((await violationOf(path)).clause).toContain("no (words.ts:4)");
   });
 
-  it.each(["run", "explore", "lab"])("%s shows its escape sequences as text", async (command) => {
-    const words = JSON.stringify("a\u001b[2J\u001b[31m\u009b\u0007\rb");
-    const { stdout } = await quorateHere([command, project({ "words.ts": `export const words = ${words};` })]);
-    expect(stdout).toContain("a\\u001b[2J");
-    expect(stdout).not.toMatch(/[^\P{Cc}\n]/u);
-  });
+  it.each(["run", "explore", "lab"])(
+    "quorate %s prints a project's escape sequences as plain text",
+    async (command) => {
+      const words = JSON.stringify("a\u001b[2J\u001b[31m\u009b\u0007\rb");
+      const { stdout } = await quorateHere([command, project({ "words.ts": `export const words = ${words};` })]);
+      expect(stdout).toContain("a\\u001b[2J");
+      expect(stdout).not.toMatch(/[^\P{Cc}\n]/u);
+    },
+  );
 
   it("on a terminal, escapes the project's escape sequences but keeps the report's colours", () => {
     const env = {

@@ -22,13 +22,13 @@ const eight: readonly {
 describe.each(eight)("$id runs unchanged on four hosts", ({ id, small, stop }) => {
   const scenario = findScenario(id)!;
 
-  it("the simulator", () => {
+  it("the protocol runs in the simulator", () => {
     const result = runOnce(prepare(scenario), { kind: "seed", seed: 1, edits: [] });
     expect(result.violations).toEqual([]);
     expect(result.events).toBeGreaterThan(0);
   });
 
-  it("the exhaustive search", () => {
+  it("the protocol runs in the exhaustive search", () => {
     const prepared = prepare(scenario, small);
     const { verdicts, runs } = runCampaign(prepared, {
       exhaustive: true,
@@ -41,13 +41,13 @@ describe.each(eight)("$id runs unchanged on four hosts", ({ id, small, stop }) =
     expect(verdicts.filter(({ verdict }) => verdict === "violated")).toEqual([]);
   });
 
-  it("the bare host, on TCP and files", async () => {
+  it("the protocol runs on the bare host, with TCP and files", async () => {
     const run = await runOnSockets(prepare(scenario), stop === undefined ? 8_000 : 2_500, stop);
     expect(run.violations).toEqual([]);
     expect(run.answers).toBeGreaterThan(0);
   });
 
-  it("the durable host, with sessions and a write-ahead log", async () => {
+  it("the protocol runs on the durable host, with sessions and a write-ahead log", async () => {
     const kind = id === "consensus/paxos" || id === "registers/abd" ? "durable, over TLS" : "durable";
     const run = await runOnSockets(prepare(scenario), stop === undefined ? 8_000 : 2_500, stop, kind);
     expect(run.violations).toEqual([]);

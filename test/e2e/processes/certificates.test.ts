@@ -46,7 +46,7 @@ const untilRefused = async (port: number, files: CertificateFiles): Promise<void
 };
 
 describe("certificates of replica processes and their clients", () => {
-  it("are refused with a reason if they have the wrong cluster, member or CA, or have expired", async () => {
+  it("certificates are refused with a reason if they have the wrong cluster, member or CA, or have expired", async () => {
     await using processes = await ReplicaProcesses.start();
     const { clusterFile, directory } = processes.cluster;
     const cluster = readClusterFile(clusterFile);

@@ -79,7 +79,7 @@ it("a lease survives an election, and expires after its holder dies", async () =
   expect(await watch[Symbol.asyncIterator]().next()).toMatchObject({ value: { kind: "delete" } });
 });
 
-it("the late write of a paused lock holder is refused by its token", async () => {
+it("the late write of a paused lock holder is refused because of its fencing token", async () => {
   const { child, token, write } = await startHolder("paused", 2_000);
   child.kill("SIGSTOP");
   const late = write();

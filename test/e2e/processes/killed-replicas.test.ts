@@ -38,7 +38,7 @@ beforeAll(async () => {
 afterAll(() => processes[Symbol.asyncDispose]());
 
 describe("replicas as processes", () => {
-  it("lose no acknowledged write when each is killed in turn under load, and converge to one state", async () => {
+  it("replicas lose no acknowledged write when each is killed in turn under load, and converge to one state", async () => {
     await using client = await processes.client();
     let isOver = false;
     const written = Array.from({ length: writers }, (_, writer) => putAll(client, writer, () => isOver));
@@ -58,7 +58,7 @@ describe("replicas as processes", () => {
     expect(new Set(reports.map(({ stateHash }) => stateHash)).size).toBe(1);
   });
 
-  it("are shown as unreachable by `status` while paused", () => {
+  it("replicas are shown as unreachable by `status` while paused", () => {
     const { directory } = processes.cluster;
     const paused = processes.pidOf(2);
     process.kill(paused, "SIGSTOP");
@@ -70,7 +70,7 @@ describe("replicas as processes", () => {
     }
   });
 
-  it("refuse a data directory that is in use, or belongs to another member or cluster", async () => {
+  it("replicas refuse a data directory that is in use, or belongs to another member or cluster", async () => {
     const second = await processes.refusal(processes.fileOf(0));
     expect(second).toMatchObject({ code: 75 });
     expect(second.output).toContain(`is in use by process ${processes.pidOf(0)}`);
@@ -97,7 +97,7 @@ describe("replicas as processes", () => {
     writeFileSync(file, own);
   });
 
-  it("refuse to start with a corrupt log or a wiped directory", async () => {
+  it("replicas refuse to start with a corrupt log or a wiped directory", async () => {
     const directory = join(processes.cluster.directory, "replica-2");
     damage(directory);
     const damaged = await processes.refusal(processes.fileOf(2));

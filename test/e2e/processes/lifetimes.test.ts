@@ -39,7 +39,7 @@ describe("the replicas of `quorate up`", () => {
   it.each([
     ["quorate up", "SIGKILL", process.execPath, [command, ...args]],
     ["npm start", "SIGTERM", "npm", ["start"]],
-  ] as const)("exit when `%s` is killed with %s", async (_, signal, file, words) => {
+  ] as const)("the replicas of `quorate up` exit when `%s` is killed with %s", async (_, signal, file, words) => {
     const child = await startUntil(file, words, '"replicas"');
     expect(await replicasThatRun(readLocalCluster(data))).toEqual([0]);
     child.kill(signal);
@@ -48,7 +48,7 @@ describe("the replicas of `quorate up`", () => {
 });
 
 describe("SIGHUP while a replica starts", () => {
-  it("does not kill it, and reloads the certificates once it is up", async () => {
+  it("SIGHUP during startup does not kill a replica, which reloads its certificates once it is up", async () => {
     const directory = join(folder, "hang-up");
     const machine = join(folder, "machine.mjs");
     const certificate = join(directory, "certificates", "member-0.crt");

@@ -38,7 +38,7 @@ const prepareMember = async (
 };
 
 describe("members of a cluster of processes", () => {
-  it("catch up by snapshot, join as learners, are promoted, and are removed", async () => {
+  it("members catch up by snapshot, join as learners, are promoted, and are removed", async () => {
     await using processes = await ReplicaProcesses.start({ snapshotEvery });
     const member = (...args: readonly string[]) => quorate("member", ...args, "--data", processes.cluster.directory);
     await using client = await processes.client();

@@ -28,7 +28,7 @@ const termsOf = async (client: KeyValueClient): Promise<readonly number[]> =>
   [...(await client.connection.status()).values()].flatMap((report) => report?.term ?? []);
 
 describe("four replicas on PBFT, as processes", () => {
-  it("give correct answers with a Byzantine primary, and replace that primary", async () => {
+  it("PBFT replicas give correct answers with a Byzantine primary, and replace that primary", async () => {
     const options: ReplicaServerOptions = {
       configuration: readReplicaConfiguration(processes.fileOf(0)),
       service: replicatedService(keyValueMachine()) as AnyService,
@@ -45,7 +45,7 @@ describe("four replicas on PBFT, as processes", () => {
     expect(Math.max(...(await termsOf(client)))).toBeGreaterThan(0);
   });
 
-  it("keep every acknowledged put when the primary is killed, and let it rejoin", async () => {
+  it("PBFT replicas keep every acknowledged put when the primary is killed, and let it rejoin", async () => {
     await processes.startOne(0);
     await using client = await processes.client();
     // Replica 0 has restarted, which may begin a view change.
@@ -62,7 +62,7 @@ describe("four replicas on PBFT, as processes", () => {
     expect(new Set(reports.map(({ stateHash }) => stateHash)).size).toBe(1);
   });
 
-  it("offer ranges and transactions, and refuse watches, leases and locks", async () => {
+  it("PBFT replicas offer ranges and transactions, and refuse watches, leases and locks", async () => {
     await using client = await processes.client();
     await expectNoCoordination(client, /uses PBFT, and they need Raft/);
   });

@@ -64,7 +64,7 @@ class DroppingProxy {
 }
 
 describe("an expired client session", () => {
-  it("fails a command whose response was lost with an unknown outcome, and does not apply it again", async () => {
+  it("if a session expires after a response is lost, the command fails as unknown and is not applied again", async () => {
     await using processes = await ReplicaProcesses.start({ machine });
     const cluster = readClusterFile(processes.cluster.clusterFile);
     const proxies = await Promise.all(cluster.members.map(({ client }) => DroppingProxy.open(client.port)));

@@ -49,7 +49,7 @@ describe("a backup of the key-value store", () => {
       exportBackup({ ...options, cluster: readClusterFile(local.cluster.clusterFile) }, output),
     );
 
-  it("is a consistent snapshot under concurrent writes, and restores completely into an empty store", async () => {
+  it("a backup is a consistent snapshot under concurrent writes, and restores completely into an empty store", async () => {
     const odd: (readonly [string | Uint8Array, string | Uint8Array])[] = [
       ['\u00e9\n\t"\\', "\ufeffmark"],
       [new Uint8Array([255, 0, 1]), new Uint8Array([128, 10, 13])],
@@ -91,7 +91,7 @@ describe("a backup of the key-value store", () => {
     expect(contentOf(restored.filter(isSteady))).toEqual(contentOf((await client.list("")).filter(isSteady)));
   });
 
-  it("can also be read from the JSON output of `kv get --prefix`", async () => {
+  it("the JSON output of `kv get --prefix` can be read as a backup", async () => {
     const { clusterFile } = local.cluster;
     const entries = await client.list("");
     const printed = await printedBy(() => get("", { cluster: clusterFile, prefix: true, json: true }));
@@ -112,7 +112,7 @@ describe("a backup of the key-value store", () => {
     expect(two.split("\n").map((line) => line.slice(0, 5))).toEqual(["k1\t0 ", "k10\t0", ""]);
   });
 
-  it("of a single value keeps its bytes with --file, --out and --raw", async () => {
+  it("--file, --out and --raw preserve the bytes of a binary value", async () => {
     const { clusterFile: cluster } = local.cluster;
     const bytes = Buffer.from([0, 255, 10, 13, 10]);
     const [from, to] = [join(folder, "value"), join(folder, "copy")];
@@ -125,7 +125,7 @@ describe("a backup of the key-value store", () => {
     await expect(put("binary", undefined, { cluster, file: folder })).rejects.toThrow("cannot be read");
   });
 
-  it("is refused on opening if it is truncated, corrupt, or not a backup", async () => {
+  it("a backup is refused on opening if it is truncated, corrupt, or not a backup", async () => {
     const path = join(folder, "whole");
     await save(path);
     const whole = readFileSync(path, "latin1");
@@ -146,7 +146,7 @@ describe("a backup of the key-value store", () => {
     await expect(openBackup(folder)).rejects.toThrow("not a regular file");
   });
 
-  it("does not restore a lock, which would never expire", async () => {
+  it("a restore omits locks, which would never expire", async () => {
     await client.deleteRange({ prefix: "" });
     const lock = await client.lock("job", { ttlMs: 600_000 });
     await lock.put("kept", "");

@@ -51,7 +51,7 @@ const serverWithRole = ({ servers }: LocalReplicas, role: string): Promise<Repli
   );
 
 describe("the request handler", () => {
-  it("sees the certificate of a native client, in its commands and its operator requests", async () => {
+  it("the handler sees a native client's certificate in its commands and its operator requests", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1, open: false });
     const { ann } = await issueClients(replicas);
     const seen = watchHandlers();
@@ -62,7 +62,7 @@ describe("the request handler", () => {
     for (const kind of ["execute", "status"]) expect(callersOf(seen(kind))).toEqual([clientNamed("ann", "native")]);
   });
 
-  it("sees the certificate of each HTTP caller, whose requests share one in-process connection and session", async () => {
+  it("the handler sees each HTTP caller's certificate, and each caller reuses one in-process connection", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1, open: false });
     const { ann, bob } = await issueClients(replicas);
     const { clientAddress } = await serverWithRole(replicas, "leader");
@@ -77,7 +77,7 @@ describe("the request handler", () => {
     expect(callersOf(seen("query"))).toEqual([clientNamed("bob", "http"), clientNamed("ann", "http")]);
   });
 
-  it("sees the HTTP caller on a follower, also while the leader is replaced", async () => {
+  it("the handler sees the caller of an HTTP request to a follower, also during a leader change", async () => {
     await using replicas = await LocalReplicas.start({ open: false });
     const { ann } = await issueClients(replicas);
     const leader = await serverWithRole(replicas, "leader");
@@ -91,7 +91,7 @@ describe("the request handler", () => {
     expect(seen("execute")[before]!.caller).toEqual(clientNamed("ann", "http"));
   });
 
-  it("sees anonymous callers without TLS", async () => {
+  it("the handler sees anonymous callers without TLS", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     const seen = watchHandlers();
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });

@@ -19,7 +19,7 @@ const restart = async (replicas: LocalReplicas): Promise<void> => {
 };
 
 describe("the certificate of a client", () => {
-  it("is read again when it connects; a half-written one leaves the old pair in use", async () => {
+  it("a client rereads its certificate when it connects, and keeps the old pair if the new one is half-written", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1, open: false });
     const { clusterFile: cluster } = replicas.cluster;
     await using client = await KeyValueClient.open({ cluster, timeoutMs: 30_000 });
@@ -39,7 +39,7 @@ describe("the certificate of a client", () => {
     expect(await client.put("a", "3")).toBe(4);
   });
 
-  it("from another CA is refused, and the replica reports the reason", async () => {
+  it("a client certificate from another CA is refused, and the replica reports the reason", async () => {
     const events: ReplicaEvent[] = [];
     const onEvent = (event: object): void => void events.push(event as ReplicaEvent);
     await using replicas = await LocalReplicas.start({ replicas: 1, open: false, onEvent });

@@ -10,7 +10,7 @@ import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 describe("a client that closes", () => {
-  it("releases its session, so that short-lived clients do not exhaust the session limit", async () => {
+  it("a closing client releases its session, so that short-lived clients do not exhaust the session limit", async () => {
     const service = replicatedService(keyValueMachine(), { limits: { sessionsMax: 2 } }) as AnyService;
     await using replicas = await LocalReplicas.start({ replicas: 1, service });
     const { clusterFile: cluster } = replicas.cluster;
@@ -23,7 +23,7 @@ describe("a client that closes", () => {
     expect(await steady.put("steady", "2")).toBe(23);
   });
 
-  it("reports for each pending command whether it may have happened, and rejects new ones", async () => {
+  it("a closing client reports for each pending command whether it may have happened, and rejects new ones", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     const { clusterFile: cluster } = replicas.cluster;
     const client = await KeyValueClient.open({ cluster });
@@ -40,7 +40,7 @@ describe("a client that closes", () => {
     expect([await other.get("kept"), await other.get("late")]).toEqual([null, null]);
   });
 
-  it("lets pending calls finish within drainMs, and still closes if no replica answers", async () => {
+  it("a closing client lets pending calls finish within drainMs, and still closes if no replica answers", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     const { clusterFile: cluster } = replicas.cluster;
     const client = await KeyValueClient.open({ cluster });
@@ -58,7 +58,7 @@ describe("a client that closes", () => {
   });
 });
 
-it("calls that share a signal share one listener: Node warns of more than ten", async () => {
+it("twenty calls that share an abort signal add only one listener to it", async () => {
   await using replicas = await LocalReplicas.start({ replicas: 1 });
   const { signal } = new AbortController();
   await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile, signal });

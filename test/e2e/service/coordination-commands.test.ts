@@ -25,7 +25,7 @@ const txn = (content: string | Buffer) => {
 };
 
 describe("the command line", () => {
-  it("runs one branch of a transaction from a UTF-16 file", async () => {
+  it("a transaction read from a UTF-16 file runs one branch", async () => {
     const claim = `{ "if": [{ "key": "owner", "exists": false }],\r
       "then": [{ "put": "owner", "value": "ä" }],\r
       "else": [{ "if": [{ "key": "owner", "version": 2, "is": "<" }], "then": [{ "get": "o", "prefix": true }] }] }`;
@@ -35,7 +35,7 @@ describe("the command line", () => {
     expect(status).toBe(1);
   });
 
-  it("applies nothing of an invalid transaction", async () => {
+  it("an invalid transaction changes nothing", async () => {
     const put = '{ "put": "a", "value": "" }';
     for (const [content, cause] of [
       [`{ "iff": [], "then": [${put}] }`, /unknown field iff/],
@@ -51,7 +51,7 @@ describe("the command line", () => {
     expect(await cluster.client.get("a")).toBeNull();
   });
 
-  it("watches and reads the history of a leased key until it is compacted", async () => {
+  it("the history of a leased key can be watched and read until it is compacted", async () => {
     const id = (await run("lease grant 600")).stdout.trim();
     const { revision } = JSON.parse((await run(`kv put a/1 x\ny --lease ${id} --json`)).stdout);
     expect((await run("lease list")).stdout).toBe(`${id}\n`);
@@ -68,13 +68,13 @@ describe("the command line", () => {
     expect((await run("kv watch a --from 999")).status).toBe(64);
   });
 
-  it("deletes a prefix, but not the empty one", async () => {
+  it("kv del --prefix deletes the keys of a prefix, but refuses the empty prefix", async () => {
     for (const key of ["a/1", "a/2", "b"]) await cluster.client.put(key, "");
     expect((await run("kv del --prefix", "")).status).toBe(64);
     expect((await run("kv del a/ --prefix")).stdout).toBe("deleted 2 keys\n");
   });
 
-  it("runs a command only under the lock, with its token, and returns its exit code", async () => {
+  it("quorate lock runs a command while it holds the lock, passes the token, and returns the command's exit code", async () => {
     const first = await cluster.client.lock("job");
     const command = ["--", process.execPath, "-e", `process.exit(process.env.QUORATE_TOKEN > ${first.token} ? 7 : 8)`];
     for (const seconds of [0, 0.1]) expect((await run(`lock job --wait ${seconds}`, ...command)).status).toBe(75);
@@ -84,7 +84,7 @@ describe("the command line", () => {
     expect(await cluster.client.tryLock("job")).not.toBeNull();
   });
 
-  it("ends the command and its children when the lock is lost", async () => {
+  it("quorate lock ends the command and its children when the lock is lost", async () => {
     const { child, finished } = start("lock job --ttl 2", "--", "sh", "-c", "sleep 200 & echo running; wait");
     await once(child.stdout!, "data");
     // The pipe closes only when `sleep` has ended too.
@@ -94,7 +94,7 @@ describe("the command line", () => {
     await closed;
   });
 
-  it("leads until SIGTERM, and then resigns", async () => {
+  it("quorate elect leads until SIGTERM, and then resigns", async () => {
     const { child, finished } = start("elect boss --value a --ttl 600");
     await once(child.stdout!, "data");
     const shown = await run("elect boss --show");

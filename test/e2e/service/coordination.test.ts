@@ -45,7 +45,7 @@ describe("watches and old revisions", () => {
     expect(await firstEvents(watch, 3)).toEqual(["w/a=1", "w/a=2", "w/a=-"]);
   });
 
-  it("compacted and future revisions are typed errors", async () => {
+  it("compacted and future revisions give typed errors", async () => {
     const [first, second] = [await kv.put("c", "1"), await kv.put("c", "2")];
     expect(text((await kv.range("c", { revision: first })).entries[0]?.value)).toBe("1");
     await kv.compact(second);
@@ -58,7 +58,7 @@ describe("watches and old revisions", () => {
     expect(await firstEvents(kv.watch("c", { fromRevision: second }), 1)).toEqual(["c=2"]);
   });
 
-  it("a reader that falls behind its buffer misses nothing", async () => {
+  it("a watch reader that falls behind its buffer misses no event", async () => {
     const watch = kv.watch("large");
     for (let at = 0; at < 8; at++) await kv.put("large", new Uint8Array(1_000_000).fill(at));
     const seen: number[] = [];
@@ -66,13 +66,13 @@ describe("watches and old revisions", () => {
     expect(seen).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   });
 
-  it("a signal ends the loop", async () => {
+  it("an abort signal ends a watch's iteration", async () => {
     expect(await firstEvents(kv.watch("quiet", { signal: AbortSignal.timeout(50) }), 1)).toEqual([]);
   });
 });
 
 describe("transactions", () => {
-  it("return typed results of the branch that ran", async () => {
+  it("transactions return typed results of the branch that ran", async () => {
     const create = kv
       .transaction()
       .if(compare.missing("t"))
@@ -88,7 +88,7 @@ describe("transactions", () => {
     ["lease ended", [op.put("u", "", { lease: 999_999 })]],
     ["future revision", [op.range("u", { revision: 999_999 })]],
     ["too many operations", Array.from({ length: 128 }, () => op.get("u"))],
-  ])("apply nothing if they fail with %s", async (why, rest) => {
+  ])("transactions apply nothing if they fail with %s", async (why, rest) => {
     await expect(
       kv
         .transaction()
@@ -99,7 +99,7 @@ describe("transactions", () => {
     expect(await kv.get("half")).toBeNull();
   });
 
-  it("never widen a range that is empty or misspelled", async () => {
+  it("deleteRange deletes nothing for an empty range, and rejects a misspelt bound", async () => {
     await kv.put("z", "");
     expect(await kv.deleteRange({ from: "a", to: "\0" })).toMatchObject({ deleted: 0 });
     await expect(kv.deleteRange({ from: "a", end: "b" } as never)).rejects.toMatchObject({ code: "ARGUMENT" });
@@ -135,7 +135,7 @@ describe("leases, locks and elections", () => {
     expect(await lock.put("fenced", "")).toBeGreaterThan(lock.token);
   });
 
-  it("names with slashes are independent, and a revoked holder is notified", async () => {
+  it("the locks n and n/1 are independent, and a holder is notified when its lease is revoked", async () => {
     const inner = await kv.lock("n/1", long);
     expect(await kv.tryLock("n", long)).not.toBeNull();
     await Promise.all([once(inner.signal, "abort"), kv.leases.revoke(inner.lease)]);

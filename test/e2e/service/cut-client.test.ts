@@ -13,7 +13,7 @@ const proxied = async (clusterFile: string) => {
 };
 
 describe("a client that is cut off from the leader", () => {
-  it("is served through a follower, and still after the network heals", async () => {
+  it("a client cut off from the leader is served through a follower, and also after the network heals", async () => {
     await using replicas = await LocalReplicas.start();
     const { proxies, cluster } = await proxied(replicas.cluster.clusterFile);
     const marks = new Set<string>();

@@ -66,7 +66,7 @@ describe("deprecated options", () => {
     await expect.poll(leader, { timeout: 30_000 }).not.toBeNull();
   });
 
-  it("pbft wraps the links and the replica", async () => {
+  it("the pbft option of serve wraps the peer links and the replica", async () => {
     const directory = join(temporaryDirectory(), "data");
     const { replicaFiles } = await makeLocalCluster({
       directory,

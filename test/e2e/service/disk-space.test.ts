@@ -15,7 +15,7 @@ const files = filesWith(nodeFiles, (file) => ({
 }));
 
 describe("a replica whose disk is nearly full", () => {
-  it("refuses writes, keeps serving reads, and accepts writes again once there is space", async () => {
+  it("a replica with a nearly full disk refuses writes, keeps serving reads, and accepts writes again once there is space", async () => {
     const events: string[] = [];
     await using replicas = await LocalReplicas.start({
       replicas: 1,
@@ -49,7 +49,7 @@ describe("a replica whose disk is nearly full", () => {
     expect(replicas.failures).toEqual([]);
   });
 
-  it("reports not ready while even reserved space cannot be written, as with copy-on-write, and recovers", async () => {
+  it("a replica is not ready while even its reserved space is unwritable (copy-on-write), and then recovers", async () => {
     let isFull = false;
     await using replicas = await LocalReplicas.start({
       replicas: 1,
@@ -74,7 +74,7 @@ describe("a replica whose disk is nearly full", () => {
     await client.put("key", "third");
   });
 
-  it("transfers leadership to a replica that has space, so that no write fails", async () => {
+  it("a replica with a nearly full disk transfers leadership to a replica that has space, so that no write fails", async () => {
     let full: number | null = null;
     const events: string[] = [];
     await using replicas = await LocalReplicas.start({

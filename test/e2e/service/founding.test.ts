@@ -11,7 +11,7 @@ const loseDisk = (replicas: LocalReplicas, id: NodeId): void =>
   rmSync(readReplicaConfiguration(replicas.cluster.replicaFiles.get(id)!).directory, { recursive: true });
 
 describe("replicas with new data directories", () => {
-  it("stop if a survivor has data, however many disks were lost", async () => {
+  it("replicas that lost their disks stop instead of founding an empty cluster if another replica has data", async () => {
     await using replicas = await LocalReplicas.start();
     const { clusterFile } = replicas.cluster;
     await using client = await KeyValueClient.open({ cluster: clusterFile });
@@ -58,7 +58,7 @@ describe("replicas with new data directories", () => {
     expect(Buffer.from((await again.get("order"))!.value).toString()).toBe("paid");
   });
 
-  it("bootstrap without a missing voter if the operator asks, and admit that voter only once", async () => {
+  it("an operator can bootstrap without one voter, which may join later but not again after losing its disk", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 3, only: [] });
     await replicas.startOne(1);
     const waiting = await replicas.startOne(2);

@@ -35,7 +35,7 @@ it("pipelined requests take effect in their order", async () => {
   ]);
 });
 
-it("a write gets its own response if invalid bytes follow, and none runs after Connection: close", async () => {
+it("a write followed by invalid bytes still gets its response, and no request runs after Connection: close", async () => {
   expect((await statuses(message("PUT /kv/q", "", "1"), "not HTTP\r\n\r\n"))[0]).toBe(200);
   expect(await statuses(message("PUT /kv/q", "Connection: close"), message("DELETE /kv/q"))).toEqual([200]);
   expect(await statuses(message("GET /kv/q"))).toEqual([200]);
@@ -77,7 +77,7 @@ it("a precondition header is honoured after 3,000 other headers", async () => {
   expect(await statuses(message("PUT /kv/a", `${"x: y\r\n".repeat(3_000)}If-Match: "1"`))).toEqual([412]);
 });
 
-it("a cursor works unchanged, re-encoded, and in the format of release 0.2.0", async () => {
+it("a page cursor is accepted as returned, URL-encoded again, and in the format of release 0.2.0", async () => {
   await statuses(message("PUT /kv/c/%C3%A4%201"), message("PUT /kv/c/%C3%A4%202"));
   const { next } = await page("c/?prefix&limit=1");
   for (const after of [next, encodeURIComponent(next), "c/%c3%a4%201"])

@@ -56,7 +56,7 @@ describe("JSON over HTTPS", () => {
     expect(await ask("DELETE /kv/a//../%C3%A4+")).toMatchObject({ status: 404 });
   });
 
-  it("keeps the largest binary key and value, and refuses one byte more", async () => {
+  it("stores a binary key and value of the maximum size, and refuses one byte more", async () => {
     const path = `/kv/${"%ff".repeat(keyBytesMax)}`;
     const value = Buffer.alloc(valueBytesMax, "fe0001020304ff", "hex");
     expect((await ask(`PUT ${path}`, value)).status).toBe(200);
@@ -70,7 +70,7 @@ describe("JSON over HTTPS", () => {
     expect((await ask(`GET ${path}`)).valueEncoding).toBe("base64");
   });
 
-  it("lets one of many conditional writes win", async () => {
+  it("exactly one of several concurrent conditional writes succeeds", async () => {
     const race = async (headers: Record<string, string>) => {
       const all = await Promise.all([1, 2, 3].map((value) => ask("PUT /kv/owner", `${value}`, { headers })));
       expect(all.map(({ status }) => status).sort()).toEqual([200, 412, 412]);
@@ -109,7 +109,7 @@ describe("JSON over HTTPS", () => {
     expect((await ask("GET /kv/stranger")).status).toBe(404);
   });
 
-  it("is plain HTTP without certificates, for known host names, and stores no partial body", async () => {
+  it("without certificates, serves plain HTTP to known host names only, and does not store a truncated body", async () => {
     await using cluster = await testCluster();
     const socket = connect(readClusterFile(cluster.file).members[0]!.client);
     await text(socket.end("PUT /kv/half HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nhalf"));
@@ -139,7 +139,7 @@ describe("JSON over HTTPS", () => {
     }
   });
 
-  it("sends no command to a custom state machine", async () => {
+  it("a PUT to a custom state machine gets 501 and changes nothing", async () => {
     await using cluster = await testCluster({
       name: "list",
       version: 1,

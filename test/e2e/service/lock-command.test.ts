@@ -61,7 +61,7 @@ const doneAtHandover = async (name: string): Promise<string> => {
 
 describe.concurrent("the command under a lock", () => {
   it.each(["SIGTERM", "SIGQUIT", "SIGUSR2"])(
-    "lets its children clean up before the lock is released, on %s",
+    "the command's children can clean up before the lock is released, on %s",
     async (signal) => {
       const { holder, output } = await holding(signal, `sh worker.sh ${signal}; echo next step`);
       process.kill(holder, signal);
@@ -70,28 +70,31 @@ describe.concurrent("the command under a lock", () => {
     },
   );
 
-  it.each(["lock", "elect"])("leaves no child if %s notices its exit before the signal", async (kind) => {
-    // `kill -0` succeeds until quorate has collected the exit code.
-    const interrupt = "(while kill -0 $$; do sleep 0.01; done; kill -INT $HOLDER)";
-    const script = `(echo ready $HOLDER 0; sleep 20; echo survived) & read go; ${interrupt} & exit 1`;
-    const { child, output } = await holding(`exit-${kind}`, script, withoutTerminal, kind);
-    child.stdin!.end("\n");
-    expect(await output).toBe("");
-  });
+  it.each(["lock", "elect"])(
+    "quorate %s leaves no child running if the command exits just before the signal arrives",
+    async (kind) => {
+      // `kill -0` succeeds until quorate has collected the exit code.
+      const interrupt = "(while kill -0 $$; do sleep 0.01; done; kill -INT $HOLDER)";
+      const script = `(echo ready $HOLDER 0; sleep 20; echo survived) & read go; ${interrupt} & exit 1`;
+      const { child, output } = await holding(`exit-${kind}`, script, withoutTerminal, kind);
+      child.stdin!.end("\n");
+      expect(await output).toBe("");
+    },
+  );
 
-  it("keeps its background processes if it exits without a signal", async () => {
+  it("the command's background processes keep running if it exits without a signal", async () => {
     const script = "(echo ready $HOLDER 0; while kill -0 $HOLDER; do sleep 0.1; done; echo survived) & exit 1";
     const { output } = await holding("background", script);
     expect(await output).toBe("survived\n");
   });
 
-  it("is stopped when the process group of quorate is killed", async () => {
+  it("the command is stopped when the process group of quorate is killed", async () => {
     const { holder, output } = await holding("killed", "sh worker.sh killed; echo next step", withoutTerminal, "elect");
     process.kill(-holder, "SIGKILL");
     expect(await output).toBe("cleaned\n");
   });
 
-  it("is stopped by a watchdog that never received its process id", async () => {
+  it("the watchdog stops the command even if it never received the command's process id", async () => {
     const marker = `QUORATE_RUN_${randomUUID().replaceAll("-", "")}`;
     const child = spawn("sleep", ["60"], { env: { ...process.env, [marker]: "1" } });
     spawn(process.execPath, [join(dirname(command), "commands", "store", "lock", "watchdog.js"), marker], {
@@ -100,14 +103,14 @@ describe.concurrent("the command under a lock", () => {
     expect(await once(child, "exit")).toEqual([null, "SIGTERM"]);
   });
 
-  it("leaves no child behind that has its own session and ignores SIGTERM", async () => {
+  it("a child that has its own session and ignores SIGTERM is still ended", async () => {
     const script = `env -i setsid sh -c "trap '' TERM; echo ready $HOLDER 0; sleep 60; echo survived"; true`;
     const { holder, output } = await holding("stubborn", script);
     process.kill(holder, "SIGTERM");
     expect(await output).toBe("");
   });
 
-  it("finishes the clean-up that Ctrl-C has begun", async () => {
+  it("the command can finish the clean-up that Ctrl-C started", async () => {
     writeFileSync(join(folder, "interruptible.sh"), worker.replace("TERM", "INT"));
     const { child, holder, worker: pid } = await holding("ctrl-c", "exec sh interruptible.sh ctrl-c", onTerminal);
     for (const target of [pid, holder]) process.kill(target, "SIGINT");
@@ -115,7 +118,7 @@ describe.concurrent("the command under a lock", () => {
     child.stdin!.end("\n");
   });
 
-  it("keeps the terminal, is suspended with quorate, and leaves no orphan there", async ({ expect }) => {
+  it("on a terminal, the command is suspended and resumed with quorate, and leaves no orphan", async ({ expect }) => {
     const { child, holder, worker } = await holding("tty", "(sh worker.sh tty >/dev/tty &); sleep 200", onTerminal);
     const isSuspended = () => [holder, worker].map((pid) => /\) [TD]/.test(readFileSync(`/proc/${pid}/stat`, "utf8")));
     process.kill(holder, "SIGTSTP");
@@ -135,11 +138,14 @@ describe("a command without --", () => {
     return { given: readFileSync(file, "utf8").trim(), stderr };
   };
 
-  it.each(["--json hi", "--version --help", "--ttl 5 x", "log -- file"])("keeps its arguments %s", async (given) => {
-    expect(await argumentsOf(["--cluster", cluster.file], given.split(" "))).toEqual({ given, stderr: "" });
-  });
+  it.each(["--json hi", "--version --help", "--ttl 5 x", "log -- file"])(
+    "without --, the command still receives its arguments %s",
+    async (given) => {
+      expect(await argumentsOf(["--cluster", cluster.file], given.split(" "))).toEqual({ given, stderr: "" });
+    },
+  );
 
-  it("passes trailing quorate options to quorate, with a warning", async () => {
+  it("without --, trailing quorate options go to quorate, with a warning", async () => {
     expect(await argumentsOf([], ["--json", "--cluster", cluster.file, "--wait=5"])).toEqual({
       given: "--json",
       stderr: expect.stringContaining("--cluster goes to quorate"),

@@ -22,7 +22,7 @@ const agree = (replicas: LocalReplicas, ids: readonly NodeId[]): Promise<void> =
   });
 
 describe("members that move or leave", () => {
-  it("are found at their new address across restarts, and are no longer contacted once removed", async () => {
+  it("moved members are found at their new address across restarts, and removed ones are no longer contacted", async () => {
     const events: ReplicaEvent[] = [];
     await using replicas = await LocalReplicas.start({ onEvent: (event) => void events.push(event as ReplicaEvent) });
     const { clusterFile } = replicas.cluster;
@@ -66,7 +66,7 @@ describe("members that move or leave", () => {
     expect(events.filter(({ kind }) => (kind as string) === "connection refused")).toEqual([]);
   });
 
-  it("can be changed by a leader that has no address of a lost voter", async () => {
+  it("a leader that lacks the address of a lost voter can still change the membership", async () => {
     await using replicas = await LocalReplicas.start();
     await using connection = await ServiceConnection.open({ cluster: replicas.cluster.clusterFile });
     await agree(replicas, [0, 1, 2]);
@@ -84,7 +84,7 @@ describe("members that move or leave", () => {
     await expect(connection.changeMembers({ learners: [7] })).rejects.toMatchObject({ why: "impossible" });
   });
 
-  it("are refused if restarted from an older copy of their directory, also on later starts", async () => {
+  it("members are refused if restarted from an older copy of their directory, also on later starts", async () => {
     await using replicas = await LocalReplicas.start();
     await agree(replicas, [0, 1, 2]);
     const { directory } = readReplicaConfiguration(fileOf(replicas, 2));
@@ -102,7 +102,7 @@ describe("members that move or leave", () => {
     await expect(replicas.startOne(2)).rejects.toMatchObject(older);
   });
 
-  it("cannot be promoted if they reuse their id with a new disk, and the error says so", async () => {
+  it("a member that reuses its id with a new disk cannot be promoted, and the error says so", async () => {
     await using replicas = await LocalReplicas.start({ raft: { catchUpMs: 500 } });
     const { clusterFile } = replicas.cluster;
     await agree(replicas, [0, 1, 2]);

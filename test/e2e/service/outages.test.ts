@@ -12,7 +12,7 @@ const first = async <T>(all: AsyncIterable<T>): Promise<T | "ended"> => {
   return "ended";
 };
 
-it("waiting calls that begin in an outage outlast the timeout, and a new client warns once", async () => {
+it("lock, elect and watch calls made during an outage wait beyond the timeout, and a new client warns once", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
   await using cluster = await testCluster({ replicas: 1 });
   const [used, fresh] = [await cluster.connect({ timeoutMs: 300 }), await cluster.connect({ timeoutMs: 300 })];
@@ -44,7 +44,7 @@ it("waiting calls that begin in an outage outlast the timeout, and a new client 
 });
 
 it.each(["signal", "close"])(
-  "%s ends calls that wait for the cluster, and ends iterators without an error",
+  "during an outage, %s rejects waiting calls and ends iterators without an error",
   async (how) => {
     await using cluster = await testCluster({ replicas: 1 });
     await cluster.stop(0);
@@ -93,7 +93,7 @@ it("an operator's request goes to the successor of a leader that never answers i
   await expect(connection.setAddress(7, null)).resolves.toBeUndefined();
 });
 
-it("a holder that writes its own key keeps it on the lease of the lock", async () => {
+it("an elected leader that overwrites its own election key keeps the key attached to its lease", async () => {
   await using cluster = await testCluster({ replicas: 1 });
   const kv = cluster.client;
   const leader = await kv.elect("job", "a");

@@ -101,7 +101,7 @@ describe("a PBFT request", () => {
     return { helloTo: (to: number) => sign({ to }), request: sign({ timestamp: 1 }) };
   };
 
-  it("with an untrusted certificate is accepted only while a connection with a verified hello is open", async () => {
+  it("a request with an untrusted certificate is accepted only while its client has a verified connection open", async () => {
     const { next, trust, authenticator, greet } = await replica();
     const { helloTo, request } = await messagesOf(next.clients.get("client"));
     const steps = [
@@ -118,7 +118,7 @@ describe("a PBFT request", () => {
     expect(seen).toEqual([false, false, true, true, true, true, false]);
   });
 
-  it("of a connected client is transferable only under a valid certificate, and refused under a member's", async () => {
+  it("a connected client's request is transferable only with a trusted certificate, and refused with a member's", async () => {
     const { before, next, authenticator, greet } = await replica();
     const seen: string[] = [];
     for (const pair of [before.clients.get("client"), next.clients.get("client"), before.members.get(1)]) {
@@ -129,7 +129,7 @@ describe("a PBFT request", () => {
     expect(seen).toEqual(["true,true", "true,false", "false,false"]);
   });
 
-  it("without a connection is accepted exactly while TLS trusts its CA", async () => {
+  it("a request from a client that is not connected is accepted exactly while its CA is trusted", async () => {
     const { before, next, steps, reload, refusals, proofsOf } = await replica();
     const counts = await Promise.all([before, next].map(({ clients }) => proofsOf(clients.get("client"))));
     const seen = [];
@@ -142,7 +142,7 @@ describe("a PBFT request", () => {
     expect(refusals.at(-1)).toContain("trust/client/client was not issued by an authority that this replica trusts");
   });
 
-  it("is refused once its certificate has expired", async () => {
+  it("a request is refused once its certificate has expired", async () => {
     const { before, refusals, proofsOf } = await replica();
     const count = await proofsOf(before.clients.get("client"));
     expect(count()).toBe(3);
@@ -151,7 +151,7 @@ describe("a PBFT request", () => {
     expect(refusals.at(-1)).toContain("renew it");
   });
 
-  it("is refused with the certificate of a member", async () => {
+  it("a request signed with a member's certificate is refused", async () => {
     const { before, refusals, proofsOf } = await replica();
     expect((await proofsOf(before.members.get(1)))()).toBe(0);
     expect(refusals.at(-1)).toContain("requests need a client certificate");

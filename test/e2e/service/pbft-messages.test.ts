@@ -73,7 +73,7 @@ const liesOf = (group: PbftGroup, below: Below): readonly unknown[] => {
 };
 
 describe("messages from a Byzantine replica", () => {
-  it("make no replica throw, and change no answer", async () => {
+  it("a Byzantine replica's messages make no replica throw, and change no answer", async () => {
     const group = await PbftGroup.make();
     const below = drawing(1);
     const first = group.put("key", "first");

@@ -85,7 +85,7 @@ const up = (...args: readonly string[]): Promise<Said> =>
 describe("the cluster examples of README.md and docs/guides/writing-a-service.md", () => {
   let started: Said["replicas"] = [];
 
-  it("start a cluster, and put and get a key, also after a replica is killed", async () => {
+  it("the examples start a cluster, and put and get a key, also after a replica is killed", async () => {
     // If two start at once, one creates the cluster and the other finds it running.
     const [one, other] = await Promise.all([up(), up()]);
     expect([one.alreadyRunning, other.alreadyRunning].sort()).toEqual([false, true]);
@@ -107,7 +107,7 @@ describe("the cluster examples of README.md and docs/guides/writing-a-service.md
     expect(status.replicas[1]).toMatchObject({ pid: replicas[1]!.pid, start: replicas[1]!.start });
   });
 
-  it("keep `quorate up` running until SIGINT, even after every replica is killed", async () => {
+  it("the examples keep `quorate up` running until SIGINT, even after every replica is killed", async () => {
     // The second `up` exits by itself, but possibly not yet.
     const first = ups.find(({ said }) => said().includes('"alreadyRunning": false'))!;
     // Replica 0 is already dead. Use the pids from startup, because a busy replica may be missing from the status.
@@ -119,7 +119,7 @@ describe("the cluster examples of README.md and docs/guides/writing-a-service.md
     expect(await first.ended).toBe(0);
   });
 
-  it("run the same custom state machine in the simulator and as processes", async () => {
+  it("the examples run the same custom state machine in the simulator and as processes", async () => {
     const run = quorate("run", "bank.ts", "--runs", "20");
     expect([run.status, run.stdout]).toEqual([0, expect.stringMatching(/✔ Linearizability \(LIN\): no violation/)]);
     await up("--machine", "bank.ts", "--data", "bank-data");

@@ -24,7 +24,7 @@ const issueFor = (cluster: LocalCluster, days: number) =>
   });
 
 describe("the certificates of a cluster on this machine", () => {
-  it("are renewed when they have expired, with the same hosts", async () => {
+  it("expired certificates are renewed with the same hosts", async () => {
     const cluster = await clusterIn("expired");
     const files = (await issueFor(cluster, -1)).members.get(0)!;
     const command = `npx quorate certs ${join(cluster.directory, "certificates")} --cluster orders --members 0`;
@@ -37,7 +37,7 @@ describe("the certificates of a cluster on this machine", () => {
     expect(subjectAltName).toBe("URI:quorate://orders/member/0, DNS:db-0.example, IP Address:10.0.0.1");
   });
 
-  it("are left alone while they are valid for more than 30 days, or without the authority's key", async () => {
+  it("certificates are not renewed if they are valid for more than 30 days or the CA's key is missing", async () => {
     const cluster = await clusterIn("valid");
     await issueFor(cluster, 31);
     expect(await renewLocalCertificates(cluster)).toBe(false);

@@ -7,7 +7,7 @@ import { LocalReplicas } from "./local-replicas.ts";
 const raft = { electionTimeoutMs: 3_600_000 };
 
 describe("restarted replicas", () => {
-  it("elect a leader without waiting for the election timeout, once a majority runs", async () => {
+  it("restarted replicas elect a leader without waiting for the election timeout, once a majority runs", async () => {
     await using replicas = await LocalReplicas.start();
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile, timeoutMs: 60_000 });
     await client.put("key", "first");

@@ -48,7 +48,7 @@ const start = async (replicas: number) => {
 };
 
 describe("restored data directories", () => {
-  it("reuse no session or lease id, even without mark-restored and with a replica missing", async () => {
+  it("restored replicas reuse no session or lease id, even without mark-restored and with a replica missing", async () => {
     const cluster = await start(3);
     const first = await cluster.connect();
     await first.leases.list();
@@ -69,7 +69,7 @@ describe("restored data directories", () => {
     expect(await first.list("k/")).toHaveLength(12);
   });
 
-  it("end a watch that is ahead of them, without mark-restored", async () => {
+  it("a watch that is ahead of the restored data ends, even without mark-restored", async () => {
     const cluster = await start(1);
     const kv = await cluster.connect();
     await kv.leases.list();
@@ -79,7 +79,7 @@ describe("restored data directories", () => {
     expect(await watchEnd).toMatchObject({ code: "COMPACTED" });
   });
 
-  it("end locks and watches from before and after the backup, each time it is restored and marked", async () => {
+  it("each restore with mark-restored ends the locks and watches from before and after the backup", async () => {
     const cluster = await start(3);
     const saved = await holdAndWatch(await cluster.connect(), "saved");
     await cluster.save();
@@ -92,7 +92,7 @@ describe("restored data directories", () => {
     }
   });
 
-  it("trigger one restore from a single marked follower, and none from a later mark or restart", async () => {
+  it("marking one follower triggers one restore, and marking another later triggers no second one", async () => {
     const cluster = await start(3);
     const kv = await cluster.connect();
     const old = await holdAndWatch(kv, "job");
@@ -111,7 +111,7 @@ describe("restored data directories", () => {
     expect(await lock.put("a", "")).toBe(lock.token + 1);
   });
 
-  it("bring a removed member back, which a running client then finds", async () => {
+  it("a restore brings back removed members, and a running client finds them", async () => {
     const cluster = await start(3);
     const kv = await cluster.connect();
     await kv.put("a", "");
@@ -125,7 +125,7 @@ describe("restored data directories", () => {
     await eventually("the client knows three members", async () => (await kv.connection.status()).size === 3);
   });
 
-  it("are not marked while their replica runs, or if they are missing", async () => {
+  it("mark-restored refuses a directory that is missing or whose replica is running", async () => {
     const cluster = await start(1);
     const mark = () => quorateHere(["mark-restored", "--data", cluster.local.cluster.directory]);
     expect(await mark()).toMatchObject({ status: 75 });
@@ -134,7 +134,7 @@ describe("restored data directories", () => {
   });
 });
 
-it("recover ends a lock that the survivor missed, and the next holder has a greater token", async () => {
+it("recover ends a lock that the surviving replica never saw, and the next holder gets a greater token", async () => {
   const cluster = await start(3);
   const kv = await cluster.connect();
   await kv.leases.list();
@@ -156,7 +156,7 @@ it("two clusters bootstrapped with a missing voter issue different lease ids", a
 });
 
 describe("kv import", () => {
-  it("ends locks and watches in a new cluster whose revision is already past the backup's", async () => {
+  it("kv import ends locks and watches in a new cluster whose revision is already past the backup's", async () => {
     const cluster = await start(1);
     const kv = await cluster.connect();
     await kv.put("a", "saved");
@@ -175,7 +175,7 @@ describe("kv import", () => {
     expect(await kv.compareAndSet("a", "saved", "")).toBe(true);
   });
 
-  it("leaves the locks of the exported cluster alone, unless --restore is given", async () => {
+  it("kv import leaves the locks of the exported cluster alone, unless --restore is given", async () => {
     const cluster = await start(1);
     const kv = await cluster.connect();
     await kv.put("a", "saved");
@@ -189,7 +189,7 @@ describe("kv import", () => {
   });
 });
 
-it("a clock that is not set, or behind the last restore, is refused unless a revision is given", () => {
+it("a restore needs an explicit revision if the clock is unset or behind the last restore", () => {
   const nowMs = Date.UTC(2027, 0);
   expect(restoreAfter(5, {}, nowMs)).toEqual({ after: 5, floor: nowMs * 1_000 });
   expect(() => restoreAfter(5, {}, 60_000)).toThrow(/Correct the clock/);

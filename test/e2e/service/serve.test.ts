@@ -171,7 +171,7 @@ describe("a wrong argument of a caller in JavaScript", () => {
     ["no path", readReplicaConfiguration, [], "readReplicaConfiguration: the argument must be the path of a file"],
   ];
 
-  it.each(cases)("%s: the error says what to write", async (_name, call, args, sentence) => {
+  it.each(cases)("%s: the error explains the correct argument", async (_name, call, args, sentence) => {
     const told = (async () => call(...(args as never[])))();
     await expect(told).rejects.toMatchObject({ code: "ARGUMENT" });
     await expect(told).rejects.toThrow(sentence);

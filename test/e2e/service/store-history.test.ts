@@ -8,7 +8,7 @@ const all = { key: "\0", end: "\0" };
 const put = (key: string, lease = 0): StoreCommand => ({ kind: "put", key, value: "v", lease });
 
 it.each([{ changesMax: 5 }, { changesMax: 250 }, { changesMax: 500, historyBytesMax: 2_000 }])(
-  "old revisions read as they were, and a replica that restarts compacts like one that does not: %o",
+  "reads at old revisions return the old data, and a restart does not change compaction: %o",
   (limits) => {
     const store = new RandomStore(2, { ...limits, partEntriesMax: 2, storeBytesMax: 1_600 });
     const { machine } = store;
@@ -52,7 +52,7 @@ it("thousands of leases survive a snapshot, and expire in batches, never early",
   expect(left).toEqual([2_500, 1_500, 500, 0]);
 });
 
-it("a waiting watch wakes for its keys, and before compaction overtakes it", () => {
+it("a waiting watch wakes when one of its keys changes, and before its revision is compacted", () => {
   const store = new RandomStore(1, { changesMax: 100 });
   const wakes = (key: string): boolean => {
     store.apply(put(key));

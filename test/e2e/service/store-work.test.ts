@@ -37,7 +37,7 @@ describe("in a queue of 20,000 keys", () => {
     ["the last key", { sort: { by: "key", descending: true }, limit: 1 }, [9_999]],
     ["the holder", { sort: { by: "create", descending: false }, limit: 1 }, [0]],
     ["a predecessor", { sort: { by: "create", descending: true }, limit: 2, createRevisionMax: 1_002 }, [1_000, 999]],
-  ])("%s is found without a scan, also after a restart", (_name, request, numbers) => {
+  ])("in a queue of 20,000 keys, %s is found without a scan, also after a restart", (_name, request, numbers) => {
     for (const state of [store.state, restored]) {
       const { result, work } = part(state, { ...queue, ...request }, null);
       expect(result).toMatchObject({ response: { entries: numbers.map((at) => ({ key: `${queue.key}${at}` })) } });
@@ -60,7 +60,7 @@ describe("in a queue of 20,000 keys", () => {
     [{ sort: { by: "mod", descending: true } }, 20_000],
     [{ sort: { by: "value", descending: false }, limit: 3 }, 3],
     [{ modRevisionMin: 20_001 }, 1],
-  ])("%o is read in parts of bounded work", (request, count) => {
+  ])("the range %o over 20,000 keys is read in parts of bounded work", (request, count) => {
     let [cursor, found]: [unknown, number] = [null, 0];
     do {
       const { result, next, work } = part(store.state, { ...queue, ...request }, cursor);
@@ -103,7 +103,7 @@ it("ranges in every sort order match a sorted copy, under puts and deletes", () 
   }
 });
 
-it("a sort of 72 MB of values uses the snapshot of its first part", () => {
+it("a sort of 72 MB of values, read in parts, ignores writes made after its first part", () => {
   const store = new RandomStore(1);
   const keys = many(48, (at) => `${queue.key}${at}`);
   for (const [at, key] of keys.entries()) store.apply(put(key, new Uint8Array(1_500_000).fill(99 - at, 500_001)));
@@ -146,16 +146,13 @@ it.each<[string, KeyValueOperation]>([
     },
   ],
   ["nesting", all(many(9, (outer) => all(many(100, (at) => put(`${outer} ${at}`)))))],
-])(
-  "a command over the work limit changes nothing, but is applied when replayed without a limit: %s",
-  (_name, command) => {
-    const store = filled(100, "v".repeat(1_000));
-    const hash = store.machine.hash!(store.state);
-    expect(metered(store, command, 50_000)).toMatchObject({ why: "too large" });
-    expect(store.machine.hash!(store.state)).toBe(hash);
-    expect(store.apply(command).kind).toBe("done");
-  },
-);
+])("a command over the work limit changes nothing, but succeeds without a limit: %s", (_name, command) => {
+  const store = filled(100, "v".repeat(1_000));
+  const hash = store.machine.hash!(store.state);
+  expect(metered(store, command, 50_000)).toMatchObject({ why: "too large" });
+  expect(store.machine.hash!(store.state)).toBe(hash);
+  expect(store.apply(command).kind).toBe("done");
+});
 
 it("a full store accepts the queue keys of 10,000 lock waiters, and nothing else", () => {
   const store = new RandomStore(1, { storeBytesMax: 1 });
@@ -172,7 +169,7 @@ it("a full store accepts the queue keys of 10,000 lock waiters, and nothing else
   expect(many(10_001, (at) => metered(store, join(at)).kind).indexOf("refused")).toBe(10_000);
 });
 
-it("a put without a lease keeps an election key on its lease", () => {
+it("an election key stays attached to its lease when a put names no lease, unlike an ordinary key", () => {
   const store = new RandomStore(1);
   store.apply({ kind: "grant", ttlMs: 1_000 });
   for (const key of ["_elections/job/1", "plain"]) for (const lease of [1, 0]) metered(store, put(key, "", lease));
@@ -180,7 +177,7 @@ it("a put without a lease keeps an election key on its lease", () => {
   expect(store.read(prefixKeys(""))).toMatchObject({ response: { entries: [{ key: "plain" }] } });
 });
 
-it("comparing long keys counts as work, also if few of them are returned", () => {
+it("sorting long keys counts toward the work limit, even if few of them are returned", () => {
   const store = new RandomStore(1);
   for (let at = 0; at < 200; at++) store.apply(put(`${"k".repeat(60_000)}${at}`));
   const first = { kind: "range", ...prefixKeys("k"), sort: { by: "version", descending: false }, limit: 1 } as const;

@@ -63,11 +63,11 @@ it.each<[string, object, string, (options: never) => unknown]>([
   ["serve", { onEvents: 1 }, '"onEvent"', serveWith],
   ["serve", { raft: { heartbeat: 1 } }, '"raft.heartbeatMs"', serveWith],
   ["serve", { storage: { segmentSize: 1 } }, '"storage.segmentBytes"', serveWith],
-])("%s works with %j, and warns once", async (call, options, remedy, run) => {
+])("%s accepts the unknown option %j, and warns once", async (call, options, remedy, run) => {
   expect(await warningsOf(() => run(options as never))).toEqual([expect.stringMatching(`^${call}: .*${remedy}`)]);
 });
 
-it("an option among the keys is refused by its name", async () => {
+it("an option passed inside the key selector is rejected with an error that names it", async () => {
   await expect(kv.range({ prefix: "a", limit: 1 } as never)).rejects.toThrow('not an object with the field "limit"');
 });
 

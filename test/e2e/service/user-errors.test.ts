@@ -24,7 +24,7 @@ const sum: StateMachine<{ sum: number }, Command, number, string, number> = {
 const service = replicatedService(sum) as unknown as AnyService;
 
 describe("mistakes in a custom state machine or its callers", () => {
-  it("fail only the affected call", async () => {
+  it("a mistake in a custom state machine or its caller fails only the affected call", async () => {
     const told: unknown[] = [];
     const onEvent = (event: object): void => void told.push(event);
     await using replicas = await LocalReplicas.start({ replicas: 1, service, onEvent });

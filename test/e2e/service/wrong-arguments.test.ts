@@ -4,7 +4,7 @@ import { LocalReplicas } from "./local-replicas.ts";
 import { callWrongly } from "./wrong-arguments.ts";
 
 describe("a wrong argument", () => {
-  it("fails its own call with an error that names argument, value and what is expected", async () => {
+  it("a wrong argument fails only its own call, with an error that names the argument, its value and what is expected", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
     type Untyped = (...args: readonly unknown[]) => Promise<unknown>;
@@ -36,7 +36,7 @@ describe("a wrong argument", () => {
     expect(await client.put("later", "1")).toBe(3);
   });
 
-  it("never closes the client or misreports the call's outcome", async () => {
+  it("a wrong argument never closes the client or misreports the call's outcome", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
     expect(await callWrongly(client, 1_000)).toEqual([]);

@@ -19,7 +19,7 @@ describe("assertHolds", () => {
     expect(assertHolds(links, { runs: 20 })[0]).toMatchObject({ verdict: "holds", strength: { runs: 20 } });
   });
 
-  it("throws the diagram and a string that replays the violation", () => {
+  it("throws an error with the diagram and a replay string for a violation", () => {
     const { message, replay } = thrownBy(() =>
       assertHolds(links, { model: { nodes: "crash-recovery" }, file: "a.ts" }),
     );

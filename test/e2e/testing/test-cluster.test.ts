@@ -23,16 +23,19 @@ const counter = (version: number, factor = 1) =>
 const eventually = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 60_000, interval: 10 });
 
 describe("a test cluster", () => {
-  it.each([1, 3, 5])("of %i replicas serves the key-value store, and leaves no files", async (replicas) => {
-    await using cluster = await testCluster({ replicas });
-    await cluster.client.put("a", "1");
-    expect((await cluster.client.get("a"))?.version).toBe(1);
-    await cluster.close();
-    expect(existsSync(cluster.file)).toBe(false);
-  });
+  it.each([1, 3, 5])(
+    "a test cluster of %i replicas serves the key-value store, and leaves no files",
+    async (replicas) => {
+      await using cluster = await testCluster({ replicas });
+      await cluster.client.put("a", "1");
+      expect((await cluster.client.get("a"))?.version).toBe(1);
+      await cluster.close();
+      expect(existsSync(cluster.file)).toBe(false);
+    },
+  );
 
   it.each(["stop", "pause", "cut"] as const)(
-    "has another leader after a %s, and the old one catches up",
+    "elects another leader after a %s, and the old leader catches up",
     async (fault) => {
       await using cluster = await testCluster(counter(1));
       await cluster.client.execute(1);
@@ -113,7 +116,7 @@ describe("a test cluster", () => {
     expect(await cluster.client.get("child")).not.toBeNull();
   });
 
-  it("names what is wrong with an argument", async () => {
+  it("a wrong argument gives an error that explains the mistake", async () => {
     await expect(testCluster({ replicas: 0 })).rejects.toThrow(/replicas must be a whole number from 1 to 9/);
     await using cluster = await testCluster();
     expect(() => cluster.pause(3)).toThrow(/from 0 to 2/);

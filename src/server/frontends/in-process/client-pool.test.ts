@@ -45,7 +45,7 @@ describe("ClientPool", () => {
     expect(events).toEqual(["open a", "open b", "open c", "close b"]);
   });
 
-  it("evicts no client that is in use, and returns null if all are", async () => {
+  it("never evicts a client in use, and returns null if all clients are in use", async () => {
     const { events, use } = poolOfTwo();
     void use("a", endless);
     await use("b");

@@ -54,7 +54,7 @@ describe("LocalLink", () => {
     expect(seen).toMatchObject({ responses: [{ id: 1 }, { id: 2 }], events: ["open", "slow", "keeps up"] });
   });
 
-  it("ends once, and then passes nothing on", async () => {
+  it("reports its end once, and forwards no messages afterwards", async () => {
     const { link, seen, respond } = await openLink();
     respond(done(1));
     link.destroy();

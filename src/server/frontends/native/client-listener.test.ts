@@ -212,7 +212,7 @@ describe("ClientListener", () => {
     expect(responders.size).toBe(0);
   });
 
-  it("reports connections that the system closes for `connectionsMax`, but not each of them", async () => {
+  it("reports 1,000 connections dropped at `connectionsMax` only once", async () => {
     const { seen, server } = await listening();
     for (let connection = 0; connection < 1_000; connection++) server.emit("drop", {});
     expect(seen.refused).toEqual(["limit of 10000 connections reached"]);

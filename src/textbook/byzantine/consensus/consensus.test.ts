@@ -7,7 +7,7 @@ import { byzantineConsensusMutants } from "./known-bugs.ts";
 
 mutantsAreFound(byzantineConsensusMutants, [weakConsensusScenario, strongConsensusScenario]);
 
-it("strong consensus decides a shared value or null, and never the value of a single process", () => {
+it("strong consensus decides a shared proposal or null, never a value that only one process proposed", () => {
   const prepared = prepare(strongConsensusScenario);
   const decisions = Array.from({ length: 20 }, (_, at) =>
     answersIn(runOnce(prepared, { kind: "seed", seed: at + 1, edits: [] }, { trace: true }).trace!),

@@ -55,11 +55,11 @@ describe("if one vote of each view arrives only in the next view", () => {
     };
   };
 
-  it("two-chain locks livelock: the previous leader refuses every block", () => {
+  it("with one late vote per view, two-chain locks livelock because the previous leader refuses every block", () => {
     expect(outcome({ bug: "two-chain" })).toEqual({ commits: [], refusals: views - 1 });
   });
 
-  it("three-chain locks commit", () => {
+  it("with one late vote per view, three-chain locks still commit", () => {
     expect(outcome({})).toEqual({ commits: expect.arrayContaining(all.map((node) => `p${node}: 1 a`)), refusals: 0 });
   });
 });

@@ -28,11 +28,11 @@ it.each([1, 1_000])("an attacker with %i identities wins as often as its share o
   expect(Math.abs(wins - runs * chance)).toBeLessThan(4 * Math.sqrt(runs * chance * (1 - chance)));
 });
 
-it("states the attacker's chance with the default parameters", () => {
+it("the scenario's text states the attacker's computed chance for the default parameters", () => {
   const oneIn = Math.round(1 / chanceToWin(0.1, 6, 9) / 1_000);
   expect(proofOfWorkScenario.notClaimed![0]!.text).toContain(`one run of ${oneIn},000`);
 });
 
-it("ignores a longer chain without work", () => {
+it("ignores a longer chain that lacks proof of work", () => {
   expect(failuresIn(prepare(proofOfWorkScenario, { forges: true }), 10)).toEqual([]);
 });

@@ -18,11 +18,11 @@ import { failStopMutants } from "./known-bugs.ts";
 mutantsAreFound(failStopMutants, consensusScenarios);
 
 describe("B27: the proposals are z, x and y", () => {
-  it("flooding decides the smallest", () => {
+  it("flooding consensus decides the smallest proposal", () => {
     expect(answersIn(runStory(floodingScenario, smallestWins).trace)).toEqual(["p0: x", "p1: x", "p2: x"]);
   });
 
-  it("hierarchical consensus decides the first", () => {
+  it("hierarchical consensus decides the first process's proposal", () => {
     const steps = [
       proposes(0, "z"),
       proposes(1, "x"),
@@ -50,7 +50,7 @@ it("regular flooding disagrees if one crash loses the messages of two rounds", (
   expect(runStory(floodingScenario, overlappingRounds).violated).toEqual(["C4"]);
 });
 
-it("the other three algorithms tolerate four crashes among five processes", () => {
+it("the algorithms other than regular flooding tolerate four crashes among five processes", () => {
   for (const scenario of [hierarchicalScenario, uniformFloodingScenario, uniformHierarchicalScenario])
     expect(failuresIn(prepare(scenario, { n: 5, f: 4 }), runsOf(20, 1_000))).toEqual([]);
 });

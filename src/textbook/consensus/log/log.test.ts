@@ -20,7 +20,7 @@ const sent = ({ events }: Trace, kind: string) =>
   events.filter((event) => event.kind === "send" && (event.data as { kind: string }).kind === kind);
 
 describe("Multi-Paxos", () => {
-  it("fills a hole with a no-op, and keeps the command behind it", () => {
+  it("Multi-Paxos fills a hole with a no-op, and keeps the command behind it", () => {
     expect(answersIn(runStory(multiPaxosScenario, holeInTheLog).trace)).toEqual(["p2: 1 null", "p2: 2 b"]);
   });
 
@@ -44,36 +44,36 @@ describe("Multi-Paxos", () => {
     expect(answersIn(trace)).toEqual(["p4: 1 X"]);
   });
 
-  it("Paxos exam: ballots with the id before the round are safe and not live", () => {
+  it("Paxos exam: ordering ballots by process id before round is safe but not live", () => {
     const prepared = prepare(multiPaxosScenario, {}, { nodes: "crash-stop" }, { rules: { bug: "id-before-round" } });
     expect(new Set(failuresIn(prepared, runsOf(12, 300)))).toEqual(new Set(["LOG4", "LOG5"]));
   });
 });
 
 describe("Flexible Paxos", () => {
-  it.each([1, 2, 3, 4])("holds with q1 = %i and the smallest q2 that intersects", (q1) => {
+  it.each([1, 2, 3, 4])("Flexible Paxos holds with q1 = %i and the smallest q2 that intersects", (q1) => {
     expect(failuresIn(prepare(flexiblePaxosScenario, { q1, q2: 5 - q1 }), runsOf(10, 500))).toEqual([]);
   });
 
-  it("refuses a quorum that is larger than the group", () => {
+  it("Flexible Paxos refuses a quorum that is larger than the group", () => {
     expect(() => prepare(flexiblePaxosScenario, { q1: 5 })).toThrow(/cannot exceed the 4 replicas/);
   });
 });
 
 describe("Viewstamped Replication", () => {
-  it("gives a restarted primary its log back", () => {
+  it("Viewstamped Replication restores the log of a restarted primary", () => {
     expect(answersIn(runStory(viewstampedScenario, primaryRecovers).trace)).toEqual(["p0: 1 a", "p1: 1 a", "p0: 1 a"]);
   });
 
-  it("writes nothing to disk while the primary stays", () => {
+  it("Viewstamped Replication writes nothing to disk without a view change", () => {
     expect(runOnce(prepare(viewstampedScenario, { f: 0 }, calm), firstSeed).writes).toEqual([0, 0, 0]);
   });
 
-  it("loses a command if a replica forgets its view change", () => {
+  it("Viewstamped Replication loses a command if a replica forgets its view change", () => {
     expect(runStory(viewstampedScenario, forgottenViewChange).violated).toEqual(["LOG1"]);
   });
 
-  it("does not acknowledge that command if the view is on disk", () => {
+  it("a restarted replica that stored its view does not acknowledge a command from the old view", () => {
     const steps = forgottenViewChange.scenes.flatMap((scene, at) =>
       at === 1 ? scene.steps.toSpliced(1, 0, ...syncs(2)) : scene.steps,
     );

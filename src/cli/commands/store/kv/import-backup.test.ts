@@ -26,7 +26,7 @@ it.each([
   ["blank lines", `\n${text}\n \n`],
   ["a byte order mark", `\ufeff${text}`],
   ["UTF-16, as PowerShell writes it", Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le")],
-])("a backup with %s has all its keys", async (_how, content) => {
+])("all keys are read from a backup with %s", async (_how, content) => {
   const entries = await entriesIn(content);
   expect(entries).toHaveLength(304);
   expect(entries).toEqual(await entriesIn(text));

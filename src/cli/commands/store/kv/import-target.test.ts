@@ -12,11 +12,11 @@ it.each([
   ["a successor that was restored before", { revision: 1.8e15 }, {}, false],
   ["a namesake, of one prefix", { revision: 10 }, { prefix: "config/" }, false],
   ["a live cluster of another name", { cluster: "other", revision: 10 }, {}, false],
-] as const)("whether an import into %s is a restore", (_what, target, saved, expected) => {
+] as const)("decides whether an import into %s counts as a restore", (_what, target, saved, expected) => {
   expect(isRestore({ ...live, ...target }, { ...header, ...saved }, { overwrite: true })).toBe(expected);
 });
 
-it("leased keys are ended without --overwrite only in a cluster that replaces the exported one", () => {
+it("without --overwrite, a target with leased keys is accepted only if it replaces the exported cluster", () => {
   const target = { ...live, keys: "leased" } as const;
   expect(isRestore(target, header, {})).toBe(true);
   expect(() => isRestore(target, { ...header, origin: undefined }, {})).toThrow(/already has keys/);

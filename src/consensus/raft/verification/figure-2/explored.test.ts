@@ -14,7 +14,7 @@ const search = (bounds: Parameters<typeof prepare>[1], rules: object = {}) => {
 
 // `npm run campaign` also searches two terms and two entries.
 describe("figure 2 in every order of events, three servers", () => {
-  it("is safe for one term with one entry", () => {
+  it("Raft is safe in every order of events for one term with one entry", () => {
     expect(search({ terms: 1, entries: 1 })).toEqual({
       complete: true,
       held: ["ElectionSafety", "LeaderAppendOnly", "LogMatching", "StateMachineSafety", "CommittedOnQuorum", "OneVote"],
@@ -22,7 +22,7 @@ describe("figure 2 in every order of events, three servers", () => {
     });
   });
 
-  it("is safe for the elections of two terms", () => {
+  it("Raft is safe in every order of events for the elections of two terms", () => {
     expect(search({ terms: 2, commands: 0 })).toEqual({
       complete: true,
       held: ["ElectionSafety", "OneVote"],
@@ -30,7 +30,7 @@ describe("figure 2 in every order of events, three servers", () => {
     });
   });
 
-  it("a server that votes twice elects two leaders", () => {
+  it("two leaders are elected if a server may vote twice", () => {
     const { rules } = figure2Mutants.find(({ id }) => id === "raft-figure-2/votes-twice")!;
     expect(search({ terms: 1, commands: 0 }, rules).violated).toContain("ElectionSafety");
   });

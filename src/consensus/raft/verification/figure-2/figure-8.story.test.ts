@@ -13,15 +13,15 @@ const indicated = (story: TellingRun): readonly string[] =>
   });
 
 describe("the stories of figure 2", () => {
-  it("the split vote: no server leads in term 1", () => {
+  it("after a split vote, no server leads in term 1 and s2 leads in term 2", () => {
     expect(indicated(splitVote)).toEqual(["s2 leads in term 2"]);
   });
 
-  it("the stale leader: only the later one commits", () => {
+  it("a stale leader commits nothing, and the leader of the next term commits", () => {
     expect(indicated(staleLeader)).toEqual(["s1 leads in term 1", "s2 leads in term 2", "s2 commits 1 of term 2"]);
   });
 
-  it("figure 8: three leaders, and no entry of an earlier term is committed", () => {
+  it("in figure 8, none of the three leaders commits an entry of an earlier term", () => {
     expect(indicated(figure8Story)).toEqual([
       "s1 leads in term 1",
       "s3 leads in term 2",

@@ -15,7 +15,7 @@ describe("invariants of Raft", () => {
     [...raftInvariants("raft"), ...membershipInvariants("raft"), indicationsAreCurrent("raft")].map(
       (invariant) => [invariant.id, invariant] as const,
     ),
-  )("%s has a state that the explorer can encode, also after a crash", (_, invariant) => {
+  )("the explorer can encode the state of the invariant %s, also after a crash", (_, invariant) => {
     const { init, on } = invariant as Property<unknown>;
     const state = init(site as never);
     on?.(state, { kind: "crash", node: 0 } as never, { premise: () => undefined, violated: () => undefined } as never);

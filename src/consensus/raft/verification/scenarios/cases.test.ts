@@ -31,11 +31,11 @@ describe("a read at a deposed leader", () => {
     return { newest, answers: servers.answers(s1, "readReady") };
   };
 
-  it("gets no answer without a quorum", () => {
+  it("a read at a deposed leader gets no answer without a quorum", () => {
     expect(readAtOldLeader({}).answers).toEqual([]);
   });
 
-  it("is stale if the leader skips the quorum check", () => {
+  it("a read at a deposed leader is stale if the leader skips the quorum check", () => {
     const { newest, answers } = readAtOldLeader({ readsAskQuorum: () => false });
     expect(answers.map(([id]) => id)).toEqual([7]);
     expect(answers[0]![1]).toBeLessThan(newest);
@@ -46,7 +46,7 @@ describe("the three scripted variants of the single-server change bug", () => {
   const forms = ["add-and-remove", "two-adds", "two-removes"];
   const played = (name: string) => perform(raftSituations.find((one) => one.name === name)!);
 
-  it.each(forms)("%s: as published, one majority overwrites what another has committed", (form) => {
+  it.each(forms)("%s: the single-server change as published lets one majority overwrite a committed entry", (form) => {
     const { violations, wrong } = played(`single-server-${form}-as-published`);
     expect(violations.map(({ property }) => property)).toEqual([
       "ElectableIsComplete",
@@ -57,7 +57,7 @@ describe("the three scripted variants of the single-server change bug", () => {
     expect(wrong).toEqual([]);
   });
 
-  it.each(forms)("%s: a leader that waits for an entry of its term is safe", (form) => {
+  it.each(forms)("%s: the single-server change is safe if the leader first commits an entry of its term", (form) => {
     const { violations, wrong } = played(`single-server-${form}`);
     expect([...violations, ...wrong]).toEqual([]);
   });
@@ -77,12 +77,12 @@ describe("adding one server and removing another, message by message", () => {
     return servers;
   };
 
-  it("is refused by a leader that has committed nothing in its term", () => {
+  it("a leader that has committed nothing in its term refuses a membership change", () => {
     const servers = addedAndRemoved({});
     expect(servers.answers(s2, "refused")).toEqual([[2, "too early", s2]]);
   });
 
-  it("overwrites a committed entry if the leader does not wait", () => {
+  it("a committed entry is overwritten if a leader changes members before it commits in its term", () => {
     const servers = addedAndRemoved({ mayChangeMembers: () => true });
     servers.fire(s2, "heartbeat");
     servers.exchange([s2, s3]);
@@ -94,7 +94,7 @@ describe("adding one server and removing another, message by message", () => {
     expect(new Set(terms)).toEqual(new Set([1, 2]));
   });
 
-  it("commits nothing with two of the four old voters under joint consensus", () => {
+  it("under joint consensus, two of the four old voters cannot commit an entry", () => {
     const servers = addedAndRemoved({ goesJoint: () => true, mayChangeMembers: () => true });
     servers.fire(s2, "heartbeat");
     servers.exchange([s2, s3]);
@@ -113,11 +113,11 @@ describe("a partitioned server that rejoins", () => {
     return servers.answers(s1, "leadership").at(-1);
   };
 
-  it("deposes the leader without pre-votes", () => {
+  it("without pre-votes, a server that rejoins after a partition deposes the leader", () => {
     expect(rejoin(figure2Rules)?.[0]).toBe("follower");
   });
 
-  it("does not disturb the leader with pre-votes", () => {
+  it("with pre-votes, a server that rejoins after a partition does not disturb the leader", () => {
     expect(rejoin({})).toEqual(["leader", 1, s1]);
   });
 });
@@ -140,11 +140,11 @@ describe("membership/M5: old and new voters that share one server", () => {
     return new Set(servers.committed.filter(({ index }) => index === 3).map(({ term }) => term));
   };
 
-  it("commit only the old voters' entry if both majorities must agree", () => {
+  it("only the old voters' entry commits if a change needs the old and the new majority", () => {
     expect(termsAtIndex3({})).toEqual(new Set([2]));
   });
 
-  it("commit two different entries if the new majority suffices", () => {
+  it("two conflicting entries commit if a change needs only the new majority", () => {
     const oneMajority: Partial<RaftRules> = {
       hasQuorum: (configuration, agrees) => hasQuorum({ ...configuration, votersOutgoing: [] }, agrees),
       heldByQuorum: ({ voters }, matchIndex) => majorityAmong(voters, matchIndex),

@@ -23,7 +23,7 @@ describe("exhaustive search finds known bugs of Raft", () => {
   it.each([
     ["raft/R7", "LeaderCompleteness"],
     ["raft/R16", "protocol"],
-  ])("%s violates %s", (id, property) => {
+  ])("the search finds that bug %s violates %s", (id, property) => {
     const found = search({ terms: 2, entries: 2, commands: 1 }, { statesMax: 20_000, first: property }, rulesOf(id));
     expect(judged(found).broken).toContain(property);
   });
@@ -35,13 +35,13 @@ describe("exhaustive search finds known bugs of Raft", () => {
       .broken;
   };
 
-  it("raft/R17: a read's heartbeat reaches a follower before the leader's entries", () => {
+  it("finds bug raft/R17, in which a read's heartbeat reaches a follower before the leader's entries", () => {
     const bounds = { terms: 2, entries: 2, commands: 1, reads: 1 };
     const broken = searchFor("raft/R17", "StateMachineSafety", bounds, { symmetry: true, statesMax: 60_000 });
     expect(broken).toEqual(["StateMachineSafety"]);
   });
 
-  it("membership/M5: the new voter commits alone, and the old voters elect another leader", () => {
+  it("finds bug membership/M5, in which the new voter commits alone while the old voters elect another leader", () => {
     const bounds = { terms: 2, entries: 3, commands: 0, changes: 1, removedAtOnce: 2 };
     const broken = searchFor("membership/M5", "LeaderCompleteness", bounds, { statesMax: 200_000 });
     expect(broken).toEqual(["LeaderCompleteness"]);
@@ -55,7 +55,7 @@ describe("exhaustive search finds known bugs of Raft", () => {
       statesMax,
     });
 
-  it("raft/R1: figure 8 with three servers, through intermediate goals", () => {
+  it("finds bug raft/R1 (figure 8) with three servers by searching through intermediate goals", () => {
     const found = figure8(rulesOf("raft/R1"), 400_000);
     expect([found.outcome, found.run?.property]).toEqual(["violated", "LeaderCompleteness"]);
     expect(figure8({}, 3_000).outcome).toBe("unknown");

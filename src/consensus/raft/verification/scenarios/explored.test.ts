@@ -18,7 +18,7 @@ const elections = { terms: 2, entries: 2, commands: 0, replicates: false };
 const oneTerm = { terms: 1, entries: 1, commands: 0 };
 
 describe("Raft in every order of events", () => {
-  it("has one vote per server and one leader per term, with three servers and two terms", () => {
+  it("with three servers and two terms, each server votes once per term and each term has at most one leader", () => {
     const found = search(elections, { reduction: true });
     expect(judged(found)).toEqual({ complete: true, held: ["ElectionSafety", "OneVote"], broken: [] });
     expect(found.standsFor!.distinct).toBeGreaterThan(found.distinct * 5);
@@ -41,12 +41,12 @@ describe("Raft in every order of events", () => {
     expect(both.distinct * 40).toBeLessThan(all.distinct);
   });
 
-  it("is safe with one crash and delayed syncs", () => {
+  it("Raft is safe with one crash and delayed syncs", () => {
     const found = search({ ...oneTerm, replicates: false }, { crashesMax: 1, sync: "later", reduction: true });
     expect(judged(found)).toEqual({ complete: true, held: ["ElectionSafety", "OneVote"], broken: [] });
   });
 
-  it("is safe when a joint configuration removes any two servers", () => {
+  it("Raft is safe when a joint configuration removes any two servers", () => {
     const joint = { terms: 1, entries: 3, commands: 0, changes: 1, removedAtOnce: 2 };
     const held = ["ElectionSafety", "LogMatching", "StateMachineSafety", "CommittedOnQuorum", "OneVote"];
     const found = judged(search(joint, { symmetry: false }));

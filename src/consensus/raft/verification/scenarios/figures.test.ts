@@ -15,7 +15,7 @@ describe("figure 7: the leader of term 8", () => {
     f: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
   };
 
-  it("gets the votes of a, b, e and f, but not of c (longer log) or d (later term)", () => {
+  it("figure 7: the candidate of term 8 gets the votes of a, b, e and f, but not of c (longer log) or d (later term)", () => {
     const voters = Object.entries(followers).filter(([, log]) => raftRules.isUpToDate(candidate, endsOf(log)));
     expect(voters.map(([name]) => name)).toEqual(["a", "b", "e", "f"]);
   });
@@ -58,11 +58,11 @@ const figure8 = (rules: Partial<RaftRules>): ReadonlySet<number> => {
 };
 
 describe("figure 8: an entry of an earlier term on a majority", () => {
-  it("is not committed by counting, and may be overwritten", () => {
+  it("figure 8: an earlier term's entry on a majority is not committed, and may be overwritten", () => {
     expect([...figure8({})]).toEqual([3]);
   });
 
-  it("is committed and then overwritten if leaders commit by counting alone", () => {
+  it("figure 8: an earlier term's entry is committed and then overwritten if leaders only count replicas", () => {
     expect(figure8({ mayCommit: () => true })).toEqual(new Set([2, 3]));
   });
 });

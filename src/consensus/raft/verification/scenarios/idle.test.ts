@@ -30,7 +30,7 @@ const checkingIdle = (commitPatienceMs: number | null, count: { idle: number }):
   };
 };
 
-it.each([0, 5, null])("an idle Raft server would do nothing in a settled step (commitPatienceMs: %s)", (news) => {
+it.each([0, 5, null])("a Raft server that reports idle has no work for `settled` (commitPatienceMs: %s)", (news) => {
   const prepared = prepare(raftScenario);
   const count = { idle: 0 };
   const one = stack(registerOnLog({}), {
