@@ -25,7 +25,7 @@ export class Deadline {
     this.#bytesMax = bytesMax;
   }
 
-  /** Call before allocating tables, with their total size. */
+  /** Throws if `bytes` exceeds the memory limit. Call it before allocating tables, with their total size. */
   needs(bytes: number): void {
     if (bytes > this.#bytesMax) throw outOfMemory;
   }

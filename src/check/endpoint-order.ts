@@ -4,9 +4,10 @@ import { type History, HistoryError, type Operation, orderedByEvents } from "./h
 export const never = 0x7fffffff;
 
 /**
- * The calls and returns of a history, ranked from 0 in a single order. When timestamps tie, calls rank before returns:
- * the operations count as concurrent, so a coarse clock cannot cause a false violation. If all tied endpoints belong to
- * one process, they keep their program order.
+ * Numbers all calls and returns of a history from 0, in time order. Such a number is called a rank.
+ *
+ * When timestamps tie, calls rank before returns. The operations then count as concurrent, so a coarse clock cannot
+ * cause a false violation. If all tied calls and returns belong to one process, they keep their program order.
  */
 export interface EndpointOrder<Input, Output> {
   /** Sorted by invocation. An operation's index in this list identifies it in the other arrays. */
@@ -40,7 +41,10 @@ const sortByReturn = (operations: number[], returns: readonly number[]): void =>
   }
 };
 
-/** Typed arrays of up to 64 bytes are cheap to allocate. Larger ones each need a buffer, so they share one. */
+/**
+ * Allocates the three arrays of an `EndpointOrder`. A typed array over 64 bytes needs a separately allocated buffer,
+ * which is slow, so larger arrays share one.
+ */
 const arraysFor = (count: number, complete: number): readonly [Int32Array, Int32Array, Int32Array] => {
   if (count <= 16) return [new Int32Array(count), new Int32Array(count), new Int32Array(complete)];
   const buffer = new ArrayBuffer(8 * count + 4 * complete);
@@ -122,7 +126,10 @@ interface Endpoint {
   readonly isReturn: boolean;
 }
 
-/** Orders endpoints that share a timestamp: in program order if they belong to one process, otherwise calls first. */
+/**
+ * Orders the calls and returns that share a timestamp: in program order if they belong to one process, otherwise calls
+ * first.
+ */
 const breakTies = (
   operations: readonly Operation<unknown, unknown>[],
   tiedCalls: readonly number[],

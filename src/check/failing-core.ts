@@ -4,7 +4,10 @@
  * debugging applies as many of these steps as it can.
  */
 
-/** A part of a history that has no legal order. Operations and states are represented by their ids. */
+/**
+ * A candidate counterexample: a part of a history that has no legal order. Operations and states are given by their
+ * ids.
+ */
 export interface Core {
   /** The possible start states. The core fails from each of them. */
   readonly starts: readonly number[];
@@ -14,7 +17,7 @@ export interface Core {
   readonly optional: readonly number[];
 }
 
-/** A legal order that covers as much of a core as possible. */
+/** The legal order that gets furthest through a counterexample. */
 export interface BestOrder {
   readonly start: number;
   readonly order: readonly number[];
@@ -43,7 +46,7 @@ export const removeWhileFailing = (
   for (let size = items.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     const kept = items.filter((item) => !removed.has(item));
     for (let at = 0; at < kept.length; at += size) {
-      // Stop at once: even an attempt that gives up immediately has to build its set.
+      // Check the budget before each attempt, because building its set is costly even if `stillFails` gives up at once.
       if (isExhausted()) return { removed, complete: false };
       const attempt = new Set([...removed, ...kept.slice(at, at + size)]);
       const fails = stillFails(attempt);
@@ -54,21 +57,21 @@ export const removeWhileFailing = (
   return { removed, complete };
 };
 
-/** Removes operations from a core. This cannot introduce a failure, provided that they are read-only. */
+/** Removes operations from a counterexample. If they are read-only, this cannot introduce a violation. */
 export const without = ({ starts, required, optional }: Core, removed: ReadonlySet<number>): Core => ({
   starts,
   required: required.filter((member) => !removed.has(member)),
   optional: optional.filter((member) => !removed.has(member)),
 });
 
-/** Makes some operations of a core optional. This cannot introduce a failure. */
+/** Makes some operations of a counterexample optional. This cannot introduce a violation. */
 const makeOptional = ({ starts, required, optional }: Core, subset: ReadonlySet<number>): Core => ({
   starts,
   required: required.filter((member) => !subset.has(member)),
   optional: [...optional, ...subset],
 });
 
-/** If a core has more writes than this, they all stay required. */
+/** `shrinkCore` tries to make writes optional only if the counterexample has at most this many. */
 const relaxedWritesMax = 256;
 
 /** Parameters of `shrinkCore`. */
@@ -82,7 +85,10 @@ export interface ShrinkOptions {
   isExhausted?(): boolean;
 }
 
-/** Removes reads, then makes writes optional, while the core still fails. `minimal` means that no such step is left. */
+/**
+ * Shrinks a counterexample for as long as it still fails: first by removing reads, then by making writes optional.
+ * `minimal` is true if no further such step is possible.
+ */
 export const shrinkCore = (
   core: Core,
   { kept, isReadOnly, fails, isExhausted }: ShrinkOptions,
@@ -97,9 +103,9 @@ export const shrinkCore = (
 };
 
 /**
- * Prepares a core for the report. Optional operations that the best order uses become required, so that a read is shown
- * with the write it read from. That restores their real-time constraints and may change the best order, so the step
- * repeats until nothing is added. Returns `undefined` if the budget runs out.
+ * Prepares a shrunk counterexample for the report, so that each read is shown with the write it observed. Optional
+ * operations that the best order uses become required again. That restores their real-time constraints and may change
+ * the best order, so this repeats until nothing is added. Returns `undefined` if the budget runs out.
  */
 export const coreToReport = (
   core: Core,

@@ -121,7 +121,10 @@ class CausalMemory {
     return none;
   }
 
-  /** Takes the causal past of a session and extends its order to a fixed point. */
+  /**
+   * Checks one process's reads. Starting from the causal order, it repeats one rule until nothing changes: if another
+   * write to the same key precedes a read, that write must also precede the write that the read returned.
+   */
   #checkSession(session: readonly number[]): Finding {
     const own = new Set(session);
     const past = [...this.#from.accesses.keys()].filter((number) => {
@@ -153,8 +156,9 @@ class CausalMemory {
   }
 
   /**
-   * Builds a process's view. Each of its operations is preceded only by what must precede it, so no write falls between
-   * a read and its source. The remaining writes come last.
+   * Builds the order in which one process may have seen the operations. Before each of its own operations, it adds only
+   * those that must precede it, so no write falls between a read and the write it returned. The remaining writes come
+   * last.
    */
   #viewOf(session: readonly number[], past: readonly number[], order: TransitiveRelation): SerialView {
     const { accesses } = this.#from;
@@ -175,7 +179,7 @@ class CausalMemory {
     };
   }
 
-  /** Sorts topologically, by the number of predecessors in a transitive relation. */
+  /** Sorts topologically. The relation is transitive, so it is enough to sort by the number of predecessors. */
   #sorted(subset: readonly number[], relation: TransitiveRelation): readonly number[] {
     const ranks = new Map<number, number>();
     for (const number of subset) {
@@ -241,7 +245,7 @@ const shrink = (
     if (work > workMax || expired()) return undefined;
     const memory = new CausalMemory(readsFrom(kept(subset), initial), workMax, new Deadline(), null);
     const { kind } = memory.finding();
-    // Also charge for the setup, which dominates on small histories.
+    // Count building the checker as work too, because that dominates on small histories.
     work += memory.work + from.accesses.length;
     return kind === "budget" ? undefined : kind === "contradiction";
   });

@@ -9,7 +9,7 @@ export interface CounterIntervalOptions extends IntervalOptions<CounterInput, nu
   readonly initial?: number;
 }
 
-/** Prefix sums of the positive and of the negative additions, by rank. */
+/** Running totals of a counter's increments and of its decrements. Each addition is counted at its rank in `ranks`. */
 class SumsByRank {
   readonly #increases: Float64Array;
   readonly #decreases: Float64Array;
@@ -57,8 +57,8 @@ export const checkCounterInterval = (
     if (input.kind !== "read" || output === undefined || operation.returnedAt === undefined) continue;
     exercised++;
     const [from, to] = [invoked[at]!, returned[at]!];
-    // Acknowledged additions move both bounds. Other increments raise only the upper, and decrements lower only the
-    // lower.
+    // The lowest possible value counts only acknowledged increments, but every decrement that was called. The highest
+    // possible value is the reverse.
     const [up, down] = isSettled(operation)
       ? [acknowledged.increasesBefore(from), acknowledged.decreasesBefore(from)]
       : [0, 0];

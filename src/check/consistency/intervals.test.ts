@@ -39,7 +39,7 @@ describe("checkCounterInterval", () => {
     });
   });
 
-  it("allows an unsettled read to be stale, but not to exceed what was added", () => {
+  it("allows a read before convergence to be stale, but not to exceed what was added", () => {
     const later = { isSettled: ({ invokedAt }: CounterOp) => invokedAt > 100 };
     expect(checkCounterInterval([...adds, sum(4, 0, 20, 25)], later).verdict).toBe("holds");
     expect(checkCounterInterval([...adds, sum(4, 8, 20, 25)], later).verdict).toBe("violated");
@@ -117,7 +117,7 @@ describe("checkSetInterval", () => {
     expect([read([]), read([7])]).toEqual(["violated", "holds"]);
   });
 
-  it("allows an unsettled read to be stale, but rejects values never added", () => {
+  it("allows a read before convergence to be stale, but rejects values never added", () => {
     const later = { isSettled: () => false };
     expect(checkSetInterval([...added, members(9, [], 20, 25)], later).verdict).toBe("holds");
     expect(checkSetInterval([...added, members(9, [4], 20, 25)], later).verdict).toBe("violated");

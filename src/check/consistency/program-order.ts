@@ -2,11 +2,12 @@ import { type History, HistoryError, type Operation } from "../history.ts";
 import { constraintWords, type OrderConstraint } from "../linearizability/order-search.ts";
 
 /**
- * The program-order constraint (Lamport 1979): each process's operations are placed in the order it executed them, and
- * different processes are unordered. An indeterminate operation may be placed at any point after its predecessors, or
- * not at all.
+ * The program-order constraint (Lamport 1979): each process's operations must appear in the order it executed them, and
+ * different processes may interleave freely. An indeterminate operation may appear at any point after the earlier
+ * operations of its process, or not at all.
  *
- * A configuration stores the number of placed operations of each process; word 0 is their sum.
+ * A search configuration stores, for each process, how many of its required operations are in the order. Index 0 holds
+ * the total.
  */
 export class ProgramOrder implements OrderConstraint {
   readonly width: number;
@@ -52,7 +53,7 @@ export class ProgramOrder implements OrderConstraint {
     this.goal = chains.reduce((sum, chain) => sum + chain.length, 0);
   }
 
-  /** A position is simply an operation index, so candidates are tried in call order. */
+  /** Positions are simply operation indices here, so the search tries candidates in call order. */
   seek(configuration: Int32Array, from: number): number {
     let first = -1;
     for (let process = 0; process < this.#chains.length; process++) {
@@ -84,7 +85,7 @@ export class ProgramOrder implements OrderConstraint {
     return false;
   }
 
-  /** The next unplaced operation of each process. */
+  /** For each process, its first required operation that is not in the order yet. */
   next(configuration: Int32Array): readonly number[] {
     return this.#chains
       .map((chain, process) => chain[configuration[constraintWords + process]!])

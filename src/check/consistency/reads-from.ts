@@ -40,7 +40,9 @@ export interface ReadsFrom {
   readonly sessions: readonly (readonly number[])[];
   /** The number of keys. */
   readonly keys: number;
-  /** The first read of a value that was never written, if any. `source` is then unreliable. */
+  /**
+   * The first read of a value that was never written, if any. Its `source` is set to `initialWrite` and is meaningless.
+   */
   readonly outOfThinAir: Operation<ReadWriteInput, unknown> | undefined;
 }
 

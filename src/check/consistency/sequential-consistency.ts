@@ -112,7 +112,7 @@ class Check<State, Input, Output> {
     return { search: new OrderSearch(this.#transitions, problem, programOrder), programOrder, indices };
   }
 
-  /** Runs the search on a core. Returns `undefined` if the steps run out. */
+  /** Runs the search on a candidate counterexample. Returns `undefined` if the steps run out. */
   #search(core: Core, steps: number): PreparedSearch<State, Input, Output> | undefined {
     this.#stepsLeft -= core.required.length + core.optional.length;
     if (this.#stepsLeft <= 0) return undefined;
@@ -141,7 +141,10 @@ class Check<State, Input, Output> {
     return this.#report(shown?.core ?? whole, shown !== undefined && minimal);
   }
 
-  /** Removes whole keys while the core still fails. This is sound: dropping a key preserves sequential consistency. */
+  /**
+   * Shrinks a counterexample by removing all operations on a key, as long as the rest still fails. This is sound,
+   * because removing a key cannot introduce a violation.
+   */
   #fewerKeys(core: Core): Core {
     const { keyOf } = this.#specification;
     if (keyOf === undefined) return core;
@@ -162,7 +165,10 @@ class Check<State, Input, Output> {
     return { start: this.#start, order: order.map((at) => found.indices[at]!), state };
   }
 
-  /** Repeats the search on a failing core, to find the operations that are blocked after the best order. */
+  /**
+   * Builds the counterexample to report. It repeats the search to find the longest legal order, and the operations that
+   * cannot follow it.
+   */
   #report(core: Core, minimal: boolean): SequentialCulprit<State, Input, Output> {
     const { search, programOrder, indices } = this.#prepare(core);
     while (search.result === "open") search.run(turnSteps);

@@ -154,13 +154,19 @@ export const checkWritesFollowReads = (history: ReadWriteHistory, knowledge: Ses
 interface WriteGuarantee {
   readonly premise: string;
   readonly name: string;
-  /** Whether a write depends on the `source` of this earlier access of its session. */
+  /**
+   * Given an earlier operation of the same session, whether a write depends on the version that this operation read or
+   * wrote.
+   */
   isDependency(earlier: Access): boolean;
   /** Whether this guarantee orders `newer` after `older`. Both write the same key. */
   isReplacedBy(check: SessionCheck, older: number, newer: number): boolean;
 }
 
-/** A replica must hold `write`, because the read `shownBy` returned `implying`, which is or depends on `write`. */
+/**
+ * Why a replica is known to hold `write`: the read `shownBy` returned the write `implying` from that replica, and
+ * `implying` is `write` itself or depends on it.
+ */
 interface Evidence {
   readonly write: number;
   readonly implying: number;
@@ -212,8 +218,8 @@ class Replica {
 
   #isMissing(source: number, write: number, implying: number): boolean {
     if (source === write) return false;
-    // Going back from a write that was itself returned breaks this guarantee only if that write depends on the older
-    // one.
+    // The replica returned `write` earlier and now returns `source`. That violates this guarantee only if `write`
+    // depends on `source`.
     if (write === implying) return source !== initialWrite && this.#guarantee.isReplacedBy(this.#check, source, write);
     return this.#check.versions.isOlder(source, write);
   }

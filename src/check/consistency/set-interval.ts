@@ -19,7 +19,8 @@ interface Change {
 }
 
 /**
- * A change that a read from `from` to `to` must reflect: it returned earlier, and no opposite change can lie between.
+ * Finds an add or remove that a read must reflect. It must have returned before the read's call (`from`), and no
+ * opposite change can have taken effect between it and the read's return (`to`).
  */
 const decisiveChange = (changes: readonly Change[], from: number, to: number): Change | undefined =>
   changes.find(
@@ -51,7 +52,10 @@ class SetReads<V extends string | number> {
     }
   }
 
-  /** Checks one read: the elements it returns and, if it is settled, those it omits. */
+  /**
+   * Checks that a read's elements may be in the set. If `isSettled`, the read must be up to date, so it also checks
+   * that no element is missing.
+   */
   check(
     read: number,
     from: number,
@@ -98,7 +102,7 @@ class SetReads<V extends string | number> {
         isShown ? `shows ${named}, which was removed` : `misses ${named}, which was added`,
       );
     }
-    // Without a decisive change, an initial member must be present unless a remove was called.
+    // No add or remove determines the result. An initial member must still be present unless a remove was called.
     const isUntouched = !changes.some(({ isAdd, invoked }) => isAdd !== isInitial && invoked < to);
     if (!isInitial || !isUntouched || isShown) return undefined;
     return this.#culprit(read, undefined, `misses ${named}, which is an initial member`);

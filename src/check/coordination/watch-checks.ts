@@ -2,7 +2,8 @@ import type { RecordCase } from "./guarantees.ts";
 import { type CoordinationRecord, type RecordOf, recordsBy } from "./records.ts";
 
 /**
- * The known changes of one revision. `witness` is the first watch that saw a change, or null for an acknowledged write.
+ * The known changes of one revision, by key. `witness` names the first watch that saw the change; it is null if the
+ * change is known from an acknowledged write.
  */
 interface Known {
   readonly changes: Map<string, { readonly value: string | null; readonly witness: string | null }>;

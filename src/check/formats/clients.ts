@@ -58,8 +58,9 @@ const candidatesOf = (events: readonly HistoryEvent[]): ReadonlyMap<unknown, Can
 };
 
 /**
- * A process is a client if it has a non-negative number, or has any event other than `info`. A process named "nemesis"
- * (Jepsen's fault injector) must also share a function with a numbered process.
+ * Tells clients from fault injectors. A process is a client if it has a non-negative number, or has any event other
+ * than `info`. A process named "nemesis" (Jepsen's fault injector) counts as a client only if it also calls a function
+ * that a numbered process calls.
  */
 const isClient = (candidate: Candidate, all: Iterable<Candidate>): boolean => {
   if (candidate.number !== undefined && candidate.number >= 0) return true;
@@ -79,7 +80,10 @@ const noteOn = (ignored: readonly Candidate[]): readonly string[] => {
   return [`${what} of ${names.join(", ")}${more} ignored: not client operations`];
 };
 
-/** Assigns processes if no event names one: one in all if calls and completions alternate, else one per operation. */
+/**
+ * Assigns process numbers in a history that records none. If calls and completions alternate, all belong to one
+ * process. Otherwise each operation gets its own.
+ */
 const unnamed = (source: SourceText, events: readonly HistoryEvent[]): ClientEvents => {
   if (events.some(({ call }) => call !== undefined)) {
     // Each record holds a whole operation, so calls and completions are already paired.

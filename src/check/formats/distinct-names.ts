@@ -1,6 +1,7 @@
 /**
- * Keeps distinct values distinct when they are converted to strings. For example, EDN's `:a` and `"a"` differ, as do
- * the keys `[1 2]` and `"[1,2]"`. The first kind to use a string keeps it; other kinds get a marked variant.
+ * Keeps distinct values distinct when they are converted to strings. For example, EDN's `:a` and `"a"` would both
+ * become "a". The first kind of value to produce a string keeps it unchanged; for any other kind, the string is
+ * altered.
  */
 export class DistinctNames {
   readonly #kinds = new Map<string, string>();

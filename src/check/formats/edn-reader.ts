@@ -11,10 +11,16 @@ const symbol = /[^\s,;()[\]{}"\\@^`~]+/y;
 const wholeFloat = /\d(?:\.0*|[eE]\+?\d+)(?=[\s,;()[\]{}"]|$)/;
 const words: { readonly [name: string]: boolean | null } = { true: true, false: false, nil: null };
 
-/** Keywords that name transaction operations. They are reserved first, so that `DistinctNames` never marks them. */
+/**
+ * Keywords that name transaction operations. They are registered with `DistinctNames` first, so that they always keep
+ * their plain spelling.
+ */
 const functions: readonly string[] = ["append", "r", "w", "read", "write", "get", "put", "send", "poll"];
 
-/** The event fields whose values the checkers compare. Only these need distinct strings. */
+/**
+ * The event fields whose values the checkers compare. Only in these must different EDN values, such as `:a` and `"a"`,
+ * stay different.
+ */
 const comparedFields: ReadonlySet<string> = new Set(["value", "key"]);
 
 /**
@@ -24,7 +30,10 @@ const comparedFields: ReadonlySet<string> = new Set(["value", "key"]);
 class EdnReader extends FormScanner {
   readonly #names = new DistinctNames();
   readonly #fields = new DistinctNames();
-  /** For each integer, whether it first appeared as a float. Undefined if the text has no such float. */
+  /**
+   * Records whether each whole number first appeared as a float (`1.0`) or as an integer (`1`). Undefined if the text
+   * has no such float.
+   */
   readonly #isFloat: Map<number, boolean> | undefined;
   /** True while parsing one of the `comparedFields`. */
   #isCompared = false;

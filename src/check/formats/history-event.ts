@@ -18,9 +18,12 @@ export interface HistoryEvent {
   readonly offset: number;
   /** Whether the recorder marked it as a final read, taken after the replicas converged. */
   readonly isFinal?: boolean;
-  /** Set on an invocation that comes from a record of a whole operation. */
+  /** Set on an invocation if the history recorded it together with its completion, in a single record. */
   readonly isWhole?: boolean;
-  /** For a completion that comes from a record of a whole operation: its invocation. */
+  /**
+   * Set on a completion if the history recorded it together with its invocation, in a single record. Points to that
+   * invocation.
+   */
   readonly call?: HistoryEvent;
 }
 

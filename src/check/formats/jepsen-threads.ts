@@ -1,8 +1,8 @@
 import type { HistoryEvent } from "./history-event.ts";
 
 /**
- * Infers Jepsen's concurrency n from the process numbers: after a crash, process p continues as p + n. Returns
- * `undefined` if no n fits.
+ * Infers the number n of Jepsen's worker threads from the process numbers: after a crash, process p continues as p + n.
+ * Returns `undefined` if no n fits.
  */
 const concurrencyOf = (
   crashes: ReadonlyMap<number, number>,
@@ -18,7 +18,9 @@ const concurrencyOf = (
   return undefined;
 };
 
-/** Maps each process to its Jepsen thread, which a crashed process shares with its successors. */
+/**
+ * Maps each process to its Jepsen worker thread. After a crash, the same thread continues under a new process number.
+ */
 export const threadsOf = (
   events: readonly HistoryEvent[],
   processes: readonly number[],

@@ -16,7 +16,7 @@ export class KeyNames {
   of(value: unknown): Key {
     if (typeof value === "number") return value;
     if (typeof value !== "string") return this.#names.of("composite", contentText(value));
-    // Only a string that looks like such JSON can collide with it.
+    // A string needs disambiguation only if it could be mistaken for the name of a value that is not a string.
     return /^[[{"]|^composite |^(?:true|false|null)$/.test(value) ? this.#names.of("text", value) : value;
   }
 }

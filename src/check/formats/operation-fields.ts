@@ -2,7 +2,10 @@ import { standardName } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import type { Fields } from "./map-events.ts";
 
-/** Normalized spellings of a time field, to match `start`, `started_at`, `startTimeNs` and so on. */
+/**
+ * Generates the accepted names of a time field, in lower case without separators. They match `start`, `started_at`,
+ * `startTimeNs` and so on.
+ */
 const timeNames = (...stems: readonly string[]): readonly string[] =>
   ["at", "time", "timestamp", "ts", ""].flatMap((noun) =>
     ["ns", "nanos", "us", "ms", ""].flatMap((unit) => stems.map((stem) => stem + noun + unit)),

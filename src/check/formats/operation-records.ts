@@ -16,7 +16,10 @@ import type { SourceText } from "./source-text.ts";
 /** Whether the first map of a text has keywords as keys. */
 export const isEdnRecords = (text: string): boolean => /^[^{]*\{\s*:/.test(text);
 
-/** Whether the text has one record per operation: the first has a start time, and no `type` is "invoke". */
+/**
+ * Whether the text has one record per operation, rather than one per event. This is so if the first record has a start
+ * time and no record has the type "invoke".
+ */
 export const isOperationText = (text: string): boolean => {
   const [record = ""] = text.split("\n{", 1);
   if (/"type"\s*:\s*"invoke"|:type\s+:invoke/.test(text)) return false;

@@ -20,7 +20,7 @@ class Pairing {
   readonly #rules: PairingRules;
   readonly #names: ReadonlyMap<number, string>;
   readonly #pending = new Map<number, Draft>();
-  /** Unfinished operations from whole-operation records, by invocation event. */
+  /** For formats with one record per operation: the operations not completed yet, keyed by their invocation event. */
   readonly #whole = new Map<HistoryEvent, Draft>();
   readonly #ended = new Map<number, HistoryEvent>();
   /** The position of each process's latest completion. */
@@ -126,7 +126,8 @@ class Pairing {
     operation.returnOffset = offset;
     if (isFinal === true) operation.isFinal = true;
     if (type === "info") {
-      // A named client keeps its name after a timeout, so it may continue.
+      // Only numbered processes end at `info`. A named client keeps its name after a timeout, so it may send more
+      // requests.
       if (this.#rules.endsAtInfo && !this.#names.has(process)) this.#ended.set(process, event);
       return;
     }

@@ -6,7 +6,7 @@ export interface RecordedOperation {
   readonly key: unknown;
   /** The value of the invocation. */
   readonly argument: unknown;
-  /** Also `info` if no completion was recorded. */
+  /** How the operation ended; see `HistoryEvent`. It is `info` if no completion was recorded. */
   readonly outcome: "ok" | "fail" | "info" | "refused" | "unseen";
   /** The value of the completion; null if there is none. */
   readonly result: unknown;

@@ -118,7 +118,7 @@ describe("initial values", () => {
     ]);
   });
 
-  it("a single bank read is unknown unless initial balances are given", () => {
+  it("a bank history with one read is undecided unless initial balances are given", () => {
     const read = call(0, "read", null, { a: 5 });
     expect([verdictOf(read), verdictOf(read, { initial: { a: 6 } })]).toEqual(["unknown", "violated"]);
   });

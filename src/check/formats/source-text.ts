@@ -70,7 +70,10 @@ export interface SourceFile {
   readonly text: string;
 }
 
-/** Several files that share one offset space. Each file's offsets start at its `base`. */
+/**
+ * Several files treated as one text, so that an offset identifies both a file and a position. Each file's offsets start
+ * at its `base`.
+ */
 export class SourceFiles extends SourceText {
   readonly parts: readonly { readonly source: SourceText; readonly base: number }[];
 

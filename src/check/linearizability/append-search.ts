@@ -19,14 +19,17 @@ interface Access {
   /** Null for a read of an absent value. */
   readonly text: string | null;
   readonly invoked: number;
-  /** The rank by which it must take effect in the current search, or `never` if it is optional. */
+  /**
+   * The rank (position among all calls and returns) by which the operation must take effect, or `never` if it is
+   * optional. Each `run` sets it anew.
+   */
   dueRank: number;
 }
 
 /** A value of the register, as a node in the trie of all values that were read. */
 interface Prefix {
   readonly id: number;
-  /** -1 for the absent value. */
+  /** The length of the string, or -1 if the register holds no value. */
   readonly length: number;
   /** The reads whose result starts with this prefix. */
   readonly reads: readonly Access[];
@@ -50,16 +53,17 @@ interface Configuration {
   readonly parent: Configuration | undefined;
   /** The operation that led here from the parent. */
   readonly placed: Access | undefined;
-  /** Whether `placed` took effect unobserved, just before the last write. */
+  /** True if `placed` is ordered just before the latest write, which overwrote it before any read could see it. */
   readonly isOverwritten: boolean;
   readonly value: Prefix;
-  /** The number of operations called so far. `pending` lists those that are not placed yet. */
+  /** The number of operations called so far. `pending` lists the called operations that are not in the order yet. */
   readonly called: number;
   readonly pending: readonly Access[];
   /** The pending operation that returns first; `undefined` if all required operations are placed. */
   readonly urgent: Access | undefined;
   /**
-   * The last write took effect just before this rank, so it may have overwritten any operation pending at that time.
+   * The rank just before which the latest write took effect. An operation called before this rank may be ordered ahead
+   * of that write, and so be overwritten by it.
    */
   readonly writtenAt: number;
   /** The number of moves already tried from this configuration. */
@@ -78,7 +82,7 @@ const keyOf = ({ value, pending, writtenAt }: Configuration): string => {
   return key;
 };
 
-/** Whether the result of some unplaced read starts with the prefix. */
+/** Whether some read that is not in the order yet returned a string that starts with this prefix. */
 const isReadLater = ({ reads }: Prefix, { pending, urgent }: Configuration): boolean => {
   for (let at = reads.length - 1; at >= 0; at--) {
     const read = reads[at]!;
@@ -153,8 +157,8 @@ export class AppendSearch {
     for (const access of this.#accesses) access.dueRank = dueRankOf(access.member);
     this.#selected = this.#accesses.filter(({ kind, dueRank }) => kind !== "read" || dueRank !== never);
     this.steps = 0;
-    // Dead ends, indexed by the number of calls. The index avoids building keys until the search has failed at that
-    // depth.
+    // The configurations that led to a dead end, grouped by their `called` count. Keys are costly to build, and the
+    // grouping lets the search skip the lookup for a count that has no dead ends yet.
     const failed: Set<string>[] = [];
     let best = this.#after(undefined, undefined, this.#initial, false);
     for (let here: Configuration | undefined = best; here !== undefined; ) {
@@ -170,7 +174,10 @@ export class AppendSearch {
     return orderOf(best);
   }
 
-  /** Optional operations are tried last, so that an order contains few of them. */
+  /**
+   * Returns the next untried successor of a configuration. Optional operations are tried last, so that the resulting
+   * order contains few of them.
+   */
   #nextMove(here: Configuration): Configuration | undefined {
     const { pending, value } = here;
     const moves = 2 * pending.length + 2;
@@ -200,7 +207,10 @@ export class AppendSearch {
     return isReadLater(value, here) ? this.#after(here, access, value, false) : undefined;
   }
 
-  /** Places the urgent operation so that no read observes it: either before the last write, or now. */
+  /**
+   * Places the pending operation that returns first, assuming that no read sees its effect. If `isOverwritten`, it goes
+   * just before the latest write; otherwise it goes at the end of the order.
+   */
   #placeUnobserved(here: Configuration, isOverwritten: boolean): Configuration | undefined {
     const urgent = here.urgent!;
     if (urgent.kind === "read") return undefined;

@@ -24,7 +24,7 @@ describe("ConfigurationTable", () => {
     }
   });
 
-  it("rejects a tuple if an entry has the same core and a subset of its bits", () => {
+  it("rejects a tuple if an entry has the same key words and a subset of its bits", () => {
     const table = new ConfigurationTable(1, 2);
     expect(table.add(tuple(5, 0b110, 1))).toBe(0);
     expect(table.add(tuple(5, 0b110, 1))).toBe(-1);

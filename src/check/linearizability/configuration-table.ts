@@ -1,18 +1,25 @@
 /**
- * The visited set of a search, stored in typed arrays. A JavaScript `Set` is limited to 16,777,216 entries and would
- * need an object for each.
+ * The hash table of configurations that a search has visited. It uses typed arrays, because a JavaScript `Set` is
+ * limited to 16,777,216 entries and would need an object for each.
  *
- * A configuration is a tuple of 32-bit words: a core, followed by a bit set of the indeterminate operations used. It is
- * dominated if an earlier configuration has the same core and a subset of its bits, because the earlier one allows all
- * the same continuations. Tuples are compared in full, so a hash collision never prunes the search.
+ * A configuration is a tuple of 32-bit words. The first words, called the core, are the hash key. The remaining words
+ * are a bit set of the indeterminate operations used so far. An entry dominates a new configuration if it has the same
+ * core and used only a subset of those operations: every continuation of the new configuration is also possible from
+ * the entry. Tuples are compared in full, so a hash collision never prunes the search.
  */
 export class ConfigurationTable {
   readonly #coreWidth: number;
   readonly #width: number;
   #tuples: Int32Array;
-  /** For each entry, 1 + the previous entry with the same core, or 0. */
+  /**
+   * Links the entries that share a core into a list. Each element is the previous entry's number plus 1, or 0 at the
+   * end.
+   */
   #siblings: Int32Array;
-  /** Open-addressing hash table keyed by core. A slot holds 1 + the latest entry with that core, or 0 if it is free. */
+  /**
+   * Open-addressing hash table. A slot holds the number of the latest entry with a given core plus 1, or 0 if it is
+   * free.
+   */
   #slots: Int32Array;
   #cores = 0;
   #size = 0;
@@ -39,7 +46,10 @@ export class ConfigurationTable {
     return this.#comparisons;
   }
 
-  /** Adds a tuple and returns its entry number. Returns -1 if an existing entry equals or dominates it. */
+  /**
+   * Adds a tuple and returns its entry number. Returns -1 instead if an entry has the same core and a subset of its
+   * bits.
+   */
   add(tuple: Int32Array): number {
     const slot = this.#slotOf(this.#slots, tuple, 0);
     const latest = this.#slots[slot]! - 1;
@@ -73,7 +83,7 @@ export class ConfigurationTable {
     return true;
   }
 
-  /** The slot that holds a core, or the free slot where it would be inserted. */
+  /** Finds the slot for the tuple at `offset`: the slot of the entries with the same core, or else a free one. */
   #slotOf(slots: Int32Array, tuples: Int32Array, offset: number): number {
     const mask = slots.length - 1;
     let slot = this.#hash(tuples, offset) & mask;

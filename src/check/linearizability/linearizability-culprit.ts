@@ -11,10 +11,12 @@ import { noState, type Transitions } from "./transitions.ts";
 import type { ZoneVerdict } from "./zones.ts";
 
 /*
- * Turns a failed linearizability search into a small counterexample. It starts with all operations called before the
- * return of the misfit, the operation that could not be linearized. If the zone algorithm named conflicting operations,
- * it keeps only those. Otherwise it replaces a long prefix of the history by the few states that the prefix can lead
- * to. Delta debugging (failing-core.ts) then shrinks what is left.
+ * Turns a failed linearizability search into a small counterexample. The operation that could not be linearized is
+ * called the misfit, and a candidate counterexample is called a core.
+ *
+ * The first core holds all operations called before the misfit returned. If the zone algorithm (zones.ts) named
+ * conflicting operations, only those are kept. Otherwise a long prefix of the history is replaced by the few states
+ * that it can lead to. Delta debugging (failing-core.ts) then shrinks what is left.
  */
 
 /** A small counterexample that shows why a history is not linearizable. */
@@ -22,18 +24,20 @@ export interface Culprit<State, Input, Output> {
   /** The key whose history is not linearizable, if the specification has keys. */
   readonly key?: string | number;
   /**
-   * The failing subhistory, in invocation order. From none of the states in `before` can it be linearized up to the
-   * return of `misfit`, even with the help of other operations.
+   * The operations of the counterexample, in invocation order. They cannot be linearized up to the return of `misfit`
+   * from any state in `before`, even if other operations of the history are added.
    */
   readonly operations: History<Input, Output>;
-  /** True if shrinking finished: from this starting point, no further operation can be removed. */
+  /** True if shrinking ran to completion, so that no further operation can be removed without changing `before`. */
   readonly minimal: boolean;
   /**
    * The possible states after all operations that returned before `beginsAt`. Operations pending at that time may take
    * effect earlier, later or never.
    */
   readonly before: readonly State[];
-  /** The invocation time at which the subhistory starts, in milliseconds. Short histories are not cut at the front. */
+  /**
+   * The time at which the counterexample starts, in milliseconds. For a short history, this is its first invocation.
+   */
   readonly beginsAt: number;
   /** The operation that cannot be linearized. */
   readonly misfit: Operation<Input, Output>;
@@ -47,14 +51,14 @@ export interface Culprit<State, Input, Output> {
   readonly sentence: string;
 }
 
-/** The input for shrinking. Operations are indices into `order`. */
+/** A violation that has not been shrunk yet. Operations are identified by their index in `order.operations`. */
 export interface Violation<State, Input, Output> {
   readonly specification: Specification<State, Input, Output>;
   readonly transitions: Transitions<State, Input, Output>;
   readonly order: EndpointOrder<Input, Output>;
   readonly key: string | number | undefined;
   readonly members: readonly number[];
-  /** The legal order that covers the most returns. */
+  /** The legal order that got furthest through the history before the search failed. */
   readonly longest: LongestLinearization;
   /** Operations known to contradict each other, regardless of the rest of the history. */
   readonly suspects?: readonly number[];
@@ -64,19 +68,31 @@ export interface Violation<State, Input, Output> {
   readonly stepsMax: number;
 }
 
-/** Histories up to this size are not cut at the front, because they are easier to follow from the initial state. */
+/**
+ * A counterexample of up to this many operations keeps its beginning, because it is easier to follow from the initial
+ * state.
+ */
 const uncutMax = 24;
 /** The fraction of the budget that one shrinking attempt may use. */
 const attemptShare = 1 / 20;
-/** The number of starting points to try. Each is `beginningFactor` times as far before the misfit as the last. */
+/**
+ * A long counterexample is shortened by dropping its beginning. At most `beginningsMax` cut points are tried, each
+ * `beginningFactor` times as far before the failing operation as the previous one.
+ */
 const beginningsMax = 4;
 const beginningFactor = 8;
-/** A starting point with more possible states than this is too confusing to report. */
+/**
+ * A cut point is rejected if the object can be in more than this many states there, because the report would be
+ * confusing.
+ */
 const statesMax = 8;
-/** Replaces `uncutMax` if `AppendSearch` found the violation. */
+/** Used instead of `uncutMax` if `AppendSearch` found the violation. */
 const appendsUncutMax = 256;
 
-/** Replays an order that was derived from the specification's register view, and returns the final state. */
+/**
+ * Replays an order with `step` and returns the final state. The order was found using `specification.register`, so an
+ * illegal step means that the specification contradicts itself.
+ */
 export const stateAfter = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
   { operations }: EndpointOrder<Input, Output>,
@@ -98,7 +114,9 @@ class CulpritShrinker<State, Input, Output> {
   readonly #misfit: number;
   readonly #endRank: number;
   #stepsLeft: number;
-  /** Set only if the core starts at the initial state, which `AppendSearch` requires. */
+  /**
+   * `AppendSearch` always starts from the initial state, so this is set only if the beginning of the history was kept.
+   */
   #appends: AppendSearch | undefined;
 
   constructor(violation: Violation<State, Input, Output>) {
@@ -147,7 +165,10 @@ class CulpritShrinker<State, Input, Output> {
     return this.#reportUnshrunk(whole);
   }
 
-  /** All operations called before the misfit's return. Those still pending at that point are optional. */
+  /**
+   * The unshrunk counterexample: all operations called before the failing operation returned. Those still pending at
+   * that point are optional.
+   */
   #whole(): Core {
     const { order, members, specification, transitions } = this.#violation;
     const called = members.filter((member) => order.invoked[member]! < this.#endRank);
@@ -156,7 +177,10 @@ class CulpritShrinker<State, Input, Output> {
     return { starts: [transitions.stateOf(specification.init())], required, optional };
   }
 
-  /** Restricts the core to the suspects, if they fail on their own. No other operation could resolve their conflict. */
+  /**
+   * Keeps only the operations that the zone algorithm reported as conflicting. Returns `undefined` if there are none,
+   * or if they are not shown to fail on their own.
+   */
   #suspectsOnly({ starts, required, optional }: Core): Core | undefined {
     if (this.#violation.suspects === undefined) return undefined;
     const suspects = new Set(this.#violation.suspects);
@@ -165,7 +189,10 @@ class CulpritShrinker<State, Input, Output> {
     return this.#fails(core) === true ? core : undefined;
   }
 
-  /** Runs the general search on a core from one start state. Returns `undefined` if the steps run out. */
+  /**
+   * Runs the general search on a candidate counterexample from one start state. Returns `undefined` if the steps run
+   * out.
+   */
   #search(
     { required, optional }: Core,
     start: number,
@@ -184,7 +211,10 @@ class CulpritShrinker<State, Input, Output> {
     return search.result === "open" ? undefined : search;
   }
 
-  /** Treats every operation that is not required as optional. This is sound because shrinking removes only reads. */
+  /**
+   * Checks a candidate counterexample with `AppendSearch`. Operations outside `core.required` count as optional, which
+   * is sound because shrinking removes only reads.
+   */
   #searchAppends(core: Core): AppendOrder | undefined {
     if (this.#appends === undefined || this.#stepsLeft <= 0) return undefined;
     const { order, members, stepsMax } = this.#violation;
@@ -207,7 +237,7 @@ class CulpritShrinker<State, Input, Output> {
     return true;
   }
 
-  /** Whether a core fails according to the zone algorithm; `undefined` if that algorithm does not apply. */
+  /** Whether the zone algorithm finds a violation in a candidate counterexample; `undefined` if it cannot decide. */
   #failsByZones(core: Core): boolean | undefined {
     const decided = this.#decideByZones(core, this.#endRank);
     return decided === undefined || decided.kind === "undecided" ? undefined : decided.kind === "violated";
@@ -223,7 +253,9 @@ class CulpritShrinker<State, Input, Output> {
     return RegisterPart.of(order, specification, members)?.decide(endRank, { optional: new Set(optional) });
   }
 
-  /** Uses the zone algorithm to order a core up to, but excluding, the misfit's return. */
+  /**
+   * Uses the zone algorithm to linearize a counterexample up to the moment just before the failing operation returns.
+   */
   #bestByZones(core: Core): BestOrder | undefined {
     if (this.#failsByZones(core) !== true) return undefined;
     const decided = this.#decideByZones(core, this.#endRank - 1);
@@ -238,7 +270,10 @@ class CulpritShrinker<State, Input, Output> {
     return { start: core.starts[0]!, order: decided.order, state };
   }
 
-  /** Cuts off a prefix of the core, at a call where few states are possible and the rest fails from each of them. */
+  /**
+   * Drops the beginning of a counterexample. It cuts at a call where the object has only a few possible states, and
+   * where the remaining operations fail from each of them. Returns `core` unchanged if it finds no such call.
+   */
   #withoutPrefix(core: Core): Core {
     const last = core.required.indexOf(this.#misfit);
     for (let back = 0, tried = 0; back <= last && tried < beginningsMax; tried++) {
@@ -249,7 +284,11 @@ class CulpritShrinker<State, Input, Output> {
     return core;
   }
 
-  /** The suffix of a core from the call of `first` on. Operations pending at that call become optional. */
+  /**
+   * Cuts a counterexample at the call of `first` and returns the later part, with the states possible at the cut as its
+   * start states. Operations pending at the cut become optional. Returns `undefined` if there are too many such states
+   * or the steps run out.
+   */
   #suffixFrom({ starts, required, optional }: Core, first: number): Core | undefined {
     const { invoked, returned } = this.#violation.order;
     const rank = invoked[first]!;
@@ -274,7 +313,7 @@ class CulpritShrinker<State, Input, Output> {
     return this.#violation.specification.readOnly?.(input, output) ?? false;
   }
 
-  /** The longest legal order of a core, over all its start states. */
+  /** The longest legal order of a counterexample's operations, from any of its start states. */
   #best(core: Core): BestOrder | undefined {
     const found = this.#searchAppends(core);
     if (found !== undefined) {

@@ -22,7 +22,7 @@ import type { Culprit } from "./linearizability-culprit.ts";
 
 type Shape<I, O> = Omit<HistoryShape<I, O>, "operations" | "processes" | "indeterminate">;
 
-/** Verifies a culprit by brute force. */
+/** Verifies a reported counterexample by brute force. */
 const isCulprit = <S, I, O>(
   { operations, best, before, misfit, longestPrefix }: Culprit<S, I, O>,
   history: History<I, O>,
@@ -42,7 +42,8 @@ const isCulprit = <S, I, O>(
     invokedAt: operation.invokedAt,
     ...(isOptional || operation.returnedAt === undefined ? {} : { returnedAt: operation.returnedAt }),
   });
-  // The history must still fail if operations outside the culprit, or returning after the misfit, are optional.
+  // The history must still fail if every operation is optional that is outside the counterexample, or returns after the
+  // failing operation.
   const all = history.map((operation) => wrap(operation, !operations.includes(operation) || !isEarly(operation)));
   return (
     before.every((state) => !hasLegalOrder(all, { ...wrapped, init: () => state }, inRealTime)) &&
@@ -190,7 +191,8 @@ describe("checkLinearizability agrees with brute force", () => {
         input,
         invokedAt,
       });
-      // Make the other writes optional unless they returned before the culprit starts, and drop the other reads.
+      // Keep the counterexample's operations and drop all other reads. Other writes become optional, unless they
+      // returned before the counterexample starts.
       const rest = history.flatMap((o) => {
         if (operations.includes(o) && isEarly(o)) return [o];
         return o.input.kind === "write" && !(o.returnedAt !== undefined && o.returnedAt < beginsAt) ? [open(o)] : [];

@@ -29,7 +29,7 @@ const violation = (history: History<RegisterInput<number>, number>) => {
 };
 
 describe("linearizability of known histories", () => {
-  it("quorum reads without write-back are not linearizable, with 3 operations", () => {
+  it("quorum reads without write-back are not linearizable, as 3 operations show", () => {
     // set(1) reached only replica A; get at {A, B} sees it, a later get at {B, C} does not.
     const history = [write(0, 1, 0), read(1, 1, 10, 20), read(2, 0, 30, 40)];
     const culprit = violation(history);
@@ -49,7 +49,7 @@ describe("linearizability of known histories", () => {
     });
   });
 
-  it("a new-old inversion is violated, and the same reads in the other order hold", () => {
+  it("reading the new value and then the old one is a violation, but the reverse is not", () => {
     const inversion = [write(0, 7, 0, 100), read(1, 7, 10, 20), read(2, 0, 30, 40)];
     expect(violation(inversion).operations).toEqual(inversion);
     const regular = [write(0, 7, 0, 100), read(1, 0, 10, 20), read(2, 7, 30, 40)];

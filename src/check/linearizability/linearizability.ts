@@ -57,23 +57,33 @@ interface Part<State, Input, Output> {
   readonly members: number[];
   search: Linearization<State, Input, Output> | undefined;
   done: boolean;
-  /** A violation found by the zone algorithm. The search then only looks for an earlier one. */
+  /**
+   * A violation found by the zone algorithm. Once it is set, the general search only looks for an earlier violation.
+   */
   violation: RegisterViolation | undefined;
   /** Whether the specification's monitor has already run. */
   isMonitored: boolean;
 }
 
-/** For parts up to this size, invocation order is tried first. */
+/**
+ * If a part has at most this many operations, the checker first tests whether their invocation order is already legal.
+ */
 const smallPartMax = 8;
-/** Parts of at least this size go to the monitor at once; smaller ones only after `monitoredAfterSteps` steps. */
+/**
+ * The specification's monitor runs at once on a part with at least this many operations. On a smaller part, it runs
+ * only after the general search has spent `monitoredAfterSteps` steps.
+ */
 const monitoredMin = 500;
 const monitoredAfterSteps = 50_000;
-/** Parts of at least this size try the windowed search before the general one. */
+/** For a part with at least this many operations, `linearizeByWindows` is tried before the general search. */
 const windowedMin = 10_000;
 
-/** Up to this size, a brief append search is cheaper than the zone algorithm. */
+/**
+ * For a part with at most this many operations, a short `AppendSearch` runs first: it is cheaper than the zone
+ * algorithm.
+ */
 const brieflySearchedMax = 256;
-/** The step budget per operation of an append search. */
+/** The steps that `AppendSearch` may take per operation, in its short first attempt and in its second one. */
 const appendSteps = { brief: 16, thorough: 256 };
 const bytesPerAppendStep = 512;
 
@@ -82,7 +92,10 @@ const turnGrowth = 4;
 /** The step budget for finding a violation earlier than a known one. */
 const earlierStepsMax = 200_000;
 const explainStepsMin = 200_000;
-/** Bounds the length of a turn, because the searches' memory is checked only between rounds. */
+/**
+ * The most steps that one part may search before the next part gets its turn. The memory limit is checked only after
+ * all parts have had a turn, so turns must stay short.
+ */
 const turnStepsMax = 262_144;
 
 const partsOf = <State, Input, Output>(
@@ -119,15 +132,16 @@ const partsOf = <State, Input, Output>(
 };
 
 /**
- * Merges the linearizations of the parts. An operation's linearization point is the latest call among itself and its
- * predecessors in its part, which lies between its own call and return. Sorting by these points therefore respects
- * real-time order (locality: Herlihy and Wing 1990, theorem 1).
+ * Merges the linearizations of the parts into one for the whole history. Each operation is given a linearization point:
+ * the latest call of any operation up to and including it in its part's order. That point lies between the operation's
+ * own call and return, so sorting by it respects real-time order (locality: Herlihy and Wing 1990, theorem 1).
  */
 const mergedWitness = <Input, Output>(
   order: EndpointOrder<Input, Output>,
   witnesses: readonly (readonly number[])[],
 ): readonly Operation<Input, Output>[] => {
-  // Counting sort. Indices follow call order, so the largest index so far identifies the linearization point.
+  // A counting sort by linearization point. Operations are numbered in call order, so the latest call so far is simply
+  // the largest index so far.
   const places: number[] = new Array(order.operations.length + 1).fill(0);
   const forEach = (visit: (point: number, operation: number) => void): void => {
     for (const witness of witnesses) {
@@ -215,7 +229,8 @@ class Check<State, Input, Output> {
     for (const member of order) {
       const { input, output } = operations[member]!;
       const after = this.#specification.step(state, input, output);
-      // If `readOnly` looks wrong, fall back to the search, which reports that error.
+      // If an operation declared read-only returns a different state object, leave the part to the general search. It
+      // compares states by content and reports a wrong `readOnly`.
       const isReadOnly = readOnly?.(input, output) === true;
       if (after === illegal || (isReadOnly && after !== state)) return undefined;
       state = after;
@@ -223,7 +238,9 @@ class Check<State, Input, Output> {
     return order;
   }
 
-  /** Gives one part a turn. Returns a verdict only if the part is violated. */
+  /**
+   * Works on one part, giving the general search about `turn` steps. Returns a verdict only if it finds a violation.
+   */
   #takeTurn(part: Part<State, Input, Output>, turn: number): LinearizabilityVerdict<State, Input, Output> | undefined {
     if (part.search === undefined) {
       const order = this.#invocationOrder(part);
@@ -268,7 +285,7 @@ class Check<State, Input, Output> {
     part.done = true;
   }
 
-  /** Tries the zone algorithm, which is charged one step per operation. */
+  /** Tries the zone algorithm. If it reaches a verdict, that counts as one step per operation. */
   #decideByZones(part: Part<State, Input, Output>): LinearizabilityVerdict<State, Input, Output> | "holds" | undefined {
     const register = RegisterPart.of(this.#order, this.#specification, part.members);
     const decided = register?.decide();

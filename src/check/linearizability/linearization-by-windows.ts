@@ -4,7 +4,10 @@ import { illegal, type Specification } from "../specifications/specification.ts"
 import { Linearization } from "./linearization.ts";
 import { Transitions } from "./transitions.ts";
 
-/** Each window commits the order of `windowReturns` returns. It searches `lookAhead` further to avoid dead ends. */
+/**
+ * Each window fixes the order of the next `windowReturns` completed operations. Its search includes `lookAhead` more,
+ * so that the fixed order is less likely to be a dead end for the next window.
+ */
 const windowReturns = 2_000;
 const lookAhead = 200;
 /** Only the latest indeterminate operations carry over to the next window: most take effect soon or never. */
@@ -19,10 +22,11 @@ export interface WindowedOrder {
 }
 
 /**
- * Linearizes a long history one window at a time, starting each window from the state that the previous one committed.
- * The general search stores a bit per indeterminate operation in every visited configuration, so its memory grows with
- * the product of the two. Here the memory is bounded by the window size. Committed choices are never revisited, so a
- * failure does not prove a violation.
+ * Linearizes a long history one window at a time. Each window starts from the state in which the previous one ended.
+ *
+ * The general search stores one bit per indeterminate operation in every configuration it visits, which takes too much
+ * memory on a long history. Here the memory is bounded by the window size. The order chosen for a window is never
+ * revised, so a failure does not prove a violation.
  *
  * @param members Operation indices, in invocation order.
  */
@@ -72,7 +76,10 @@ export const linearizeByWindows = <State, Input, Output>(
   return { order, steps };
 };
 
-/** The unplaced operations of a window, without all but the latest indeterminate ones. */
+/**
+ * The operations that move on to the next window because they are not in the order yet. Of the indeterminate ones, only
+ * the latest `indeterminateCarriedMax` are kept.
+ */
 const carriedOver = (
   window: readonly number[],
   placed: ReadonlySet<number>,

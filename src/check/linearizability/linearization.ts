@@ -11,16 +11,16 @@ export interface Selection {
   readonly members: readonly number[];
   /** Operations that may take effect at any time after their call, or never. Their outputs must still match. */
   readonly optional?: ReadonlySet<number>;
-  /** Operations that return after this rank are optional too. */
+  /** An operation also counts as optional if it returns after this rank (position among all calls and returns). */
   readonly endRank?: number;
 }
 
-/** The legal order that covers the most returns, as indices into the history. */
+/** The legal order that got furthest through the history. Operations are identified by their index in the history. */
 export interface LongestLinearization {
   readonly order: readonly number[];
   /** The state after `order`. */
   readonly state: number;
-  /** The operation with the first return that `order` does not cover; `undefined` if it covers all. */
+  /** The earliest-returning required operation that is missing from `order`; `undefined` if none is missing. */
   readonly misfit: number | undefined;
 }
 

@@ -7,48 +7,72 @@ export interface SearchProblem {
   readonly start: number;
   /** The action id of each operation; see `Transitions`. */
   readonly action: Int32Array;
-  /** For each operation, 1 if it must be placed and 0 if it is optional (indeterminate). */
+  /** For each operation, 1 if the order must contain it, and 0 if it is optional (indeterminate). */
   readonly required: Uint8Array;
 }
 
 /**
- * Decides which operations may be placed next, by real-time order or by program order. It keeps its state in the
- * configuration: a progress counter in word 0, and further data from index `constraintWords` on.
+ * Decides which operations the search may place (append to the order) next, by real-time order or by program order. The
+ * constraint keeps its state in the search's `configuration` array: a progress counter at index 0, and further data
+ * from index `constraintWords` on.
  */
 export interface OrderConstraint {
-  /** The number of words it uses from `constraintWords` on. */
+  /** The number of 32-bit words that the constraint needs in a configuration, starting at index `constraintWords`. */
   readonly width: number;
   /** The value of the progress counter once all required operations are placed. */
   readonly goal: number;
-  /** The first position at or after `from` of a required operation that may be placed next, or -1. */
+  /**
+   * Iterates over the required operations that may be placed next. Returns the position of the first one at or after
+   * position `from`, or -1 if there is none. `operationAt` converts a position to an operation.
+   */
   seek(configuration: Int32Array, from: number): number;
   /** The operation at a position returned by `seek`. */
   operationAt(configuration: Int32Array, position: number): number;
   /** Records that a required operation is placed. */
   place(configuration: Int32Array, operation: number): void;
-  /** Whether the constraint allows an optional operation next. It does not check whether that is already placed. */
+  /**
+   * Whether an optional operation may come next in the order. The caller must check that it is not in the order
+   * already.
+   */
   allows(configuration: Int32Array, operation: number): boolean;
-  /** Whether an interchangeable required operation (same input and output) is available and should be placed first. */
+  /**
+   * Whether the search can skip `operation` for now, because another required operation with the same input and output
+   * may also come next. Both have the same effect, so it is enough to try the other one first.
+   */
   isRedundant(configuration: Int32Array, operation: number): boolean;
   /** The required operation that must be placed before the progress counter can advance, or -1. */
   urgent(configuration: Int32Array): number;
-  /** For each operation, an interchangeable one that should be placed before it, or -1. */
+  /**
+   * For each operation, another one with the same input and output that the search tries first; -1 if there is none.
+   */
   readonly twin: Int32Array;
 }
 
-/** Word 0 of a configuration is the progress counter, and word 1 the state. The constraint's own words follow. */
+/**
+ * A configuration holds the progress counter at index 0 and the id of the object's state at index 1. The data of the
+ * `OrderConstraint` starts at this index.
+ */
 export const constraintWords = 2;
 
-/** Candidates are tried in three passes; see `#belongsToPass`. A cursor is `pass * passStride + position`. */
+/**
+ * The search goes over the candidates for the next operation three times, most promising first (see `#belongsToPass`).
+ * A cursor records how far it got, as `pass * passStride + position`.
+ */
 const lastPass = 2;
 const passStride = 0x2000_0000;
 
-/** Steps without progress before a branch is suspended. It is low so that small histories exercise suspension too. */
+/**
+ * After this many steps without progress, the search sets the current branch aside and tries another. The number is low
+ * so that this also happens on small histories.
+ */
 const stallStepsMin = 8;
-/** After a suspension, the limit is at least this and grows slowly, by 1/64 each time. */
+/** Each time a branch is set aside, the steps allowed without progress grow by 1/64, and to at least this number. */
 const stallStepsAfterSuspension = 64;
 const stallGrowthShift = 6;
-/** The unit of a backjump, in placements: about the number of concurrent operations in a busy history. */
+/**
+ * When the search jumps back, it undoes a multiple of this many operations. It is about the number of concurrent
+ * operations in a busy history.
+ */
 const backjumpUnit = 32;
 
 /** The legal order that made the most progress. */
@@ -92,15 +116,18 @@ export class OrderSearch<State, Input, Output> {
   #here: Int32Array;
   #there: Int32Array;
   /**
-   * For each table entry: its parent, the operation placed, and a cursor to the next candidate. A cursor of -1 means
-   * that no candidate is left, and -2 - n that only optional operations from the nth on are left.
+   * For each visited configuration: its parent, the operation that led to it, and a cursor to the next operation to
+   * try. A cursor of -1 means that nothing is left to try. A cursor of `-2 - n` means that only the optional operations
+   * from `#optional[n]` on are left.
    */
   #parents: Int32Array = new Int32Array(16);
   #placed: Int32Array = new Int32Array(16);
   #cursors: Int32Array = new Int32Array(16);
-  /** The entry that the depth-first search is extending, or -1. */
+  /** The table entry of the configuration that the depth-first search is extending, or -1. */
   #node = -1;
-  /** A legal read-only operation, which is placed without branching; or -1. */
+  /**
+   * A read-only operation that is legal in the current state, or -1. The search takes it without trying alternatives.
+   */
   #forced = -1;
   readonly #waiting: WaitingEntries;
   /** The steps allowed without progress, and the step count at which the current branch is suspended. */
@@ -157,7 +184,7 @@ export class OrderSearch<State, Input, Output> {
     return this.#table.bytes + 12 * this.#parents.length;
   }
 
-  /** The order with the most progress. Ties go to the one with the fewest optional operations. */
+  /** The legal order that got furthest. Among equals, it is the one with the fewest optional operations. */
   longest(): LongestOrder {
     const order: number[] = [];
     for (let entry = this.#longest; this.#parents[entry]! >= 0; entry = this.#parents[entry]!) {
@@ -205,9 +232,12 @@ export class OrderSearch<State, Input, Output> {
   }
 
   /**
-   * The move-ordering heuristic. Pass 0 tries selective operations that are legal now, since they may not be later.
-   * Pass 1 tries the urgent operation and those that make it legal. Pass 2 tries the rest. Selectivity is learned
-   * during the search, so passes 1 and 2 include selective operations again; otherwise one could be missed.
+   * Whether an operation is tried in the given pass. Illegal operations are never tried.
+   *
+   * Pass 0 tries operations that have been illegal in some other state, since their chance may not come again. Pass 1
+   * tries the operation that blocks progress (`constraint.urgent`), and any operation after which that one is legal.
+   * Pass 2 tries the rest. An operation may first turn out to be illegal somewhere after pass 0 is over, so passes 1
+   * and 2 do not exclude the operations of pass 0.
    */
   #belongsToPass(operation: number, pass: number): boolean {
     const action = this.#action[operation]!;
@@ -217,7 +247,10 @@ export class OrderSearch<State, Input, Output> {
     return this.#helpsUrgent(operation, after) === (pass === 1);
   }
 
-  /** Whether the urgent operation is legal after `operation`. Assumed true if it has never been illegal. */
+  /**
+   * Whether the operation that blocks progress (`constraint.urgent`) is legal in the state `after`. If it has not been
+   * illegal in any state so far, it is assumed to be legal.
+   */
   #helpsUrgent(operation: number, after: number): boolean {
     const urgent = this.#constraint.urgent(this.#here);
     if (urgent < 0 || operation === urgent) return true;
@@ -225,7 +258,10 @@ export class OrderSearch<State, Input, Output> {
     return !this.#transitions.isSelective(action) || this.#transitions.next(after, action) !== noState;
   }
 
-  /** Backtracks to the parent. Stops at an optional operation, because `#resume` has already queued its parent. */
+  /**
+   * Moves back to the parent configuration. If the last operation was optional, the branch ends instead, because
+   * `#resume` has already queued the parent.
+   */
   #backtrack(): void {
     const operation = this.#placed[this.#node]!;
     this.#node = operation < 0 || this.#required[operation] === 0 ? -1 : this.#parents[this.#node]!;
@@ -255,7 +291,10 @@ export class OrderSearch<State, Input, Output> {
     this.#node = -1;
   }
 
-  /** Backtracks by `count` nodes and queues those that have untried candidates. */
+  /**
+   * Undoes the last `count` operations. Configurations on the way that still have untried operations are queued for
+   * later.
+   */
   #backjump(count: number): void {
     for (let left = count; left > 0 && this.#node >= 0; left--) {
       if (this.#cursors[this.#node]! >= 0) this.#enqueue(this.#node, this.#cursors[this.#node]!);
@@ -264,7 +303,8 @@ export class OrderSearch<State, Input, Output> {
   }
 
   /**
-   * Resumes the queued entry with the most progress, with its remaining required operations or its next optional one.
+   * Continues from the queued configuration that got furthest. It tries that configuration's remaining required
+   * operations or, if there are none, its next optional one.
    */
   #resume(): void {
     if (this.#waiting.isEmpty) {
@@ -377,7 +417,10 @@ export class OrderSearch<State, Input, Output> {
   }
 }
 
-/** A bucket queue of suspended entries: most progress first, and FIFO among equals. */
+/**
+ * A priority queue of the configurations that the search has set aside. The one that got furthest comes first; ties are
+ * first in, first out.
+ */
 class WaitingEntries {
   readonly #levels: number[][] = [];
   readonly #taken: Int32Array;

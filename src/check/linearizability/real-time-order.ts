@@ -2,10 +2,12 @@ import { never } from "../endpoint-order.ts";
 import { constraintWords, type OrderConstraint } from "./order-search.ts";
 
 /**
- * The real-time constraint: if an operation returns before another is called, it is placed first (Herlihy and Wing
- * 1990). Consider the earliest return whose operation is not placed yet. Every operation that returned before it is
- * placed, and none called after it is. The index of that return (word 0) and one bit per operation pending at it
- * therefore identify the placed set.
+ * The real-time constraint: if an operation returns before another is called, it must come first in the order (Herlihy
+ * and Wing 1990).
+ *
+ * The set of operations already in the order is stored compactly. Take the earliest return whose operation is not in
+ * the order yet. All operations that returned earlier are in the order, and all that were called later are not. A
+ * configuration therefore stores only the index of that return, and one bit for each operation pending at that moment.
  */
 export class RealTimeOrder implements OrderConstraint {
   readonly width: number;
@@ -77,12 +79,15 @@ export class RealTimeOrder implements OrderConstraint {
     return this.#invoked[twin]! < now && this.#returned[twin]! >= now && !this.#isPlaced(configuration, twin);
   }
 
-  /** The operation that returns next after `returns` earlier returns. */
+  /** The required operation at index `returns` when sorted by return time; `undefined` past the end. */
   returning(returns: number): number | undefined {
     return this.#byReturn[returns];
   }
 
-  /** Valid only for an operation that is pending at the configuration's next return. */
+  /**
+   * Whether an operation is already in the order. Bits are reused, so the answer is valid only if the operation is
+   * pending at the return that `configuration[0]` points to.
+   */
   #isPlaced(configuration: Int32Array, operation: number): boolean {
     const bit = this.#bit[operation]!;
     return ((configuration[constraintWords + (bit >> 5)]! >>> (bit & 31)) & 1) === 1;
@@ -145,8 +150,8 @@ const pendingAtReturns = (
 };
 
 /**
- * Links each operation to the previous one with the same action, which the search must place first. Required operations
- * are chained in return order, indeterminate ones in call order.
+ * For each operation, finds the previous one with the same input and output, or -1. The search tries that one first.
+ * "Previous" means by return time among required operations, and by call time among indeterminate ones.
  */
 const twins = (action: Int32Array, returned: Int32Array, inReturnOrder: Int32Array): Int32Array => {
   const twin = new Int32Array(action.length).fill(-1);

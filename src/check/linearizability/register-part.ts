@@ -3,7 +3,10 @@ import type { RegisterAccess } from "../specifications/register-view.ts";
 import type { Specification } from "../specifications/specification.ts";
 import { decideByZones, type ZoneVerdict } from "./zones.ts";
 
-/** `violation` first probes just before the latest known violation, this many times. Then it bisects. */
+/**
+ * `violation` searches for the earliest violation. Its first `probesMax` checks stop just before the earliest one known
+ * so far, which usually settles it. After that it uses binary search.
+ */
 const probesMax = 4;
 
 const readOnlyKinds: ReadonlySet<string> = new Set(["read", "differs", "nothing"]);
@@ -12,9 +15,15 @@ const readOnlyKinds: ReadonlySet<string> = new Set(["read", "differs", "nothing"
 export interface RegisterViolation {
   /** The operation at whose return the history stops being linearizable. */
   readonly misfit: number;
-  /** A linearization of the operations that returned earlier, possibly without failed compare-and-sets; or empty. */
+  /**
+   * A linearization of the operations that returned before `misfit`. If `isFirst` is false, it omits failed
+   * compare-and-sets, or is empty.
+   */
   readonly order: readonly number[];
-  /** Whether `order` covers all earlier returns. If not, there may be a violation before `misfit`. */
+  /**
+   * True if the history is known to be linearizable until `misfit` returns. If false, there may be an earlier
+   * violation.
+   */
   readonly isFirst: boolean;
   /** Operations that contradict each other, including `misfit`. */
   readonly suspects: readonly number[];
@@ -60,7 +69,8 @@ export class RegisterPart<Input, Output> {
       if (register.keyOf?.(input) !== key) return undefined;
       const isDetermined = order.returned[member] !== never;
       const access = register.access(input, isDetermined ? output : undefined);
-      // A compare-and-set that returned an unknown result is required, but may have failed. Zones cannot express that.
+      // A compare-and-set that returned without a known result may have succeeded or failed. The zone algorithm cannot
+      // handle that case.
       if (access === undefined || (access.kind === "update" && isDetermined && output === undefined)) return undefined;
       accesses.push(access);
     }
@@ -99,7 +109,8 @@ export class RegisterPart<Input, Output> {
   violation(): RegisterViolation {
     const { returned, byReturn } = this.#order;
     let found = this.#suspectsAt(never);
-    // A contradiction exists once its last operation has returned. Usually there is no earlier one.
+    // The history is violated by the time the last conflicting operation returns. Search for an earlier violation,
+    // although there usually is none.
     let low = 0;
     let high = returned[this.#lastOf(found)]!;
     for (let probes = probesMax; low < high; probes--) {

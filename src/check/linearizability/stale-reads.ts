@@ -5,7 +5,7 @@ import { Interner } from "./transitions.ts";
 /** The writes of one value. */
 interface Writes {
   readonly operations: number[];
-  /** The earliest call and the latest return among them. */
+  /** The rank of the earliest call and of the latest return among these writes. */
   firstCall: number;
   lastReturn: number;
 }
@@ -79,7 +79,10 @@ export const staleRead = (operations: RegisterOperations, initial: unknown): rea
   return undefined;
 };
 
-/** For a value with more writes than this, use their overall last return instead of scanning them for each read. */
+/**
+ * If a value was written more often than this, `lastReturnBefore` saves time by returning an upper bound: the latest
+ * return of any of its writes.
+ */
 const scannedWritesMax = 16;
 
 /** The latest return among the writes of a value that were called before `rank`. */

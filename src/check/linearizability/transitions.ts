@@ -3,10 +3,12 @@ import { equalContent, hashContent } from "../content-equality.ts";
 import { Deadline } from "../deadline.ts";
 import { illegal, type Specification, SpecificationError } from "../specifications/specification.ts";
 
-/** The base cost of one call of `step`, in deadline ticks. The size of the state is added to it. */
+/**
+ * The work charged to the `Deadline` for each call of the specification's `step`, in addition to the size of the state.
+ */
 const ticksPerStep = 16;
 
-/** Estimated memory per interned value, including its entries in the two arrays. */
+/** Estimated bytes per value in an `Interner`, including its entries in `#values` and `#hashes`. */
 const bytesPerValue = 100;
 
 /** Estimated memory per item of a list, set or map. */
@@ -152,7 +154,9 @@ export class Transitions<State, Input, Output> {
   readonly #next = new PairTable();
   readonly #deadline: Deadline;
 
-  /** @param deadline Charged for each call of `step`: with large states, one turn of a search can take minutes. */
+  /**
+   * @param deadline Checked as `step` is called, because with large states even a few search steps can take minutes.
+   */
   constructor(specification: Specification<State, Input, Output>, deadline: Deadline = new Deadline()) {
     this.#specification = specification;
     this.#deadline = deadline;
@@ -182,7 +186,7 @@ export class Transitions<State, Input, Output> {
     return this.#readOnly[action]!;
   }
 
-  /** Whether the action has been illegal in some state so far. */
+  /** Whether `next` has found the action illegal in at least one state so far. */
   isSelective(action: number): boolean {
     return this.#selective[action] === true;
   }

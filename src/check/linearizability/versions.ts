@@ -17,11 +17,11 @@ export interface Versions {
   readonly versionOf: Int32Array;
   /** For each version, the operation that wrote it; -1 for the initial version. */
   readonly writers: Int32Array;
-  /** For each version, its immediate predecessor if that is known, otherwise -1. */
+  /** For each version, the version that it directly replaced; -1 if that is unknown. */
   readonly predecessor: Int32Array;
   /** For each failed compare-and-set, the version it expected; -1 if that value was never written. */
   readonly differsFrom: ReadonlyMap<number, number>;
-  /** For each operation with an impossible result, the conflicting operations, including itself. */
+  /** Maps each operation with an impossible result to the operations that prove it impossible, itself included. */
   readonly impossible: ReadonlyMap<number, readonly number[]>;
 }
 
@@ -43,7 +43,7 @@ interface AppendParser {
 class VersionResolver {
   readonly #accesses: readonly RegisterAccess[];
   readonly #values = new Interner<unknown>();
-  /** The version of each interned value. */
+  /** Maps the id of a value in `#values` to the version that holds that value. */
   readonly #versions: number[] = [];
   readonly #versionOf: Int32Array;
   readonly #writers: number[] = [-1];
@@ -123,7 +123,7 @@ class VersionResolver {
     return this.#versions[this.#values.idOf(value)] ?? noVersion;
   }
 
-  /** Chooses the parser for lists or for strings. Any other mix of values counts as ambiguous. */
+  /** Chooses the parser for lists or for strings. If the values fit neither, it marks the history as ambiguous. */
   #parserFor(items: ReadonlyMap<unknown, number>, initial: unknown): AppendParser | undefined {
     const written = this.#accesses.flatMap((access) => (access.kind === "write" ? [access.value] : []));
     const context = { items, predecessors: this.#predecessors, known: (value: unknown) => this.#known(value) };
@@ -144,7 +144,8 @@ class Predecessors {
   /** For each version, its predecessor; -1 while unknown. */
   readonly predecessor: number[] = [-1];
   /**
-   * `#readerOf` maps a version to the read that revealed its predecessor; `#sequences` maps that read to all it saw.
+   * `#readerOf` maps a version to the read that revealed its predecessor. `#sequences` maps such a read to the sequence
+   * of versions that it revealed.
    */
   readonly #readerOf: number[] = [];
   readonly #sequences = new Map<number, readonly number[]>();
@@ -176,7 +177,10 @@ class Predecessors {
     return true;
   }
 
-  /** After `record` failed: the earlier, conflicting read, and the writes that either read observed. */
+  /**
+   * Explains why `record` returned false. Returns the earlier read that saw a different order, and the writes that
+   * either read observed.
+   */
   contradicting(writers: readonly number[]): readonly number[] {
     if (this.#contradicted === undefined) return [];
     const [version, versions] = this.#contradicted;
@@ -216,12 +220,16 @@ class ListParser implements AppendParser {
   }
 }
 
-/** The number of recently parsed strings that are tried as a prefix of the next one. */
+/**
+ * The parser remembers this many recent strings. If a new string starts with one of them, that part is not parsed
+ * again.
+ */
 const recentMax = 4;
 
 /**
- * Parses strings into a written or empty prefix followed by appended pieces. Dynamic programming over prefix lengths
- * counts the possible parses; a string with more than one is ambiguous.
+ * Splits a string that was read into the operations that built it: a written value (or the empty string), followed by
+ * appended pieces. Dynamic programming over prefix lengths counts the possible splits. A string with more than one is
+ * ambiguous.
  */
 class StringParser implements AppendParser {
   readonly #context: ParserContext;
@@ -275,8 +283,9 @@ class StringParser implements AppendParser {
   }
 
   /**
-   * Strips appended pieces from the end in every possible way. For each prefix length reached, `starts` gets the
-   * prefix's own version, if any, and `pieces` the lengths of the pieces that end there.
+   * Removes appended pieces from the end of `text` in every possible way. It fills two maps, keyed by the length of the
+   * remaining prefix. `starts` holds the prefix's version if the prefix is a known value. `pieces` holds the lengths of
+   * the appended pieces that the prefix ends with.
    */
   #explore(text: string, starts: Map<number, number>, pieces: Map<number, readonly number[]>): void {
     const waiting = [text.length];
@@ -296,7 +305,10 @@ class StringParser implements AppendParser {
     }
   }
 
-  /** The version of a prefix taken as a whole. `isFinal` means that the prefix need not be split further. */
+  /**
+   * Looks up the first `length` characters of `text` as a known value: empty, recently parsed, or written. `isFinal`
+   * means that this prefix need not be split further.
+   */
   #startOf(text: string, length: number): { readonly version: number; readonly isFinal: boolean } {
     if (length === 0) return { version: initialVersion, isFinal: true };
     const recent = this.#recent.find((one) => one.text.length === length && text.startsWith(one.text));

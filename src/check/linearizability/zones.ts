@@ -5,12 +5,16 @@ import { initialVersion, noVersion, type Versions, versionsOf } from "./versions
 
 /*
  * The zone algorithm for registers with unique values (Gibbons and Korach 1997, section 3). In any linearization, a
- * write and the reads of its value are contiguous. This file extends such groups to chains of versions that directly
- * follow each other through compare-and-set or append. A chain's zone is the interval between its first return and its
- * last call. If the return comes first, the zone is forward: the chain occupies the register for the whole interval.
- * Otherwise it is backward: the chain fits at any one point of the interval. The history is linearizable if and only if
- * each chain is ordered consistently with real time, no two forward zones overlap, and no backward zone lies inside a
- * forward one. Failed compare-and-sets are inserted afterwards; if one does not fit, the result is undecided.
+ * write is directly followed by the reads of its value. This file extends such groups to chains: sequences of versions
+ * in which each directly replaces the previous one, through compare-and-set or append.
+ *
+ * A chain's zone is the interval between the first return and the last call of its operations. If the return comes
+ * first, the zone is called forward: the chain occupies the register for the whole interval. Otherwise it is called
+ * backward: the whole chain can take effect at any one point of the interval.
+ *
+ * The history is linearizable if and only if each chain's order agrees with real time, no two forward zones overlap,
+ * and no backward zone lies inside a forward one. Failed compare-and-sets are inserted afterwards; if one does not fit,
+ * the result is undecided.
  */
 
 /** `undecided` means that a search is needed. */
@@ -41,7 +45,10 @@ interface Chain {
   readonly versions: readonly number[];
   /** The writes and reads of its versions, in linearization order. */
   readonly operations: readonly number[];
-  /** The ranks of the earliest return and the latest call. `first` and `last` are the operations they belong to. */
+  /**
+   * The ranks of the earliest return and the latest call in the chain. `first` is the operation with that return, and
+   * `last` the operation with that call.
+   */
   readonly firstReturn: number;
   readonly lastCall: number;
   readonly first: number;
@@ -53,7 +60,10 @@ const isForward = ({ firstReturn, lastCall }: Chain): boolean => firstReturn < l
 class Zones {
   readonly #operations: RegisterOperations;
   readonly #versions: Versions;
-  /** For each operation: itself if it is required, else an operation that depends on it, else `notNeeded`. */
+  /**
+   * Records why each operation must be in the order. A completed operation points to itself. An indeterminate write
+   * points to an operation that depends on it, or is `notNeeded` if there is none.
+   */
   readonly #neededBy: Int32Array;
   /** The reads of each version. */
   readonly #readers: number[][];
@@ -105,7 +115,9 @@ class Zones {
     return this.#neededBy[operation] !== notNeeded;
   }
 
-  /** Adds, for each indeterminate suspect, the operations that prove that it took effect. */
+  /**
+   * Extends a set of conflicting operations: for each indeterminate one, adds the operations that prove it took effect.
+   */
   #withDependents(suspects: readonly number[]): readonly number[] {
     const all = new Set<number>();
     for (const suspect of suspects) {
@@ -119,7 +131,10 @@ class Zones {
     return version !== noVersion && this.#versions.writers[version] === operation;
   }
 
-  /** Fills `#readers` and `#next`. Two versions with the same predecessor are a contradiction. */
+  /**
+   * Records the reads and the successor of each version. Throws `Contradiction` if an operation has an impossible
+   * result, or if two versions replace the same version.
+   */
   #link(): void {
     const { versionOf, writers, predecessor, impossible } = this.#versions;
     for (const [at, suspects] of impossible) if (this.#isNeeded(at)) throw new Contradiction(suspects);
@@ -163,7 +178,10 @@ class Zones {
     return chains;
   }
 
-  /** Versions that belong to no chain form a cycle of predecessors. Returns their writers. */
+  /**
+   * A version that no chain reaches must lie on a cycle of versions that replace each other. Returns the operations
+   * that wrote such versions.
+   */
   #cycle(chains: readonly Chain[]): readonly number[] {
     const { writers } = this.#versions;
     const chained = new Set(chains.flatMap((chain) => chain.versions));
@@ -194,7 +212,10 @@ class Zones {
     return { versions, operations, firstReturn, lastCall, first, last };
   }
 
-  /** Throws a contradiction between `operations`, adding the writes that link them within their chains. */
+  /**
+   * Throws a `Contradiction` for conflicting `operations`. As evidence, it adds the writes of the versions that lie
+   * between them in each of the given `chains`.
+   */
   #contradict(operations: readonly number[], ...chains: readonly (readonly number[])[]): never {
     const evidence = new Set(operations.filter((at) => at >= 0));
     for (const versions of chains) {
@@ -208,7 +229,7 @@ class Zones {
     throw new Contradiction([...evidence]);
   }
 
-  /** Prepends the versions that the first one was appended to, since its value includes theirs. */
+  /** If the first version was created by an append, prepends the earlier versions that its value was built from. */
   #withAppendBases(versions: readonly number[]): readonly number[] {
     const { writers, predecessor } = this.#versions;
     const before: number[] = [];
@@ -227,7 +248,10 @@ class Zones {
     return versions.length > 1 ? [...evidence, ...this.#revealingRead(versions.at(-1)!)] : evidence;
   }
 
-  /** A read that reveals an append's predecessor: any read of that version or of a later one in its chain. */
+  /**
+   * Finds a read that shows what an append was appended to. Any read of its version, or of a later version in the same
+   * chain, does so. Returns an empty list if the version is not an append or there is no such read.
+   */
   #revealingRead(version: number): readonly number[] {
     const writer = this.#versions.writers[version]!;
     if (writer >= 0 && this.#operations.accesses[writer]!.kind !== "append") return [];
@@ -237,7 +261,10 @@ class Zones {
     return [];
   }
 
-  /** Checks the zone conditions and assigns each chain's operations their linearization points. */
+  /**
+   * Assigns a linearization point to every operation in the chains. Throws `Contradiction` if two chains would have to
+   * occupy the register at the same time.
+   */
   #placed(chains: readonly Chain[]): Placement {
     const forward = chains.filter(isForward).sort((a, b) => a.firstReturn - b.firstReturn);
     for (let at = 1; at < forward.length; at++) {
@@ -275,7 +302,10 @@ class Zones {
   }
 }
 
-/** The last forward chain whose zone starts before `rank`. `forward` is sorted by first return. */
+/**
+ * Binary search for the last chain in `forward` whose first return is before `rank`. The list is sorted by first
+ * return.
+ */
 const lastBefore = (forward: readonly Chain[], rank: number): Chain | undefined => {
   let [low, high] = [0, forward.length];
   while (low < high) {
@@ -286,11 +316,17 @@ const lastBefore = (forward: readonly Chain[], rank: number): Chain | undefined 
   return forward[low - 1];
 };
 
-/** Linearization points. They are ranks scaled by 4, which leaves room between adjacent endpoints. */
+/**
+ * Collects a linearization point for each operation. Points are ranks multiplied by 4, which leaves room for points
+ * between two consecutive calls or returns.
+ */
 class Placement {
   readonly #operations: RegisterOperations;
   readonly #points: number[] = [];
-  /** Breaks ties between equal points, so that each chain stays contiguous. */
+  /**
+   * A group number per operation, the same for a whole chain. It breaks ties between equal points, so that chains do
+   * not interleave.
+   */
   readonly #groups: number[] = [];
   readonly #placed: number[] = [];
   #group = 0;
@@ -324,8 +360,9 @@ class Placement {
   }
 
   /**
-   * The order with failed compare-and-sets inserted. Each goes right after its call or, if the register holds its
-   * expected version then, after the next write. Returns `undefined` if that write comes too late or never.
+   * Returns the order with the failed compare-and-sets inserted. Each goes right after its call. If the register holds
+   * the expected value at that moment, it could not have failed, so it goes after the next write instead. Returns
+   * `undefined` if there is no such write before it returns.
    */
   orderWith(
     failed: readonly number[],
@@ -373,7 +410,10 @@ class Placement {
   }
 }
 
-/** Checks one register with the zone algorithm. If its values are ambiguous, falls back to looking for a stale read. */
+/**
+ * Checks one register with the zone algorithm. If reads cannot be matched to unique writes, it only looks for a stale
+ * read, and is otherwise undecided.
+ */
 export const decideByZones = (operations: RegisterOperations, initial: unknown): ZoneVerdict => {
   const { accesses } = operations;
   const versions = versionsOf(accesses, initial);

@@ -40,7 +40,10 @@ export const broadcastModel: HistoryModel<unknown, SetInput<string | number>, Se
   functions: { ...setModel.functions, broadcast: changeSet("add") },
 };
 
-/** The owner is the call's argument or else the client. Prefer the thread, which survives a crash, to the process. */
+/**
+ * The owner of a lock is the call's argument, or else the client. A client without a name is identified by its thread
+ * if known, because its process number changes after a crash.
+ */
 const ownerOf = (call: RecordedCall): string | number =>
   call.argument === null ? (call.client ?? call.operation.thread ?? call.process) : call.scalar();
 

@@ -7,7 +7,10 @@ import type { RecordedCall } from "./recorded-call.ts";
 export interface Translated<Input, Output> {
   readonly input: Input;
   readonly output: Output | undefined;
-  /** Set if the recorded operation stands for a sequence of operations. `input` and `output` are then the first's. */
+  /**
+   * Set if one recorded operation stands for several, as a drain does for its dequeues. `input` and `output` then
+   * repeat the first part.
+   */
   readonly parts?: readonly Translated<Input, Output>[];
 }
 
@@ -29,7 +32,9 @@ export interface HistoryModel<State = unknown, Input = unknown, Output = unknown
   readonly keyed?: HistoryModel;
   /** The default consistency model to check. If absent, it is `linearizable`. */
   readonly usual?: "linearizable" | "interval" | "final-interval" | "log";
-  /** Says why these operations could not reveal a violation, whatever their results; undefined if they could. */
+  /**
+   * Returns a reason if these operations could not reveal a violation whatever their results, and otherwise undefined.
+   */
   readonly whyUndecided?: (operations: readonly RecordedOperation[], initial: unknown) => string | undefined;
   /** Rewrites the operations before translation, for models in which an operation's meaning depends on the others. */
   readonly expanded?: (history: RecordedHistory, initial: unknown) => readonly RecordedOperation[];

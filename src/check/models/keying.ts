@@ -54,8 +54,8 @@ const keyedMonitor = ({ decide, replay }: Monitor<unknown, unknown>): Monitor<Ke
 });
 
 /**
- * Lifts a specification to one object per key. If keys are checked separately (`isLocal`), the state is that of a
- * single object; otherwise it is a map of all of them.
+ * Turns the specification of one object into one with a separate object per key. If keys are checked separately
+ * (`isLocal`), the state is that of a single object; otherwise it is a map of all of them.
  */
 const keyedSpecification = (single: AnySpecification, isLocal: boolean): AnySpecification => {
   const { register, readOnly, describe, monitor, elementOf } = single;
@@ -104,7 +104,7 @@ const keyedTranslation =
     return keyed(translate(call));
   };
 
-/** Lifts a single-object model to one object per key. */
+/** Turns the model of one object into a model with a separate object per key. */
 export const keyedModel = (model: HistoryModel, isLocal: boolean): HistoryModel => {
   if (model.keyed !== undefined) return model.keyed;
   const functions = Object.entries(model.functions).map(([name, translate]) => [name, keyedTranslation(translate)]);

@@ -55,7 +55,10 @@ const drainable = (initial: readonly Element[]): Specification<State, Input, Ele
 
 const drainOf = (input: Input): number | undefined => ("drain" in input ? input.drain : undefined);
 
-/** The queue monitor. If its order breaks the sequence of a drain, the result is left to the search. */
+/**
+ * Adapts the queue monitor to drains. If the order it finds has a drain's dequeues out of sequence, the general search
+ * decides instead.
+ */
 const drainMonitor = (initial: readonly Element[]): Monitor<Input, Element | null> => {
   const plain = queueMonitor(initial, drainOf);
   const replay: Monitor<Input, Element | null>["replay"] = () => {

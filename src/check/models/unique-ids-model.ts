@@ -9,7 +9,7 @@ interface Input {
   readonly id: string | number | undefined;
 }
 
-/** The ids issued so far. When keys are checked separately, this holds at most one. */
+/** The ids issued so far. If each id is checked separately as its own key, the list has at most one entry. */
 type IssuedIds = readonly (string | number)[];
 
 const specification = (taken: ReadonlySet<string | number>): Specification<IssuedIds, Input, string | number> => ({

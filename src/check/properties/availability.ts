@@ -35,7 +35,10 @@ export const probabilityOfDown = (k: number, n: number, p: number): number => {
   return probability;
 };
 
-/** The probability that at least k of n nodes are down. Sums the tail directly to avoid cancellation in 1 - x. */
+/**
+ * The probability that at least k of n nodes are down. It sums the cases directly, because computing 1 - P(fewer than
+ * k) would lose precision.
+ */
 export const probabilityOfAtLeast = (k: number, n: number, p: number): number => {
   let probability = 0;
   for (let down = n; down >= k; down--) probability += probabilityOfDown(down, n, p);

@@ -33,7 +33,7 @@ type Step<Input, Output> =
       readonly event: EventId;
     }
   | { readonly kind: "crash"; readonly node: NodeId }
-  /** The pending operation definitely had no effect. */
+  /** Removes the node's pending operation from the history, because it definitely had no effect. */
   | { readonly kind: "discard"; readonly node: NodeId };
 
 const historyOf = <Input, Output>(steps: readonly Step<Input, Output>[]): HistoryBuilder<Input, Output> => {
@@ -110,7 +110,8 @@ export const historyProperty = <Input, Output>(
         if (!countsCases) report.premise();
         s.open.delete(node);
         if (response === "without effect") s.steps.push({ kind: "discard", node });
-        // Like an operation of a crashed process, it stays indeterminate forever. The process itself continues.
+        // On "maybe", record a crash so that the operation stays indeterminate forever. The process itself keeps
+        // running.
         else if (response === "maybe") s.steps.push({ kind: "crash", node });
         else s.steps.push({ kind: "answer", node, output: response.output, event });
       }

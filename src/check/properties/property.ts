@@ -1,7 +1,8 @@
 import { clone, type EventId, equal, type Incarnation, type NodeId, type SystemModel } from "../../model/index.ts";
 
 /**
- * A finite run can violate a safety property. Liveness is violated only by an infinite run, approximated by a timeout.
+ * A safety property can be violated by a finite run. A liveness property can be violated only by an infinite run, so
+ * the checker uses a timeout instead.
  */
 export type PropertyKind = "safety" | "liveness";
 
@@ -46,7 +47,10 @@ export interface Prospect {
 
 /** The callbacks through which a property reports its findings. */
 export interface Report {
-  /** Counts one case in which the property's premise held. Without any such case, the property holds only vacuously. */
+  /**
+   * Counts one case in which the property had something to check, such as a delivery for "no duplicate delivery". A
+   * property with no such case was never tested.
+   */
   premise(): void;
   /** Reports a violation, with a description and the events that caused it. */
   violated(clause: string, ...events: readonly EventId[]): void;
@@ -115,7 +119,10 @@ export interface Property<S = unknown> {
   readonly kind: PropertyKind;
   /** The property's statement in words. */
   readonly text: string;
-  /** The port to observe. Default: the top of the stack. Omit the keys of a family: `slot[].leader`. */
+  /**
+   * The path of the port to observe. Default: the top of the stack. To observe all instances of a module, leave the
+   * brackets empty: `slot[].leader`.
+   */
   readonly port?: string;
   /** The property's state before the first event of a run. */
   init(site: RunSite): S;
@@ -139,7 +146,8 @@ export interface Property<S = unknown> {
    */
   pending?(s: S, prospect: Prospect): string | null;
   /**
-   * Set for liveness properties of the form "eventually always". The run then continues even when nothing is pending.
+   * Set for liveness properties of the form "eventually always". The run then continues even when `pending` returns
+   * null, because the condition could become false again.
    */
   readonly lasting?: boolean;
   /** Called at the end of every run, fair or not, to check safety over the whole history (such as linearizability). */
@@ -158,7 +166,10 @@ export const named = <S>(id: string, property: Property<S>): Property<S> => ({ .
 /** Collects properties with different state types in one list. */
 export const properties = (...all: readonly Property<never>[]): readonly AnyProperty[] => all;
 
-/** The state of a `viewing` property. `views` holds the latest view of each node, for hosts that do not track views. */
+/**
+ * The state of a property created by `viewing`. `views` holds the latest view of each node, so that `inspect` can
+ * detect changes when the host does not.
+ */
 interface Viewed<S, V> {
   readonly nodes: readonly NodeId[];
   readonly views: (V | null)[];

@@ -9,7 +9,10 @@ const inputOf = (name: string, args: readonly unknown[]): CasRegisterInput<unkno
   return name === "cas" ? { kind: "cas", expected: args[0], value: args[1] } : undefined;
 };
 
-/** Linearizability of a read/write register that reads null before the first write (LIN; NNAR2 "atomicity"). */
+/**
+ * Linearizability of a read/write register that reads null before the first write. The textbook calls this property
+ * atomicity (NNAR2).
+ */
 export const linearizableRegister = (id = "LIN"): AnyProperty =>
   linearizable<unknown, RegisterInput<unknown>, unknown>(id, register<unknown>(null), {
     input: (name, args) => (name === "cas" ? undefined : (inputOf(name, args) as RegisterInput<unknown> | undefined)),

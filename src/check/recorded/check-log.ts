@@ -35,7 +35,7 @@ class Log {
   /** Each client's latest acknowledged send. */
   readonly #lastSends = new Map<number, Observation>();
   readonly #polled = new Set<string>();
-  /** Records that a client received consecutively, although their offsets are not adjacent. */
+  /** Pairs of records that a client received one after the other, although their offsets are not adjacent. */
   readonly #neighbours: (readonly [Observation, Observation])[] = [];
   /** Offset ranges whose records an indeterminate poll may have consumed. */
   readonly gaps: (readonly [number, number])[] = [];
@@ -59,7 +59,10 @@ class Log {
     return this.#violation(what, last.operation, operation);
   }
 
-  /** `last` is the record that this client received previously, if it must continue from there. */
+  /**
+   * Records and checks a polled record. `last` is the record that the same client received before it, or undefined if
+   * the client was free to start at any offset.
+   */
   addPolled(observation: Observation, last: Observation | undefined): LogViolation | undefined {
     const { record, operation } = observation;
     const violation = this.#origin(observation) ?? this.#place(observation);
@@ -146,7 +149,10 @@ class Log {
 const losesPosition = ({ name, outcome }: RecordedOperation): boolean =>
   name === "assign" || name === "crash" || (outcome !== "ok" && name !== "send");
 
-/** A consumer's count of indeterminate polls, and per log its last offset and the count at that time. */
+/**
+ * The progress of one consumer. `last` holds, for each log, the last offset it received and the value of
+ * `indeterminatePolls` at that time.
+ */
 interface Consumer {
   indeterminatePolls: number;
   readonly last: Map<string, { readonly offset: number; readonly indeterminatePolls: number }>;

@@ -192,7 +192,7 @@ const isFinal = (operations: Operations): ((read: Operation<unknown, unknown>) =
   for (const { input, invokeEvent = 0, returnEvent } of operations)
     if (isUpdate(input)) last = Math.max(last, returnEvent ?? invokeEvent);
   const clientOf = (read: Operation<unknown, unknown>): number => recordOf(read).thread ?? read.process;
-  // Group by input too, because a `contains` is superseded only by a later one for the same element.
+  // Keep the last read per client and input. A `contains` is thus replaced only by a later one for the same element.
   const groupOf = (read: Operation<unknown, unknown>): string => JSON.stringify([clientOf(read), read.input]);
   const late = operations.filter((read) => isCompletedRead(read) && (read.invokeEvent ?? 0) > last);
   const finals = new Set<Operation<unknown, unknown>>(new Map(late.map((read) => [groupOf(read), read])).values());
@@ -279,7 +279,7 @@ const requireReadsAndWrites = (
   }
 };
 
-/** Lifts the model to one object per key, if the history has keys. */
+/** If the history has keys, turns the model into one with a separate object per key. */
 const modelFor = (history: RecordedHistory, model: HistoryModel, isLocal: boolean): HistoryModel => {
   // These models handle keys themselves.
   const isPlain = model.isKeyed === true || model.other !== undefined || model.usual === "log";
@@ -330,7 +330,7 @@ const checkObject = (history: RecordedHistory, model: HistoryModel, check: Recor
   }
 };
 
-/** The model's `whyUndecided`, provided that it applies to every key of the history. */
+/** Returns a reason if no key of the history could reveal a violation, according to `model.whyUndecided`. */
 const whyUndecided = (history: RecordedHistory, model: HistoryModel, initial: unknown): string | undefined => {
   if (model.whyUndecided === undefined) return undefined;
   const keying = keyingOf(history);

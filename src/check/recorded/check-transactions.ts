@@ -75,7 +75,8 @@ const checkDatabase = (
   if (verdict.verdict !== "unknown" || check.expired?.() === true) return verdict;
   if (workload === "list-append") {
     const last = transactions.length;
-    // The final read is synthetic, so label it as such.
+    // The checker appends a final read that no client made. Label it so that the report does not attribute it to a
+    // client.
     const reportAny = (at: number): ToldOperation =>
       at < last ? report(at) : { ...report(last - 1), text: `T${at}: the final state of the lists` };
     const checkWithFinalRead = (all: typeof transactions): RecordedVerdict =>

@@ -4,7 +4,10 @@ import { InitialValueError } from "../models/history-model.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import type { TransactionPart, TransactionWorkload } from "./transaction-history.ts";
 
-/** Replaces a read that lacks the initial value. No transaction writes it, so the checker reports the read. */
+/**
+ * If a read lacks the key's initial value, its result is replaced by this text. No transaction writes it, so the
+ * checker reports the read as an anomaly.
+ */
 const impossible = "nothing, though there is an initial value";
 
 const mapParts = (

@@ -55,7 +55,10 @@ class TransactionReader {
     };
   }
 
-  /** Parses a list of micro-operations. An operation such as a plain `append` counts as a transaction of one. */
+  /**
+   * Parses a list of micro-operations. A single operation, such as a plain `append`, counts as a transaction with one
+   * micro-operation.
+   */
   #parts(
     { name = "txn", key, argument }: RecordedOperation,
     value: unknown,

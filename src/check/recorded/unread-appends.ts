@@ -5,7 +5,7 @@ import type { TransactionPart } from "./transaction-history.ts";
 
 type Transactions = readonly Transaction<TransactionPart>[];
 
-/** The limit on the number of orders to try, multiplied by the number of transactions. */
+/** The orders of unread appends are tried only if their number times the number of transactions is at most this. */
 const workMax = 200_000;
 
 interface List {
@@ -34,7 +34,8 @@ const listsOf = (transactions: Transactions, initial: readonly unknown[]): Reado
   const seen = new Map([...lists].map(([key, { read }]) => [key, new Set(read)]));
   const isRead = ({ kind, key, value }: TransactionPart): boolean =>
     kind === "append" && seen.get(key)?.has(value) === true;
-  // Such a transaction has committed, but its other appends are missing from `appended`.
+  // If an append of an indeterminate transaction was read, that transaction committed. Its appends are missing from
+  // `appended`, so give up.
   return transactions.some(({ status, operations }) => status === "info" && operations.some(isRead))
     ? undefined
     : lists;

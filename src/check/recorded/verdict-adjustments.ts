@@ -20,8 +20,9 @@ const withInstantCalls = (history: RecordedHistory): RecordedHistory => ({
 });
 
 /**
- * Checks a history in which some invocations were not recorded. They are first assumed to be as early as possible. If
- * the history holds then, but is violated when they are as late as possible, the verdict is unknown.
+ * Checks a history in which some invocations were not recorded. Each is first assumed to have happened as early as
+ * possible. If that passes, the check is repeated with each as late as possible. If that fails, the verdict depends on
+ * the missing times and is unknown.
  */
 export const withMissingCalls = (
   history: RecordedHistory,

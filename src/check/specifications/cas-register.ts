@@ -16,7 +16,10 @@ const apply = <V>(state: V, input: CasRegisterInput<V>): Applied<V, CasRegisterO
   return equalContent(state, input.expected) ? { state: input.value, output: true } : { state, output: false };
 };
 
-/** A compare-and-set without an output counts as successful: if it failed, it had no effect and can be left out. */
+/**
+ * Converts a compare-and-set to a register access. One with an unknown result is treated as successful: if it failed,
+ * it had no effect and can be left out of the order.
+ */
 export const casAccess = (
   { expected, value }: { readonly expected: unknown; readonly value: unknown },
   output: unknown,

@@ -38,7 +38,10 @@ const describeKeyValue = <V>(input: KeyValueInput<V>, output: KeyValueOutput<V> 
   return `cas(${input.key}, ${describe(input.expected)}, ${describe(input.value)})${result}`;
 };
 
-/** A delete is not a register access: its output depends on the current value, and it restores the initial value. */
+/**
+ * Converts an operation to a register access. A delete has none, because it both observes the key and writes the
+ * initial value again.
+ */
 const accessOf = <V>(input: KeyValueInput<V>, output: unknown): RegisterAccess | undefined => {
   switch (input.kind) {
     case "get":

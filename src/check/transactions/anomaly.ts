@@ -20,7 +20,7 @@ export interface TransactionAnomaly {
   readonly sentence: string;
 }
 
-/** Collects non-cycle anomalies, keeping the first of each kind. */
+/** Collects the anomalies that are not dependency cycles. It keeps only the first one of each kind. */
 export class PlainAnomalies {
   readonly found: Map<PlainAnomalyKind, TransactionAnomaly> = new Map();
 

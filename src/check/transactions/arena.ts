@@ -1,4 +1,4 @@
-/** A larger single allocation may fail where several smaller ones succeed. */
+/** The largest buffer that an arena allocates. One larger allocation could fail where several smaller ones succeed. */
 const bytesMax = 1 << 30;
 
 /**

@@ -29,7 +29,10 @@ export interface TransactionOptions {
 /** The default memory limit for the dependency graph: 1 GiB, or about 40 million edges. */
 export const transactionBytesMaxDefault: number = 1 << 30;
 
-/** Finds unordered writers of one key in the same strongly connected component. Ordering them may create an anomaly. */
+/**
+ * Finds a key with two unread appends whose transactions lie in the same strongly connected component. The order of
+ * those appends is unknown, and could decide whether there is an anomaly.
+ */
 const unordered = (unobserved: readonly Unobserved[], { components }: CycleCheckResult): Unobserved | undefined =>
   unobserved.find(({ writers }) => {
     const seen = new Set<number>();

@@ -26,8 +26,9 @@ const unknownOrder = (index: RegisterIndex, [first, second]: readonly [number, n
 };
 
 /**
- * A model that forbids G-single cycles with session or real-time edges forces each key's versions into that order. If
- * two versions are observed one after the other, the second must be newer; otherwise its reader closes such a cycle.
+ * Determines whether a model lets the checker infer the order of a key's versions from session order or real-time
+ * order. Suppose one transaction sees version A and a later one sees version B. If B were older than A, the two would
+ * form a G-single cycle with a session or real-time edge. So if the model forbids such cycles, B must be newer.
  */
 const impliedBy = (consistency: ConsistencyModel): VersionImplications => {
   const variants = cyclesForbiddenBy(consistency).includes("G-single") ? variantsOf(consistency) : [];
@@ -36,7 +37,7 @@ const impliedBy = (consistency: ConsistencyModel): VersionImplications => {
   return { sessions: !realTime && variants.includes("-process"), realTime };
 };
 
-/** The number of attempts at a serial order. Each is one pass over the history. */
+/** The base number of times that `serialOrder` may backtrack and try again. Long histories get more. */
 const attempts = 30;
 
 /**

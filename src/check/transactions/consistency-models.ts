@@ -8,7 +8,9 @@
 /** The class of a dependency cycle, determined by its wr edges and by the number and position of its rw edges. */
 export type CycleKind = "G0" | "G1c" | "G-single" | "G-nonadjacent" | "G2-item";
 
-/** The extra edges that a cycle needs: none, session order, or real-time order. */
+/**
+ * The suffix of a cycle's name. It says whether the cycle includes session-order edges, real-time edges, or neither.
+ */
 export type CycleVariant = "" | "-process" | "-realtime";
 
 /** An anomaly that is detected without a cycle search. */
@@ -58,7 +60,8 @@ interface Level {
   readonly plain: readonly PlainAnomalyKind[];
 }
 
-// Adya's PL-1 requires a total order of writes, which duplicated or invented writes rule out.
+// Adya's level PL-1. It requires a total order of each key's writes, which cannot exist if a read shows a write twice
+// or shows a value that was never written.
 const readUncommitted: Level = {
   cycles: 1,
   plain: ["duplicate-elements", "unexpected-element", "cyclic-versions"],
@@ -95,10 +98,13 @@ const levels: { readonly [Model in ConsistencyModel]: readonly [Level, readonly 
   "strict-serializable": [serializable, ["", "-process", "-realtime"]],
 };
 
-/** The cycle variants that a model forbids. */
+/**
+ * The name suffixes of the cycles that a model forbids: "" always, "-process" if the model respects session order, and
+ * "-realtime" if it respects real time.
+ */
 export const variantsOf = (model: ConsistencyModel): readonly CycleVariant[] => levels[model][1];
 
-/** The cycle classes that a model forbids in each of its variants. */
+/** The cycle classes that a model forbids, without the suffixes from `variantsOf`. */
 export const cyclesForbiddenBy = (model: ConsistencyModel): readonly CycleKind[] =>
   cycleKinds.slice(0, levels[model][0].cycles);
 
@@ -109,7 +115,10 @@ export const anomaliesForbiddenBy = (model: ConsistencyModel): ReadonlySet<Anoma
   return new Set<AnomalyKind>([...plain, ...cycles]);
 };
 
-/** Whether a model forbids aborted reads (G1a). If so, an indeterminate transaction that was read has committed. */
+/**
+ * Whether a model forbids aborted reads (G1a). If so, an indeterminate transaction must have committed if one of its
+ * writes was read.
+ */
 export const forbidsAbortedReads = (model: ConsistencyModel): boolean => levels[model][0].plain.includes("G1a");
 
 /** The models that forbid at least one of these anomalies. */

@@ -7,10 +7,10 @@ import { type Subgraph, withoutAdjacentRw } from "./subgraph.ts";
 import type { Transaction } from "./transaction.ts";
 
 /*
- * Finds a short cycle of each Adya class. For each class, the search computes the strongly connected components over
- * the edge types allowed in that class. It then takes each edge of the characteristic type (ww for G0, wr for G1c, rw
- * otherwise) inside a component, and closes it with a shortest path. G-nonadjacent cycles are searched in a product
- * graph that cannot take two rw edges in a row.
+ * Finds a short cycle of each of Adya's classes. For each class, the search computes the strongly connected components
+ * over the edge types allowed in that class. Inside a component, it takes each edge of the type that defines the class
+ * (ww for G0, wr for G1c, rw otherwise), and completes a cycle with a shortest path back. G-nonadjacent cycles are
+ * searched in a copy of the graph in which no path has two rw edges in a row (`withoutAdjacentRw`).
  */
 
 const { ww, wr, rw, process, realtime, onward, wwBySession, rwBySession, wwByTime, rwByTime } = dependency;
@@ -48,8 +48,9 @@ const hasAdjacentRw = (cycle: Cycle): boolean =>
 const has = (cycle: Cycle, labels: number): boolean => cycle.some(({ label }) => (label & labels) !== 0);
 
 /**
- * If an edge rests on a version order inferred from sessions or real time, that inference may be wrong. But then the
- * history has a G-single cycle instead. Such a cycle therefore proves G-single at most, never G0 or G1c.
+ * Classifies a cycle. Some edges assume that a key's versions follow session order or real-time order. If that
+ * assumption is wrong, this cycle may not exist, but a G-single cycle then does. A cycle with such an edge is therefore
+ * never reported as G0 or G1c, which are more severe.
  */
 const cycleKindOf = (cycle: Cycle): CycleKind => {
   const reads = cycle.filter(isRw).length;
@@ -64,19 +65,26 @@ const variantOf = (cycle: Cycle): CycleVariant => {
   return has(cycle, bySession) ? "-process" : "";
 };
 
-/** Reduces a closed walk without adjacent rw edges to a simple cycle with the same property. */
+/**
+ * Shortens a cycle that visits a transaction more than once, until each appears only once. The input has no two rw
+ * edges in a row, and neither does the result.
+ */
 const toSimpleCycle = (walk: Cycle): Cycle => {
   for (let at = 0; at < walk.length; at++) {
     const again = walk.findIndex(({ from }, other) => other > at && from === walk[at]!.from);
     if (again < 0) continue;
     const inner = walk.slice(at, again);
-    // If the cut makes two rw edges adjacent in one half, the other half has no rw edge at the cut.
+    // The repeated transaction splits the walk into two loops. If two rw edges meet in one loop, they cannot meet in
+    // the other, so keep that one.
     return toSimpleCycle(hasAdjacentRw(inner) ? [...walk.slice(again), ...walk.slice(0, at)] : inner);
   }
   return walk;
 };
 
-/** The labels that a variant treats as ww edges, as rw edges, and as pure ordering edges. */
+/**
+ * For one cycle variant, the bit masks of the edge labels that count as ww (`writes`), as rw (`reads`), and as mere
+ * ordering, such as session order (`orders`).
+ */
 interface VariantLabels {
   readonly writes: number;
   readonly reads: number;
@@ -138,9 +146,9 @@ class CycleSearch {
   }
 
   /**
-   * For each edge with a label in `closed` that lies inside a component, finds a shortest path back along `labels`.
-   * Returns false if the work limit stopped it. If `labels` includes `closed`, a cycle must exist, so the limit applies
-   * only after the first is found.
+   * Looks for cycles that start with an edge whose label is in the mask `closed`, and return by a shortest path over
+   * edges in the mask `labels`. Returns false if the work limit stopped the search. If `labels` includes `closed`,
+   * every such edge inside a component lies on a cycle, so the limit applies only after one cycle has been found.
    */
   #closeEdges(
     graph: DependencyGraph,
@@ -169,17 +177,24 @@ class CycleSearch {
     return true;
   }
 
-  /** Keeps the shortest cycle of each kind. Ties go to the one with fewer inferred edges. */
+  /**
+   * Keeps the shortest cycle of each kind. Among equally short ones, it prefers the cycle with fewer edges that rely on
+   * an inferred version order.
+   */
   #keep(cycle: Cycle): void {
     const found = cycleKindOf(cycle);
-    // An indeterminate transaction on the cycle may have aborted. Only G1 is then certain, so do not report G0.
+    // An indeterminate transaction on the cycle may have aborted, and the anomaly would then be an aborted read instead
+    // of G0. Report G1c, which the same models forbid as aborted reads.
     const isObserved = found === "G0" && cycle.some(({ from }) => this.#isIndeterminate(from));
     const kind: AnomalyKind = `${isObserved ? "G1c" : found}${variantOf(cycle)}`;
     const best = this.cycles.get(kind);
     if (best === undefined || weightOf(cycle) < weightOf(best)) this.cycles.set(kind, cycle);
   }
 
-  /** Converts a closed walk to steps between transactions, skipping auxiliary vertices. */
+  /**
+   * Converts a cycle of graph edges to steps between transactions. Auxiliary vertices, which are not transactions, are
+   * skipped.
+   */
   #toCycle(graph: DependencyGraph, start: number, edges: readonly number[]): Cycle {
     const isDoubled = graph !== this.#part.graph;
     const nameOf = (vertex: number): number => this.#part.original[isDoubled ? vertex >> 1 : vertex]!;

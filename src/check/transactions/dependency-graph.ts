@@ -3,8 +3,9 @@ import { grown } from "../linearizability/configuration-table.ts";
 import { Arena } from "./arena.ts";
 
 /**
- * Edge labels, as bits. `onward` edges leave auxiliary vertices and add no step to a cycle. The last four are
- * dependencies that assume that versions follow session order or real-time order.
+ * The edge labels, one bit each. An `onward` edge leaves an auxiliary vertex (see `DependencyEdges`) and only continues
+ * the dependency that entered it. The last four labels are ww and rw dependencies that hold only if a key's versions
+ * follow session order or real-time order.
  */
 export const dependency = {
   ww: 1,
@@ -37,8 +38,9 @@ const bytesPerTransaction = edgesPerTransaction * bytesPerEdge + 4 * bytesPerVer
 export const arenaFor = (transactions: number): Arena => new Arena(transactions * bytesPerTransaction);
 
 /**
- * Builds a dependency graph. Vertices below `transactions` are transactions. The others are auxiliary vertices, which
- * encode many dependencies with few edges. The edge into an auxiliary vertex carries the dependency's label.
+ * Collects the edges of a dependency graph. The vertices 0 to `transactions - 1` are transactions. Higher ones are
+ * auxiliary vertices, which save edges: m sources can reach n targets through one such vertex with m + n edges instead
+ * of m × n. The edge into an auxiliary vertex carries the dependency's label.
  */
 export class DependencyEdges {
   readonly transactions: number;
@@ -66,7 +68,7 @@ export class DependencyEdges {
     this.#key = arena.int32(capacity);
   }
 
-  /** Adds an auxiliary vertex. */
+  /** Adds a vertex that is not a transaction, and returns its number. */
   addAuxiliaryVertex(): number {
     return this.#vertices++;
   }

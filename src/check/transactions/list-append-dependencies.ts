@@ -7,7 +7,10 @@ import type { TransactionValue } from "./transaction.ts";
 
 const { ww, wr, rw } = dependency;
 
-/** The committed writers of a key whose appends were never read. They follow all observed appends, in unknown order. */
+/**
+ * The committed transactions whose appends to a key were never read. These appends come after all those that were read,
+ * but their order among themselves is unknown.
+ */
 export interface Unobserved {
   readonly key: number;
   /** Transaction indices, without duplicates. */
@@ -19,12 +22,12 @@ interface Source {
   readonly label: number;
 }
 
-/** The current transaction's accesses to one key so far. */
+/** What the transaction being scanned has done to one key so far. */
 class OwnAccesses {
   transaction: number = none;
-  /** Its latest append, or `none`. */
+  /** The transaction's latest append to the key, or `none`. */
   append: number = none;
-  /** The length of its latest read, without its own appends; -1 before the first read. */
+  /** The length of the list that the transaction last read, not counting its own appends; -1 before its first read. */
   external = -1;
 
   reset(transaction: number): void {
@@ -41,11 +44,17 @@ export class ListAppendDependencies {
   readonly #edges: DependencyEdges;
   readonly #anomalies: PlainAnomalies;
   readonly #uses: readonly OwnAccesses[];
-  /** For each key and prefix length: the next committed writer, skipping the writer of the prefix's last element. */
+  /**
+   * `#next[key][n]` is the first committed transaction to append after the first n elements of the list, other than the
+   * one that appended the nth. A read of n elements has an rw edge to it.
+   */
   readonly #next: readonly Int32Array[];
-  /** For each key and prefix length: a transaction that read exactly that prefix and then appended. */
+  /** `#updater[key][n]` is a transaction that read exactly the first n elements of the list and then appended to it. */
   readonly #updater: readonly Int32Array[];
-  /** For each key, the transactions that precede its unobserved appends. */
+  /**
+   * For each key, the transactions that need an edge to every append that was never read: the last writer that was read
+   * (ww), and the readers that saw its append (rw).
+   */
   readonly #last: Source[][];
 
   constructor(index: ListAppendIndex, edges: DependencyEdges, anomalies: PlainAnomalies) {
@@ -63,7 +72,7 @@ export class ListAppendDependencies {
     for (const { key, writers } of this.unobserved) edges.addAll(this.#last[key]!, writers, key);
   }
 
-  /** Adds the ww edges of a key, and returns its entry of `#next`. */
+  /** Adds a ww edge between each two consecutive committed writers of a key. Returns the key's row of `#next`. */
   #addWriteEdges(key: ListKey, keyIndex: number): Int32Array {
     const { at } = key;
     const next = new Int32Array(at.length + 1).fill(none);
@@ -172,8 +181,9 @@ export class ListAppendDependencies {
   }
 
   /**
-   * The length of a read without the reader's own appends. Reports an internal anomaly unless the list ends with
-   * exactly those appends, and the rest has the same length as in the transaction's previous read.
+   * Returns the length of a list that was read, not counting the reader's own appends at its end. Reports an `internal`
+   * anomaly if the list does not end with exactly the reader's appends so far, or if the rest differs in length from
+   * the reader's previous read.
    */
   #externalLength(transaction: number, key: ListKey, list: readonly TransactionValue[], use: OwnAccesses): number {
     const { writer, previousOwn } = this.#index;
@@ -256,7 +266,10 @@ export class ListAppendDependencies {
     }
   }
 
-  /** For each read of a transaction: its length without own appends, and the committed writer of its last element. */
+  /**
+   * Summarizes each read of a transaction, ignoring the transaction's own appends: the length of the list, and the
+   * committed transaction that appended its last element.
+   */
   #readsOf(transaction: number): readonly { readonly key: number; readonly length: number; readonly writer: number }[] {
     const { transactions, keys, firstOperation, keyOfOperation, committed } = this.#index;
     return transactions[transaction]!.operations.flatMap((operation, place) => {

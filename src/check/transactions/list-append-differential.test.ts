@@ -39,7 +39,7 @@ describe("checkListAppend agrees with brute force", () => {
 });
 
 describe("anomalies", () => {
-  it("are simple cycles if they have steps, and rule out exactly the violated models", () => {
+  it("repeat no transaction in a cycle, and rule out exactly the violated models", () => {
     for (let seed = 1; seed <= 150; seed++) {
       const history = historyOf(seed, 5);
       const { anomalies, ruledOut } = checkListAppend(history);

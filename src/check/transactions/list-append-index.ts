@@ -6,7 +6,9 @@ import type { ListAppendTransaction, TransactionValue } from "./transaction.ts";
 
 const empty: readonly never[] = [];
 
-/** No append or no transaction. Also used where the writer of a value is ambiguous. */
+/**
+ * Stands for a missing append or transaction. Also used if a value was appended twice, so that its writer is ambiguous.
+ */
 export const none = -1;
 
 /** One key's appends, and its version order as far as all reads agree on it. */
@@ -19,7 +21,7 @@ export class ListKey {
   longestBy: number = none;
   /** The first position at which two reads disagree; infinity if none do. */
   agreed: number = Number.POSITIVE_INFINITY;
-  /** The append at each position of the agreed order, or `none`. */
+  /** The append that created each element of the list, or `none`. Covers only the prefix on which all reads agree. */
   at: Int32Array = new Int32Array(0);
   /** The first position that holds an aborted append, or infinity. */
   firstAborted: number = Number.POSITIVE_INFINITY;
@@ -45,7 +47,10 @@ const commonPrefixLength = (a: readonly TransactionValue[], b: readonly Transact
   return at;
 };
 
-/** Lookup tables for a list-append history. Building them also detects the anomalies of the version order. */
+/**
+ * Lookup tables for a list-append history. Building them also detects reads that contradict each other, repeat an
+ * element or contain one that was never appended.
+ */
 export class ListAppendIndex {
   readonly transactions: readonly ListAppendTransaction[];
   readonly keys: ListKey[] = [];
@@ -59,7 +64,10 @@ export class ListAppendIndex {
   readonly previousOwn: Int32Array;
   /** For each append, 1 if its transaction later appends to the same key again. */
   readonly isIntermediate: Uint8Array;
-  /** The position of each append in the agreed order, or -1. */
+  /**
+   * For each append, the position of its element in the key's list. It is -1 if the element is not in the prefix on
+   * which all reads agree.
+   */
   readonly place: Int32Array;
   readonly keyOfAppend: Int32Array;
   appends = 0;
@@ -162,14 +170,17 @@ export class ListAppendIndex {
     }
   }
 
-  /** Remembers values read outside the agreed order. They still prove that their writers committed. */
+  /**
+   * Remembers the values of a read that contradicts another read. Their positions are unknown, but they still prove
+   * that their writers committed.
+   */
   #noteObserved(key: ListKey, list: readonly TransactionValue[]): void {
     for (const value of list) this.#observed.push([key, value]);
   }
 
   readonly #observed: [ListKey, TransactionValue][] = [];
 
-  /** Maps each position of a key's agreed order to its append. */
+  /** Fills `key.at` by looking up the append of each element on which all reads agree. */
   #order(key: ListKey): void {
     const { longest, longestBy, appendOf } = key;
     const length = Math.min(longest.length, key.agreed);

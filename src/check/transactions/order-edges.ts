@@ -80,7 +80,7 @@ export const addRealTimeOrder = (
   const count = order.length;
   const calls = new Float64Array(count);
   for (let place = 0; place < count; place++) calls[place] = transactions[order[place]!]!.invokedAt;
-  /** For each transaction, the position in `order` of the first call after its return. */
+  /** For each transaction, the position in `order` of the first transaction that was called after it returned. */
   const next = new Int32Array(count).fill(count);
   const isNeeded = new Uint8Array(count);
   for (let at = 0; at < count; at++) {

@@ -8,7 +8,10 @@ import type { VersionOrder, VersionPair } from "./version-order.ts";
 
 const { ww, wr, rw, wwBySession, rwBySession, wwByTime, rwByTime } = dependency;
 
-/** The labels of the ww and rw edges that follow from a pair of versions. */
+/**
+ * Chooses the labels for the ww and rw edges of a pair of versions. They record whether the order of the pair is
+ * certain, or was inferred from session order or real time.
+ */
 const labelsOf = ({ isImplied, reason }: VersionPair): { readonly write: number; readonly read: number } => {
   if (isImplied !== true) return { write: ww, read: rw };
   return reason === "session" ? { write: wwBySession, read: rwBySession } : { write: wwByTime, read: rwByTime };
@@ -29,8 +32,8 @@ export class RegisterDependencies {
     const written = order.pairs.filter((pair) => index.writerOf(pair.newer) !== noVersion);
     for (const pair of written) {
       const older = index.writerOf(pair.older);
-      // A read-then-write pair already has a wr edge. Its write order is only inferred, so it must not yield a G0
-      // cycle.
+      // If the newer version's writer read the older version, a wr edge already links the two transactions. A ww edge
+      // could produce a G0 cycle, which this inferred order is too weak to prove.
       if (older !== noVersion && pair.reason !== "read-then-write") {
         edges.add(older, index.writerOf(pair.newer), labelsOf(pair).write, index.keyOfWrite[pair.newer]!);
       }
@@ -67,7 +70,10 @@ export class RegisterDependencies {
     return this.#index.keyOfWrite[version] ?? version - this.#index.initialOf(0);
   }
 
-  /** Adds the wr edges and returns the readers of each version. An intermediate version counts as its writer's last. */
+  /**
+   * Adds the wr edges and returns the readers of each version. If a transaction wrote a key several times, a read of
+   * any of those writes counts as a read of the last one.
+   */
   #addReadEdges(edges: DependencyEdges): Grouped {
     const versions: number[] = [];
     const readers: number[] = [];

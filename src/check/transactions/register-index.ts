@@ -7,15 +7,18 @@ import type { RegisterTransaction, TransactionValue } from "./transaction.ts";
 /** An absent or ambiguous version. Also used for "no transaction". */
 export const noVersion = -1;
 
-/** The externally visible accesses of one transaction to one key. */
+/** A summary of what one transaction did to one key. It leaves out reads of the transaction's own writes. */
 export interface RegisterUse {
   readonly transaction: number;
   readonly key: number;
-  /** The versions it read from other transactions. There are several only if its reads were not repeatable. */
+  /**
+   * The versions that the transaction read, other than its own. There are several only if its reads were not
+   * repeatable.
+   */
   readonly read: readonly number[];
-  /** The versions it read before its own first write. */
+  /** The versions that the transaction read before it first wrote the key. */
   readonly readFirst: readonly number[];
-  /** The last version it wrote, or `noVersion`. */
+  /** The last version that the transaction wrote, or `noVersion`. */
   readonly wrote: number;
 }
 
@@ -34,8 +37,9 @@ interface PartialUse {
 }
 
 /**
- * Lookup tables for a register history. Building them also detects most non-cycle anomalies. A version is identified by
- * the index of its write. The initial versions follow after all writes, in key order.
+ * Lookup tables for a register history. Building them also detects most anomalies that are not cycles. Versions are
+ * numbered: with w writes in the history, version i < w is the ith write, and version w + k is the initial value of key
+ * k.
  */
 export class RegisterIndex {
   readonly transactions: readonly RegisterTransaction[];

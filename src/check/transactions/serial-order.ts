@@ -6,10 +6,15 @@ import { noVersion, type RegisterIndex, type RegisterUse } from "./register-inde
 
 /*
  * A heuristic search for a serial order of register transactions whose version order is not fully known. It sorts the
- * dependency graph topologically, preferring transactions that returned earlier. Values are unique, so an overwritten
- * version never comes back. A writer therefore waits until all readers of the current version are placed. It also waits
- * for other writers of the key that its own readers depend on. If these waits deadlock, the search picks a writer that
- * was placed too early, learns an ordering constraint against that choice, and backtracks.
+ * dependency graph topologically, preferring transactions that returned earlier. To "place" a transaction is to append
+ * it to the order.
+ *
+ * Values are unique, so an overwritten value can never be read again. A transaction T that writes a key must therefore
+ * wait until all readers of the key's current value are placed. If a reader of T's value depends on another writer of
+ * that key, T also waits for that writer, which would otherwise overwrite the value too soon.
+ *
+ * If these waits deadlock, the search picks a writer that was placed too early, adds a constraint that delays it, and
+ * backtracks.
  */
 
 /** The maximum number of vertices that `#earlierWriter` visits. */
@@ -21,7 +26,7 @@ interface Problem {
   readonly index: RegisterIndex;
   /** The predecessors of each vertex. */
   readonly predecessors: Grouped;
-  /** For each committed transaction, its indices into `index.uses`. */
+  /** For each committed transaction, the indices of its entries in `index.uses` (one per key that it accessed). */
   readonly usesOf: Grouped;
   /** The readers of each version. */
   readonly readersOf: Grouped;
@@ -51,7 +56,7 @@ const problemOf = (graph: DependencyGraph, index: RegisterIndex): Problem => {
   };
 };
 
-/** A learned constraint: `first` must be placed before `second`. */
+/** An ordering rule added after a deadlock: transaction `first` must come before transaction `second`. */
 interface Constraint {
   readonly first: number;
   readonly second: number;
@@ -65,7 +70,10 @@ class SerialOrder {
   readonly #readersLeft: Int32Array;
   /** The current version of each key. */
   readonly #current: Int32Array;
-  /** `#waiting`: per key, the writers waiting for its readers. `#held`: per vertex, the transactions waiting for it. */
+  /**
+   * `#waiting` lists, per key, the writers that wait until the key's current value has no readers left. `#held` lists,
+   * per vertex, the transactions that wait until that vertex is placed.
+   */
   readonly #waiting = new Map<number, number[]>();
   readonly #held = new Map<number, number[]>();
   readonly #queue: RankQueue;
@@ -75,9 +83,12 @@ class SerialOrder {
   readonly #sequence: Int32Array;
   /** A stack of overwritten versions, for backtracking. */
   readonly #replaced: number[] = [];
-  /** For each vertex, the vertices that learned constraints put before it. */
+  /** For each transaction, the transactions that must come before it because of a `Constraint`. */
   readonly #constraints = new Map<number, number[]>();
-  /** Visited marks of `#earlierWriter`: the number of the last call that reached each vertex. */
+  /**
+   * For each vertex, the number of the last `#earlierWriter` call that visited it. This avoids clearing the array
+   * between calls.
+   */
   readonly #visitedIn: Int32Array;
   #visits = 0;
   /** The queue of `#earlierWriter`, reused to avoid an allocation per write. */
@@ -123,7 +134,7 @@ class SerialOrder {
     return this.#problem.index.uses[this.#problem.usesOf.at(transaction, place)]!;
   }
 
-  /** Whether every version that the transaction read is current. */
+  /** Whether every key that the transaction read currently holds the version that it saw. */
   #readsAreCurrent(transaction: number): boolean {
     for (let place = this.#problem.usesOf.sizeOf(transaction) - 1; place >= 0; place--) {
       const { key, read } = this.#use(transaction, place);
@@ -132,7 +143,9 @@ class SerialOrder {
     return true;
   }
 
-  /** Whether a transaction can be placed now. If not, it is registered as waiting. */
+  /**
+   * Whether a transaction can come next in the order. If not, it is added to `#waiting` or `#held` to be retried later.
+   */
   #mayBePlaced(transaction: number): boolean {
     const earlier = this.#constraints.get(transaction)?.find((other) => this.#blockers[other] !== -1);
     if (earlier !== undefined) {
@@ -165,7 +178,11 @@ class SerialOrder {
     return earlier === undefined;
   }
 
-  /** Finds an unplaced writer of the same key that a reader of `wrote` depends on. That writer must go first. */
+  /**
+   * `vertex` is about to write version `wrote` of a key. Looks for another writer of that key that is not in the order
+   * yet, and that a reader of `wrote` depends on. That writer must go first, or it would overwrite the version before
+   * the read.
+   */
   #earlierWriter(vertex: number, key: number, wrote: number): number | undefined {
     const { predecessors, readersOf } = this.#problem;
     const readers = readersOf.sizeOf(wrote);
@@ -230,7 +247,10 @@ class SerialOrder {
     }
   }
 
-  /** Wakes a key's writers once no reader is left. If one reader is left, wakes it in case it is itself a writer. */
+  /**
+   * Requeues the transactions that wait to write a key, once its current value has no readers left. If one reader is
+   * left and is itself waiting to write the key, requeues only that one.
+   */
   #wakeWriters(key: number): void {
     const current = this.#current[key]!;
     const waiting = this.#waiting.get(key);
@@ -252,8 +272,9 @@ class SerialOrder {
   }
 
   /**
-   * Analyzes a deadlock. It follows the wait-for chain to a cycle and blames the most recently placed writer whose
-   * version blocks a member of the cycle. The constraint puts that blocked member first.
+   * Chooses a constraint that breaks a deadlock. It first finds a cycle of transactions that wait for each other. Some
+   * of them wait because a key's current value still has readers. The constraint moves one such transaction ahead of
+   * the writer of that value, choosing the writer that was placed most recently.
    */
   constraint(): Constraint | undefined {
     const waitsAt = new Map(
@@ -282,7 +303,8 @@ class SerialOrder {
       )
       .sort((a, b) => this.#placedAt[b.second]! - this.#placedAt[a.second]!)[0];
     if (wrong !== undefined) return wrong;
-    // Otherwise, if a member waits only because of an earlier constraint, reverse that constraint.
+    // No writer can be blamed. If a transaction on the cycle waits because of an earlier constraint, reverse that
+    // constraint.
     const misled = cycle.find(({ first }) => this.#isLearned(waitsFor.get(first) ?? noVersion, first));
     return misled && { first: misled.first, second: waitsFor.get(misled.first)! };
   }
@@ -329,7 +351,10 @@ class SerialOrder {
     return readers.find((reader) => reader !== vertex && this.#blockers[reader] !== -1);
   }
 
-  /** Follows unplaced predecessors to a vertex that has none, and so is blocked for another reason. */
+  /**
+   * Walks back through predecessors that are not in the order yet, to a vertex that has no such predecessor. That
+   * vertex must be waiting for something other than a graph edge.
+   */
   #blocked(vertex: number): number {
     const { predecessors } = this.#problem;
     let blocked = vertex;
@@ -338,7 +363,10 @@ class SerialOrder {
     return blocked;
   }
 
-  /** Whether `vertex` transitively depends on `placed`. Vertices placed before `placed` cannot be on such a path. */
+  /**
+   * Whether the graph has a path from `placed` to `vertex`. The search skips vertices that come before `placed` in the
+   * order, since they cannot be on such a path.
+   */
   #comesAfter(vertex: number, placed: number): boolean {
     const seen = new Set<number>([vertex]);
     const path = [vertex];
@@ -355,9 +383,9 @@ class SerialOrder {
   }
 }
 
-/** The search may learn one additional constraint per this many transactions. */
+/** Long histories get more attempts: one more for every `transactionsPerConstraint` transactions. */
 const transactionsPerConstraint = 100;
-/** Backtracking may undo this many times the number of vertices, in total. */
+/** The search gives up once backtracking has undone `undoFactorMax` times as many vertices as the graph has. */
 const undoFactorMax = 30;
 
 /** Looks for a serial order in which every read is legal. `undefined` does not prove that there is none. */

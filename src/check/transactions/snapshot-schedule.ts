@@ -15,7 +15,8 @@ const { onward } = dependency;
  * rw edge puts the source's snapshot before the target's commit. Every other dependency puts the source's commit before
  * the target's snapshot. Such an order exists if every cycle has two adjacent rw edges.
  *
- * @param writers For each key, writers whose order is unknown. No two of them may share a component.
+ * @param writers For each key, the writers whose order is unknown. No two of them may be in the same strongly connected
+ * component.
  */
 export const snapshotSchedule = (
   graph: DependencyGraph,
@@ -23,7 +24,8 @@ export const snapshotSchedule = (
   committed: Committed,
   writers: readonly Int32Array[],
 ): readonly SnapshotMoment[] => {
-  // Vertex v splits into its snapshot 2v and its commit 2v + 1. Auxiliary vertices forward each half separately.
+  // Each vertex v becomes two: 2v for its snapshot and 2v + 1 for its commit. An `onward` edge only continues a
+  // dependency through an auxiliary vertex, so it links snapshot to snapshot and commit to commit.
   const edges = new DependencyEdges(2 * graph.vertices);
   const follows = (first: number, second: number): void => edges.add(2 * first + 1, 2 * second, onward, -1);
   for (let vertex = 0; vertex < graph.vertices; vertex++) {

@@ -25,8 +25,9 @@ export const cyclicPart = (whole: DependencyGraph, { component, size }: StrongCo
 };
 
 /**
- * A product graph in which no path has two adjacent rw edges. Vertex v splits into 2v, where an rw edge may follow, and
- * 2v + 1, reached by an rw edge. Its cycles are those that snapshot isolation forbids (Cerone and Gotsman 2018).
+ * Builds a graph with the same paths, except those that take two rw edges in a row. Each vertex v becomes two: 2v + 1
+ * is entered by an rw edge and cannot be left by one, and 2v is used otherwise. The cycles of this graph are those that
+ * snapshot isolation forbids (Cerone and Gotsman 2018).
  */
 export const withoutAdjacentRw = (graph: DependencyGraph): DependencyGraph => {
   const edges = new DependencyEdges(2 * graph.vertices);

@@ -22,7 +22,8 @@ export interface TransactionsFound {
   /** One anomaly of each kind found, whether or not the model forbids it. For cycles, it is the shortest found. */
   readonly anomalies: readonly TransactionAnomaly[];
   /**
-   * The models that these anomalies rule out. Session and real-time cycles count only if the checked model has them.
+   * The consistency models that these anomalies rule out. Cycles through session or real-time edges are searched for
+   * only if the checked model respects that order.
    */
   readonly ruledOut: readonly ConsistencyModel[];
 }
@@ -55,7 +56,10 @@ export interface Workload {
   readonly edges: DependencyEdges;
   readonly anomalies: PlainAnomalies;
   readonly deadline: Deadline;
-  /** Looks for non-cycle anomalies that can only involve transactions on a cycle, namely fractured reads. */
+  /**
+   * Looks for fractured reads. Both transactions of a fractured read lie on a cycle, so only those that do are
+   * examined.
+   */
   findOnCycles(isOnCycle: (transaction: number) => boolean): void;
   explain(step: CycleStep): string;
 }
@@ -63,7 +67,9 @@ export interface Workload {
 /** The results of a cycle check that found no forbidden anomaly. */
 export interface CycleCheckResult {
   readonly graph: DependencyGraph;
-  /** The components over all dependencies, plus the session and real-time edges that the model requires. */
+  /**
+   * The strongly connected components of `graph`, including any session and real-time edges that the model requires.
+   */
   readonly components: StrongComponents;
   readonly mayHaveMissedGSingle: boolean;
   /** Whether the model allows every cycle that contains an rw edge. */
@@ -108,7 +114,10 @@ const describeCycle = (workload: Workload, kind: AnomalyKind, cycle: Cycle): Tra
   return { kind, transactions: cycle.map(({ from }) => from), steps, sentence };
 };
 
-/** The smallest anomaly that the model forbids. Ties go to cycles, which explain more, and then to the most severe. */
+/**
+ * Picks the forbidden anomaly with the fewest transactions. Among equals it prefers a cycle, which explains more, and
+ * then the most severe kind.
+ */
 const culpritOf = (
   anomalies: readonly TransactionAnomaly[],
   model: ConsistencyModel,
@@ -119,7 +128,7 @@ const culpritOf = (
   return anomalies.filter(({ kind }) => forbidden.includes(kind)).sort((a, b) => rank(a) - rank(b))[0];
 };
 
-/** The committed transactions, in topological order of their components. */
+/** The committed transactions, sorted topologically by strongly connected component. */
 export const orderOf = ({ component }: StrongComponents, committed: Committed): readonly number[] => {
   const order = [...committed.keys()].filter((at) => committed[at] === 1);
   return order.sort((a, b) => component[b]! - component[a]! || a - b);
@@ -190,6 +199,9 @@ export const checkDependencies = (
     : { verdict: "holds", ...found, ...conclusion };
 };
 
-/** An order for a model that allows cycles with rw edges. Without those edges, the graph is acyclic. */
+/**
+ * Sorts the committed transactions topologically, ignoring rw edges. This is the witness for models that allow cycles
+ * through rw edges.
+ */
 export const orderIgnoringRw = (graph: DependencyGraph, committed: Committed): readonly number[] =>
   orderOf(strongComponents(graph, ww | wr | process | realtime | onward), committed);

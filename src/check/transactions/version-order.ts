@@ -6,7 +6,10 @@ import { inOrderOfCall } from "./order-edges.ts";
 import { noVersion, type RegisterIndex } from "./register-index.ts";
 import { strongComponents } from "./strong-components.ts";
 
-/** Assumptions about each key on its own. They let the checker infer more of the version order. */
+/**
+ * Assumptions about the consistency of each individual key. They let the checker infer more of the order of its
+ * versions.
+ */
 export interface VersionAssumptions {
   /** Each key is sequentially consistent: a process never observes a version older than one it observed before. */
   readonly sequentialKeys?: boolean;
@@ -27,20 +30,22 @@ export interface VersionPair {
   readonly older: number;
   readonly newer: number;
   readonly reason: "initial" | "read-then-write" | "session" | "realtime";
-  /** True if the order holds only under the assumption that the checked model holds. */
+  /** True if the order was inferred by assuming that the history satisfies the model being checked. */
   readonly isImplied?: boolean;
 }
 
 /**
- * Infers a partial order of each key's versions from four rules: the initial version comes first; a transaction's write
- * follows the versions it read; and, where assumed or implied, successive accesses in a session or in real time never
- * go back to an older version.
+ * Infers as much as possible about the order of each key's versions. The initial version comes first. A version that a
+ * transaction wrote is newer than those it had read. If the options or the checked model say so, a later transaction
+ * (in the same session, or in real time) never sees an older version than an earlier transaction did.
  */
 export class VersionOrder {
   readonly pairs: readonly VersionPair[];
   /** Two versions whose order cannot be inferred, if there are any. */
   readonly unknown: readonly [number, number] | undefined;
-  /** The position of each version within its key if that key's order is total, otherwise -1. */
+  /**
+   * Each version's position among the versions of its key; -1 if the order of that key's versions is not fully known.
+   */
   readonly place: Int32Array;
   readonly #index: RegisterIndex;
 
@@ -64,7 +69,10 @@ export class VersionOrder {
     this.unknown = certain.length === pairs.length ? gap : this.#rankAll(pairs);
   }
 
-  /** Maps an intermediate version to its transaction's last write of the key, and an uncommitted one to `noVersion`. */
+  /**
+   * The version that a write's transaction finally committed for the same key, which is its last write to that key.
+   * Returns `noVersion` if the transaction did not commit.
+   */
   installedVersion(version: number): number {
     const { isIntermediate, keyOfWrite, writer } = this.#index;
     if (version === noVersion || writer[version] === undefined) return version;
@@ -86,7 +94,10 @@ export class VersionOrder {
     }
   }
 
-  /** For each use, the first version it observed and the last version it read or wrote. */
+  /**
+   * For each entry of `index.uses` (one transaction's accesses to one key): `found` is the first version that it read
+   * or wrote, and `left` is the last.
+   */
   #ends(): { readonly found: Int32Array; readonly left: Int32Array } {
     const { uses } = this.#index;
     const [found, left] = [new Int32Array(uses.length), new Int32Array(uses.length)];
@@ -103,7 +114,7 @@ export class VersionOrder {
     if (older !== noVersion && newer !== noVersion && older !== newer) pairs.push(pair);
   }
 
-  /** The uses of committed transactions, sorted by call time. */
+  /** The indices of the `index.uses` entries of committed transactions, sorted by call time. */
   #usesByCall(): Int32Array {
     const { transactions, uses, committed } = this.#index;
     const of = new Grouped(
@@ -131,7 +142,8 @@ export class VersionOrder {
   }
 
   /**
-   * For each key, orders the versions left by the latest completed transactions before the version each call observes.
+   * Infers version order from real time. If transaction A returned before B was called, the last version of a key that
+   * A accessed is no newer than the first one that B accessed.
    */
   #addRealTime(pairs: VersionPair[], isImplied: boolean): void {
     const { transactions, uses, keys } = this.#index;
@@ -150,7 +162,8 @@ export class VersionOrder {
         .filter((at) => ended[at]! < Infinity)
         .sort((a, b) => ended[a]! - ended[b]!);
       let completed = 0;
-      // Transactions that returned before `latestCall` are already ordered transitively, through a later one.
+      // Skip transactions that returned before `latestCall`. They precede another completed transaction, so their order
+      // follows by transitivity.
       let latestCall = -Infinity;
       for (const at of byKey.of(key)) {
         for (; completed < returned.length && ended[returned[completed]!]! < called[at]!; completed++) {
@@ -194,7 +207,10 @@ export class VersionOrder {
     const firstInitial = this.#index.initialOf(0);
     const ofKey = keys.map((_, key) => [this.#index.initialOf(key)]);
     for (const write of this.#index.installed()) ofKey[keyOfWrite[write]!]!.push(write);
-    /** Each version's successor in a topological order, and whether a pair confirms that link. */
+    /**
+     * The versions of each key are sorted topologically, and `next` links each to the following one. The order is fully
+     * known only if every such link is one of `pairs`, which `isConfirmed` records.
+     */
     const next = new Int32Array(versions).fill(noVersion);
     const isConfirmed = new Uint8Array(versions);
     for (const all of ofKey) {
@@ -213,12 +229,16 @@ export class VersionOrder {
     return unknown;
   }
 
-  /** Reports a cycle in the version order that the assumptions produce. */
+  /**
+   * Reports `cyclic-versions` if the `sequentialKeys` or `linearizableKeys` assumption makes a version older than
+   * itself.
+   */
   #findCyclic(pairs: readonly VersionPair[], component: Int32Array, size: Int32Array, anomalies: PlainAnomalies): void {
     const { writer, keyOfWrite, keys } = this.#index;
     const isCyclic = ({ older, newer }: VersionPair): boolean =>
       component[older] === component[newer] && size[component[older]!]! > 1;
-    // A cycle made only of read-then-write pairs is reported as G1c instead.
+    // If every step of the cycle is a transaction that read one version and wrote the next, the cycle search reports it
+    // as G1c instead.
     const first = pairs.find((pair) => pair.reason !== "read-then-write" && isCyclic(pair));
     if (first === undefined) return;
     const versions = [...component.keys()].filter((version) => component[version] === component[first.older]);

@@ -17,7 +17,7 @@ interface Read<V> {
   readonly members: ReadonlySet<V>;
 }
 
-/** The operations whose interval has not ended, during a sweep over time. Ended ones are dropped lazily. */
+/** The operations still in progress during a sweep through time. Finished ones are removed in occasional batches. */
 class ActiveOperations<Item extends { readonly node: number }> {
   readonly #before: readonly number[];
   #items: Item[] = [];
@@ -41,21 +41,25 @@ class ActiveOperations<Item extends { readonly node: number }> {
 }
 
 /**
- * Checks a set in which each element is added at most once and removed at most once. Each observation of an element
- * then orders the observer relative to that element's add and remove. A topological sort of these constraints and
- * real-time order yields a linearization, and a cycle is a violation. An observer that misses an element may fit both
- * before the add and after the remove. The monitor then guesses, and leaves the history undecided if a contradiction
- * involves the guess.
+ * Checks a set in which each element is added at most once and removed at most once. An operation that saw an element
+ * must come after its add and before its remove. An operation that did not see it must come before the add or after the
+ * remove. A topological sort of these constraints and real-time order yields a linearization, and a cycle is a
+ * violation.
+ *
+ * If an operation could come either before the add or after the remove, the monitor guesses. A contradiction that
+ * involves a guess leaves the history undecided.
  */
 export class ChangingSet<V extends string | number> {
   readonly #observed: Observed<V>;
   readonly #lifetimes: SetLifetimes<V>;
-  /** For each graph node: its operation, and the ranks after and before which it takes effect. */
+  /**
+   * Indexed by graph node: the node's operation, and the start and end of the interval in which it must take effect.
+   */
   readonly #operations: number[] = [];
   readonly #after: number[] = [];
   readonly #before: number[] = [];
   readonly #pairs: number[] = [];
-  /** The element that a node changes or observes. */
+  /** By graph node: the element that an add or remove changes, and the result of a test for a single element. */
   readonly #changes = new Map<number, Lifetime<V>>();
   readonly #observations = new Map<number, Observation<V>>();
   readonly #adders = new Map<V, number>();
@@ -114,7 +118,10 @@ export class ChangingSet<V extends string | number> {
     if (adder !== none) this.#pairs.push(this.#adders.get(value)!, node);
   }
 
-  /** Orders an observer between the element's add and remove if it saw the element, and outside them if it did not. */
+  /**
+   * Adds the edges for an operation that tested an element. If the element was present, the operation goes between its
+   * add and its remove. Otherwise it goes before the add or after the remove.
+   */
   #relate(node: number, lifetime: Lifetime<V>, isPresent: boolean): void {
     const adder = this.#adders.get(lifetime.value);
     const remover = this.#removers.get(lifetime.value);
@@ -129,12 +136,15 @@ export class ChangingSet<V extends string | number> {
   #isBefore(node: number, lifetime: Lifetime<V>): boolean {
     if (lifetime.remover === none || this.#before[node]! < lifetime.removedAfter) return true;
     if (lifetime.addedBefore < this.#after[node]!) return false;
-    // The observer overlaps the element's whole lifetime, so either side is possible.
+    // The operation overlaps both the add and the remove, so it could come before both or after both. Guess one.
     lifetime.isGuessed = true;
     return this.#after[node]! <= lifetime.addedAfter;
   }
 
-  /** Orders each full read relative to concurrent changes only; real time already orders it relative to the others. */
+  /**
+   * Adds edges between each read of the whole set and the adds and removes that overlap it in time. Real-time order
+   * already covers those that do not overlap.
+   */
   #relateReads(): void {
     const changes = new ActiveOperations<Change<V>>(this.#before);
     const reads = new ActiveOperations<Read<V>>(this.#before);
@@ -174,7 +184,10 @@ export class ChangingSet<V extends string | number> {
     ].filter((operation) => operation !== none);
   }
 
-  /** Replays an order and reports the first wrong result. This covers elements not concurrent with their observer. */
+  /**
+   * Replays an order and reports the first wrong result. This is needed because the graph does not check a read against
+   * the adds and removes that do not overlap it.
+   */
   #firstWrongResult(order: readonly number[], initial: readonly V[]): MonitorVerdict | undefined {
     const members = new Set(initial);
     for (const node of order) {

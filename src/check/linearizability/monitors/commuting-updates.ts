@@ -12,7 +12,10 @@ import { never } from "../../endpoint-order.ts";
 import { illegal } from "../../specifications/specification.ts";
 import type { ObservedOperations } from "./monitor.ts";
 
-/** An object with a linear hash: modulo 2^32, a read hashes to `initialHash` plus the hashes of all earlier updates. */
+/**
+ * An object whose state can be hashed by addition. The hash of a read's result must equal `initialHash` plus the hashes
+ * of all earlier updates, modulo 2^32.
+ */
 export interface Commuting<State, Input, Output> {
   readonly initial: State;
   /** `undefined` if the initial state is unknown. */
@@ -26,14 +29,19 @@ export interface Commuting<State, Input, Output> {
 interface Position<State> {
   readonly state: State;
   readonly hash: number | undefined;
-  /** Operations with an index below `called` have been called. `open` lists the unplaced candidates among them. */
+  /**
+   * Operations with an index below `called` have been called. `open` lists those that may be added to the order next.
+   */
   readonly called: number;
   readonly open: readonly number[];
   /** The updates placed since the previous read, followed by this read. */
   readonly placed: readonly number[];
 }
 
-/** This many of the latest indeterminate updates are tried in every combination; older ones only singly. */
+/**
+ * The search tries every subset of the latest `pendingCombined` indeterminate updates. It adds at most one older
+ * indeterminate update per read.
+ */
 const pendingCombined = 3;
 /** The maximum backtracking depth, in reads. */
 const backtrackReadsMax = 64;
@@ -101,7 +109,7 @@ class ReadToRead<State, Input, Output> {
     return this.#object.isRead(this.#observed.inputs[at]!);
   }
 
-  /** Adds the operations called before the next read returns, and sorts the candidates by return. */
+  /** Extends `open` with the operations called before the next read returns, and sorts it by return time. */
   #widened({ state, hash, called: before, open: left }: Position<State>): Position<State> {
     const { invoked, returned } = this.#observed;
     const open = left.slice();
@@ -116,7 +124,7 @@ class ReadToRead<State, Input, Output> {
     return { state, hash, called, open: open.slice(0, completed + pendingCombined), placed: [] };
   }
 
-  /** Yields the ways to place one more read, fewest updates first. */
+  /** Yields each way to extend the order by some updates and then one read. Those with fewer updates come first. */
   *#next(before: Position<State>): Generator<Position<State>, undefined> {
     const { invoked, returned } = this.#observed;
     const here = this.#widened(before);
@@ -142,7 +150,10 @@ class ReadToRead<State, Input, Output> {
         }
   }
 
-  /** Closes a hash difference with at most one older indeterminate update. Returns `undefined` if none matches. */
+  /**
+   * `difference` is the part of a read's hash that the chosen updates do not explain. Returns one older, unused
+   * indeterminate update with that hash, an empty list if none is needed, or `undefined` if none matches.
+   */
   #closeDifference({ hash, called, open }: Position<State>, difference: number): readonly number[] | undefined {
     if (difference === 0 || hash === undefined) return [];
     const isFree = (at: number): boolean => at < called && this.#isPlaced[at] === 0 && !open.includes(at);

@@ -1,8 +1,11 @@
 /** The steps that led to a counter state, as a linked list from the latest step backwards. */
 export interface Trail {
-  /** The operation placed, or `lostAddition`. */
+  /** The index of the operation that this step linearizes, or `lostAddition`. */
   readonly operation: number;
-  /** For `lostAddition`: the total amount added, and the rank by which it took effect. */
+  /**
+   * For a `lostAddition` step: the sum of its indeterminate additions, and the rank by which they must have taken
+   * effect.
+   */
   readonly amount: number;
   readonly rank: number;
   readonly before: Trail | undefined;
@@ -18,14 +21,17 @@ const after = (before: Trail | undefined, operation: number, amount: number, ran
   length: (before?.length ?? 0) + 1,
 });
 
-/** A step that stands for some indeterminate ("lost") additions. The actual operations are chosen at the end. */
+/**
+ * A placeholder in `Trail.operation` for one or more indeterminate ("lost") additions. The search records only their
+ * sum; `CounterWalk` later picks additions that make up that sum.
+ */
 export const lostAddition = -1;
 
-/** One outcome of linearizing all operations that have returned so far. */
+/** One possible state of the counter after linearizing all operations that have returned so far. */
 export interface CounterState {
-  /** A bit mask of the slots whose pending operation is already placed. */
+  /** Bit i is set if the pending operation in slot i (`CounterFrontier.pending[i]`) is already linearized. */
   readonly placed: number;
-  /** NaN if unknown; the next read then determines it. */
+  /** The counter's value. NaN means unknown, in which case the next read determines it. */
   readonly sum: number;
   /** An estimate of the number of indeterminate additions used. */
   readonly cost: number;
@@ -42,19 +48,30 @@ export interface PendingOperation {
 }
 
 export interface FrontierLimits {
-  /** The maximum number of states kept between returns, and explored at one return. */
+  /**
+   * `statesMax` limits the states kept after a return. `triedMax` limits the states explored while handling one return.
+   */
   readonly statesMax: number;
   readonly triedMax: number;
-  /** States whose cost exceeds the lowest by more than this are dropped. */
+  /** A state is dropped if its `cost` exceeds that of the cheapest state by more than this. */
   readonly costMargin: number;
-  /** True if no delta is negative, so that a sum above a read's value can be pruned. */
+  /**
+   * True if no addition is negative. A state whose sum already exceeds a read's result can then never satisfy that
+   * read.
+   */
   readonly isGrowing: boolean;
 }
 
-/** Estimates how many indeterminate additions sum to `amount`; `undefined` if none are found at this effort. */
+/**
+ * Estimates how many indeterminate additions are needed to sum to `amount`. Returns `undefined` if it finds no such
+ * additions. A higher `effort` allows more of them; see `effortMax`.
+ */
 export type CostOfAmount = (amount: number, effort: number) => number | undefined;
 
-/** Effort levels 1, 2 and 3 account for a difference with one, two, or any number of indeterminate additions. */
+/**
+ * If a read returns more or less than the current sum, indeterminate additions must make up the difference. The effort
+ * level limits how many: one at level 1, two at level 2, and any number at level 3.
+ */
 export const effortMax = 3;
 
 /**
@@ -82,13 +99,13 @@ export class CounterFrontier {
     this.#costOf = costOf;
   }
 
-  /** Handles a call. The slot must be free. */
+  /** Records the call of an operation in `pending[slot]`, which must be free. */
   call(slot: number, operation: PendingOperation): void {
     this.pending[slot] = operation;
     if (operation.value !== undefined) this.states = this.states.map((state) => this.#withReads(state));
   }
 
-  /** Handles the return of the operation in a slot. */
+  /** Handles the return of the operation in `pending[slot]`. Afterwards, every remaining state has linearized it. */
   return(slot: number, effort: number): void {
     const bit = 1 << slot;
     const states: CounterState[] = [];
@@ -102,7 +119,7 @@ export class CounterFrontier {
     this.states = this.#prune(states);
   }
 
-  /** Drops the most expensive states. */
+  /** Keeps only the states that use the fewest indeterminate additions, within the limits. */
   #prune(states: CounterState[]): readonly CounterState[] {
     if (states.length < 2) return states;
     states.sort((a, b) => a.cost - b.cost);
@@ -113,7 +130,10 @@ export class CounterFrontier {
     return kept;
   }
 
-  /** Breadth-first search over the pending operations, until the returning one is placed. */
+  /**
+   * Extends each `waiting` state with pending operations, breadth first, until the operation in `slot` is linearized.
+   * Appends the resulting states to `states`.
+   */
   #place(slot: number, effort: number, waiting: readonly CounterState[], states: CounterState[]): void {
     const bit = 1 << slot;
     const sumMax = (this.#limits.isGrowing ? this.pending[slot]!.value : undefined) ?? Number.POSITIVE_INFINITY;
@@ -136,7 +156,7 @@ export class CounterFrontier {
   #after(state: CounterState, returning: number, effort: number): readonly CounterState[] {
     const next: CounterState[] = [];
     const rank = this.pending[returning]!.returned;
-    // If no read is pending, other additions can be postponed without losing a solution.
+    // If no read is waiting to be linearized, only the returning addition is tried. The others can safely wait.
     const isAwaited = this.#isReadPending(state.placed);
     for (let slot = 0; slot < this.pending.length; slot++) {
       const candidate = this.pending[slot];
@@ -165,7 +185,10 @@ export class CounterFrontier {
     return false;
   }
 
-  /** Whether an unplaced addition of the same amount returns earlier. That one must be placed first. */
+  /**
+   * Whether another pending addition has the same amount, returns earlier and is not linearized yet. The two have the
+   * same effect, so the search only tries the earlier one first.
+   */
   #hasTwin(placed: number, { delta, returned }: PendingOperation): boolean {
     for (let slot = 0; slot < this.pending.length; slot++) {
       const other = this.pending[slot];
@@ -191,6 +214,6 @@ const isPlaced = (placed: number, slot: number): boolean => ((placed >>> slot) &
 
 const withPlaced = ({ sum, cost, trail }: CounterState, placed: number): CounterState => ({ placed, sum, cost, trail });
 
-/** Whether `state` equals `other` apart from its trail, at no higher cost. */
+/** Whether `state` makes `other` redundant: it has the same sum and linearized operations, and costs no more. */
 const dominates = (state: CounterState, other: CounterState): boolean =>
   state.placed === other.placed && Object.is(state.sum, other.sum) && state.cost <= other.cost;

@@ -17,18 +17,27 @@ export type ObservedCounter = ObservedOperations<CounterInput, number>;
 
 /** The maximum number of concurrent operations. Each needs a bit in `CounterState.placed`. */
 const slotCount = 24;
-/** The last this many steps of a trail may still be revised, so their indeterminate additions are not chosen yet. */
+/**
+ * The search may still change its most recent `commitLag` steps. Indeterminate additions are therefore assigned only to
+ * older steps.
+ */
 const commitLag = 512;
-/** The number of endpoints between checkpoints. */
+/** The search saves a checkpoint after every `checkpointInterval` calls and returns. */
 const checkpointInterval = 128;
-/** Several checkpoints are kept, because the state needed may already have been dropped at the latest one. */
+/**
+ * A retry may have to go back several checkpoints, because the correct state may have been pruned before the latest
+ * one.
+ */
 const checkpointsKept = 5;
 
 type Limits = Omit<FrontierLimits, "isGrowing">;
 const quick: Limits = { statesMax: 8, triedMax: 512, costMargin: 2 };
 const wide: Limits = { statesMax: 384, triedMax: 4_096, costMargin: 8 };
 const thorough: Limits = { statesMax: 8_192, triedMax: 8_192, costMargin: Number.POSITIVE_INFINITY };
-/** The cost of a difference that needs more than two indeterminate additions. */
+/**
+ * A search state's cost estimates how many indeterminate additions it uses. If explaining a read takes three or more,
+ * they are not counted; this fixed cost is charged instead.
+ */
 const manyLostCost = 6;
 
 /** `impossible` means that `operation` cannot be linearized, whatever happened before it. */
@@ -43,7 +52,7 @@ interface Checkpoint {
   readonly pending: readonly (PendingOperation | undefined)[];
 }
 
-/** All endpoints in rank order. A call is encoded as the operation's index, a return as its bitwise complement. */
+/** All calls and returns in time order. A call is encoded as the operation's index `i`, and its return as `~i`. */
 const endpointsOf = ({ invoked, returned }: ObservedCounter): Int32Array => {
   const ranks = new Float64Array(2 * invoked.length).fill(Number.POSITIVE_INFINITY);
   // Packing rank and index into one number allows a native typed-array sort.
@@ -61,17 +70,25 @@ const endpointsOf = ({ invoked, returned }: ObservedCounter): Int32Array => {
 };
 
 /**
- * A beam search over a counter history. It advances a small frontier of cheap states and takes regular checkpoints. If
- * the frontier becomes empty, it retries from a checkpoint with a wider beam. It reports a violation only if an
- * untruncated search fails too, starting from an unknown sum and every possible set of placed operations.
+ * A beam search for a linearization of a counter history. It processes calls and returns in time order, and keeps only
+ * the few states that use the fewest indeterminate additions. If no state is left, it retries from a checkpoint and
+ * keeps more states.
+ *
+ * Pruning can lose the solution. A violation is therefore reported only if a search without pruning also fails,
+ * starting from every state that the counter could have had at the checkpoint.
  */
 export class CounterWalk {
   readonly #observed: ObservedCounter;
   readonly #endpoints: Int32Array;
-  /** The slot of each operation while it is pending, or -1. */
+  /**
+   * For each operation, its index in `CounterFrontier.pending` while it is in progress; -1 if it is not tracked there.
+   */
   readonly #slotOf: Int8Array;
   readonly #lost = new LostAdditions();
-  /** The indeterminate additions chosen for each trail step. They are fixed up to trail length `#committedLength`. */
+  /**
+   * The indeterminate additions chosen for each `lostAddition` step. The choice is final for the first
+   * `#committedLength` steps.
+   */
   readonly #used = new Map<Trail, readonly number[]>();
   #committedLength = 0;
   #lostUntil = 0;
@@ -115,8 +132,9 @@ export class CounterWalk {
   }
 
   /**
-   * Chooses the indeterminate additions for a trail, except for its last `behind` steps, and marks them as used.
-   * Surviving trails almost always share this prefix. If the final trail does not, the result is undecided.
+   * Replaces each `lostAddition` placeholder in a trail with actual indeterminate additions, and marks those as used.
+   * The last `behind` steps are left for later. The surviving states almost always agree on the older steps; if the
+   * final state does not, the result is undecided.
    */
   #commit(trail: Trail | undefined, behind: number): void {
     const until = (trail?.length ?? 0) - behind;
@@ -131,7 +149,10 @@ export class CounterWalk {
     this.#committedLength = Math.max(this.#committedLength, until);
   }
 
-  /** The order that a trail represents; `undefined` if the indeterminate additions it needs cannot be found. */
+  /**
+   * Converts a trail of search steps to an order of operations. Returns `undefined` if no indeterminate additions were
+   * found for one of its `lostAddition` steps.
+   */
   #orderOf(trail: Trail | undefined): readonly number[] | undefined {
     this.#commit(trail, 0);
     const steps: Trail[] = [];
@@ -158,7 +179,10 @@ export class CounterWalk {
     });
   }
 
-  /** Assigns slots. Returns false if too many operations are concurrent. */
+  /**
+   * Gives each required operation a slot number that no overlapping operation has. Returns false if more than
+   * `slotCount` operations overlap.
+   */
   #assignSlots(): boolean {
     const free = Array.from({ length: slotCount }, (_, slot) => slotCount - 1 - slot);
     for (const endpoint of this.#endpoints) {
@@ -199,7 +223,10 @@ export class CounterWalk {
     }
   }
 
-  /** Repeats the search from a checkpoint to endpoint `to`, with a wider beam and increasing effort. */
+  /**
+   * Repeats the search from a checkpoint up to `#endpoints[to]`, keeping more states. Each attempt allows more
+   * indeterminate additions per read than the previous one.
+   */
   #retry({ index, states, pending }: Checkpoint, to: number): CounterFrontier {
     for (let effort = 1; ; effort++) {
       const frontier = this.#frontier(states, pending, wide);
@@ -217,7 +244,8 @@ export class CounterWalk {
   }
 
   /**
-   * Whether the search up to `to` fails for every possible sum and every set of placed operations at the checkpoint.
+   * Whether the calls and returns from the checkpoint up to `to` cannot be linearized, whatever the counter's value was
+   * at the checkpoint and whichever pending operations had already taken effect.
    */
   #isImpossible({ index, pending }: Checkpoint, to: number, initial: number): boolean {
     const states: CounterState[] = [];

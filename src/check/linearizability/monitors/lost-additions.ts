@@ -1,6 +1,9 @@
-/** Above this many subset sums, only their minimum and maximum are tracked. */
+/**
+ * `#sums` holds every sum that a subset of the additions can make. Beyond this many sums it is dropped, and only the
+ * smallest and largest are tracked.
+ */
 const sumsMax = 4_096;
-/** Limits of the subset-sum search in `use`: additions per amount, and steps. */
+/** `use` combines at most `partsMax` additions into one amount, and gives up after `triedMax` steps. */
 const partsMax = 8;
 const triedMax = 20_000;
 
@@ -37,13 +40,16 @@ export class LostAdditions {
     return false;
   }
 
-  /** Whether some subset sums to `amount`. May give false positives, but no false negatives. */
+  /** Whether some of the additions may sum to `amount`. False is certain, but true may be wrong. */
   hasSum(amount: number): boolean {
     if (this.#sums !== undefined) return this.#sums.has(amount);
     return amount >= this.#least && amount <= this.#greatest;
   }
 
-  /** Finds unused additions called before `rank` that sum to `amount`, and marks them as used; else `undefined`. */
+  /**
+   * Finds unused additions that were called before `rank` and sum to `amount`, and marks them as used. Returns
+   * `undefined` if it finds none.
+   */
   use(amount: number, rank: number): readonly number[] | undefined {
     const deltas = this.#byDelta.has(amount) ? [amount] : [];
     const others = [...this.#byDelta.keys()].filter((delta) => delta !== amount).sort((a, b) => b - a);

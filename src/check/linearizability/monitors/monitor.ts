@@ -72,7 +72,10 @@ export const isLinearization = <Input, Output>(
   return returned.every((rank, at) => rank === never || isPlaced[at] === 1);
 };
 
-/** Inserts operations that are legal in any state, each at the time of its call. `free` must be in call order. */
+/**
+ * Merges the operations in `free` into an order, each at the time of its call. They must be legal in every state (such
+ * as a read with an unknown result) and sorted by call.
+ */
 export const withFree = (
   order: readonly number[],
   free: readonly number[],

@@ -199,7 +199,7 @@ it("a monitor is ignored if a derived specification overrides step", () => {
   expect(checkLinearizability(history, stack).verdict).toBe("violated");
 });
 
-it("the time limit is checked during a turn if states are large", () => {
+it("the time limit is checked early in a search if states are large", () => {
   const plain = set<number>();
   let steps = 0;
   const counted: typeof plain = {
@@ -214,7 +214,7 @@ it("the time limit is checked during a turn if states are large", () => {
   }));
   const { elementOf: _, ...whole } = counted;
   expect(checkLinearizability(history, whole, { expired: () => true }).verdict).toBe("unknown");
-  // The first turn would take 1,000 steps.
+  // Otherwise the search would first check the time after 1,000 steps.
   expect(steps).toBeLessThan(500);
 });
 

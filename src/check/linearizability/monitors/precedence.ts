@@ -1,6 +1,6 @@
 /** Ordering constraints on operations: a time interval for each, plus explicit edges. */
 export interface Precedence {
-  /** Each operation takes effect after its rank in `after` and before its rank in `before`. */
+  /** Operation i must take effect between the ranks `after[i]` and `before[i]`. */
   readonly after: Float64Array;
   readonly before: Float64Array;
   /** A flat list of edges `[from, to, from, to, …]`. */
@@ -35,7 +35,10 @@ const followersOf = (count: number, pairs: readonly number[]): readonly [starts:
 export const orderByPrecedence = ({ after, before, pairs }: Precedence): PrecedenceResult => {
   const count = after.length;
   const [starts, followers] = followersOf(count, pairs);
-  /** For each operation: its unplaced predecessors, plus 1 until real time allows it; or `placed`. */
+  /**
+   * For each operation, the number of predecessors that are not in the order yet, plus 1 until the sweep reaches the
+   * start of its interval. Set to `placed` once the operation is in the order.
+   */
   const blockers = new Int32Array(count).fill(1);
   for (const follower of followers) blockers[follower]!++;
   const byBegin = sortedBy(after);
@@ -60,7 +63,10 @@ export const orderByPrecedence = ({ after, before, pairs }: Precedence): Precede
   return { kind: "order", order };
 };
 
-/** Every unplaced operation has an unplaced predecessor, so following predecessors must reach a cycle. */
+/**
+ * Finds a cycle after the sort got stuck. Every remaining operation then has a remaining predecessor, so following
+ * predecessors must lead to a cycle.
+ */
 const cycleOf = ({ after, before, pairs }: Precedence, blockers: Int32Array, first: number): readonly number[] => {
   const predecessor = new Map<number, number>();
   for (let at = 0; at < pairs.length; at += 2) {

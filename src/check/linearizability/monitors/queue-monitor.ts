@@ -31,7 +31,10 @@ class QueueChecker<V extends string | number | boolean> {
   readonly #empties: number[] = [];
   readonly #indeterminate: number[] = [];
   readonly #drainOf: DrainOf<V>;
-  /** For each drain: the last value it took, and the value whose enqueue was called last. */
+  /**
+   * For each drain (a call that dequeues several values): the last value it took so far, and the one among its values
+   * whose enqueue was called last.
+   */
   readonly #drains = new Map<number | undefined, { readonly last: QueueValue; readonly newest: QueueValue }>();
 
   constructor(observed: Observed<V>, initial: readonly V[], drainOf: DrainOf<V>) {
@@ -107,7 +110,7 @@ class QueueChecker<V extends string | number | boolean> {
     return undefined;
   }
 
-  /** Orders a value after the previous value of the same drain, if any. */
+  /** If a value was dequeued as part of a drain, requires it to come after the drain's previous value. */
   #follow(value: QueueValue): void {
     const last = this.#drains.get(this.#drainOf(this.#observed.inputs[value.dequeue]!))?.last;
     if (last === undefined) return;
@@ -120,7 +123,11 @@ class QueueChecker<V extends string | number | boolean> {
     return [...values.flatMap(({ enqueue, dequeue }) => [enqueue, dequeue]), ...others].filter((at) => at !== none);
   }
 
-  /** Assigns overtaken values to indeterminate dequeues, earliest deadline first. */
+  /**
+   * A value is overtaken if no completed dequeue returned it, although a later value was dequeued or the queue was
+   * later found empty. An indeterminate dequeue must have taken it. This pairs such values with indeterminate dequeues,
+   * starting with the value that had to leave the queue first.
+   */
   #assignOvertaken(): MonitorVerdict | undefined {
     const { invoked } = this.#observed;
     const overtaken = this.#overtakenValues();
@@ -138,7 +145,10 @@ class QueueChecker<V extends string | number | boolean> {
     return undefined;
   }
 
-  /** The overtaken values, sorted by deadline. `by` is the later value, or empty dequeue, whose return sets it. */
+  /**
+   * The values that must have left the queue although no completed dequeue returned them. `by` is the proof: a later
+   * value that was dequeued, or a dequeue that found the queue empty. Sorted by the time that dequeue returned.
+   */
   #overtakenValues(): readonly { readonly value: QueueValue; readonly by: QueueValue }[] {
     const takers = sortedBy(
       [...this.#values.filter(({ dequeue }) => dequeue !== none), ...this.#dummyValues()],
@@ -161,7 +171,7 @@ class QueueChecker<V extends string | number | boolean> {
     return overtaken.reverse().sort((a, b) => a.by.dequeuedBefore - b.by.dequeuedBefore);
   }
 
-  /** The dummy values for dequeues that found the queue empty. */
+  /** Models each dequeue that found the queue empty as a dummy value, enqueued and dequeued within that one call. */
   #dummyValues(): readonly QueueValue[] {
     const { invoked, returned } = this.#observed;
     return this.#empties.map((at) => ({
@@ -188,7 +198,8 @@ class QueueChecker<V extends string | number | boolean> {
       const moment = gaps.firstAfter(value.dequeuedAfter);
       if (moment > value.dequeuedBefore) {
         const cover = gaps.cover(value.dequeuedAfter, value.dequeuedBefore);
-        // The assignment of values to indeterminate dequeues was a guess, so this proves nothing.
+        // If one of these values may have been taken by an indeterminate dequeue, its time in the queue is only a
+        // guess. There is then no proof of a violation.
         if (
           this.#indeterminate.length > 0 &&
           cover.some(({ dequeue }) => dequeue === none || returned[dequeue] === never)
@@ -205,7 +216,7 @@ class QueueChecker<V extends string | number | boolean> {
     if ("first" in order) {
       const { first, second } = order;
       const isClash = first.enqueuedBefore < second.enqueuedAfter && second.dequeuedBefore < first.dequeuedAfter;
-      // With drains, a cycle may involve more than two values.
+      // Drains add ordering constraints of their own, so the two values returned need not conflict with each other.
       if (this.#drains.size > 0 && !isClash) return undecided;
       const sentence = "FIFO order is violated: one value was enqueued before another, but dequeued after it";
       return contradiction(this.#operationsOf([order.first, order.second]), sentence);
@@ -218,7 +229,7 @@ class QueueChecker<V extends string | number | boolean> {
 class Gaps {
   /** Values that must be in the queue from `enqueuedBefore` to `dequeuedAfter`, sorted by `enqueuedBefore`. */
   readonly #certain: readonly QueueValue[];
-  /** Prefix maximum: for each index, the value up to that index that stays in the queue longest. */
+  /** `#longest[i]` is the value among `#certain[0]` to `#certain[i]` that stays in the queue until the latest time. */
   readonly #longest: QueueValue[] = [];
 
   constructor(values: readonly QueueValue[]) {
@@ -252,7 +263,9 @@ class Gaps {
     return moment;
   }
 
-  /** Values whose times in the queue together cover the interval. */
+  /**
+   * Values that prove that the queue was never empty between `from` and `to`: at each moment, one of them was in it.
+   */
   cover(from: number, to: number): readonly QueueValue[] {
     const values: QueueValue[] = [];
     for (let moment = from + 0.5; moment < to; moment = values.at(-1)!.dequeuedAfter + 0.5)

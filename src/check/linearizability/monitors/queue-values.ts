@@ -1,10 +1,10 @@
 import { never } from "../../endpoint-order.ts";
 import type { ObservedOperations } from "./monitor.ts";
 
-/** No operation: the enqueue of an initial value, or the dequeue of a value that was never dequeued. */
+/** Stands for a missing operation: an initial value has no enqueue, and a value still in the queue has no dequeue. */
 export const none = -1;
 
-/** Bounds on when a value was enqueued and dequeued, as ranks. */
+/** The operations that enqueued and dequeued a value, and the intervals (in ranks) in which they took effect. */
 export interface QueueValue {
   readonly enqueue: number;
   /** A dequeue that found the queue empty is stored as both `enqueue` and `dequeue` of a dummy value. */
@@ -13,9 +13,15 @@ export interface QueueValue {
   enqueuedBefore: number;
   dequeuedAfter: number;
   dequeuedBefore: number;
-  /** How many of the two orders (enqueue, dequeue) allow this value next. It is ready at 2, and `placed` at 3. */
+  /**
+   * A counter for `orderOfValues`. It goes up once when the order of enqueues allows this value next, and once when the
+   * order of dequeues does. At 2 the value is ready; it is set to 3 (`placed`) once the value is in the order.
+   */
   satisfied: number;
-  /** The next value of the same drain. Its `satisfied` starts at -1, because it also waits for this value. */
+  /**
+   * The value that the same drain dequeued next. That value must also wait for this one, so its `satisfied` counter
+   * starts at -1.
+   */
   successor?: QueueValue;
 }
 
@@ -72,7 +78,10 @@ export const orderOfValues = (values: readonly QueueValue[]): readonly QueueValu
   return order;
 };
 
-/** Sweeps one interval order. A value may come next if its interval starts before any unplaced interval ends. */
+/**
+ * Tracks which values may come next according to the real-time order of either their enqueues or their dequeues. A
+ * value may come next if its interval starts no later than the earliest end among the values not yet ordered.
+ */
 class Frontier {
   readonly #begins: readonly QueueValue[];
   readonly #ends: readonly QueueValue[];

@@ -2,7 +2,7 @@ import { never } from "../../endpoint-order.ts";
 import type { SetInput, SetOutput } from "../../specifications/collection-operations.ts";
 import type { ObservedOperations } from "./monitor.ts";
 
-/** No operation. For example, an initial element has no adder. */
+/** Stands for a missing operation. For example, no operation added an initial element. */
 export const none = -1;
 
 /** Bounds on when an element was added and removed. Operations are indices, and times are ranks. */
@@ -19,7 +19,10 @@ export interface Lifetime<V> {
   lastSeen: number;
   /** The first operation that found the element absent after it was added. */
   missed: number;
-  /** True if one of several possible orders was assumed. A contradiction then proves nothing. */
+  /**
+   * True if the monitor had to guess the order of this element's operations. A contradiction that involves the element
+   * then does not prove a violation.
+   */
   isGuessed: boolean;
 }
 
@@ -39,7 +42,7 @@ export class SetLifetimes<V extends string | number> {
   readonly #observed: Observed<V>;
   readonly #removers = new Map<V, number>();
   readonly of: Map<V, Lifetime<V>> = new Map();
-  /** Full reads with a known result, in call order. */
+  /** The reads of the whole set whose result is known, in call order. */
   readonly reads: number[] = [];
   readonly observations: Observation<V>[] = [];
   /** Completed operations that neither change nor observe the set, and so fit anywhere. */
@@ -116,7 +119,10 @@ export class SetLifetimes<V extends string | number> {
     return true;
   }
 
-  /** Handles the removal of an element that was never added. If it claims success, it is a false observation. */
+  /**
+   * Handles a remove of an element that was never added. If it returned true, it is recorded as having seen the
+   * element, which is later reported as a violation. Otherwise it fits anywhere in the order.
+   */
   #withoutAdder(value: V, remover: number): void {
     if (this.#observed.outputs[remover] === true)
       this.observations.push({ operation: remover, value, isPresent: true });
@@ -150,7 +156,10 @@ export class SetLifetimes<V extends string | number> {
     lifetime.addedBefore = this.#observed.returned[lifetime.firstSeen]!;
   }
 
-  /** For each element with an indeterminate remove: the position of the first read that misses it after its add. */
+  /**
+   * For each element with an indeterminate remove, finds the first read that was called after the add and lacks the
+   * element. The result is an index into `reads`, or `reads.length` if there is no such read.
+   */
   #missedReads(): ReadonlyMap<V, number> {
     const missed = new Map<V, number>();
     for (const { value, remover, addedBefore } of this.of.values()) {
@@ -185,8 +194,8 @@ export class SetLifetimes<V extends string | number> {
       const read = this.reads[missedRead ?? this.reads.length] ?? none;
       if (lifetime.missed === none || (read !== none && read < lifetime.missed)) lifetime.missed = read;
       if (lifetime.missed === none) {
-        // Assume that the remove did not happen. This is a guess: a read concurrent with the add may have followed
-        // both.
+        // No later operation found the element absent, so assume that the indeterminate remove did not happen. This is
+        // a guess: a read that overlaps the add may have taken effect after both the add and the remove.
         lifetime.remover = none;
         lifetime.isGuessed = true;
         return;

@@ -54,7 +54,10 @@ class GrowingSet<V extends string | number> {
     }
   }
 
-  /** Returns false if an element is added twice, or if there are operations other than add and read. */
+  /**
+   * Records the reads and the add of each element. Returns false if this checker does not apply: an element is added
+   * twice, or an operation is neither an add nor a read.
+   */
   #classify(): boolean {
     const { inputs, outputs, returned } = this.#observed;
     for (let at = 0; at < inputs.length; at++) {
@@ -94,7 +97,7 @@ class GrowingSet<V extends string | number> {
     return steps;
   }
 
-  /** The adds of the elements that this read is the first to include. */
+  /** Records a read's elements in `shown`, and returns the add operations of those that were not in `shown` yet. */
   #newIn(read: number, shown: Map<V, number>): number[] {
     const added: number[] = [];
     for (const value of this.#membersOf(read)) {
@@ -153,7 +156,8 @@ class GrowingSet<V extends string | number> {
     earlyStep: number,
     early: number,
   ): never {
-    // Odd steps hold reads. The reads right after an add include its element and lack those of later adds.
+    // `steps` alternates between adds (even indices) and reads (odd indices). A read from the step right after an add
+    // proves the order: it includes that add's element and lacks the elements of later adds.
     const reads = lateStep | 1;
     const witness = earlyStep === reads ? early : lateStep === reads ? late : steps[reads]![0]!;
     const { inputs } = this.#observed;
@@ -169,7 +173,7 @@ class GrowingSet<V extends string | number> {
     );
   }
 
-  /** If both operations are reads: the add of an element that only the larger one includes. */
+  /** If both operations are reads, returns the add of an element that `early` includes and `late` lacks. */
   #differing(late: number, early: number): readonly number[] {
     const { inputs } = this.#observed;
     if (inputs[late]!.kind !== "read" || inputs[early]!.kind !== "read") return [];

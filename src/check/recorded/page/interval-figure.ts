@@ -12,7 +12,7 @@ export interface IntervalFigure {
   /** The indices of the highlighted operations. Default: all. */
   readonly highlighted?: ReadonlySet<number>;
   readonly misfit?: number;
-  /** The indices before which operations were omitted. */
+  /** The indices in `operations` at which the figure shows a gap, because earlier operations were left out. */
   readonly breaks?: ReadonlySet<number>;
 }
 
@@ -37,7 +37,10 @@ const columns = (operations: readonly ToldOperation[]): ReadonlyMap<number, numb
   return new Map([...events].sort((a, b) => a - b).map((event, at) => [event, at]));
 };
 
-/** Places each linearization point just after the latest call among the operation and its predecessors. */
+/**
+ * Chooses where to draw each linearization point: just after the latest call of any operation up to and including this
+ * one in the order.
+ */
 const linearizationPoints = (
   { operations, numbers }: IntervalFigure,
   columnOf: ReadonlyMap<number, number>,
