@@ -23,11 +23,19 @@ const allTests = ["src", "test"]
   .flatMap((name) => modulesIn(join(root, name)))
   .filter((file) => file.endsWith(".test.ts"));
 const { relatedTests } = await import("./test/related-tests.mjs");
-const { tests, unreached } = relatedTests(paths.flatMap(modulesIn), allTests);
-if (tests.length === 0)
+const selections = paths.map((path) => relatedTests(modulesIn(path), allTests));
+const tests = [...new Set(selections.flatMap((selection) => selection.tests))];
+const unreached = selections.flatMap((selection) => selection.unreached);
+const untested = paths.find((_, at) => selections[at].tests.length === 0);
+if (untested !== undefined && modulesIn(untested).length === 0)
   refuse(
     1,
-    `no test imports ${paths.map(shown).join(", ")}: write one. Browser tests run with \`npm run test:web\`, long ones with \`npm run campaign\`.`,
+    `${shown(untested)} has no code that this command tests. Pages are checked by \`npm run quick -- test/repository/docs.slow.test.ts\`, browser tests run with \`npm run test:web\`, long ones with \`npm run campaign\`.`,
+  );
+if (untested !== undefined)
+  refuse(
+    1,
+    `no test imports ${shown(untested)}: write one. Browser tests run with \`npm run test:web\`, long ones with \`npm run campaign\`.`,
   );
 if (args.includes("--list")) {
   console.log(tests.map(shown).join("\n"));
@@ -43,5 +51,8 @@ const passed =
   build() &&
   compile(["-p", "tsconfig.test.json"]) &&
   tool("vitest/vitest.mjs", "run", ...tests);
-if (unreached.length > 0) console.log(`These tests did not load: ${unreached.map(shown).join(", ")}`);
+if (unreached.length > 0)
+  console.log(
+    `No selected test imports these files; name one to get its own tests: ${unreached.map(shown).join(", ")}`,
+  );
 process.exitCode = passed ? 0 : 1;

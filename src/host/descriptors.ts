@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Socket } from "node:net";
 
 /** File descriptors that each kind of connection leaves to the more important kinds, and at last to the log. */
-const reserves = { client: 64, operator: 48, peer: 24 } as const;
+const reserves = { client: 64, relay: 56, operator: 48, peer: 24 } as const;
 /** Under a lower limit the reserves shrink in proportion. */
 const fullReservesFrom = 128;
 
@@ -29,7 +29,7 @@ export const descriptorLimit = (): number => {
 export const descriptorRemedy = "Raise the limit of open files (ulimit -n, or LimitNOFILE in systemd)";
 
 /**
- * Why a connection that was just accepted must be closed; null if it may stay. The system assigns the lowest free
+ * Why a connection that was just opened must be closed; null if it may stay. The system assigns the lowest free
  * descriptor, so its number shows how many are left, whichever part of the process holds the others.
  */
 export const descriptorShortage = (socket: Socket, kind: keyof typeof reserves): string | null => {

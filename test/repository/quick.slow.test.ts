@@ -3,8 +3,8 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const list = (path: string) =>
-  spawnSync(process.execPath, ["scripts/quick.mjs", "--list", path], {
+const list = (...paths: string[]) =>
+  spawnSync(process.execPath, ["scripts/quick.mjs", "--list", ...paths], {
     cwd: root,
     encoding: "utf8",
     env: { ...process.env, INIT_CWD: root },
@@ -20,6 +20,11 @@ describe("npm run quick", () => {
     const tests = list(path).stdout.trim().split("\n");
     expect(tests).toContain(test);
     expect(tests.length).toBeLessThan(15);
+  });
+
+  it("selects for two paths the tests of both", () => {
+    const [one, other] = ["src/check/formats/formats.test.ts", "src/store/kv/command-shape.ts"];
+    expect(list(one, other).stdout).toBe(list(one).stdout + list(other).stdout);
   });
 
   it("fails for a folder that no test imports", () => {

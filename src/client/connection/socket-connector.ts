@@ -39,12 +39,21 @@ const linkOver = (
 };
 
 /**
- * Opens links over the network, in the native protocol.
+ * Opens links over the network, in the native protocol. `whyNot` may refuse a connected socket by giving a reason.
  *
  * @throws CertificateError if the files do not belong together, are not valid now, or are for another cluster.
  */
-export const socketConnector = async (security: Security, cluster: string): Promise<Connector> => {
+export const socketConnector = async (
+  security: Security,
+  cluster: string,
+  whyNot: (socket: Socket) => string | null = () => null,
+): Promise<Connector> => {
   const dial = await dialerOf(security, cluster);
-  return async (target, events) =>
-    linkOver(await dial(target.member, target.address, target.signal, target.timeoutMs), cluster, target, events);
+  return async (target, events) => {
+    const socket = await dial(target.member, target.address, target.signal, target.timeoutMs);
+    const why = whyNot(socket);
+    if (why === null) return linkOver(socket, cluster, target, events);
+    socket.destroy();
+    throw new Error(why);
+  };
 };

@@ -1,9 +1,12 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { request } from "node:https";
 import { connect as dial } from "node:net";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { connect } from "../../../src/client/index.ts";
+import { issueCertificates } from "../../../src/host/index.ts";
 import { readReplicaConfiguration } from "../../../src/server/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
@@ -47,4 +50,28 @@ it("a write waits while another part of the process holds all descriptors", asyn
     await nodeFiles.writeSmall(process.argv[1], new Uint8Array(1));`;
   const args = [...limitedNode, "--input-type=module", "-e", program, join(local.cluster.directory, "file")];
   expect(spawnSync("sh", args, { encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
+});
+
+it("a replica with 128 descriptors serves HTTP for 70 certificates, one after the other", async () => {
+  await using local = await LocalReplicas.start({ open: false, only: [1, 2] });
+  const file = local.cluster.replicaFiles.get(0)!;
+  const replica = spawn("sh", [...limitedNode, "bin/quorate.mjs", "serve", "--config", file]);
+  onTestFinished(() => void replica.kill("SIGKILL"));
+  let said = "";
+  for (const stream of [replica.stdout, replica.stderr]) stream.on("data", (text) => (said += text));
+  await using kv = await connect({ cluster: local.cluster.clusterFile, timeoutMs: 120_000 });
+  await kv.put("a", "1");
+  await eventually("the replica listens", async () => (await kv.connection.status()).get(0) != null);
+  const { cluster, members, security } = readReplicaConfiguration(file);
+  if (security.kind !== "tls") throw new Error("no certificates");
+  const names = Array.from({ length: 70 }, (_, at) => `caller-${at}`);
+  const directory = dirname(security.authorityFile);
+  const { clients } = await issueCertificates({ cluster, directory, members: [], clients: names });
+  for (const { authorityFile, certificateFile, keyFile } of clients.values()) {
+    const [ca, cert, key] = [authorityFile, certificateFile, keyFile].map((path) => readFileSync(path));
+    const sent = request({ ...members[0]!.client, ca, cert, key, agent: false, method: "PUT", path: "/kv/a" });
+    const [response] = await once(sent.end("2"), "response");
+    expect(response.resume().statusCode).toBe(200);
+  }
+  expect(said).not.toMatch(/EMFILE|open files/);
 });

@@ -3,6 +3,7 @@ import type { Socket } from "node:net";
 import { type Connector, withConnector } from "../../../client/connection/replica-link.ts";
 import { KeyValueClient } from "../../../client/kv/key-value-client.ts";
 import { KeyValueError } from "../../../client/kv/store-errors.ts";
+import { descriptorLimit, descriptorRemedy } from "../../../host/descriptors.ts";
 import { errorText } from "../../../host/error-text.ts";
 import { uriOf } from "../../../host/tls/member-name.ts";
 import { keyValueLimits, keyValueMachine } from "../../../store/index.ts";
@@ -26,12 +27,22 @@ const { keyBytesMax, valueBytesMax } = keyValueLimits;
 const requestsMax = 256;
 /** A connection that completes no request for this long is closed, whether it is idle or slow. */
 const idleMsMax = 30_000;
-/** A request uses one client, so the pool has room for all pending requests. */
-const poolLimits: PoolLimits = { clientsMax: requestsMax, idleMsMax: 5 * 60 * 1_000 };
+const clientIdleMsMax = 5 * 60 * 1_000;
+/** The part of the process's descriptors that the gateway's clients may hold. Each connects to every other member. */
+const descriptorShare = 1 / 8;
+
+/** A request uses one client, so with enough descriptors the pool has room for all pending requests. */
+const poolLimitsFor = (members: number): PoolLimits => {
+  const affordable = Math.floor((descriptorLimit() * descriptorShare) / Math.max(1, members - 1));
+  return { clientsMax: Math.min(requestsMax, Math.max(2, affordable)), idleMsMax: clientIdleMsMax };
+};
+
 /** The longest key with every byte percent-encoded, and Node's usual room for headers. */
 const maxHeaderSize = 3 * keyBytesMax + 16_384;
 
 const overloaded = refusal(503, "overloaded", `${requestsMax} requests are pending: try again later`);
+
+const tooManyCallers = refusal(503, "overloaded", `too many callers have pending requests. ${descriptorRemedy}`);
 
 const statusByRefusal: { readonly [why: string]: number } = {
   "key too large": 414,
@@ -102,7 +113,7 @@ export class HttpGateway {
   readonly #connectorFor: (caller: Caller) => Connector;
   /** Null with TLS, where the certificate verifies the name. */
   readonly #hostNames: ReadonlySet<string> | null;
-  readonly #clients = new ClientPool<KeyValueClient>(poolLimits);
+  readonly #clients: ClientPool<KeyValueClient>;
   #requests = 0;
   #isClosed = false;
 
@@ -110,6 +121,7 @@ export class HttpGateway {
     const { configuration, machineName, handler, members } = options;
     this.#options = options;
     this.#isStore = machineName === keyValueMachine().name;
+    this.#clients = new ClientPool(poolLimitsFor(members().length));
     this.#connectorFor = handlerConnectors(handler, configuration);
     const names = ["localhost", ...members().map(({ client }) => client.host), ...(configuration.adminNames ?? [])];
     this.#hostNames = configuration.security.kind === "tls" ? null : new Set(names.map((name) => name.toLowerCase()));
@@ -223,7 +235,7 @@ export class HttpGateway {
   ): Promise<Reply> {
     const { identity } = caller;
     const key = `${purpose} ${identity.kind === "anonymous" ? "" : uriOf(identity)}`;
-    return (await this.#clients.use(key, () => this.#openClient(caller), work)) ?? overloaded;
+    return (await this.#clients.use(key, () => this.#openClient(caller), work)) ?? tooManyCallers;
   }
 
   #openClient(caller: Caller): Promise<KeyValueClient> {

@@ -1,5 +1,6 @@
 import type { Connector, ReplicaLink } from "../../../client/connection/replica-link.ts";
 import { socketConnector } from "../../../client/connection/socket-connector.ts";
+import { descriptorShortage } from "../../../host/descriptors.ts";
 import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
 import type { Caller } from "../../requests/caller.ts";
 import type { FrontEndHandler, RelayedConnection, ReplicaRequest } from "../../requests/request-handler.ts";
@@ -32,11 +33,13 @@ export const handlerConnectors = (
   let network: Promise<Connector> | null = null;
   return (caller) => async (target, events) => {
     if (target.member === member) return new LocalLink(handler, caller, events);
-    network ??= socketConnector(security, cluster).catch((error: unknown) => {
-      // The certificate files may just be changing, so the next attempt reads them again.
-      network = null;
-      throw error;
-    });
+    network ??= socketConnector(security, cluster, (socket) => descriptorShortage(socket, "relay")).catch(
+      (error: unknown) => {
+        // The certificate files may just be changing, so the next attempt reads them again.
+        network = null;
+        throw error;
+      },
+    );
     const connect = await network;
     return relayedLink(handler, caller, await connect(target, events));
   };
