@@ -50,7 +50,7 @@ describe("a scenario file", () => {
     expect(await hashOf(page)).toBe(await replayedHash(page));
     scenarioWith("");
     await page.reload();
-    expect(await page.locator(".notice").textContent()).toMatch(/has changed.*no longer violates Q/);
+    expect(await page.locator(".notice").textContent()).toMatch(/has changed.*no longer violates All is quiet \(Q\)/);
   });
 
   it("a project with packages gives the same run in the studio as on the command line", async () => {

@@ -108,10 +108,18 @@ const demoteAndPromote: Fault = async (context) => {
   await promote(context, id);
 };
 
+/** Only a replica that reaches a peer can refuse to start, and every run must see one refusal. So those come first. */
+const pickDiskToLose = async (context: FaultContext): Promise<number> => {
+  const { cluster, tally, random } = context;
+  const drawn = random.below(2) === 0 ? await awaitLeader(context) : await pickFollower(context);
+  if (!tally.uncovered.includes("refused to start with an empty directory")) return drawn;
+  return [drawn, ...cluster.members].find((id) => cluster.canReachOthers(id)) ?? drawn;
+};
+
 /** Wipes a replica's disk. The replica must refuse to start empty, and a new member replaces it. */
 const loseDirectory: Fault = async (context) => {
-  const { cluster, tally, random } = context;
-  const lost = random.below(2) === 0 ? await awaitLeader(context) : await pickFollower(context);
+  const { cluster, tally } = context;
+  const lost = await pickDiskToLose(context);
   await cluster.loseDirectory(lost);
   tally.add("lost directories");
   // A replica that can't reach any peer keeps waiting. It must not bootstrap a new cluster.

@@ -35,7 +35,7 @@ export const failureLessons: readonly Lesson[] = [
   },
   {
     name: "persist-3",
-    title: "The leader never recovers, and two followers continue",
+    title: "The leader stays down, and two followers continue",
     servers: 3,
     plan: [partition(3, [2], 300, 700), crash(0, 500, 1_300), crash(1, 500, 600)],
     windowMs: 1_400,
@@ -82,7 +82,7 @@ export const failureLessons: readonly Lesson[] = [
   },
   {
     name: "unreliable-churn",
-    title: "The same, and messages get lost",
+    title: "Servers crash and recover while all clients write, and messages get lost",
     servers: 5,
     isUnreliable: true,
     faults: { crashes: 8, partitions: 4 },
@@ -125,7 +125,7 @@ const installLessons: readonly Lesson[] = [
   },
   {
     name: "snapshot-install-unreliable",
-    title: "The same, and messages get lost",
+    title: "A disconnected follower gets a snapshot, although messages get lost",
     isUnreliable: true,
     plan: cutOff(400, 1_200),
     ...missing(400, 1_200, 12),
@@ -138,7 +138,7 @@ const installLessons: readonly Lesson[] = [
   },
   {
     name: "snapshot-install-unreliable-crash",
-    title: "The same, and messages get lost",
+    title: "A crashed follower gets a snapshot, although messages get lost",
     isUnreliable: true,
     plan: crashed(400, 1_200),
     ...missing(400, 1_200, 12),
