@@ -152,10 +152,10 @@ describe("JSON over HTTPS", () => {
   });
 });
 
-it("a value above the replica's messageBytesMax is refused with 413", async () => {
+it("a value that does not fit into messageBytesMax is refused with 413", async () => {
   await using small = await LocalReplicas.start({ replicas: 1, only: [] });
   const { clientAddress } = await small.startOne(0, { clientLimits: { messageBytesMax: 65_536 } });
   const put = (bytes: number) => ask("PUT /kv/a", "x".repeat(bytes), { ...clientAddress, agent: false }, plainRequest);
-  expect(await put(200_000)).toMatchObject({ status: 413, why: "value too large" });
+  expect(await put(65_536)).toMatchObject({ status: 413, why: "value too large" });
   expect(await put(60_000)).toMatchObject({ status: 200 });
 });

@@ -13,7 +13,7 @@ import type { ReplicaConfiguration } from "../../config/replica-configuration.ts
 import type { Caller, Identity } from "../../requests/caller.ts";
 import type { FrontEndHandler } from "../../requests/request-handler.ts";
 import type { ClientLimits } from "../client-limits.ts";
-import { ClientPool, type PoolLimits } from "../in-process/client-pool.ts";
+import { ClientPool } from "../in-process/client-pool.ts";
 import { handlerConnectors } from "../in-process/handler-connector.ts";
 import { headerRefusalOf } from "./header-refusal.ts";
 import { keyRequestOf, toOriginForm } from "./http-request.ts";
@@ -32,10 +32,13 @@ const clientIdleMsMax = 5 * 60 * 1_000;
 const descriptorShare = 1 / 8;
 
 /** A request uses one client, so with enough descriptors the pool has room for all pending requests. */
-const poolLimitsFor = (members: number): PoolLimits => {
+const clientsMaxFor = (members: number): number => {
   const affordable = Math.floor((descriptorLimit() * descriptorShare) / Math.max(1, members - 1));
-  return { clientsMax: Math.min(requestsMax, Math.max(2, affordable)), idleMsMax: clientIdleMsMax };
+  return Math.min(requestsMax, Math.max(2, affordable));
 };
+
+/** The size of a write's message without its value and its key. A conditional write has the key twice. */
+const framingBytesMax = 1_024;
 
 /** The longest key with every byte percent-encoded, and Node's usual room for headers. */
 const maxHeaderSize = 3 * keyBytesMax + 16_384;
@@ -121,7 +124,7 @@ export class HttpGateway {
     const { configuration, machineName, handler, members } = options;
     this.#options = options;
     this.#isStore = machineName === keyValueMachine().name;
-    this.#clients = new ClientPool(poolLimitsFor(members().length));
+    this.#clients = new ClientPool({ clientsMax: () => clientsMaxFor(members().length), idleMsMax: clientIdleMsMax });
     this.#connectorFor = handlerConnectors(handler, configuration);
     const names = ["localhost", ...members().map(({ client }) => client.host), ...(configuration.adminNames ?? [])];
     this.#hostNames = configuration.security.kind === "tls" ? null : new Set(names.map((name) => name.toLowerCase()));
@@ -222,7 +225,9 @@ export class HttpGateway {
       return conditionalRead(request.headers, await read);
     }
     if (asked.method === "DELETE") return this.#withClient(caller, "keys", (client) => writeKey(client, asked, null));
-    const bytesMax = Math.min(valueBytesMax, this.#options.limits?.messageBytesMax ?? valueBytesMax);
+    // A follower relays the write as one native message, which the leader limits.
+    const { messageBytesMax = Number.POSITIVE_INFINITY } = this.#options.limits ?? {};
+    const bytesMax = Math.min(valueBytesMax, Math.max(0, messageBytesMax - 2 * asked.key.length - framingBytesMax));
     const value = await bodyOf(request, response, bytesMax);
     if (value === null) return refusal(413, "value too large", `a value has at most ${bytesMax} bytes: split it`);
     return this.#withClient(caller, "keys", (client) => writeKey(client, asked, value));

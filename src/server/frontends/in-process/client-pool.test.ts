@@ -3,7 +3,7 @@ import { ClientPool } from "./client-pool.ts";
 
 const poolOfTwo = () => {
   const events: string[] = [];
-  const pool = new ClientPool({ clientsMax: 2, idleMsMax: 1_000 });
+  const pool = new ClientPool({ clientsMax: () => 2, idleMsMax: 1_000 });
   onTestFinished(() => pool.close());
   const open = async (key: string) => {
     events.push(`open ${key}`);

@@ -1,7 +1,8 @@
 import { ClientClosedError } from "../../../client/service-errors.ts";
 
 export interface PoolLimits {
-  readonly clientsMax: number;
+  /** Asked whenever a client is added, since it may change. */
+  readonly clientsMax: () => number;
   /** A client that was not used for this long is closed. */
   readonly idleMsMax: number;
 }
@@ -59,7 +60,8 @@ export class ClientPool<Client extends Closable> {
   }
 
   #add(key: string, open: () => Promise<Client>): Entry<Client> | null {
-    if (this.#entries.size >= this.#limits.clientsMax) {
+    const clientsMax = this.#limits.clientsMax();
+    while (this.#entries.size >= clientsMax) {
       const idle = [...this.#entries].find(([, { users }]) => users === 0);
       if (idle === undefined) return null;
       this.#remove(...idle);

@@ -21,7 +21,7 @@ describe("the lessons of MIT 6.5840", () => {
     it(`${name}: ${title}`, () => {
       const found = runCampaign(prepare(raftCourse[at]!), { runs: seeds, cover: "outside", shrinkRunsMax: 0 });
       // Some of Raft's properties apply only after a change of leader, so a lesson may never check them. The properties
-      // listed here must be checked and must hold. All others must hold only if they were checked.
+      // listed here must be checked and must hold. Any other property may stay unchecked, but must not be violated.
       const points = ["NNAR1", "LIN", ...properties.map(({ id }) => id)];
       const wrong = found.verdicts.filter(
         ({ property, verdict, exercised }) => verdict !== "holds" && (points.includes(property) || exercised > 0),
