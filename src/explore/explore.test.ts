@@ -241,7 +241,7 @@ describe("timers in a search", () => {
     expect(verdicts(ticking(20, "asynchronous"))).toEqual(["TICKS violated"]);
   });
 
-  it("the timer set first may fire first if its delay is shorter than, equal to or overlapping the other's", () => {
+  it("of two timers, the one set first may fire first if its delay can be shorter or equal", () => {
     expect(verdicts(ticking(5, "unknown-bound"))).toEqual(["TICKS violated"]);
     expect(verdicts(ticking(10, "unknown-bound"))).toEqual(["TICKS violated"]);
     expect(verdicts(ticking({ from: 5, to: 30 }, "unknown-bound"))).toEqual(["TICKS violated"]);
@@ -295,7 +295,7 @@ describe("a search gives no verdict for", () => {
     ]);
   });
 
-  it("reports unknown if the model has traitors or forgers that the search could not try", () => {
+  it("reports unknown if the model allows Byzantine processes or forged messages, but the search cannot try them", () => {
     const all = (model: Partial<SystemModel>): Prepared =>
       prepared([count(), count()], [sequence("ONCE", "got", () => true)], go, { ...asynchronous, ...model });
     expect(clauses(all({ nodes: "byzantine" }))).toEqual(["unknown: traitors were not tried"]);

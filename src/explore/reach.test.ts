@@ -74,7 +74,7 @@ const ladder: AnyScenario = scenario({
 const few = { crashesMax: 0, timeoutsMax: 2, arrivalsMax: 10 } as const;
 
 describe("reach", () => {
-  it("finds a run in which three of five acceptors hold 5.1/X and another one then accepts Y", () => {
+  it("finds a Paxos run in which three of five acceptors accept X and a fourth then accepts Y", () => {
     const stages = ["y-asked", "x-asked", "three-hold", "another-accepts"];
     const { outcome, run, stages: reports } = reach(prepare(ladder), { ...few, stages });
     expect(outcome).toBe("reached");
@@ -108,7 +108,7 @@ describe("reach", () => {
 });
 
 describe("a search in stages", () => {
-  it("a staged search finds the forgetful-acceptor bug, which a plain search of as many states misses", () => {
+  it("a search through intermediate goals finds the forgetful-acceptor bug, but a plain search of equal size misses it", () => {
     const { rules, model = {}, id, scenario: where } = mutants.find((each) => each.id === "paxos/P1")!;
     const forgetful = prepare(findScenario(where)!, { n: 3, proposers: 2 }, model, { rules, mutant: id });
     const bounds = { crashesMax: 1, timeoutsMax: 2, sync: "at once", network: "multiset" } as const;
@@ -125,7 +125,7 @@ describe("a search in stages", () => {
     expect(verdicts.every(({ verdict }) => verdict === "unknown")).toBe(true);
   });
 
-  it("does not reach the forgetting stage with a correct acceptor", () => {
+  it("with correct acceptors, the search finds no state in which an acceptor has forgotten its vote", () => {
     const correct = prepare(findScenario("consensus/paxos-safety")!, { n: 3, proposers: 2 });
     const { outcome, stages } = reach(correct, {
       ...{ crashesMax: 1, timeoutsMax: 2, sync: "at once", network: "multiset", arrivalsMax: 2, statesMax: 36_000 },

@@ -147,7 +147,7 @@ describe("the Node host", () => {
     await (await NodeHost.start(options)).close();
   });
 
-  it("connects members over mutual TLS, reloads renewed certificates, and refuses another member's", async () => {
+  it("connects members over mutual TLS, reloads renewed certificates, and refuses another member's certificate", async () => {
     const certificates = join(directory, "certificates");
     const issued = await issueCertificates({ cluster: "test", directory: certificates, members: [0, 1, 2] });
     const events: HostEvent[] = [];
@@ -185,7 +185,7 @@ describe("the Node host", () => {
     await expect(NodeHost.start({ ...one!, cluster: "shop" })).rejects.toBeInstanceOf(DirectoryRefusedError);
   });
 
-  it("records a feature in its identity file before it stores the first value that needs it", async () => {
+  it("before it stores a value that needs a new feature, it records that feature in its identity file", async () => {
     const identity = join(directory, "0", "replica.json");
     const order: string[] = [];
     const writeSmall = async (path: string, bytes: Uint8Array): Promise<void> => {

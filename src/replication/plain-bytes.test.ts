@@ -13,7 +13,7 @@ describe("plainBytes", () => {
   ];
 
   it.each(values.map((value) => [value]))(
-    "the estimate is between about one and four times the encoded size",
+    "a value's estimated size is between about one and four times its encoded size",
     (value) => {
       const { length } = encode(value);
       expect(plainBytes(value)).toBeGreaterThanOrEqual(length - 8);

@@ -12,18 +12,18 @@ const violated = (property: string, events: number): Verdict => ({
 });
 
 describe("the verdict that decides a cell", () => {
-  it("a cell's deciding verdict is the shortest violation of a stated property", () => {
+  it("if several properties are violated, the cell shows the shortest violation", () => {
     const verdicts = [violated("A", 9), violated("B", 4), violated("C", 6)];
     expect(decidingVerdict(verdicts, "violated")?.property).toBe("B");
   });
 
-  it("a throwing handler decides a cell only if no stated property is violated", () => {
+  it("the cell shows a handler's exception only if no property is violated", () => {
     expect(decidingVerdict([violated("protocol", 1), violated("A", 9)], "violated")?.property).toBe("A");
     expect(decidingVerdict([violated("A", 9), violated("protocol", 1)], "violated")?.property).toBe("A");
     expect(decidingVerdict([violated("protocol", 1)], "violated")?.property).toBe("protocol");
   });
 
-  it("the deciding verdict always has the same outcome as its cell", () => {
+  it("the verdict chosen to explain a cell has the same outcome as the cell", () => {
     const open: Verdict = { ...violated("A", 0), verdict: "unknown", strength: { by: "seeds", runs: 5 } };
     expect(decidingVerdict([open, { ...open, property: "B", verdict: "holds" }], "unknown")?.property).toBe("A");
     expect(decidingVerdict([{ ...open, verdict: "holds" }], "violated")).toBeUndefined();

@@ -8,14 +8,14 @@ const links = findScenario("links/perfect")!;
 const broken = prepare(links, {}, { nodes: "crash-recovery" });
 
 describe("randomSearch", () => {
-  it("stops a given number of runs after a requested property is first violated", () => {
+  it("after the first violation of a requested property, the search stops once `runsAfter` more runs are done", () => {
     const runsWith = (runsAfter: number, isWanted = () => true) =>
       randomSearch(broken, { runs: 200, shrinkRunsMax: 1, until: { isWanted, runsAfter } }).runs;
     expect(runsWith(1)).toBe(runsWith(0) + 1);
     expect(runsWith(0, () => false)).toBeGreaterThan(runsWith(1));
   });
 
-  it("still shrinks after the stop rule has ended the runs", () => {
+  it("if `until` stops the search early, the counterexample is still shrunk", () => {
     const eventsWith = (shrinkRunsMax: number) => {
       const until = { isWanted: () => true, runsAfter: 0 };
       const [first] = randomSearch(broken, { runs: 200, shrinkRunsMax, until }).counterexamples.values();

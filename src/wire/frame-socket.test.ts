@@ -67,7 +67,7 @@ describe("a connection between client and replica", () => {
     expect(values).toEqual([[], []]);
   });
 
-  it.each([0, 1])("a connection ends at both ends when only the direction from end %i is cut", (from) => {
+  it.each([0, 1])("if traffic is cut in one direction only (from side %i), both sides time out", (from) => {
     const { wires, ends, client, replica, tend } = connection();
     replica.allowHeartbeats();
     client.startHeartbeats();
@@ -99,7 +99,7 @@ describe("a connection between client and replica", () => {
     expect(ends).toEqual([[], []]);
   });
 
-  it("refuses an empty frame before heartbeats are allowed", () => {
+  it("an empty frame is refused until heartbeats are enabled", () => {
     const { wires, ends } = connection();
     wires[0].write(new Uint8Array(4));
     expect(ends[1]).toEqual([expect.objectContaining({ message: "a frame is not plain data" })]);

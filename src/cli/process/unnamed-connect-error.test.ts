@@ -45,7 +45,7 @@ const thrownFor = async (status: number): Promise<unknown> => {
 };
 
 describe("a connect error whose status Node cannot name", () => {
-  it("a connect error with an unnamed status is distinguished from other errors", async () => {
+  it("recognizes the error thrown for a connect status that has no error name", async () => {
     expect(isUnnamedConnectError(await thrownFor(111))).toBe(true);
     expect(await thrownFor(-111)).toBeNull();
     expect(isUnnamedConnectError(new RangeError("Invalid array length"))).toBe(false);

@@ -42,7 +42,7 @@ describe("a backup", () => {
     expect(prepared).toEqual([false, false, true]);
   });
 
-  it("a restarted backup prepares no second batch for a sequence number, even if it lacks the checkpoint's state", () => {
+  it("a restarted backup never prepares two batches for one sequence number, even while it lacks the checkpoint's state", () => {
     const disk: DiskImage = new Map();
     const prepared = ["a", "b"].map((operation) => {
       const host = backup(disk);
@@ -52,14 +52,14 @@ describe("a backup", () => {
     expect(prepared).toEqual([true, false]);
   });
 
-  it("a lagging backup prepares no batch below the checkpoint at which its view began", () => {
+  it("if a new view starts from a checkpoint, a lagging backup prepares no batch below that checkpoint", () => {
     const host = backup();
     const changes = [0, 1, 2].map((signer) => signed(signer, { view: 1, stable, proof, prepared: [] }));
     host.deliver("pbft", 1, { kind: "new-view", newView: signed(1, { view: 1, changes, orders: [] }) });
     expect([prepares(host, 1, 1, "a"), prepares(host, 1, 5, "a")]).toEqual([false, true]);
   });
 
-  it("executing another batch does not restart the timer of a request that the primary ignores", () => {
+  it("if the primary ignores a request, executing other requests does not reset the backup's timer", () => {
     const host = backup();
     const batches = [8, 9].map((client) => [signed(client, { client, timestamp: 1, operation: "a" })]);
     host.machine.request("request", batches[1]!);

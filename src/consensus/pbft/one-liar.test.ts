@@ -74,7 +74,7 @@ describe("PBFT is safe with one liar", () => {
 
 describe("PBFT is live with one liar", () => {
   it.each([false, true])(
-    "stays live if the liar withholds a batch's only certificate during one view (restarts: %s)",
+    "stays live if only the liar holds a batch's certificate and reveals it one view late (restarts: %s)",
     (restarts) => {
       const script = new PbftScript();
       script.request(0, x);
@@ -92,7 +92,7 @@ describe("PBFT is live with one liar", () => {
     },
   );
 
-  it("stays live if the liar withholds a checkpoint's only proof until its signers have restarted", () => {
+  it("stays live if only the liar holds a checkpoint's proof and reveals it after the other replicas restart", () => {
     const script = new PbftScript(1);
     script.request(0, x);
     script.passAll(({ body }) => body.kind !== "checkpoint");
@@ -118,7 +118,7 @@ describe("PBFT is live with one liar", () => {
     ["repeated checkpoints", { stable, proof: [0, 1, 2, 2].map((signer) => signed(signer, stable)) }],
     ["a proof of the initial state", { proof: [signed(liar, stable)] }],
     ["a digest of the initial state", { stable: { sequence: 0, digest: "padding" } }],
-  ])("stays live if the liar inflates its view change with %s", (_padding, fields) => {
+  ])("a new view leaves out the liar's view-change message if it is padded with %s", (_padding, fields) => {
     const script = beforeViewOne();
     script.lie(1, { kind: "view-change", change: changeOf(1, fields) });
     script.passAll();
@@ -134,14 +134,14 @@ describe("PBFT is live with one liar", () => {
     expect(script.seen("progress").at(-1)!.progress.stable).toBe(500);
   });
 
-  it("the primary does not order a request that the liar forwards with possibly corrupt MACs", () => {
+  it("if the liar forwards a request that is authenticated only by MACs, the primary does not order it", () => {
     const script = new PbftScript();
     for (const request of [{ ...x, proof: codes }, y]) script.lie(0, { kind: "request", request });
     expect(script.seen("pre-prepare").map(({ batch }) => batch)).toEqual([[y]]);
   });
 });
 
-it("drops the waiting request of a client that is no longer trusted", () => {
+it("if a client is no longer trusted, its pending request is dropped", () => {
   const script = beforeViewOne();
   script.distrusted.add(y.signer);
   script.heal();

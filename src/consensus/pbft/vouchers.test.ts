@@ -19,7 +19,7 @@ const suspecting = (script: PbftScript): readonly number[] => {
 
 describe("a request that the primary can't verify", () => {
   it.each([local, transferable])(
-    "a request that the primary can't verify is executed if f + 1 backups vouch for it (%#)",
+    "if f + 1 backups vouch for a request, it is executed even though the primary can't verify it (%#)",
     (request) => {
       const script = sentTo([1, 2], request);
       script.passAll();
@@ -28,20 +28,20 @@ describe("a request that the primary can't verify", () => {
     },
   );
 
-  it("a vouched request is executed even if the backups no longer trust its client", () => {
+  it("once f + 1 backups have vouched for a request, it is executed even if they stop trusting its client", () => {
     const script = sentTo([1, 2]);
     script.distrusted.add(local.signer);
     script.passAll();
     expect(script.executed).toEqual(correct.map(() => ["1:x"]));
   });
 
-  it("a request for which only f backups vouch starts no suspicion timer", () => {
+  it("if only f backups vouch for a request, no replica starts a timer to suspect the primary", () => {
     const script = sentTo([1]);
     script.passAll();
     expect(suspecting(script)).toEqual([]);
   });
 
-  it("f + 1 backups that vouch for a request suspect a primary that does not order it", () => {
+  it("if f + 1 backups vouch for a request and the primary does not order it, they suspect the primary", () => {
     const script = sentTo([1, 2]);
     script.passAll(({ to }) => to !== 0);
     expect(suspecting(script)).toEqual([1, 2]);
@@ -50,10 +50,13 @@ describe("a request that the primary can't verify", () => {
   it.each([
     ["operation", { ...local, body: { ...local.body, operation: "forged" } }],
     ["proof", transferable],
-  ])("a request with f vouchers is not ordered if a liar resends it with another %s", (_part, request) => {
-    const script = sentTo([1]);
-    script.passAll();
-    for (let count = 0; count < 3; count++) script.lie(0, { kind: "request", request });
-    expect(script.seen("pre-prepare")).toEqual([]);
-  });
+  ])(
+    "if only f backups vouch for a request, a liar cannot get it ordered by resending it with another %s",
+    (_part, request) => {
+      const script = sentTo([1]);
+      script.passAll();
+      for (let count = 0; count < 3; count++) script.lie(0, { kind: "request", request });
+      expect(script.seen("pre-prepare")).toEqual([]);
+    },
+  );
 });

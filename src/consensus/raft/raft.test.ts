@@ -184,7 +184,7 @@ describe("a leader", () => {
     expect(commitIndex()).toBe(2);
   });
 
-  it("a leader sends a snapshot to a follower whose lost entries were compacted", () => {
+  it("if a follower needs entries that were compacted, the leader sends it a snapshot", () => {
     const host = leader({ inflightMessagesMax: 1, entriesKept: 0 });
     const accepts = (from: number, matchIndex: number) => {
       const reply = { term: 1, success: true, matchIndex, hintIndex: 0, hintTerm: 0, round: 0 } as const;
@@ -231,7 +231,7 @@ describe("a leader", () => {
     expect(toldWith(null)).toEqual({ atOnce: [], later: [1, 1] });
   });
 
-  it("a leader requests a `settled` call only if it has something to send", () => {
+  it("a leader asks the host to call its `settled` handler only if it has something to send", () => {
     const host = leader();
     const wantedBy = (act: () => void) => {
       const before = host.settledWanted;
@@ -292,7 +292,7 @@ describe("a leader whose disk is full", () => {
     expect(host.messages[0]?.to).toBe(2);
   });
 
-  it("if all disks are full, the leader stays and reports it once, then hands over when a voter has space", () => {
+  it("if every voter's disk is full, the leader keeps leading until another voter has space", () => {
     const host = full();
     for (const from of [1, 2, 1, 2]) expect(kinds(hear(host, from, space(false)))).toEqual([]);
     expect(answersOf(host, "refused")).toEqual([[7, "disk full", 0]]);
@@ -315,7 +315,7 @@ describe("a leader whose disk is full", () => {
 });
 
 describe("bugs that random runs seldom show, with and without the rule", () => {
-  it("snapshot/S1: a snapshot older than the applied state is installed only if the rule is removed", () => {
+  it("snapshot/S1: a server does not install a snapshot older than its applied state, unless this check is disabled", () => {
     const restoredWith = (rules: Partial<RaftRules>) => {
       const host = server({ rules });
       hear(host, 1, append(1, 0, 0, [1, 1, 1, 1, 1, 1, 1, 1], 8));
@@ -328,7 +328,7 @@ describe("bugs that random runs seldom show, with and without the rule", () => {
     expect(restoredWith({ installs: () => true })).toEqual([7]);
   });
 
-  it("reads/L8: a read index for an earlier incarnation does not confirm a new read", () => {
+  it("reads/L8: after a restart, a server ignores a read index that was requested before the restart", () => {
     const readiesWith = (rules: Partial<RaftRules>) => {
       const host = server({ rules }, 1);
       hear(host, 1, append(1, 0, 0, [1, 1, 1], 1));
@@ -371,7 +371,7 @@ describe("bugs that random runs seldom show, with and without the rule", () => {
     expect(commitWith({ countsReply: () => true })).toBe(2);
   });
 
-  it("raft/R12: a follower with a leader votes only in an election that the leader requested", () => {
+  it("raft/R12: while a follower has a leader, it grants a vote only for a leadership transfer", () => {
     const votesWith = (isTransfer: boolean, rules: Partial<RaftRules> = {}) => {
       const host = server({ rules });
       hear(host, 1, append(1, 0, 0, []));

@@ -221,7 +221,7 @@ describe("the lasso search on generated protocols", () => {
 });
 
 describe("quiescent counterexamples in generated protocols", () => {
-  it("every search order finds a quiescent counterexample exactly if the reference model has one, also with traitors", () => {
+  it("all search orders agree with the reference model on whether a quiescent counterexample exists, also with traitors", () => {
     const seen = counted();
     for (let seed = 200; seed < 225; seed++) {
       const table = courierTable(seed);

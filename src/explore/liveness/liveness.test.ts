@@ -75,7 +75,7 @@ describe("a token ring", () => {
     expect(judged(search(ringScenario, { lazy: true }), "TOKEN")).toContain("violated: process p1 is never done");
   });
 
-  it("under timing assumptions, a cycle gives the verdict unknown, and no cycle gives holds", () => {
+  it("under timing assumptions, liveness is unknown if a violating cycle exists, and holds if none does", () => {
     const timing = { timing: "eventually-synchronous" } as const;
     expect(judged(search(ringScenario, { lazy: true }, {}, timing), "TOKEN")).toContain(
       "may violate the timing assumptions",
@@ -124,7 +124,7 @@ describe("a quiescent counterexample", () => {
     expect(judged(found, "BRB1")).toMatch(/^violated: .*: nothing more happens, and the traitors are silent$/);
   });
 
-  it("no counterexample is reported if only timeoutsMax keeps an armed timer from firing", () => {
+  it("if a run is stuck only because it has reached timeoutsMax, it is not reported as a counterexample", () => {
     const clause = judged(search(ringScenario, {}, { timeoutsMax: 1 }), "TOKEN");
     expect(clause).toMatch(
       /^unknown: none of the \d+ states ends a run that violates it; runs that never end: the number of timeouts is limited/,
@@ -173,7 +173,7 @@ describe("liveness is not decided", () => {
     expect(of({ timeoutsMax: 3 })).toContain("a fair run has no such limit");
   });
 
-  it("liveness is not decided if two obligations alternate and one is always pending", () => {
+  it("liveness is undecided if some obligation is always pending, but not always the same one", () => {
     const turns: AnyProperty = property<{ turn: number }>({
       id: "TURNS",
       kind: "liveness",
@@ -200,7 +200,7 @@ describe("liveness is not decided", () => {
     expect(verdicts[0]!.clause).toContain("though not always the same");
   });
 
-  it("liveness is decided if only the time for safety is used up, but not if all time is", () => {
+  it("liveness is still decided after the safety search has used up its time, but not after the overall deadline", () => {
     const given = { manners: "waits", ordered: true };
     const shared = search(philosophersScenario, given, { isPast: (part) => part <= 0.75 });
     expect([shared.cut, judged(shared, "EAT")]).toEqual(["time", "holds"]);

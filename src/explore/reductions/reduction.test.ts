@@ -74,7 +74,7 @@ describe("reduction on generated protocols", () => {
   });
 
   it.each(kinds)(
-    "gives the same verdicts when the prediction starts from a tiny sample: $what",
+    "gives the same verdicts as a full search, even if it samples very few states: $what",
     ({ options, count }) => {
       const sizes = compareAll(count, { ...options, goesOn: true }, { stepsMax: 0, triedMax: 10 });
       expect(sizes.left).toBeLessThan(sizes.all);
@@ -107,7 +107,7 @@ describe("reduction on lab scenarios", () => {
     expect(reduced.distinct * 3).toBeLessThan(16_668);
   });
 
-  it("finds the violation of a broken rule and replays it on the unmerged states", () => {
+  it("finds a bug in two-phase commit, and returns a full trace for it", () => {
     const broken = prepare(
       findScenario("commit/two-phase")!,
       { participants: 2, transactions: 1, noOneIn: 0 },
@@ -124,7 +124,7 @@ describe("reduction on lab scenarios", () => {
 });
 
 describe("a violation found by a trial search", () => {
-  it("a violation found by a trial search is reported however soon afterwards the time runs out", () => {
+  it("if the sampling phase finds a violation, it is reported even if the time then runs out", () => {
     const broken = prepare(
       findScenario("commit/two-phase")!,
       { participants: 2, transactions: 1, noOneIn: 0 },
@@ -147,7 +147,7 @@ describe("a violation found by a trial search", () => {
 });
 
 describe("no reduction", () => {
-  it("reduction is skipped if the closure exceeds stepsMax and sampling is disabled", () => {
+  it("if sampling is disabled and the analysis needs more than stepsMax steps, reduction is skipped", () => {
     const abd = prepare(abdReference, { clients: 2, servers: 2 });
     const found = explore(abd, { reduction: { stepsMax: 100, triedMax: 0 } });
     expect(found.irreducible).toContain("more than 100 steps");
@@ -161,7 +161,7 @@ describe("no reduction", () => {
     expect([found.cut, found.verdicts[0]!.verdict, found.distinct > 1]).toEqual(["time", "unknown", true]);
   });
 
-  it("reduction is skipped if the last round still takes unpredicted steps, so every state is visited", () => {
+  it("if sampling still finds new steps after roundsMax rounds, reduction is skipped and every state is visited", () => {
     const paxos = prepare(paxosReference, { clients: 2, servers: 3 });
     const found = explore(paxos, { reduction: { stepsMax: 0, triedMax: 50, roundsMax: 1 } });
     expect(found.irreducible).toContain("not all predicted after 1 rounds");

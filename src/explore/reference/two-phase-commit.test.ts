@@ -46,7 +46,7 @@ describe("the packed search", () => {
     }
   });
 
-  it("the packed search finds the states of a plain breadth-first search, in its order", () => {
+  it("the packed search visits the same states in the same order as a plain breadth-first search", () => {
     const system = hasty(5);
     const states = new Map([[system.initial.join(), system.initial]]);
     const out = new Int32Array(2 * system.stepsMax);

@@ -37,7 +37,7 @@ const allWordsOf = (program: readonly { alternatives: number; above: number; ask
 };
 
 describe("the workloads of an exhaustive search", () => {
-  it("enumeration finds a workload that only 1 of 100 draw results produces", () => {
+  it("enumeration finds a workload that is generated with a probability of only 1 %", () => {
     expect(wordsOf(setupOf((draw) => (draw.below("percent", 100) >= 99 ? "bad" : "good")))).toEqual(["bad", "good"]);
   });
 
@@ -77,7 +77,7 @@ describe("the workloads of an exhaustive search", () => {
     expect(workloadsOf(late).leftOut).toMatch(/"hidden"/);
   });
 
-  it("enumeration reports omitted workloads if a pause affects the calls", () => {
+  it("if the calls depend on the length of a random pause, enumeration reports that it omitted workloads", () => {
     const misused = setupOf((draw) => (draw.pause("pause", 10) === 9 ? "bad" : "good"));
     expect(workloadsOf(misused).leftOut).toMatch(/pause/);
   });

@@ -176,7 +176,7 @@ describe("the identity file of a data directory", () => {
     }
   });
 
-  it("the identity file is accepted if this release supports the features that it needs, and refused otherwise", async () => {
+  it("an identity file is accepted only if this release supports every feature listed in it", async () => {
     const files = new MemoryFiles();
     const identity = await identify(files, "data", "bank", 2);
     await needFeatures(files, "data", identity, ["features"]);
@@ -187,7 +187,7 @@ describe("the identity file of a data directory", () => {
     );
   });
 
-  it("the identity file is not created for an existing log that has none", async () => {
+  it("a directory with a log but no identity file is refused", async () => {
     const files = new MemoryFiles();
     files.contents.set("data/log", { bytes: new Uint8Array(1) });
     await expect(identify(files, "data", "bank", 2)).rejects.toBeInstanceOf(DirectoryRefusedError);

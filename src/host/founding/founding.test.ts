@@ -243,7 +243,7 @@ describe("the founding of a cluster", () => {
     }
   });
 
-  it("founding without one voter needs an operator, and that voter may join later but not again after losing its disk", () => {
+  it("an operator can found a cluster with one voter absent, which may join later but not rejoin with a new disk", () => {
     const cluster = new Cluster(3, randomOf(1));
     const hearAll = (): void => {
       for (let count = 0; count < 50; count++) cluster.hear();

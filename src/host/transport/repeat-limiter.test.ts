@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { RepeatLimiter } from "./repeat-limiter.ts";
 
-it("a message repeated four times a second is let through about thirty times a day, and again after a pause", () => {
+it("a message repeated four times a second passes only about thirty times a day, but passes again after a pause", () => {
   const texts = new RepeatLimiter();
   const hourMs = 60 * 60 * 1_000;
   let said = 0;

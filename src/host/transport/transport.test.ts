@@ -103,7 +103,7 @@ describe("the transport", () => {
     expect(one.transport.counts.socketWrites).toBe(writes + 1);
   });
 
-  it("delivers a prefix of a session's messages, reports its end, and reconnects with a higher number", async () => {
+  it("if a session breaks, a prefix of its messages is delivered, and a new session opens with a higher number", async () => {
     const { one, other, address } = await pair();
     for (let n = 0; n < 2_000; n++) one.transport.send(1, 0, null, [n, "x".repeat(500)]);
     one.transport.flush();
@@ -260,7 +260,7 @@ describe("connections before the handshake", () => {
     expect(seen.sessions).toHaveLength(1);
   });
 
-  it("a member with a replaced disk is told why the connecting member refused it", async () => {
+  it("if a member is refused because its disk was replaced, it receives the reason", async () => {
     const { transport, seen } = makeTransport(1);
     const address = await transport.listen(loopback);
     transport.setAddresses(new Map([[0, loopback]]));

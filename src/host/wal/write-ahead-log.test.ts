@@ -236,7 +236,7 @@ describe("the write-ahead log", () => {
     ["not closed", false],
     ["closed", true],
   ])(
-    "a flipped bit is corruption if a later batch proves that it was synced, and otherwise a torn write (log %s)",
+    "a flipped bit counts as corruption if its batch is known to be synced, and as a torn write otherwise (log %s)",
     async (_, close) => {
       const { files, images, ends } = await sixBatches(close);
       const { bytes } = files.contents.get(first)!;
@@ -298,7 +298,7 @@ describe("the write-ahead log", () => {
     },
   );
 
-  it("keeps acknowledged writes after a kill between a segment's rename and its sync, followed by a power failure", async () => {
+  it("if the process is killed before it syncs a segment's rename, a later power failure loses no acknowledged write", async () => {
     const files = new UnsyncedNames();
     let isKilled = false;
     files.afterRename = (to) => {
@@ -323,7 +323,7 @@ describe("the write-ahead log", () => {
     expect(last.log.image.get("raft")?.records.get("acknowledged")).toBe(true);
   });
 
-  it("reports low space while it can still write to reserved space", async () => {
+  it("if the disk is full, the log reports low space and keeps writing to its reserved space", async () => {
     const files = new MemoryFiles();
     let isFull = true;
     let backs = 0;
@@ -346,20 +346,23 @@ describe("the write-ahead log", () => {
     expect(backs).toBe(1);
   });
 
-  it.each([100, 5_000])("reports that space is back once a waiting batch of %i bytes is written", async (bytes) => {
-    const files = new MemoryFiles();
-    let backs = 0;
-    const opened = await openOn(files, { onSpaceBack: () => void backs++ });
-    opened.log.waitForSpace(true);
-    files.before = async () => {
-      if (opened.spaceLow === null) throw new DiskFullError("full");
-    };
-    write(opened.log, [set("n", "x".repeat(bytes))], 1);
-    await opened.log.drained();
-    await turns();
-    expect([opened.durable, backs]).toEqual([1, 1]);
-    await opened.log.close();
-  });
+  it.each([100, 5_000])(
+    "if a batch of %i bytes waits for disk space, the log reports free space once the batch is written",
+    async (bytes) => {
+      const files = new MemoryFiles();
+      let backs = 0;
+      const opened = await openOn(files, { onSpaceBack: () => void backs++ });
+      opened.log.waitForSpace(true);
+      files.before = async () => {
+        if (opened.spaceLow === null) throw new DiskFullError("full");
+      };
+      write(opened.log, [set("n", "x".repeat(bytes))], 1);
+      await opened.log.drained();
+      await turns();
+      expect([opened.durable, backs]).toEqual([1, 1]);
+      await opened.log.close();
+    },
+  );
 });
 
 /** A seeded generator of integers below a bound. */

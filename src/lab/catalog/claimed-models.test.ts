@@ -5,7 +5,7 @@ import { allModels, describeStep, isClaimed, isSameModel, modelsAround, oneStepB
 const text = ({ network, nodes, timing }: SystemModel): string => `${network} ${nodes} ${timing}`;
 
 describe("models around a claim", () => {
-  it("each next weaker model differs in one dimension, and synchronous timing can be weakened in two ways", () => {
+  it("weakening a model by one step changes one dimension, and synchronous timing has two such steps", () => {
     const strongest: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
     expect(oneStepBelow(strongest).map(text)).toEqual([
       "fair-loss crash-stop synchronous",
@@ -16,7 +16,7 @@ describe("models around a claim", () => {
     expect(oneStepBelow({ network: "arbitrary", nodes: "byzantine", timing: "asynchronous" })).toEqual([]);
   });
 
-  it("each next weaker model is strictly weaker than the claimed one", () => {
+  it("weakening a model by one step gives a strictly weaker model", () => {
     for (const claim of allModels) {
       for (const below of oneStepBelow(claim)) {
         expect(isAtMostAsWeakAs(claim, below)).toBe(true);
@@ -32,7 +32,7 @@ describe("models around a claim", () => {
     expect(describeStep({ ...claim, nodes: "byzantine", network: "arbitrary" }, claim)).toBe("arbitrary × byzantine");
   });
 
-  it("the matrix has one cell for each claimed model and each next weaker one", () => {
+  it("the matrix has one cell for each claimed model and for each model that is one step weaker", () => {
     const model: SystemModel = { network: "fair-loss", nodes: "crash-stop", timing: "eventually-synchronous" };
     const both = { model, alsoModels: [{ ...model, timing: "unknown-bound" as const }] };
     expect(modelsAround(both, false).map(text)).toEqual([
@@ -47,7 +47,7 @@ describe("models around a claim", () => {
     expect(modelsAround(both, true)).toHaveLength(allModels.length);
   });
 
-  it("a claim covers models that are stronger than its model or one of its alsoModels", () => {
+  it("a claim for one model also covers stronger models, and those listed in alsoModels", () => {
     const model: SystemModel = { network: "fair-loss", nodes: "crash-stop", timing: "eventually-synchronous" };
     expect(isClaimed({ model }, { ...model, timing: "synchronous", network: "reliable" })).toBe(true);
     expect(isClaimed({ model }, { ...model, timing: "unknown-bound" })).toBe(false);

@@ -70,7 +70,7 @@ describe("edits", () => {
 });
 
 describe("the odometer", () => {
-  it("the odometer enumerates every combination once, also where later choices depend on earlier ones", () => {
+  it("exhaustive enumeration visits every combination once, even if later choices depend on earlier ones", () => {
     const odometer = new Odometer();
     const seen: string[] = [];
     do {
@@ -85,20 +85,20 @@ describe("the odometer", () => {
     expect(new Set(seen).size).toBe(seen.length);
   });
 
-  it("the odometer does not branch where the probability leaves no choice", () => {
+  it("exhaustive enumeration does not branch on a choice that has only one possible outcome", () => {
     const odometer = new Odometer();
     expect([odometer.chance("never", 0, 0, 0), odometer.chance("always", 0, 0, 1)]).toEqual([false, true]);
     expect(odometer.next()).toBe(false);
   });
 
-  it("the odometer throws if the program depends on something other than its choices", () => {
+  it("exhaustive enumeration throws if the program depends on something other than its choices", () => {
     const odometer = new Odometer();
     odometer.below("a", 0, 0, 2);
     odometer.next();
     expect(() => odometer.below("a", 0, 0, 3)).toThrow(/outside its choices/);
   });
 
-  it("following the odometer's path repeats its choices", () => {
+  it("replaying a path from an exhaustive enumeration repeats its choices", () => {
     const odometer = new Odometer();
     for (let run = 0; run < 4; run++) {
       odometer.below("a", 0, 0, 3);

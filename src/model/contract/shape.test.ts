@@ -42,7 +42,7 @@ describe("the shape of a message", () => {
     expect(greeting(value)).toBe(false);
   });
 
-  it("accepts extra fields from a newer release where the shape ignores unknown fields", () => {
+  it("a shape that ignores unknown fields accepts a value with extra fields", () => {
     const open = fieldsOf<{ to: number }>({ to: wholeNumber }, "ignored");
     expect([open({ to: 0, more: 1 }), open({ more: 1 })]).toEqual([true, false]);
     const order = kindsOf<{ kind: "go"; at: number }>({ go: { at: wholeNumber } }, "ignored");

@@ -162,7 +162,7 @@ describe("encode", () => {
     expect(encodeCompact(bytes)).toHaveLength(256 + 4);
   });
 
-  it("refers to at most 32 lists of field names by number in the compact format", () => {
+  it("the compact format abbreviates at most 32 distinct lists of field names", () => {
     const objects = Array.from({ length: 33 }, (_, index) => ({ [`k${index}`]: 0 }));
     const once = encodeCompact(objects).length;
     expect(encodeCompact([...objects, { k31: 0 }]).length).toBe(once + 2);

@@ -76,7 +76,7 @@ describe("freeze", () => {
     ]);
   });
 
-  it("refuses a Map that Object.freeze closed without protecting it", () => {
+  it("refuses a Map that was passed to Object.freeze, because it is still mutable", () => {
     expect(() => freeze(Object.freeze(new Map()))).toThrow(PlainDataError);
     expect(() => freeze(Object.preventExtensions(new Set()))).toThrow(PlainDataError);
   });

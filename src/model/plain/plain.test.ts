@@ -79,7 +79,7 @@ describe("plain data", () => {
     );
   });
 
-  it("is equal exactly if the encodings and hashes are equal and the diff is empty", () => {
+  it("two values are equal exactly if their encodings and hashes match and their diff is empty", () => {
     const seen = { equal: 0, different: 0 };
     fc.assert(
       fc.property(small, small, (a, b) => {

@@ -88,7 +88,7 @@ describe("families and sharing", () => {
     expect(again.machine.at("slot[5]")?.module.name).toBe("member");
   });
 
-  it("a shared module has one instance, and repeats earlier indications only to a user that joins late", () => {
+  it("a shared module has one instance, and replays its earlier indications to a module that starts using it later", () => {
     const host = manualHost(slotted());
     host.machine.boot();
     host.machine.request("say", [1, "fact a"]);

@@ -85,7 +85,7 @@ describe("a step", () => {
 });
 
 describe("whenever", () => {
-  it("`whenever` runs after every handler, so it fires whichever handler made its condition true", () => {
+  it("`whenever` runs after every handler, so any handler can trigger it", () => {
     const pairing = (): Module<{
       provides: Echo;
       uses: { links: Links<string> };

@@ -76,7 +76,7 @@ describe("durable before visible", () => {
     expect(frames.map(({ position }) => position)).toEqual([1, 2]);
   });
 
-  it("an early send does not wait for its module's log writes, but does wait for its record writes", () => {
+  it("a message sent early waits for its module's record writes, but not for its log writes", () => {
     const { machine, gate, messages } = manualHost(stack(voter(), { links: network() }));
     machine.request("append", ["x"]);
     expect(messages.map(({ body }) => body)).toEqual(["early x"]);
@@ -94,7 +94,7 @@ describe("durable before visible", () => {
     expect(messages.at(-1)?.body).toBe("late y");
   });
 
-  it("an early send waits for all record writes of its step, including those made after the send", () => {
+  it("a message sent early waits for all record writes of its step, even those made after the send", () => {
     const { machine, gate, messages, frames } = manualHost(stack(voter(), { links: network() }));
     machine.request("sendThenVote", []);
     // A crash now loses the vote, so no message of this step may have been sent.

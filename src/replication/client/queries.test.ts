@@ -43,7 +43,7 @@ it("accepts a slow server's answer after it has retried at the next server", () 
   expect(results()).toEqual(["0 of 7,1 of 7"]);
 });
 
-it("replaces a stalled answer by that of another server", () => {
+it("if one server's answer stalls, the client takes the answer from another server", () => {
   const { part, results, askedIn } = asking(false);
   part(1, 7, 0);
   expect(askedIn(8)).toEqual([2]);
@@ -64,9 +64,12 @@ it.each([
   [false, 8, ["0 of 8,1 of 8"]],
   [true, 7, ["0 of 7", "1 of 7"]],
   [true, 8, ["0 of 7", { kind: "failed", why: "timeout" }]],
-])("drops a partial answer when its server restarts it (stream: %s, index %i)", (streams, index, all) => {
-  const { part, results } = asking(streams);
-  part(1, 7, 0);
-  for (const number of [0, 1]) part(1, index, number, number === 1);
-  expect(results()).toEqual(all);
-});
+])(
+  "if a server starts its answer again, the client drops the parts received so far (stream: %s, index %i)",
+  (streams, index, all) => {
+    const { part, results } = asking(streams);
+    part(1, 7, 0);
+    for (const number of [0, 1]) part(1, index, number, number === 1);
+    expect(results()).toEqual(all);
+  },
+);

@@ -5,7 +5,7 @@ import { network, stack } from "../../model/index.ts";
 import type { ToReplica } from "../service-messages.ts";
 import { serviceClient } from "./service-client.ts";
 
-it("uses the first session that opens, even after a retry, and closes later ones", () => {
+it("if a retry opens a second session, the client uses the first and closes the second", () => {
   const client = serviceClient({ servers: [1], timeoutMs: 10_000, retryMs: 200 });
   const host = manualHost(stack(client, { servers: stack(bareSessions(), { links: network("clients") }) }));
   const sentBy = (act: () => void): readonly ToReplica<unknown>[] => {

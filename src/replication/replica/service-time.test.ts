@@ -27,7 +27,7 @@ const replica = () => {
   return { s, commit, lead };
 };
 
-it("after a re-election, time that the leader never logged does not count against leases", () => {
+it("if a leader is re-elected, elapsed time that it never logged does not count against leases", () => {
   const { s, commit, lead } = replica();
   lead(10_000);
   commit({ kind: "pass", timeMs: 200 });

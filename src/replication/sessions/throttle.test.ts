@@ -19,7 +19,7 @@ const replicaOfZeros = () =>
     { replica: { epochs: "always" } },
   );
 
-it("expensive commands delay only their own session, and keep its order", () => {
+it("an expensive command delays only its own session, whose commands stay in order", () => {
   const replica = replicaOfZeros();
   expect(replica.execute(1, [heavy, 1, 2])).toEqual(["answer", "overloaded", "overloaded"]);
   expect(replica.execute(2, [1])).toEqual(["answer"]);
@@ -39,7 +39,7 @@ it("an answer above answerBytesMax fails at once", () => {
   expect(replicaOfZeros().execute(1, [answerBytesMax + 1])).toEqual(["machine failed"]);
 });
 
-it("a throttled session can still grant and renew leases, but its revoke is deferred like other commands", () => {
+it("a throttled session can still grant and renew leases, but must wait to revoke one", () => {
   const replica = new SteppedReplica(storeMachine(), { replica: { epochs: "always" } });
   replica.request("operate", 1, { kind: "enable", feature: "coordination" });
   replica.execute(1, [{ kind: "put", key: "a", value: new Uint8Array(1_500_000) }]);
@@ -56,7 +56,7 @@ it("a throttled session can still grant and renew leases, but its revoke is defe
   expect(ends.slice(3)).toEqual(["overloaded", "answer", "answer", "overloaded"]);
 });
 
-it("a keep-alive may overtake a deferred command, but the command after it may not", () => {
+it("a keep-alive may overtake a deferred command, but other commands may not", () => {
   const replica = replicaOfZeros();
   expect(replica.execute(1, [heavy, 1, 0])).toEqual(["answer", "overloaded", "answer"]);
   replica.fire(100);
@@ -69,7 +69,7 @@ it.each([
   [0, 1_000, false],
   [1, 1_024, false],
 ])(
-  "a session's rate is raised only if a full window blocks its keep-alives (command %i, then %i commands)",
+  "a throttled session gets a higher rate only if its full window blocks keep-alives (command %i, then %i commands)",
   (first, count, isRaised) => {
     const replica = replicaOfZeros();
     const commands = new Array<number>(count).fill(10_000);

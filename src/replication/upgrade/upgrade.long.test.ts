@@ -59,7 +59,7 @@ describe("an upgrade", () => {
     expect(notHolding(migrated, 200)).toEqual([]);
   });
 
-  it("the upgrade check fails if a command's answer differs, in the replayed log and between replicas", () => {
+  it("if the new version answers a command differently, both the log replay and the replica comparison fail", () => {
     const found = notHolding({ ...old, apply: (state, by, turn) => `${old.apply(state, by, turn)}!` });
     expect(found).toContainEqual(starting('UPG1 violated.*answers "done", and the new one answers "done!"'));
     expect(found).toContainEqual(starting("UPG3 violated"));

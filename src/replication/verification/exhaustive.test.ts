@@ -27,7 +27,7 @@ describe("append, append, get under every order of delays, losses and retries", 
 });
 
 describe("pipelined commands that move to a new session", () => {
-  it("pipelined commands that move to a new session are applied at most once and report correct outcomes", () => {
+  it("if their session expires, pipelined commands are still applied at most once and report correct outcomes", () => {
     const calls: readonly Call[] = ["x", "y", "z"].map((more, at) => ({ request: "execute", args: [at + 1, more] }));
     const result = exploreOneReplica(
       { limits: { expiryMs: 1, commandsMax: 2 }, replica: { passMs: 10, countMs: 10 } },

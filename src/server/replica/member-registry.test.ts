@@ -7,7 +7,7 @@ import { MemberRegistry } from "./member-registry.ts";
 const at = (host: string) => ({ peer: `${host}:1`, client: `${host}:2` });
 const configuration = { voters: [0, 1, 2], votersOutgoing: [], learners: [] };
 
-it("a replica that restarts from an older snapshot still reaches members that joined or moved since", async () => {
+it("after a restart from an old snapshot, a replica still knows the addresses of members that joined or moved later", async () => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-members-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const before = await MemberRegistry.open(0, directory, []);

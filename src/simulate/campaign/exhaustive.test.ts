@@ -37,7 +37,7 @@ describe("an exhaustive campaign", () => {
     expect(runsIn("unknown-bound")).toBe(runsIn("asynchronous"));
   });
 
-  it("fires a timer with a delay range both before and after a timer inside that range, under synchronous timing", () => {
+  it("under synchronous timing, a timer with a delay of 10 to 30 ms can fire after a timer of 20 ms", () => {
     const waiting = (): Module<{
       provides: { requests: Record<never, never>; indications: { readonly woke: () => void } };
       uses: Record<never, never>;

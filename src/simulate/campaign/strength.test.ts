@@ -61,7 +61,7 @@ describe("a verdict from random runs", () => {
 });
 
 describe("an exhaustive search", () => {
-  it("an exhaustive search raises the fault level until no more faults can occur or the runs are used up", () => {
+  it("an exhaustive search allows more and more faults, until it has covered all of them or has used up its runs", () => {
     const whole = verdictOf(fairLoss, { f: 1 }, { exhaustive: true, runs: 10_000 });
     expect([whole.verdict, whole.strength.by, whole.strength.within]).toEqual(["holds", "exhaustive", undefined]);
     const runs = whole.strength.runs! - 1;

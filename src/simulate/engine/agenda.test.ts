@@ -84,7 +84,7 @@ describe("TimedAgenda: an item pushed for the current instant", () => {
   const nodesOf = (agenda: Agenda, count: number): number[] =>
     Array.from({ length: count }, () => (agenda.pop() as { readonly node: number }).node);
 
-  it("an item pushed for the current instant comes after older items of that instant and before later ones", () => {
+  it("an item added for the current time comes after the items already queued for that time", () => {
     const agenda = new TimedAgenda();
     for (const node of [1, 2]) agenda.push(10, settle(node));
     agenda.push(11, settle(6));
@@ -121,7 +121,7 @@ describe("OrderedAgenda", () => {
     expect(asked).toEqual([]);
   });
 
-  it("offers both orders if a timer expires between the minimum and the maximum delay", () => {
+  it("if a timer expires between a message's minimum and maximum delay, either may come first", () => {
     const asked: number[] = [];
     const agenda = new OrderedAgenda(lastChoice(asked), model("synchronous"), 10, 1);
     agenda.push(0, message(0, 1));

@@ -68,7 +68,7 @@ describe("frozen messages", () => {
     );
   });
 
-  it("a mutation within the sending step is reported in random runs, exhaustive runs and state-space search", () => {
+  it("mutating a value in the step that sent it is reported by random runs, exhaustive runs and state-space search", () => {
     const atOnce = teller((s, io, to, text) => {
       io.links.send(to, s.list);
       s.list.push(text);

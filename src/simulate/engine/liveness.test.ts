@@ -50,7 +50,7 @@ const campaign = (delaysMs: readonly number[], properties: readonly AnyProperty[
   runCampaign(waiting(delaysMs, properties), { runs: 3 });
 
 describe("a liveness obligation", () => {
-  it("an obligation gets no verdict if it is met after the timeout, but within eight times the timeout", () => {
+  it("if an obligation is met late, but within eight times the timeout, the verdict is unknown", () => {
     const { overdue, violations, ended } = run([500]);
     expect([overdue, violations, ended]).toEqual([[{ property: "ENDS", clause: "process p0 waits" }], [], "patience"]);
     const [verdict] = campaign([500]).verdicts;
@@ -72,7 +72,7 @@ describe("a liveness obligation", () => {
     expect(campaign([50]).verdicts[0]?.verdict).toBe("holds");
   });
 
-  it("an eventually-always property is rechecked only at the end of the extended run", () => {
+  it("if a run is extended past its timeout, an eventually-always property is rechecked only at the end", () => {
     // When the extension ends at 810 ms, the first wait has completed and the second has not.
     const again = run([300, 5_000], [eventuallyIdle]);
     expect(again.violations.map(({ property: id }) => id)).toEqual(["PEACE"]);
@@ -80,7 +80,7 @@ describe("a liveness obligation", () => {
     expect(run([500], [eventuallyIdle]).overdue.map(({ property: id }) => id)).toEqual(["PEACE"]);
   });
 
-  it("an obligation gets no verdict if clients keep completing calls throughout the extended run", () => {
+  it("if clients keep completing calls long after the timeout, a pending obligation is not a violation", () => {
     const { violations, overdue } = run(
       Array.from({ length: 100 }, () => 30),
       [eventuallyIdle],

@@ -76,7 +76,7 @@ describe("a symbolic signature (AL3)", () => {
     expect(verifySymbolically(sentByAdversary(signed(correct, "attack"), seen))).toBe(false);
   });
 
-  it("a Byzantine node can validly sign a forged signature, which itself stays invalid", () => {
+  it("if a Byzantine node signs a forged signature, the outer signature is valid and the inner one is not", () => {
     const outer = sentByAdversary(signed(traitor, signed(correct, "attack")));
     expect(verifySymbolically(outer)).toBe(true);
     expect(verifySymbolically(outer.body as Signed<unknown>)).toBe(false);

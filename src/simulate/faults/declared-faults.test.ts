@@ -43,7 +43,7 @@ describe("the faults that a scenario declares", () => {
     expect(declaredFaults(prepare(talking(reliable, [script], setup)))).toEqual(["leap-second"]);
   });
 
-  it("the declared faults include one that is never injected because no node is eligible", () => {
+  it("a fault still counts as declared if no node is eligible for it", () => {
     const budget: FaultBudget = { ...quiet, clockSteps: 1, candidates: [] };
     const prepared = prepare(
       talking({ ...weak, network: "reliable", nodes: "crash-stop" }, [script], { faults: budget }),

@@ -22,7 +22,7 @@ describe("drawn fault plans", () => {
     }
   });
 
-  it("fault plans can include partitions when the only candidate node is Byzantine", () => {
+  it("a fault plan can include a partition even if the only node eligible for faults is Byzantine", () => {
     const all = plans({ network: "reliable", nodes: "byzantine", timing: "asynchronous" }, { candidates: [0] });
     expect(all.some((plan) => count(plan, "byzantine") > 0 && count(plan, "partition") > 0)).toBe(true);
   });

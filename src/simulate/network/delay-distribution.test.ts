@@ -60,7 +60,7 @@ describe("the delay distribution", () => {
 });
 
 describe("knobs: drawn", () => {
-  it("with drawn knobs, the loss rate varies between runs from zero to the configured value", () => {
+  it("with `knobs: drawn`, the loss rate varies between runs from zero to the configured value", () => {
     const scenario = talking({ ...reliable, network: "fair-loss" }, [tells], { faults: quiet });
     const prepared = prepare(scenario, { knobs: "drawn", loss: 0.4, duplication: 0 });
     const lost = Array.from({ length: 40 }, (_, at) => runOnce(prepared, seed(at)).struck.get("loss") ?? 0);

@@ -136,7 +136,7 @@ describe("the persistent tree", () => {
     for (const view of views) expect(entriesOf(view.root)).toEqual(view.entries);
   });
 
-  it("a write mutates only nodes of the current edition, so earlier views stay unchanged", () => {
+  it("a write copies nodes that it shares with a snapshot of the tree, so the snapshot stays unchanged", () => {
     let root = emptyTree();
     let edition = 1;
     const views: { readonly root: TreeNode; readonly entries: [string, number][] }[] = [];

@@ -148,7 +148,7 @@ describe("transactions", () => {
     return response.kind === "transaction" && response.succeeded;
   };
 
-  it("comparisons treat an absent key's revisions and version as 0, and always fail on its value", () => {
+  it("for an absent key, revisions and version compare as 0, and a comparison of the value fails", () => {
     const state = storeOf(put("a", "1"));
     expect(holds(state, { key: "x", target: "create", relation: "=", value: 0 })).toBe(true);
     expect(holds(state, { key: "x", target: "version", relation: "<", value: 1 })).toBe(true);

@@ -37,7 +37,7 @@ it("marks messages that a partition or a protocol holds back", async () => {
   expect((await run("broadcast/total-order-lamport")).scene.bands.map(({ kind }) => kind)).toContain("held back");
 });
 
-it("dropping an earlier message keeps the other steps, and reports no property as holding", async () => {
+it("if an earlier message is dropped from a run, the other steps remain and no property is reported as holding", async () => {
   const model = { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" } as const;
   const after = async (path: readonly number[]): Promise<ShownRun["summary"]> =>
     (await run("broadcast/best-effort", { model, steps: { path, crashesMax: 1, lossesMax: 1_000 } })).summary;
@@ -55,7 +55,7 @@ it("dropping an earlier message keeps the other steps, and reports no property a
   expect(changed.verdicts.map(({ verdict }) => verdict)).not.toContain("holds");
 });
 
-it("a bridge between the sides of a partition is not cut off", async () => {
+it("in a bridge partition, the bridge node is not drawn as cut off", async () => {
   const faults = [{ kind: "partition", at: 1, until: 50, form: "bridge", left: [0, 1], right: [1, 2] }] as const;
   const { bands } = (await run("consensus/raft-stale-read", { set: { operations: 1, n: 3, cutAtMs: 0 }, faults }))
     .scene;
@@ -73,7 +73,7 @@ it("folding keeps equal messages that belong to different operations", async () 
   expect((await run("registers/abd")).scene.foldable).toBe(0);
 });
 
-it("the fault-free first run satisfies every property, and the scenario's description names no command-line option", async () => {
+it("a fault-free run satisfies every property, and a scenario's description mentions no command-line option", async () => {
   const id = "broadcast/best-effort";
   const { summary } = await run(id, await answers.faultFree({ request: plainRequest(id) }));
   expect(summary.untried).toContain("crash");
@@ -82,7 +82,7 @@ it("the fault-free first run satisfies every property, and the scenario's descri
   expect((await answers.describe(chapter!.scenarios[0]!)).about).not.toContain("--");
 });
 
-it("names the calls that minimizing removed", async () => {
+it("lists the client calls that were removed to minimize a counterexample", async () => {
   const { summary } = await run("consensus/raft-stale-read", {
     set: { operations: 1, n: 3 },
     edits: [{ name: "omit-call", which: 1, count: 0, value: 1 }],

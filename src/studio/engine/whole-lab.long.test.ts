@@ -16,7 +16,7 @@ it.each([...scenarios, ...raftExercises].map(({ id }) => id))("%s opens in each 
   expect((await answers.run({ request: { ...plainRequest(id), steps }, layout: {} })).summary.origin).toBe("steps");
 });
 
-it("the adversary's run is drawn with the part that repeats forever", async () => {
+it("the diagram of the FLP adversary's run marks the part that repeats forever", async () => {
   const { answers } = new Engine("test", () => 0);
   const request = await answers.adversary({ request: plainRequest("consensus/flp") });
   expect((await answers.run({ request, layout: {} })).scene.loopFrom).toBeGreaterThan(0);

@@ -102,7 +102,7 @@ describe("the message size of causal broadcast", { timeout }, () => {
     expect(delivered(run(garbageCollectingCausalScenario, 10))).toEqual(all);
   });
 
-  it("messages of no-waiting causal broadcast grow with the history, but waiting or garbage collection bounds them", () => {
+  it("causal broadcast messages grow with the history, unless the algorithm waits or collects garbage", () => {
     const growth = (scenario: AnyScenario): number => largest(run(scenario, 40)) / largest(run(scenario, 10));
     expect(growth(noWaitingCausalScenario)).toBeGreaterThan(3);
     expect(growth(waitingCausalScenario)).toBeLessThan(1.2);

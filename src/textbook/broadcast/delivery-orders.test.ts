@@ -79,7 +79,7 @@ describe("the delivery orders when A sends 1 and 3, and B sends 2 in reply to 1"
     expect(ordersOver(stack(fifoBroadcast(), { reliable: below() }))).toEqual(["123", "132", "213"]);
   });
 
-  it("causal broadcast delivers message 1 before its reply 2 and before message 3 of the same sender", () => {
+  it("causal broadcast delivers a message before the reply to it, and before its sender's next message", () => {
     expect(ordersOver(stack(waitingCausalBroadcast(), { reliable: below() }))).toEqual(["123", "132"]);
   });
 });

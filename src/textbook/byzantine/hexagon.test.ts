@@ -14,7 +14,7 @@ describe("the hexagon argument", () => {
     StoryResult,
   ];
 
-  it("g2 can't tell run 1 from run 3, nor g3 run 2 from run 3", () => {
+  it("general g2 can't distinguish runs 1 and 3, and general g3 can't distinguish runs 2 and 3", () => {
     expect(viewOf(first, 1)).toHaveLength(2);
     expect(viewOf(first, 1)).toEqual(viewOf(third, 1));
     expect(viewOf(second, 2)).toHaveLength(2);

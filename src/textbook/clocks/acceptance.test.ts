@@ -63,7 +63,7 @@ describe("happens-before", () => {
   const matrix = (isBefore: (a: number, b: number) => boolean): readonly string[] =>
     names.flatMap((a, at) => names.filter((_, to) => isBefore(at, to)).map((b) => a + b));
 
-  it("the transitive closure gives exactly the ordered pairs of the figure", () => {
+  it("the computed happened-before relation matches the textbook example", () => {
     const computation = emptyComputation<LamportStamp>();
     const numbers = new Map<number, number>();
     for (const { id, node, name, data } of answers(trace)) {
@@ -74,7 +74,7 @@ describe("happens-before", () => {
     expect(matrix((a, b) => happenedBefore(events[a]!, events[b]!))).toEqual(expected);
   });
 
-  it("timestamps derived from the trace give the same pairs, and e is concurrent with a, b, c and d", () => {
+  it("the order derived from the trace matches the textbook example, where event e is concurrent with a, b, c and d", () => {
     const causality = causalityOf(trace);
     const ids = byName(trace).map(({ id }) => id);
     expect(matrix((a, b) => causality.happensBefore(ids[a]!, ids[b]!))).toEqual(expected);
@@ -83,14 +83,14 @@ describe("happens-before", () => {
 });
 
 describe("the stamps of the figure", () => {
-  it("the figure's Lamport stamps are (1,A) (2,A) (3,B) (4,B) (1,C) (5,C)", () => {
+  it("the textbook example has the Lamport stamps (1,A) (2,A) (3,B) (4,B) (1,C) (5,C)", () => {
     const stamps = stampsOf(figureOf(lamportClock())) as readonly LamportStamp[];
     expect(stamps.map(({ time, node }) => `(${time},${"ABC"[node]})`).join(" ")).toBe(
       "(1,A) (2,A) (3,B) (4,B) (1,C) (5,C)",
     );
   });
 
-  it("the figure's vector stamps are ⟨1,0,0⟩ ⟨2,0,0⟩ ⟨2,1,0⟩ ⟨2,2,0⟩ ⟨0,0,1⟩ ⟨2,2,2⟩", () => {
+  it("the textbook example has the vector stamps ⟨1,0,0⟩ ⟨2,0,0⟩ ⟨2,1,0⟩ ⟨2,2,0⟩ ⟨0,0,1⟩ ⟨2,2,2⟩", () => {
     expect(stampsOf(figureOf(vectorClock()))).toEqual([
       [1, 0, 0],
       [2, 0, 0],
@@ -128,7 +128,7 @@ describe("incomplete clock rules", () => {
 });
 
 describe("clocks that tick 6, 8 and 10", () => {
-  it("a Lamport clock at 56 jumps to 61 on a message sent at 60, and one at 54 jumps to 70 on a message sent at 69", () => {
+  it("if a message's timestamp is ahead of the receiver's Lamport clock, the clock jumps to that timestamp plus one", () => {
     const start = { request: "local", args: ["start"] };
     const trace = exactly(10, {
       processes: stamping(3, tickingLamportClock({ ticks: [6, 8, 10], unitMs: 10 })),
@@ -173,7 +173,7 @@ describe("NTP", () => {
     });
   });
 
-  it("NTP slews an offset below 125 ms, steps one below 1,000 s, and panics at a larger one", () => {
+  it("NTP slews the clock for an offset below 125 ms, steps it for one below 1,000 s, and otherwise panics", () => {
     expect([0, 124.999, -124.999].map(correctionOf)).toEqual(["slew", "slew", "slew"]);
     expect([125, -125, 999_999].map(correctionOf)).toEqual(["step", "step", "step"]);
     expect([1_000_000, -1_000_000].map(correctionOf)).toEqual(["panic", "panic"]);
@@ -200,7 +200,7 @@ describe("NTP", () => {
     const namesOf = (all: ReturnType<typeof disciplined>): readonly string[] => all.map(([name]) => name);
 
     it.each([-200, 200])(
-      "a 50 ms interval on the wall clock includes the step that corrects an offset of %d ms",
+      "if the wall clock is stepped to correct an offset of %d ms, a measured interval is off by that amount",
       (byMs) => {
         const all = disciplined(byMs);
         expect(namesOf(all).filter((name) => name === "stepped")).toEqual(["stepped"]);

@@ -10,7 +10,7 @@ const broken = (rules: Partial<PaxosChanges>, model: Partial<SystemModel> = {}) 
 describe("an acceptor that requires a ballot strictly above its promise", () => {
   const prepared = broken({ mayAccept: (promised, ballot) => ballot > promised });
 
-  it("an acceptor that needs a ballot above its promise violates termination in every run, but never agreement", () => {
+  it("if acceptors reject the very ballot that they promised, every run violates termination, but none violates agreement", () => {
     for (let seed = 1; seed <= 200; seed++) {
       const { violations } = runOnce(
         prepared,
@@ -21,7 +21,7 @@ describe("an acceptor that requires a ballot strictly above its promise", () => 
     }
   });
 
-  it("an acceptor that needs a ballot above its promise violates termination even without loss or restarts", () => {
+  it("if acceptors reject the very ballot that they promised, termination fails even without loss or restarts", () => {
     const { violations } = runOnce(
       broken({ mayAccept: (promised, ballot) => ballot > promised }, { network: "reliable", nodes: "crash-stop" }),
       { kind: "seed", seed: 1, edits: [] },

@@ -20,7 +20,7 @@ describe("φ", () => {
     expect(phiOfDeviations(1e6)).toBeLessThan(phiOfDeviations(1e6 + 1));
   });
 
-  it("one late heartbeat causes a false suspicion only at the eager threshold", () => {
+  it("one late heartbeat causes a false suspicion at the low threshold, but not at the high one", () => {
     expect(storyIndications(phiAccrualScenario)).toEqual([
       'p0 suspect [1,"eager"]',
       'p0 restore [1,"eager"]',

@@ -113,7 +113,7 @@ describe("no finite protocol solves the problem", () => {
     expect(() => failureOf(cheating)).toThrow("acted on whether he arrived");
   });
 
-  it("builds the chain of runs by dropping the last delivered message until none is left", () => {
+  it("dropping the last delivered message again and again leads from a joint attack to no attack", () => {
     const chain = lastMessengerChain(alternatingMessengers(5));
     expect(chain.map(({ arrived }) => arrived.length)).toEqual([5, 4, 3, 2, 1, 0]);
     expect(chain.at(-1)!.attack).toEqual([false, false]);
@@ -124,7 +124,7 @@ describe("no finite protocol solves the problem", () => {
     ]);
   });
 
-  it("at 10 % loss, each additional labelled messenger divides the risk of disagreement by ten", () => {
+  it("at 10 % loss, each additional messenger divides the risk of disagreement by ten", () => {
     const curve = [1, 2, 3, 4, 5, 6].map((messengers) => disagreement(labelledMessengers(messengers), 0.1));
     curve.forEach((probability, at) => {
       expect(probability).toBeCloseTo(1 / [10, 100, 1_000, 10_000, 100_000, 1_000_000][at]!, 12);
@@ -133,7 +133,7 @@ describe("no finite protocol solves the problem", () => {
 });
 
 describe("the scenario generals/two agrees with the analysis", () => {
-  it("the same lost messages give the same decisions in the simulator", () => {
+  it("if the same messages are lost, the simulator and the enumeration give the same decisions", () => {
     const protocol = alternatingMessengers(4);
     const prepared = prepare(twoGeneralsOf("two-generals/own", protocol), { loss: 0.3 }, { network: "fair-loss" });
     const results = new Set<string>();

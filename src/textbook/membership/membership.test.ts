@@ -17,7 +17,7 @@ describe("SWIM", () => {
     ]);
   });
 
-  it("SWIM detects a crash as soon as the paper says, within three standard errors", () => {
+  it("SWIM's mean time to detect a crash matches the paper's formula, within three standard errors", () => {
     const parameters = { n: 6, selection: "random", delayMsMin: 0, delayMsMax: 0 };
     const prepared = prepare(swimScenario, parameters, { network: "reliable", timing: "synchronous" });
     const periods: number[] = [];

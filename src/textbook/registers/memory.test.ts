@@ -6,12 +6,12 @@ import { sequentialMemoryScenario } from "./memory.scenario.ts";
 import { dekkerFails, staleButSequential } from "./memory.story.ts";
 
 describe("shared memory by broadcast", () => {
-  it("B45: a stale read violates linearizability, and no weaker model", () => {
+  it("B45: a stale read violates linearizability, but not the weaker consistency models", () => {
     const story = { ...staleButSequential, parameters: { claim: "linearizable" } };
     expect(runStory(sequentialMemoryScenario, story).violated).toEqual(["LIN"]);
   });
 
-  it("B45: if both Dekker processes miss the other's flag, sequential consistency is violated, but no weaker model", () => {
+  it("B45: if both Dekker processes miss each other's flag, only sequential consistency is violated", () => {
     expect(runStory(sequentialMemoryScenario, dekkerFails).violated).toEqual(["DSM2"]);
   });
 

@@ -104,7 +104,7 @@ describe("no reply", () => {
     expect(new Set(views).size).toBe(3);
   });
 
-  it("of the three calls without a reply, only the one whose reply was lost was executed", () => {
+  it("a call is executed if its reply is lost, but not if its request is lost or the server is down", () => {
     const executed = runs.map(({ trouble, trace }) => [
       trouble,
       answersOf(trace, server).some((answer) => equal(answer, ["executed", [client, 2, "like", 0]])),

@@ -35,7 +35,7 @@ describe("B36, DSLabs lab 4", () => {
     expect(commitsOf(result, 11)[0]?.at).toBeLessThan(2_000);
   });
 
-  it("a read of two groups sees all of a write to them, or nothing", () => {
+  it("if a write spans two groups, a read of both groups sees all of it or none of it", () => {
     const get = transact(
       [0, 1].map((key) => ({ kind: "read", key })),
       20,

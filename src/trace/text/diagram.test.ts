@@ -342,7 +342,7 @@ const rowOfEvents = (trace: Trace): ReadonlyMap<EventId, number> => {
 };
 
 describe("diagrams of random runs", () => {
-  it("diagrams of random runs draw causes above effects, and number the counted events", () => {
+  it("diagrams of random runs draw causes above effects, and number as many rows as `countedEvents` reports", () => {
     let folded = 0;
     fc.assert(
       fc.property(runs, (trace) => {

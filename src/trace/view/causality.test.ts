@@ -46,7 +46,7 @@ describe("logical clocks", () => {
     expect(concurrent(own, heard)).toBe(true);
   });
 
-  it("logical clocks give a causal chain between two events, and its text", () => {
+  it("logical clocks find a causal chain between two events, and format it as text", () => {
     const { build, own, start, other, first, heard, end } = relay();
     const { chain } = causalityOf(build.trace());
     expect(chain(start, end)).toEqual([

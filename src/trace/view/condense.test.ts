@@ -15,7 +15,7 @@ const beating = (count: number): TraceBuilder => {
 };
 
 describe("a condensed run", () => {
-  it("collapses repetitions into one line, but keeps the events before a marked one", () => {
+  it("collapses repetitions into one line, but keeps the last events before a marked event", () => {
     const build = beating(30);
     const fault = build.add("answer", 1, { name: "readReturn", data: ["old"] });
     expect(`\n${drawDiagram(build.trace(), { brief: true, marked: new Set([fault]) })}`).toMatchInlineSnapshot(`

@@ -37,7 +37,7 @@ describe("the summary of a run with a violation", () => {
 });
 
 describe("the summary of a run without a violation", () => {
-  it("shows the causal past of as many responses as fit", () => {
+  it("if a run is too long, its summary shows only the events that led to the first responses", () => {
     const long = new TraceBuilder(["p0", "p1"]);
     for (let round = 0; round < 60; round++) {
       const request = "x".repeat(round + 1);

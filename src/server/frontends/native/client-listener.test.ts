@@ -108,7 +108,7 @@ describe("ClientListener", () => {
     expect(seen).toEqual({ messages: requests, left: 0, refused: [] });
   });
 
-  it("ignores unknown fields of a newer client, except in values for the log", async () => {
+  it("ignores unknown fields from a newer client, but refuses them in values that would be written to the log", async () => {
     const { seen, say } = await listening();
     const newer = framed({
       protocol: clientProtocol + 1,

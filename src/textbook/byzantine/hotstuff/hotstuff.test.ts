@@ -55,11 +55,11 @@ describe("if one vote of each view arrives only in the next view", () => {
     };
   };
 
-  it("with one late vote per view, two-chain locks livelock because the previous leader refuses every block", () => {
+  it("if one vote per view is late, two-chain HotStuff livelocks, because the previous leader refuses each block", () => {
     expect(outcome({ bug: "two-chain" })).toEqual({ commits: [], refusals: views - 1 });
   });
 
-  it("with one late vote per view, three-chain locks still commit", () => {
+  it("if one vote per view is late, three-chain HotStuff still commits", () => {
     expect(outcome({})).toEqual({ commits: expect.arrayContaining(all.map((node) => `p${node}: 1 a`)), refusals: 0 });
   });
 });

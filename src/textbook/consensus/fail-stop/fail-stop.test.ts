@@ -34,7 +34,7 @@ describe("B27: the proposals are z, x and y", () => {
     expect(answersIn(trace)).toEqual(["p0: z", "p1: z", "p2: z"]);
   });
 
-  it("a process that decides alone and crashes breaks uniform agreement only", () => {
+  it("if one process decides and crashes before the others learn its value, only uniform agreement is violated", () => {
     const { trace, violated } = runStory(hierarchicalScenario, decidesAlone);
     expect(answersIn(trace)).toEqual(["p0: z", "p1: x", "p2: x"]);
     expect(violated).toEqual(["UC4"]);

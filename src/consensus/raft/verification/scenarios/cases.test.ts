@@ -140,11 +140,11 @@ describe("membership/M5: old and new voters that share one server", () => {
     return new Set(servers.committed.filter(({ index }) => index === 3).map(({ term }) => term));
   };
 
-  it("only the old voters' entry commits if a change needs the old and the new majority", () => {
+  it("if a membership change needs both the old and the new majority, no conflicting entries commit", () => {
     expect(termsAtIndex3({})).toEqual(new Set([2]));
   });
 
-  it("two conflicting entries commit if a change needs only the new majority", () => {
+  it("if a membership change needs only the new majority, two conflicting entries commit", () => {
     const oneMajority: Partial<RaftRules> = {
       hasQuorum: (configuration, agrees) => hasQuorum({ ...configuration, votersOutgoing: [] }, agrees),
       heldByQuorum: ({ voters }, matchIndex) => majorityAmong(voters, matchIndex),

@@ -30,19 +30,22 @@ const checkingIdle = (commitPatienceMs: number | null, count: { idle: number }):
   };
 };
 
-it.each([0, 5, null])("a Raft server that reports idle has no work for `settled` (commitPatienceMs: %s)", (news) => {
-  const prepared = prepare(raftScenario);
-  const count = { idle: 0 };
-  const one = stack(registerOnLog({}), {
-    log: stack(checkingIdle(news, count), {
-      sessions: stack(sessionLink({ resendMs: 40, attemptsMax: 3 }), { fairLoss: network("raft") }),
-    }),
-    peers: network("register"),
-  });
-  const setup = { ...prepared.setup, processes: processesOf(3, one) };
-  for (let seed = 1; seed <= 3; seed++) {
-    const { violations } = runOnce({ ...prepared, setup }, { kind: "seed", seed, edits: [] }, { cover: "outside" });
-    expect(violations).toEqual([]);
-  }
-  expect(count.idle).toBeGreaterThan(200);
-});
+it.each([0, 5, null])(
+  "if a Raft server reports that it is idle, its `settled` handler has nothing to do (commitPatienceMs: %s)",
+  (news) => {
+    const prepared = prepare(raftScenario);
+    const count = { idle: 0 };
+    const one = stack(registerOnLog({}), {
+      log: stack(checkingIdle(news, count), {
+        sessions: stack(sessionLink({ resendMs: 40, attemptsMax: 3 }), { fairLoss: network("raft") }),
+      }),
+      peers: network("register"),
+    });
+    const setup = { ...prepared.setup, processes: processesOf(3, one) };
+    for (let seed = 1; seed <= 3; seed++) {
+      const { violations } = runOnce({ ...prepared, setup }, { kind: "seed", seed, edits: [] }, { cover: "outside" });
+      expect(violations).toEqual([]);
+    }
+    expect(count.idle).toBeGreaterThan(200);
+  },
+);

@@ -7,7 +7,7 @@ import { couldTheseLogsBe, goalsOfLogs, type LogPicture, logsScenario } from "./
 const stagesOf = (picture: LogPicture): readonly string[] => goalsOfLogs(picture).map(({ id }) => id);
 
 describe("the search for a run that produces given logs", () => {
-  it("finds one for the logs 3, 3 3 4 and 3 3 5", () => {
+  it("finds a run that produces logs with the terms [3], [3, 3, 4] and [3, 3, 5]", () => {
     const stages = stagesOf([[3], [3, 3, 4], [3, 3, 5]]);
     expect(stages).toEqual(["begins-3", "term-3", "begins-4", "term-4", "begins-5", "term-5"]);
     const { outcome, run } = reach(prepare(couldTheseLogsBe), { stages, timeoutsMax: 7, arrivalsMax: 50 });
@@ -24,7 +24,7 @@ describe("the search for a run that produces given logs", () => {
     expect(drawDiagram(run!.trace, { ascii: true })).toContain('indication leadership("leader", 5, 2)');
   });
 
-  it("finds none for the logs 1 2, 2 and empty, since term 2 cannot start at two indexes", () => {
+  it("finds no run for logs with the terms [1, 2], [2] and [], since term 2 cannot start at two indexes", () => {
     const picture: LogPicture = [[1, 2], [2], []];
     const found = reach(prepare(logsScenario("test/logs", "", picture)), {
       stages: stagesOf(picture),

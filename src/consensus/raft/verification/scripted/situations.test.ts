@@ -33,7 +33,7 @@ describe("a scripted scenario of Raft", () => {
     expect([...exercised.keys()]).toContain("LeaderCompleteness");
   });
 
-  it("has a unique name, and every golden file has a script", () => {
+  it("script names are unique, and every golden file has a script", () => {
     const names = raftSituations.map(({ name }) => `${name}.golden.txt`).sort();
     expect(new Set(names).size).toBe(names.length);
     expect(readdirSync(new URL("golden", import.meta.url)).sort()).toEqual(names);
@@ -87,7 +87,7 @@ describe("a script detects a known bug", () => {
     expect(isDetected(situation, raftMutants.find(({ id }) => id === bug)!.rules)).toBe(true);
   });
 
-  it("a lease that starts when the replies arrive, not when the heartbeat is sent", () => {
+  it("detects a lease that wrongly starts when the replies arrive instead of when the heartbeat is sent", () => {
     const situation = raftSituations.find(({ name }) => name === "lease-counts-from-the-question")!;
     expect(isDetected(situation, { fault: leaseFromAnswer })).toBe(true);
   });
