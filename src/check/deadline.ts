@@ -8,7 +8,7 @@ const outOfMemory = new Error("memory limit exceeded");
 
 export const isOutOfMemory = (thrown: unknown): boolean => thrown === outOfMemory;
 
-/** Reading the clock is slow, so it is read only once per this many ticks. */
+/** Reading the clock is slow, so `Deadline` does it only once per this many units of work (ticks). */
 const ticksPerCheck = 4_096;
 
 /**
@@ -41,7 +41,7 @@ export class Deadline {
     if (this.#ticks >= ticksPerCheck) this.check();
   }
 
-  /** Reads the clock now. Call before a large step that does not count ticks. */
+  /** Checks the time limit immediately. Use it before a long computation that does not call `tick`. */
   check(): void {
     this.#ticks = 0;
     if (this.#expired()) throw outOfTime;

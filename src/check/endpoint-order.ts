@@ -1,22 +1,23 @@
 import { type History, HistoryError, type Operation, orderedByEvents } from "./history.ts";
 
-/** The return rank of an operation that never returned. It is greater than every real rank. */
+/** Stands for the response time of an operation that has no response. It is greater than every real rank. */
 export const never = 0x7fffffff;
 
 /**
- * Numbers all calls and returns of a history from 0, in time order. Such a number is called a rank.
+ * Numbers all invocations and responses of a history from 0, in time order. Such a number is called a rank.
  *
- * When timestamps tie, calls rank before returns. The operations then count as concurrent, so a coarse clock cannot
- * cause a false violation. If all tied calls and returns belong to one process, they keep their program order.
+ * When timestamps tie, invocations rank before responses. The operations then count as concurrent, so a coarse clock
+ * cannot cause a false violation. If all tied invocations and responses belong to one process, they keep their program
+ * order.
  */
 export interface EndpointOrder<Input, Output> {
   /** Sorted by invocation. An operation's index in this list identifies it in the other arrays. */
   readonly operations: readonly Operation<Input, Output>[];
-  /** The rank of each operation's call. */
+  /** The rank of each operation's invocation. */
   readonly invoked: Int32Array;
-  /** The rank of each operation's return, or `never`. */
+  /** The rank of each operation's response, or `never`. */
   readonly returned: Int32Array;
-  /** The indices of the completed operations, sorted by return. */
+  /** The indices of the completed operations, sorted by response. */
   readonly byReturn: Int32Array;
 }
 
@@ -30,7 +31,9 @@ const checkTimes = (operation: Operation<unknown, unknown>, invoked: number, ret
 
 const insertionSortMax = 1_000;
 
-/** Operations return almost in call order, so insertion sort is fastest for short histories. */
+/**
+ * Sorts operations by response time. They are nearly sorted already, so insertion sort is fastest for short histories.
+ */
 const sortByReturn = (operations: number[], returns: readonly number[]): void => {
   if (operations.length > insertionSortMax) return void operations.sort((a, b) => returns[a]! - returns[b]! || a - b);
   for (let next = 1; next < operations.length; next++) {
@@ -55,7 +58,10 @@ const arraysFor = (count: number, complete: number): readonly [Int32Array, Int32
   ];
 };
 
-/** Ranks the calls and returns of a history. Throws `HistoryError` if an operation returns before its call. */
+/**
+ * Ranks the invocations and responses of a history. Throws `HistoryError` if an operation completes before its
+ * invocation.
+ */
 export const endpointOrder = <Input, Output>(history: History<Input, Output>): EndpointOrder<Input, Output> => {
   const byEvent = orderedByEvents(history);
   const start = ({ invokedAt, invokeEvent }: Operation<Input, Output>): number =>
@@ -86,7 +92,7 @@ export const endpointOrder = <Input, Output>(history: History<Input, Output>): E
   return order;
 };
 
-/** Assigns ranks by merging the sorted calls with the sorted returns. */
+/** Assigns ranks by merging the sorted invocations with the sorted responses. */
 const fillRanks = (
   { operations, byReturn, invoked, returned }: EndpointOrder<unknown, unknown>,
   calls: readonly number[],
@@ -100,7 +106,7 @@ const fillRanks = (
     at < byReturn.length ? returns[byReturn[at]!]! : Number.POSITIVE_INFINITY;
   while (nextCall < calls.length || nextReturn < byReturn.length) {
     const now = Math.min(callTime(nextCall), returnTime(nextReturn));
-    // Ties need special handling only if a call and a return share a timestamp.
+    // Ties need special handling only if an invocation and a response share a timestamp.
     if (now < returnTime(nextReturn)) {
       invoked[nextCall++] = rank++;
       continue;
@@ -127,8 +133,8 @@ interface Endpoint {
 }
 
 /**
- * Orders the calls and returns that share a timestamp: in program order if they belong to one process, otherwise calls
- * first.
+ * Orders the invocations and responses that share a timestamp: in program order if they belong to one process,
+ * otherwise invocations first.
  */
 const breakTies = (
   operations: readonly Operation<unknown, unknown>[],

@@ -9,11 +9,11 @@
  * ids.
  */
 export interface Core {
-  /** The possible start states. The core fails from each of them. */
+  /** The states in which the object may start. The operations have no legal order from any of these states. */
   readonly starts: readonly number[];
   /** Operations that a legal order must contain. */
   readonly required: readonly number[];
-  /** Operations that may take effect at any time after their call, or never. Their outputs must still match. */
+  /** Operations that may take effect at any time after their invocation, or never. Their outputs must still match. */
   readonly optional: readonly number[];
 }
 
@@ -46,7 +46,8 @@ export const removeWhileFailing = (
   for (let size = items.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     const kept = items.filter((item) => !removed.has(item));
     for (let at = 0; at < kept.length; at += size) {
-      // Check the budget before each attempt, because building its set is costly even if `stillFails` gives up at once.
+      // Check the budget before each attempt. Building the set of removed items is costly even if `stillFails` gives up
+      // at once.
       if (isExhausted()) return { removed, complete: false };
       const attempt = new Set([...removed, ...kept.slice(at, at + size)]);
       const fails = stillFails(attempt);
@@ -71,7 +72,7 @@ const makeOptional = ({ starts, required, optional }: Core, subset: ReadonlySet<
   optional: [...optional, ...subset],
 });
 
-/** `shrinkCore` tries to make writes optional only if the counterexample has at most this many. */
+/** `shrinkCore` tries to make writes optional only if the counterexample has at most this many writes. */
 const relaxedWritesMax = 256;
 
 /** Parameters of `shrinkCore`. */
@@ -79,7 +80,7 @@ export interface ShrinkOptions {
   /** Operations that must stay in the core. */
   readonly kept: ReadonlySet<number>;
   isReadOnly(member: number): boolean;
-  /** Whether a core fails; `undefined` if the budget does not suffice to decide. */
+  /** Whether a candidate counterexample still has no legal order; `undefined` if the budget ran out first. */
   fails(core: Core): boolean | undefined;
   /** Whether the shrinking budget is used up. */
   isExhausted?(): boolean;
@@ -103,9 +104,9 @@ export const shrinkCore = (
 };
 
 /**
- * Prepares a shrunk counterexample for the report, so that each read is shown with the write it observed. Optional
- * operations that the best order uses become required again. That restores their real-time constraints and may change
- * the best order, so this repeats until nothing is added. Returns `undefined` if the budget runs out.
+ * Prepares a shrunk counterexample for the report, so that each read is shown with the write it observed. An optional
+ * operation becomes required again if it appears in the longest legal order. This may change that order, so the step is
+ * repeated until no more operations become required. Returns `undefined` if the budget runs out.
  */
 export const coreToReport = (
   core: Core,

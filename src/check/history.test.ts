@@ -3,7 +3,7 @@ import { endpointOrder, never } from "./endpoint-order.ts";
 import { HistoryBuilder, HistoryError, isDetermined } from "./history.ts";
 
 describe("HistoryBuilder", () => {
-  it("lists operations in call order with their times, outputs and events", () => {
+  it("lists operations in invocation order with their times, outputs and events", () => {
     const builder = new HistoryBuilder<string, number>();
     builder.invoke(1, "a", 10);
     builder.invoke(2, "b", 10);
@@ -31,7 +31,7 @@ describe("HistoryBuilder", () => {
     expect(history.some(isDetermined)).toBe(false);
   });
 
-  it("throws on a malformed sequence of calls and responses", () => {
+  it("throws on a malformed sequence of invocations and responses", () => {
     const builder = new HistoryBuilder<string, number>();
     builder.invoke(1, "a", 5);
     expect(() => builder.invoke(1, "b", 6)).toThrow(HistoryError);
@@ -52,7 +52,7 @@ describe("endpointOrder", () => {
     ...(returnedAt === undefined ? {} : { returnedAt }),
   });
 
-  it("ranks by time, calls before returns on ties, and missing returns last", () => {
+  it("orders events by time, with invocations first on ties and missing responses last", () => {
     const order = endpointOrder([at(2, 10, 30), at(1, 0, 10), at(3, 5)]);
     expect(order.operations.map(({ process }) => process)).toEqual([1, 3, 2]);
     expect([...order.invoked]).toEqual([0, 1, 2]);
@@ -66,7 +66,7 @@ describe("endpointOrder", () => {
     expect([...order.returned]).toEqual([1, 3, 5]);
   });
 
-  it("ranks by events only if every call and response has one", () => {
+  it("uses event numbers instead of times only if every invocation and response has one", () => {
     const first = { ...at(1, 0, 10), invokeEvent: 5, returnEvent: 6 };
     const second = { ...at(2, 0, 10), invokeEvent: 7, returnEvent: 8 };
     expect([...endpointOrder([second, first]).returned]).toEqual([1, 3]);
@@ -74,7 +74,7 @@ describe("endpointOrder", () => {
     expect([...endpointOrder([without, first]).returned]).toEqual([2, 3]);
   });
 
-  it("throws if an operation returns before its call", () => {
+  it("throws if an operation completes before its invocation", () => {
     expect(() => endpointOrder([at(1, 10, 5)])).toThrow(HistoryError);
     expect(() => endpointOrder([at(1, Number.NaN, 5)])).toThrow(HistoryError);
   });

@@ -24,10 +24,13 @@ export interface Operation<Input, Output> {
   readonly returnEvent?: number;
 }
 
-/** A list of operations. Their times or events order them; their positions in the list do not. */
+/** A list of operations, in any order. The real-time order comes from their timestamps or event numbers. */
 export type History<Input, Output> = readonly Operation<Input, Output>[];
 
-/** A malformed history: two pending operations of one process, a response without a call, or time going backwards. */
+/**
+ * A malformed history: two pending operations of one process, a response without an invocation, or time going
+ * backwards.
+ */
 export class HistoryError extends Error {
   override readonly name: string = "HistoryError";
   /** Identifies the error where `instanceof` does not work, such as across workers. */
@@ -37,7 +40,10 @@ export class HistoryError extends Error {
 /** Whether the operation has a response. An operation without one is indeterminate. */
 export const isDetermined = (operation: Operation<unknown, unknown>): boolean => operation.returnedAt !== undefined;
 
-/** Whether every invocation and response has a trace event. If so, events order the history; otherwise times do. */
+/**
+ * Whether every invocation and response has a trace event id. If so, the history is ordered by these ids instead of by
+ * time.
+ */
 export const orderedByEvents = (history: History<unknown, unknown>): boolean =>
   history.every(
     ({ invokeEvent, returnedAt, returnEvent }) =>

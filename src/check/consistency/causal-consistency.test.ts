@@ -47,7 +47,7 @@ describe("causal consistency of known histories", () => {
     });
   });
 
-  it("seeing a reply without the original message is not causal", () => {
+  it("a history in which a process sees a reply but not the original message is not causally consistent", () => {
     const reply = history([0, "x=1"], [1, "x:1"], [1, "y=2"], [2, "y:2"], [2, "x:0"]);
     expect(checkCausalConsistency(reply, initial)).toMatchObject({
       verdict: "violated",
@@ -58,7 +58,7 @@ describe("causal consistency of known histories", () => {
     });
   });
 
-  it("store buffering is causal, and so is IRIW", () => {
+  it("the store-buffering and IRIW (independent reads of independent writes) histories are causally consistent", () => {
     expect(checkCausalConsistency(history([0, "x=1"], [1, "y=1"], [0, "y:0"], [1, "x:0"]), initial).verdict).toBe(
       "holds",
     );
@@ -66,7 +66,7 @@ describe("causal consistency of known histories", () => {
     expect(checkCausalConsistency(iriw, initial).verdict).toBe("holds");
   });
 
-  it("alternating between two concurrent writes is not causal", () => {
+  it("reads that alternate between the values of two concurrent writes are not causally consistent", () => {
     const backAndForth = history([0, "x=1"], [1, "x=2"], [2, "x:1"], [2, "x:2"], [2, "x:1"]);
     expect(checkCausalConsistency(backAndForth, initial).verdict).toBe("violated");
   });
@@ -89,7 +89,7 @@ describe("causal consistency of known histories", () => {
     expect(checkCausalConsistency([open, other, seen, unseen], initial).verdict).toBe("holds");
   });
 
-  it("is unknown if the work limit is exceeded", () => {
+  it("the verdict is unknown if the work limit is exceeded", () => {
     const long = Array.from({ length: 40 }, (_, at) => [at % 4, `x=${at + 1}`] as const);
     expect(checkCausalConsistency(history(...long), { ...initial, workMax: 20 }).verdict).toBe("unknown");
   });
@@ -140,7 +140,10 @@ const isCausalMemory = (all: readonly Op[]): boolean => {
   );
 };
 
-/** Whether a view contains all effective writes and the process's reads, respects causality, and is legal. */
+/**
+ * Checks a process's view. It must contain the process's reads and every write that took effect, respect causality, and
+ * be legal.
+ */
 const isView = (
   all: readonly Op[],
   { process, order }: { readonly process: number; readonly order: unknown },
@@ -206,7 +209,7 @@ describe("random histories with unique values", () => {
     expect(seen.violated).toBeGreaterThan(0.25 * runs);
   });
 
-  it("linearizable implies sequential implies causal implies the session guarantees", () => {
+  it("each model implies the next: linearizable, sequential, causal, session guarantees", () => {
     const seen = { linearizable: 0, sequential: 0, causal: 0, neither: 0 };
     const oneReplica = { initial: 0, replicaOf: () => "A" };
     const runs = runsOf(300, 1_500);

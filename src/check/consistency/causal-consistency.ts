@@ -156,9 +156,9 @@ class CausalMemory {
   }
 
   /**
-   * Builds the order in which one process may have seen the operations. Before each of its own operations, it adds only
-   * those that must precede it, so no write falls between a read and the write it returned. The remaining writes come
-   * last.
+   * Builds the order in which one process may have seen the operations. Each operation of the process is appended
+   * together with its missing predecessors and nothing else. That way no write falls between a read and the write that
+   * it observed. The remaining writes come last.
    */
   #viewOf(session: readonly number[], past: readonly number[], order: TransitiveRelation): SerialView {
     const { accesses } = this.#from;
@@ -229,7 +229,10 @@ const findContradiction = (
   }
 };
 
-/** Shrinks a violation by removing reads, and writes together with their reads. Neither can create a violation. */
+/**
+ * Shrinks a counterexample. Each step removes a read, or a write and all reads of its value. Neither step can introduce
+ * a violation.
+ */
 const shrink = (
   from: ReadsFrom,
   initial: unknown,
@@ -245,7 +248,7 @@ const shrink = (
     if (work > workMax || expired()) return undefined;
     const memory = new CausalMemory(readsFrom(kept(subset), initial), workMax, new Deadline(), null);
     const { kind } = memory.finding();
-    // Count building the checker as work too, because that dominates on small histories.
+    // Constructing the checker also counts as work, because it is the main cost on small histories.
     work += memory.work + from.accesses.length;
     return kind === "budget" ? undefined : kind === "contradiction";
   });

@@ -84,10 +84,10 @@ describe("each non-transactional model accepts one minimal history and rejects a
     const check = checkers[model];
     expect(check(valid)).toBe("holds");
     expect(check(invalid)).toBe("violated");
-    // The violation is minimal: removing any operation removes it.
+    // Check that the history is minimal: without any one of its operations, there is no violation.
     for (const left of invalid.keys()) {
       const less = invalid.filter((_, at) => at !== left);
-      // Remove a write's reads with it, because a read of an unwritten value is itself a violation.
+      // If a write is removed, the reads of its value must go too. Otherwise they would be a new violation.
       const written = new Set(less.flatMap(({ input }) => ("value" in input ? [`${input.key}${input.value}`] : [])));
       const grounded = less.filter(
         ({ input, output }) => "value" in input || output === 0 || written.has(`${input.key}${output}`),

@@ -9,7 +9,10 @@ export interface CounterIntervalOptions extends IntervalOptions<CounterInput, nu
   readonly initial?: number;
 }
 
-/** Running totals of a counter's increments and of its decrements. Each addition is counted at its rank in `ranks`. */
+/**
+ * Running totals of a counter's increments and of its decrements, over time. `ranks` gives the time at which each
+ * addition enters the totals.
+ */
 class SumsByRank {
   readonly #increases: Float64Array;
   readonly #decreases: Float64Array;
@@ -39,7 +42,7 @@ class SumsByRank {
 
 /**
  * Checks that each read of a counter lies within its possible bounds, like Jepsen's counter checker. An addition
- * acknowledged before the read was called must count. Any other addition called before the read returned may count,
+ * acknowledged before the read was invoked must count. Any other addition invoked before the read completed may count,
  * including an indeterminate one. This is much weaker than linearizability, and suits eventually consistent counters.
  */
 export const checkCounterInterval = (
@@ -57,8 +60,8 @@ export const checkCounterInterval = (
     if (input.kind !== "read" || output === undefined || operation.returnedAt === undefined) continue;
     exercised++;
     const [from, to] = [invoked[at]!, returned[at]!];
-    // The lowest possible value counts only acknowledged increments, but every decrement that was called. The highest
-    // possible value is the reverse.
+    // The lower bound includes the acknowledged increments and all invoked decrements. The upper bound includes the
+    // acknowledged decrements and all invoked increments.
     const [up, down] = isSettled(operation)
       ? [acknowledged.increasesBefore(from), acknowledged.decreasesBefore(from)]
       : [0, 0];

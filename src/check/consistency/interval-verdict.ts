@@ -19,7 +19,7 @@ export type IntervalVerdict<Input, Output> =
 /** Options common to the interval checks. */
 export interface IntervalOptions<Input, Output> {
   /**
-   * Whether a read must reflect every update acknowledged before its call. Default: true for all reads. For an
+   * Whether a read must reflect every update acknowledged before its invocation. Default: true for all reads. For an
    * eventually consistent type, return true only for reads after convergence. Other reads may be stale, but must not
    * reflect updates that were never invoked.
    */

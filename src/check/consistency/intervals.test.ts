@@ -27,7 +27,7 @@ describe("checkCounterInterval", () => {
   const adds = [add(0, 5, 0, 10), add(1, 2, 5, 30), add(2, -1, 6), add(3, 4, 50, 60)];
   const verdictOf = (value: number): string => checkCounterInterval([...adds, sum(4, value, 20, 25)]).verdict;
 
-  it("bounds a read by the acknowledged and the concurrent additions", () => {
+  it("a read must include acknowledged additions, and may include concurrent ones", () => {
     expect([3, 4, 5, 6, 7, 8].map(verdictOf)).toEqual(["violated", "holds", "holds", "holds", "holds", "violated"]);
     expect(checkCounterInterval([...adds, sum(4, 8, 20, 25)])).toEqual({
       verdict: "violated",

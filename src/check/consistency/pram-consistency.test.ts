@@ -12,7 +12,7 @@ const initial = { initial: 0 };
 const store = keyValue<number>(0);
 
 describe("PRAM consistency of known histories", () => {
-  it("seeing a reply without the original message is PRAM, but not causal", () => {
+  it("a history in which a process sees a reply but not the original message is PRAM, but not causally consistent", () => {
     const history = readsAndWrites([1, "x=1"], [2, "x:1"], [2, "y=2"], [3, "y:2"], [3, "x:0"]);
     expect(checkPramConsistency(history, initial)).toMatchObject({ verdict: "holds" });
     expect(checkCausalConsistency(history, initial).verdict).toBe("violated");
@@ -31,7 +31,7 @@ describe("PRAM consistency of known histories", () => {
     });
   });
 
-  it("is unknown if the work limit is exceeded, and throws on duplicate values", () => {
+  it("the verdict is unknown if the work limit is exceeded, and a value written twice throws", () => {
     const long = readsAndWrites(...Array.from({ length: 40 }, (_, at) => [at % 4, `x=${at + 1}`] as const));
     expect(checkPramConsistency(long, { ...initial, workMax: 20 }).verdict).toBe("unknown");
     expect(() => checkPramConsistency(readsAndWrites([1, "x=1"], [2, "x=1"]), initial)).toThrow(HistoryError);

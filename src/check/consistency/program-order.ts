@@ -53,7 +53,9 @@ export class ProgramOrder implements OrderConstraint {
     this.goal = chains.reduce((sum, chain) => sum + chain.length, 0);
   }
 
-  /** Positions are simply operation indices here, so the search tries candidates in call order. */
+  /**
+   * For this constraint, a position is simply an operation index. The search thus tries operations in invocation order.
+   */
   seek(configuration: Int32Array, from: number): number {
     let first = -1;
     for (let process = 0; process < this.#chains.length; process++) {

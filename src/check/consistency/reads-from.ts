@@ -28,7 +28,7 @@ export interface Access {
   readonly source: number;
   /** Whether the operation has a response. */
   readonly isDetermined: boolean;
-  /** Ranks of call and return among all calls and returns. */
+  /** Ranks of invocation and response among all invocations and responses. */
   readonly invoked: number;
   readonly returned: number;
 }

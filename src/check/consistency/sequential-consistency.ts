@@ -112,7 +112,10 @@ class Check<State, Input, Output> {
     return { search: new OrderSearch(this.#transitions, problem, programOrder), programOrder, indices };
   }
 
-  /** Runs the search on a candidate counterexample. Returns `undefined` if the steps run out. */
+  /**
+   * Searches for a legal order of a candidate counterexample. Returns `undefined` if that takes more than `steps`
+   * steps.
+   */
   #search(core: Core, steps: number): PreparedSearch<State, Input, Output> | undefined {
     this.#stepsLeft -= core.required.length + core.optional.length;
     if (this.#stepsLeft <= 0) return undefined;

@@ -87,7 +87,7 @@ describe("monotonic reads", () => {
     });
   });
 
-  it("are violated by going back to a replaced value or to the same writer's earlier one", () => {
+  it("are violated if a session reads 1, 2 and 1 again, or reads one writer's values in reverse", () => {
     const writes = [
       [1, "x=1"],
       [3, "x=2"],

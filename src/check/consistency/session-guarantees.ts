@@ -155,8 +155,8 @@ interface WriteGuarantee {
   readonly premise: string;
   readonly name: string;
   /**
-   * Given an earlier operation of the same session, whether a write depends on the version that this operation read or
-   * wrote.
+   * Whether a write depends on the version that `earlier` read or wrote. `earlier` precedes the write in the same
+   * session.
    */
   isDependency(earlier: Access): boolean;
   /** Whether this guarantee orders `newer` after `older`. Both write the same key. */
@@ -164,8 +164,8 @@ interface WriteGuarantee {
 }
 
 /**
- * Why a replica is known to hold `write`: the read `shownBy` returned the write `implying` from that replica, and
- * `implying` is `write` itself or depends on it.
+ * Evidence that a replica holds `write`. The read `shownBy` got the value of the write `implying` from that replica.
+ * `implying` is either `write` itself or a write that depends on it.
  */
 interface Evidence {
   readonly write: number;
@@ -187,7 +187,10 @@ class Replica {
     this.#guarantee = guarantee;
   }
 
-  /** Records that the replica returned a write, and so holds it and its transitive dependencies. */
+  /**
+   * Records that a read at this replica observed `write`. The replica must then hold `write` and all its transitive
+   * dependencies.
+   */
   recordReturned(write: number, shownBy: number): void {
     const stack = [write];
     for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
@@ -230,7 +233,7 @@ class Replica {
   }
 }
 
-/** The calls and returns of the reads whose replica is known, in time order. */
+/** The invocations and responses of the reads whose replica is known, in time order. */
 const replicaEndpoints = (
   { from: { accesses } }: SessionCheck,
   replicaOf: NonNullable<SessionKnowledge["replicaOf"]>,

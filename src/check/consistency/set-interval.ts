@@ -10,7 +10,7 @@ export interface SetIntervalOptions<V> extends IntervalOptions<SetInput<V>, SetO
   readonly initial?: readonly V[];
 }
 
-/** An add or remove of an element, with the ranks of its call and return. */
+/** An add or remove of an element, with the ranks of its invocation and response. */
 interface Change {
   readonly operation: number;
   readonly isAdd: boolean;
@@ -19,8 +19,8 @@ interface Change {
 }
 
 /**
- * Finds an add or remove that a read must reflect. It must have returned before the read's call (`from`), and no
- * opposite change can have taken effect between it and the read's return (`to`).
+ * Finds an add or remove whose effect a read must show. The read runs from `from` to `to`. A change qualifies if it
+ * completed before `from`, and no opposite change can have undone it before `to`.
  */
 const decisiveChange = (changes: readonly Change[], from: number, to: number): Change | undefined =>
   changes.find(
@@ -53,8 +53,8 @@ class SetReads<V extends string | number> {
   }
 
   /**
-   * Checks that a read's elements may be in the set. If `isSettled`, the read must be up to date, so it also checks
-   * that no element is missing.
+   * Checks that every element in a read's result may be in the set. If `isSettled` is true, it also checks that the
+   * result lacks no element.
    */
   check(
     read: number,
@@ -102,7 +102,7 @@ class SetReads<V extends string | number> {
         isShown ? `shows ${named}, which was removed` : `misses ${named}, which was added`,
       );
     }
-    // No add or remove determines the result. An initial member must still be present unless a remove was called.
+    // No add or remove determines the result. An initial member must still be present unless a remove was invoked.
     const isUntouched = !changes.some(({ isAdd, invoked }) => isAdd !== isInitial && invoked < to);
     if (!isInitial || !isUntouched || isShown) return undefined;
     return this.#culprit(read, undefined, `misses ${named}, which is an initial member`);
@@ -119,10 +119,10 @@ class SetReads<V extends string | number> {
 
 /**
  * Checks each read of a set against the adds and removes, like Jepsen's set checker. A read must include an element
- * whose add was acknowledged before its call, unless a remove may have followed. It must not include an element that
- * was never added, or whose remove was acknowledged, unless an add may have followed. An indeterminate change may
- * appear at any time after its call, or never. This is weaker than linearizability, and suits eventually consistent
- * sets.
+ * whose add was acknowledged before its invocation, unless a remove may have followed. It must not include an element
+ * that was never added, or whose remove was acknowledged, unless an add may have followed. An indeterminate change may
+ * appear at any time after its invocation, or never. This is weaker than linearizability, and suits eventually
+ * consistent sets.
  */
 export const checkSetInterval = <V extends string | number>(
   history: History<SetInput<V>, SetOutput<V>>,

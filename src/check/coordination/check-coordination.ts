@@ -6,7 +6,7 @@ import { checkLocks } from "./lock-checks.ts";
 import { type CoordinationRecord, recordsBy } from "./records.ts";
 import { checkWatches } from "./watch-checks.ts";
 
-/** The verdict on one guarantee. It is unknown if the history has nothing to check it on. */
+/** The verdict on one guarantee. It is unknown if the history contains no case to which the guarantee applies. */
 export interface CoordinationVerdict {
   readonly id: GuaranteeId;
   readonly title: string;

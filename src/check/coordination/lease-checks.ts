@@ -10,7 +10,7 @@ export const checkLeases = (records: readonly CoordinationRecord[], recordCase: 
   const revocationsOf = recordsBy(records, "lease revoked", ({ lease }) => lease);
   for (const [lease, all] of recordsBy(records, "lease seen", (read) => read.lease)) {
     const renewals = renewalsOf.get(lease) ?? [];
-    // Before a lease is known to exist, its absence means nothing.
+    // A read that finds no lease proves nothing until the lease is known to have been granted.
     const existedMs = earliest([...renewals, ...all.filter(({ alive }) => alive)].map(({ endMs }) => endMs));
     const reads = all.filter(({ alive, startMs }) => alive || startMs >= existedMs);
     const revokedMs = earliest((revocationsOf.get(lease) ?? []).map(({ startMs }) => startMs));

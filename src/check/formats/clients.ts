@@ -81,12 +81,12 @@ const noteOn = (ignored: readonly Candidate[]): readonly string[] => {
 };
 
 /**
- * Assigns process numbers in a history that records none. If calls and completions alternate, all belong to one
- * process. Otherwise each operation gets its own.
+ * Assigns process numbers if the history has none. If invocations and completions alternate, all operations belong to
+ * one process. Otherwise each operation gets its own process.
  */
 const unnamed = (source: SourceText, events: readonly HistoryEvent[]): ClientEvents => {
   if (events.some(({ call }) => call !== undefined)) {
-    // Each record holds a whole operation, so calls and completions are already paired.
+    // Each record holds a whole operation, so invocations and completions are already paired.
     const numbers = new Map(events.filter(({ type }) => type === "invoke").map((event, at) => [event, at]));
     const processes = events.map((event) => numbers.get(event.call ?? event)!);
     return { events, processes, names: new Map(), notes: [] };

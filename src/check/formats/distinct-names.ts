@@ -1,7 +1,6 @@
 /**
- * Keeps distinct values distinct when they are converted to strings. For example, EDN's `:a` and `"a"` would both
- * become "a". The first kind of value to produce a string keeps it unchanged; for any other kind, the string is
- * altered.
+ * Converts values to strings without collisions. For example, EDN's keyword `:a` and string `"a"` would both become
+ * "a". Whichever is converted first gets "a", and the other gets a modified string.
  */
 export class DistinctNames {
   readonly #kinds = new Map<string, string>();

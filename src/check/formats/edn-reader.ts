@@ -18,8 +18,8 @@ const words: { readonly [name: string]: boolean | null } = { true: true, false: 
 const functions: readonly string[] = ["append", "r", "w", "read", "write", "get", "put", "send", "poll"];
 
 /**
- * The event fields whose values the checkers compare. Only in these must different EDN values, such as `:a` and `"a"`,
- * stay different.
+ * The event fields whose values the checkers compare. In these fields, distinct EDN values such as `:a` and `"a"` must
+ * stay distinct after parsing.
  */
 const comparedFields: ReadonlySet<string> = new Set(["value", "key"]);
 

@@ -47,7 +47,7 @@ const isConcatenation = (
 export const assertMonotonicClients = (source: SourceText, events: readonly HistoryEvent[]): void => {
   const last = new Map<unknown, number>();
   for (const { client, atMs, isWhole, call, offset } of events) {
-    // Records of whole operations may appear in any order.
+    // If each record holds both the invocation and the completion, the records need not be sorted by time.
     if (client === undefined || atMs === undefined || isWhole === true || call !== undefined) continue;
     if (atMs < (last.get(client) ?? Number.NEGATIVE_INFINITY)) {
       throw source.error("time goes backwards within one client: expected its events in chronological order", offset);

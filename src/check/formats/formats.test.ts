@@ -39,7 +39,7 @@ describe("Porcupine's etcd logs", () => {
     "2 :fail :cas [4 2]",
   );
 
-  it("a failed compare-and-set is violated if the register held the expected value", () => {
+  it("a history is violated if a compare-and-set fails although the register holds the expected value", () => {
     expect(readHistory(stale).format).toBe("porcupine-etcd");
     expect(verdictOf(stale)).toMatchObject({
       verdict: "violated",
@@ -65,7 +65,7 @@ describe("Porcupine's etcd logs", () => {
     expect(verdictOf(late + log("1 :invoke :read nil", "1 :ok :read nil")).verdict).toBe("violated");
   });
 
-  it("errors give the position and what was expected", () => {
+  it("a parse error gives its position and says what was expected", () => {
     expect(errorOf(`${stale}INFO something else\n`)).toMatch(
       /^line 7, column 1: expected a line such as .* found "INFO/,
     );
@@ -88,7 +88,7 @@ describe("Porcupine's key-value histories", () => {
     kv(process, "ok", "get", "x", `"${value}"`),
   ];
 
-  it("the README example: concurrent reads hold, and a stale read is violated", () => {
+  it("during a put, overlapping gets may disagree, but a get of the old value after a get of the new one is a violation", () => {
     const put = (type: string, value: string): string => kv(0, type, "put", "x", `"${value}"`);
     const both = lines(
       put("invoke", "100"),
@@ -140,7 +140,7 @@ describe("Jepsen's and Knossos's EDN", () => {
     }
   });
 
-  it("a failed write has no effect, and an indeterminate one may have", () => {
+  it("a failed write has no effect, and an indeterminate write may or may not take effect", () => {
     const text = lines(...register);
     expect(verdictOf(text)).toMatchObject({ verdict: "holds", witness: [{ text: "write(2)" }, { text: "read → 2" }] });
     expect(verdictOf(text.replace("2N", "1")).verdict).toBe("violated");
@@ -161,7 +161,7 @@ describe("Jepsen's and Knossos's EDN", () => {
     expect(verdictOf(cas.replace("[7 2]}\n", "[7 1]}\n"))).toMatchObject({ verdict: "violated", culprit: { key: 7 } });
   });
 
-  it("errors give the position and what was expected", () => {
+  it("a parse error gives its position and says what was expected", () => {
     const open = "{:process 0, :type :invoke, :f :read, :value nil}";
     expect(errorOf(`[${open}`)).toMatch(/^line 1, column 51: expected "\]" at the end of the list, found the end/);
     expect(errorOf(`${open}\n{:process 0, :type :ok`)).toMatch(
@@ -208,7 +208,7 @@ describe("JSON lines", () => {
     }
   });
 
-  it("a client may continue after info, and large integers stay distinct", () => {
+  it("a client may continue after an info event, and integers above 2^53 stay distinct", () => {
     const text = lines(
       event(0, "invoke", "write", 1),
       event(0, "info", "write", null),
@@ -223,7 +223,7 @@ describe("JSON lines", () => {
     expect(verdictOf(text.replace("740992", "740993")).verdict).toBe("holds");
   });
 
-  it("weaker consistency models give their verdicts, or say that they do not apply", () => {
+  it("a stale read passes the sequential, causal and PRAM checks; unsupported histories are unknown or rejected", () => {
     // Process 1 reads a stale value.
     const stale = [
       event(0, "invoke", "write", 1),
@@ -246,7 +246,7 @@ describe("JSON lines", () => {
     expect(errorOf(cas, "cas-register", "causal")).toMatch(/^line 1, .*applies to reads and writes/);
   });
 
-  it("errors give the position and what was expected", () => {
+  it("a parse error gives its position and says what was expected", () => {
     const first = event(0, "invoke", "write", 1);
     expect(errorOf(`${first}\n{"process":0,"type":"ok"`)).toMatch(
       /^line 2, column 25: expected "," or "}", found the end/,
@@ -345,7 +345,7 @@ describe("Elle's transactions", () => {
     }
   });
 
-  it("list-append: last appends that were never read are tried in every order", () => {
+  it("list-append: if no read shows the final appends, the checker tries every order of them", () => {
     const parts = (values: readonly (readonly unknown[] | null)[]): readonly (readonly unknown[])[] => [
       ["r", "x", values[0] ?? null],
       ["append", "y", values[1]?.[0]],
@@ -381,7 +381,7 @@ describe("Elle's transactions", () => {
     });
   });
 
-  it("errors give the position and what was expected", () => {
+  it("a parse error gives its position and says what was expected", () => {
     const transactionErrorOf = (events: readonly object[], workload: "list-append" | "rw-register"): string => {
       try {
         checkRecordedTransactions(

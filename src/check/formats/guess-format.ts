@@ -9,13 +9,18 @@ const lead = /^(?:[\s,]|;[^\n]*(?:\n|$))*/;
 const isKeyValue = /:f\s+:(?:get|put|append)\b[^}]*:key\b/;
 const isEtcdLog = /^INFO\s+jepsen\.util\s+-\s+\S+\s+:\w+\s+:(?:read|write|cas)\b/;
 
-/** Matches lines that never occur in Porcupine's etcd logs: from other loggers, with keys, or with an error column. */
+/**
+ * Matches a line that rules out Porcupine's etcd format, because it comes from another logger, has a key, or has an
+ * error column.
+ */
 const isOtherLog =
   /^(?:INFO|WARN|ERROR)\s+(?!jepsen\.util\b)\S+\s+-|:invoke\s+:(?:(?:read|write)\s+\[|cas\s+\[\S+ \[)|\d\t:(?:info|fail)\t[^\t\n]+\t[^\t\n]+\t\S/m;
 
 /** The number of characters examined to detect a format. */
 const headLength = 2_000;
-/** Logs get a larger window, because they may start with many unrelated lines. */
+/**
+ * The number of characters examined to detect a log. It is larger because a log may start with many unrelated lines.
+ */
 const logHeadLength = 1_000_000;
 
 const ofMaps = (head: string, inner: string): HistoryFormat | undefined => {

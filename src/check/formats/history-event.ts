@@ -16,7 +16,7 @@ export interface HistoryEvent {
   readonly atMs: number | undefined;
   /** The event's offset in the text. */
   readonly offset: number;
-  /** Whether the recorder marked it as a final read, taken after the replicas converged. */
+  /** Whether the history marks this event as a final read, taken after the replicas converged. */
   readonly isFinal?: boolean;
   /** Set on an invocation if the history recorded it together with its completion, in a single record. */
   readonly isWhole?: boolean;

@@ -16,7 +16,8 @@ export class KeyNames {
   of(value: unknown): Key {
     if (typeof value === "number") return value;
     if (typeof value !== "string") return this.#names.of("composite", contentText(value));
-    // A string needs disambiguation only if it could be mistaken for the name of a value that is not a string.
+    // A string is kept as it is, unless it could be mistaken for the converted form of another value, such as "true" or
+    // "[1]".
     return /^[[{"]|^composite |^(?:true|false|null)$/.test(value) ? this.#names.of("text", value) : value;
   }
 }

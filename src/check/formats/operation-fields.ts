@@ -52,10 +52,13 @@ const known: ReadonlyMap<string, { readonly field: Field; readonly rank: number 
 
 const lookUp = (name: string) => known.get(name) ?? known.get(name.replace(/[_\s-]/g, "").toLowerCase());
 
-/** Whether a field holds the time of a call. */
+/** Whether a field holds the time of an invocation. */
 export const isStartField = (name: string): boolean => lookUp(name)?.field === "start";
 
-/** Maps outcome words to event types. An operation that ended in an error may still have taken effect. */
+/**
+ * Maps the words that histories use for outcomes to event types. An operation that ended in an error may still have
+ * taken effect.
+ */
 export const outcomes: ReadonlyMap<string, HistoryEvent["type"]> = new Map([
   ...["ok", "success", "succeeded", "true"].map((word) => [word, "ok"] as const),
   ...["fail", "failed"].map((word) => [word, "fail"] as const),

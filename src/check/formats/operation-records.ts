@@ -29,7 +29,7 @@ export const isOperationText = (text: string): boolean => {
 
 const int64Max = Number((1n << 63n) - 1n);
 
-/** Whether an operation never returned. Some recorders write 0, -1 or the largest int64 instead of null. */
+/** Whether an operation never completed. Some recorders write 0, -1 or the largest int64 instead of null. */
 const hasNoEnd = ({ start, end = null }: OperationFields): boolean =>
   end === null || Number(end) >= int64Max || ((end === 0 || end === -1) && Number(start) > end);
 
@@ -81,7 +81,7 @@ export const operationEvents = (
     const fields = fieldsOf(source, form);
     return etcdRequest(source, fields, form.offset) ?? operationOf(fields);
   });
-  // If clients write maps, then a map in a result is the value itself, not a result struct.
+  // If clients write maps as values, a map in a result is such a value. It must not be unpacked like `{Value, Ok}`.
   const writesMaps = operations.some(({ value }) => isMap(value));
   return operations.flatMap((operation, at) =>
     eventsOf(source, clock, writesMaps ? operation : withPlainOutput(operation), forms[at]!.offset),

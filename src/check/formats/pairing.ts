@@ -8,9 +8,15 @@ type Draft = { -readonly [Field in keyof RecordedOperation]: RecordedOperation[F
 
 /** The format-specific rules for matching invocations with completions. */
 export interface PairingRules {
-  /** Whether a process ends at `info`, as in Jepsen, where a crashed client continues under a new number. */
+  /**
+   * Whether an `info` completion is the last event of its process. This is so in Jepsen, where a crashed client
+   * continues under a new process number.
+   */
   readonly endsAtInfo: boolean;
-  /** Whether a completion may lack its invocation: if none are recorded, or the start of the log was cut off. */
+  /**
+   * Whether to accept a completion without an invocation. Some histories record no invocations, and some logs have lost
+   * their beginning.
+   */
   readonly mayLackCalls: boolean;
 }
 
@@ -39,7 +45,8 @@ class Pairing {
   }
 
   add(event: HistoryEvent, process: number, position: number): void {
-    // Keep time monotonic: recorders read the clock before they write, so adjacent timestamps may be out of order.
+    // Never let time go backwards. A client takes its timestamp before it logs the event, so adjacent timestamps may be
+    // out of order.
     this.#now = Math.max(this.#now, event.atMs ?? position);
     this.#start ??= this.#now;
     if (event.type === "invoke") this.#invoke(event, process, position);
@@ -135,7 +142,7 @@ class Pairing {
     operation.returnEvent = position;
   }
 
-  /** A completion may supply a key that its call omitted, but must not name a different one. */
+  /** A completion may supply a key that its invocation omitted, but must not name a different one. */
   #takeKey(operation: Draft, { key, offset }: HistoryEvent): void {
     operation.key ??= key;
     if (key === undefined || key === operation.key || contentText(key) === contentText(operation.key)) return;
@@ -150,7 +157,7 @@ class Pairing {
   }
 }
 
-/** Pairs events into operations, in call order, and counts the completions without a call. */
+/** Pairs events into operations, in invocation order, and counts the completions without an invocation. */
 export const pairedOperations = (
   source: SourceText,
   { events, processes, positions }: OrderedEvents,

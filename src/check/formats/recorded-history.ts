@@ -19,14 +19,14 @@ import { type SourceFile, SourceFiles, SourceText } from "./source-text.ts";
 export interface RecordedHistory {
   readonly format: HistoryFormat;
   readonly source: SourceText;
-  /** In call order. */
+  /** In invocation order. */
   readonly operations: readonly RecordedOperation[];
   /** The names of named clients, by their assigned process number. */
   readonly clients?: ReadonlyMap<number, string>;
   /** Notes for the user on how the text was interpreted, one sentence each. */
   readonly notes?: readonly string[];
   /**
-   * The number of completions without a recorded invocation. Each is assumed to have been called as early as possible.
+   * The number of completions without a recorded invocation. Each is assumed to have been invoked as early as possible.
    */
   readonly callsMissing?: number;
 }
@@ -93,7 +93,7 @@ const historyOf = (
 
 /**
  * Parses a recorded history, detecting its format unless one is given. Throws `HistoryFormatError` if the text is
- * malformed or truncated, if a completion cannot be matched, or if a process has two pending calls.
+ * malformed or truncated, if a completion cannot be matched, or if a process has two pending invocations.
  */
 export const readHistory = (
   text: string,

@@ -13,7 +13,7 @@ export interface RecordedOperation {
   /** In milliseconds. If the history has no timestamps, event positions are used instead. */
   readonly invokedAt: number;
   readonly returnedAt: number | undefined;
-  /** Event positions, which determine the order of calls and returns. */
+  /** The positions of the invocation and the completion among all events. They determine the real-time order. */
   readonly invokeEvent: number;
   readonly returnEvent: number | undefined;
   /** The offsets of the invocation and the completion in the text. */
@@ -21,6 +21,6 @@ export interface RecordedOperation {
   readonly returnOffset: number | undefined;
   /** The original process number, if the client continued under a new one after a crash. */
   readonly thread?: number;
-  /** Whether the recorder marked it as a final read, taken after the replicas converged. */
+  /** Whether the history marks this operation as a final read, taken after the replicas converged. */
   readonly isFinal?: boolean;
 }

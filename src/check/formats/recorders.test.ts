@@ -94,11 +94,11 @@ describe("the key of a completion", () => {
   const keyed = (events: readonly object[], ...keys: readonly unknown[]) =>
     events.map((event, at) => ({ ...event, key: keys[at] }));
 
-  it("is used if the call has none", () => {
+  it("is used if the invocation has no key", () => {
     expect(verdictOf(keyed([...call(0, "write", 1), ...call(0, "read", null)], null, "a", null, "b"))).toBe("holds");
   });
 
-  it("must match that of the call", () => {
+  it("must match the key of the invocation", () => {
     expect(() => verdictOf(keyed(call(0, "write", 1), "a", "b"))).toThrow(/has the key "a"/);
     expect(() => verdictOf(call(0, "read", [1, null], [2, null]))).toThrow(/expected the key 1/);
   });
@@ -175,11 +175,11 @@ describe("an indeterminate drain", () => {
     expect(verdictOf([...filled, ...lost, ...call(0, "drain", null, rest)])).toBe(verdict);
   });
 
-  it("removes nothing before its call", () => {
+  it("cannot remove an element before it is invoked", () => {
     expect(verdictOf([...filled, ...call(0, "dequeue", null, 2), ...lost])).toBe("violated");
   });
 
-  it("removes initial elements, of its own queue only", () => {
+  it("may remove the initial elements of its own queue, but not of another queue", () => {
     const drained = (key: number) => [
       ...call(1, "drain", [7, null], null, "info"),
       ...call(0, "drain", [key, null], [key, []]),

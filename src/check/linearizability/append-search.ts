@@ -2,7 +2,7 @@
  * A specialized search for a string register with reads, writes and appends, whose values may repeat. The general
  * search tries all k! orders of k concurrent appends. This one places a write or an append early only if the result is
  * a prefix of a value that some unplaced read returned. No order is missed: an operation that no read observes is
- * followed by a write before the next read. It can therefore wait until its return, and then either takes effect or
+ * followed by a write before the next read. It can therefore wait until its response, and then either takes effect or
  * counts as overwritten by a concurrent write.
  *
  * Benchmark: the rows "linearizability of c01 … c50" of `npm run bench -- checkers`.
@@ -20,8 +20,8 @@ interface Access {
   readonly text: string | null;
   readonly invoked: number;
   /**
-   * The rank (position among all calls and returns) by which the operation must take effect, or `never` if it is
-   * optional. Each `run` sets it anew.
+   * The rank (position among all invocations and responses) by which the operation must take effect, or `never` if it
+   * is optional. Each `run` sets it anew.
    */
   dueRank: number;
 }
@@ -46,7 +46,10 @@ const prefixOf = (id: number, length: number, reads: readonly Access[]): Prefix 
   others: undefined,
 });
 
-/** Stands for every string that is not a prefix of any read result. The search need not distinguish them. */
+/**
+ * A single node that stands for every string that is not a prefix of any read's result. The search need not tell such
+ * strings apart.
+ */
 const unreadValue: Prefix = prefixOf(0, 0, []);
 
 interface Configuration {
@@ -56,14 +59,14 @@ interface Configuration {
   /** True if `placed` is ordered just before the latest write, which overwrote it before any read could see it. */
   readonly isOverwritten: boolean;
   readonly value: Prefix;
-  /** The number of operations called so far. `pending` lists the called operations that are not in the order yet. */
+  /** The number of operations invoked so far. `pending` lists the invoked operations that are not in the order yet. */
   readonly called: number;
   readonly pending: readonly Access[];
-  /** The pending operation that returns first; `undefined` if all required operations are placed. */
+  /** The pending operation that completes first; `undefined` if all required operations are placed. */
   readonly urgent: Access | undefined;
   /**
-   * The rank just before which the latest write took effect. An operation called before this rank may be ordered ahead
-   * of that write, and so be overwritten by it.
+   * The latest write took effect just before this rank. An operation invoked earlier can still be ordered before that
+   * write, which then overwrites it.
    */
   readonly writtenAt: number;
   /** The number of moves already tried from this configuration. */
@@ -82,7 +85,7 @@ const keyOf = ({ value, pending, writtenAt }: Configuration): string => {
   return key;
 };
 
-/** Whether some read that is not in the order yet returned a string that starts with this prefix. */
+/** Whether this prefix starts the result of some read that has not been linearized yet. */
 const isReadLater = ({ reads }: Prefix, { pending, urgent }: Configuration): boolean => {
   for (let at = reads.length - 1; at >= 0; at--) {
     const read = reads[at]!;
@@ -151,14 +154,14 @@ export class AppendSearch {
 
   /**
    * Searches from the initial value. Returns `undefined` if it needs more than `stepsMax` steps.
-   * @param dueRankOf The rank of an operation's return, or `never` if the operation is optional.
+   * @param dueRankOf The rank of an operation's response, or `never` if the operation is optional.
    */
   run(dueRankOf: (member: number) => number, stepsMax: number): AppendOrder | undefined {
     for (const access of this.#accesses) access.dueRank = dueRankOf(access.member);
     this.#selected = this.#accesses.filter(({ kind, dueRank }) => kind !== "read" || dueRank !== never);
     this.steps = 0;
-    // The configurations that led to a dead end, grouped by their `called` count. Keys are costly to build, and the
-    // grouping lets the search skip the lookup for a count that has no dead ends yet.
+    // The configurations that led to a dead end, grouped by their `called` field. If a group is empty, the search can
+    // skip building the lookup key, which is costly.
     const failed: Set<string>[] = [];
     let best = this.#after(undefined, undefined, this.#initial, false);
     for (let here: Configuration | undefined = best; here !== undefined; ) {
@@ -208,8 +211,9 @@ export class AppendSearch {
   }
 
   /**
-   * Places the pending operation that returns first, assuming that no read sees its effect. If `isOverwritten`, it goes
-   * just before the latest write; otherwise it goes at the end of the order.
+   * Linearizes the pending operation with the earliest response, assuming that no read sees its effect. If
+   * `isOverwritten` is true, the operation goes just before the latest write. Otherwise it goes at the end of the
+   * order.
    */
   #placeUnobserved(here: Configuration, isOverwritten: boolean): Configuration | undefined {
     const urgent = here.urgent!;

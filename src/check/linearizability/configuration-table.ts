@@ -12,13 +12,13 @@ export class ConfigurationTable {
   readonly #width: number;
   #tuples: Int32Array;
   /**
-   * Links the entries that share a core into a list. Each element is the previous entry's number plus 1, or 0 at the
-   * end.
+   * Links entries that have the same hash key into a list. For each entry, it holds the previous entry's number plus 1,
+   * or 0 if there is none.
    */
   #siblings: Int32Array;
   /**
-   * Open-addressing hash table. A slot holds the number of the latest entry with a given core plus 1, or 0 if it is
-   * free.
+   * An open-addressing hash table with one slot per hash key. A slot holds the number of the key's latest entry plus 1,
+   * or 0 if it is free.
    */
   #slots: Int32Array;
   #cores = 0;
@@ -47,8 +47,8 @@ export class ConfigurationTable {
   }
 
   /**
-   * Adds a tuple and returns its entry number. Returns -1 instead if an entry has the same core and a subset of its
-   * bits.
+   * Adds a tuple and returns its entry number. Returns -1 instead if an existing entry has the same hash key, and its
+   * bit set is a subset of the tuple's.
    */
   add(tuple: Int32Array): number {
     const slot = this.#slotOf(this.#slots, tuple, 0);
@@ -83,7 +83,10 @@ export class ConfigurationTable {
     return true;
   }
 
-  /** Finds the slot for the tuple at `offset`: the slot of the entries with the same core, or else a free one. */
+  /**
+   * Finds the slot for the tuple at `offset`. This is the slot that already has the tuple's hash key, or else a free
+   * slot.
+   */
   #slotOf(slots: Int32Array, tuples: Int32Array, offset: number): number {
     const mask = slots.length - 1;
     let slot = this.#hash(tuples, offset) & mask;

@@ -14,7 +14,7 @@ import type { ZoneVerdict } from "./zones.ts";
  * Turns a failed linearizability search into a small counterexample. The operation that could not be linearized is
  * called the misfit, and a candidate counterexample is called a core.
  *
- * The first core holds all operations called before the misfit returned. If the zone algorithm (zones.ts) named
+ * The first core holds all operations invoked before the misfit returned. If the zone algorithm (zones.ts) named
  * conflicting operations, only those are kept. Otherwise a long prefix of the history is replaced by the few states
  * that it can lead to. Delta debugging (failing-core.ts) then shrinks what is left.
  */
@@ -24,14 +24,14 @@ export interface Culprit<State, Input, Output> {
   /** The key whose history is not linearizable, if the specification has keys. */
   readonly key?: string | number;
   /**
-   * The operations of the counterexample, in invocation order. They cannot be linearized up to the return of `misfit`
+   * The operations of the counterexample, in invocation order. They cannot be linearized up to the response of `misfit`
    * from any state in `before`, even if other operations of the history are added.
    */
   readonly operations: History<Input, Output>;
   /** True if shrinking ran to completion, so that no further operation can be removed without changing `before`. */
   readonly minimal: boolean;
   /**
-   * The possible states after all operations that returned before `beginsAt`. Operations pending at that time may take
+   * The possible states after all operations that completed before `beginsAt`. Operations pending at that time may take
    * effect earlier, later or never.
    */
   readonly before: readonly State[];
@@ -44,7 +44,8 @@ export interface Culprit<State, Input, Output> {
   /** A longest legal order of `operations`. It leads from the state `before` to the state `after`. */
   readonly best: { readonly before: State; readonly order: readonly Operation<Input, Output>[]; readonly after: State };
   /**
-   * A linearization of all operations (on this key) that returned before `misfit` did. Empty if none was found in time.
+   * A linearization of all operations (on this key) that completed before `misfit` did. Empty if none was found in
+   * time.
    */
   readonly longestPrefix: readonly Operation<Input, Output>[];
   /** A one-sentence description of the violation. */
@@ -69,29 +70,29 @@ export interface Violation<State, Input, Output> {
 }
 
 /**
- * A counterexample of up to this many operations keeps its beginning, because it is easier to follow from the initial
- * state.
+ * A counterexample of at most this many operations is shown from the initial state, which is easiest to follow. A
+ * longer one may have its beginning cut off.
  */
 const uncutMax = 24;
 /** The fraction of the budget that one shrinking attempt may use. */
 const attemptShare = 1 / 20;
 /**
- * A long counterexample is shortened by dropping its beginning. At most `beginningsMax` cut points are tried, each
- * `beginningFactor` times as far before the failing operation as the previous one.
+ * A long counterexample is shortened by cutting off its beginning. At most `beginningsMax` cut points are tried. Their
+ * distance from the failing operation grows by `beginningFactor` each time.
  */
 const beginningsMax = 4;
 const beginningFactor = 8;
 /**
- * A cut point is rejected if the object can be in more than this many states there, because the report would be
- * confusing.
+ * A counterexample's beginning is cut off only at a point where the object has at most this many possible states. More
+ * would make the report confusing.
  */
 const statesMax = 8;
 /** Used instead of `uncutMax` if `AppendSearch` found the violation. */
 const appendsUncutMax = 256;
 
 /**
- * Replays an order with `step` and returns the final state. The order was found using `specification.register`, so an
- * illegal step means that the specification contradicts itself.
+ * Replays an order with `specification.step` and returns the final state. The order is legal according to
+ * `specification.register`. If `step` rejects it, the specification contradicts itself.
  */
 export const stateAfter = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
@@ -115,7 +116,7 @@ class CulpritShrinker<State, Input, Output> {
   readonly #endRank: number;
   #stepsLeft: number;
   /**
-   * `AppendSearch` always starts from the initial state, so this is set only if the beginning of the history was kept.
+   * Unset once the beginning of the history is cut off, because `AppendSearch` can only start from the initial state.
    */
   #appends: AppendSearch | undefined;
 
@@ -166,7 +167,7 @@ class CulpritShrinker<State, Input, Output> {
   }
 
   /**
-   * The unshrunk counterexample: all operations called before the failing operation returned. Those still pending at
+   * The unshrunk counterexample: all operations invoked before the failing operation completed. Those still pending at
    * that point are optional.
    */
   #whole(): Core {
@@ -212,8 +213,8 @@ class CulpritShrinker<State, Input, Output> {
   }
 
   /**
-   * Checks a candidate counterexample with `AppendSearch`. Operations outside `core.required` count as optional, which
-   * is sound because shrinking removes only reads.
+   * Checks a candidate counterexample with `AppendSearch`. Operations outside `core.required` are treated as optional.
+   * This is sound, because shrinking removes only reads.
    */
   #searchAppends(core: Core): AppendOrder | undefined {
     if (this.#appends === undefined || this.#stepsLeft <= 0) return undefined;
@@ -254,7 +255,7 @@ class CulpritShrinker<State, Input, Output> {
   }
 
   /**
-   * Uses the zone algorithm to linearize a counterexample up to the moment just before the failing operation returns.
+   * Uses the zone algorithm to linearize a counterexample up to the moment just before the failing operation completes.
    */
   #bestByZones(core: Core): BestOrder | undefined {
     if (this.#failsByZones(core) !== true) return undefined;
@@ -271,8 +272,9 @@ class CulpritShrinker<State, Input, Output> {
   }
 
   /**
-   * Drops the beginning of a counterexample. It cuts at a call where the object has only a few possible states, and
-   * where the remaining operations fail from each of them. Returns `core` unchanged if it finds no such call.
+   * Cuts off the beginning of a counterexample at some invocation. The object must have only a few possible states at
+   * that point, and the remaining operations must fail from each of them. Returns `core` unchanged if no such point is
+   * found.
    */
   #withoutPrefix(core: Core): Core {
     const last = core.required.indexOf(this.#misfit);
@@ -285,9 +287,9 @@ class CulpritShrinker<State, Input, Output> {
   }
 
   /**
-   * Cuts a counterexample at the call of `first` and returns the later part, with the states possible at the cut as its
-   * start states. Operations pending at the cut become optional. Returns `undefined` if there are too many such states
-   * or the steps run out.
+   * Returns the part of a counterexample from the invocation of `first` onwards. Its start states are all states that
+   * the object can have at that point. Operations pending at that point become optional. Returns `undefined` if there
+   * are too many start states or the step budget runs out.
    */
   #suffixFrom({ starts, required, optional }: Core, first: number): Core | undefined {
     const { invoked, returned } = this.#violation.order;

@@ -42,8 +42,8 @@ const isCulprit = <S, I, O>(
     invokedAt: operation.invokedAt,
     ...(isOptional || operation.returnedAt === undefined ? {} : { returnedAt: operation.returnedAt }),
   });
-  // The history must still fail if every operation is optional that is outside the counterexample, or returns after the
-  // failing operation.
+  // The history must still fail after making two kinds of operation optional: those outside the counterexample, and
+  // those that complete after the failing operation.
   const all = history.map((operation) => wrap(operation, !operations.includes(operation) || !isEarly(operation)));
   return (
     before.every((state) => !hasLegalOrder(all, { ...wrapped, init: () => state }, inRealTime)) &&
@@ -169,7 +169,7 @@ describe("checkLinearizability agrees with brute force", () => {
     expect(seen.violated).toBeGreaterThan(runs / 4);
   });
 
-  it("a culprit that starts mid-history fails from each listed state, and no other state is possible", () => {
+  it("if a counterexample starts mid-history, it lists every possible start state and fails from each", () => {
     const seen = { late: 0, small: 0, several: 0, excluded: 0 };
     const runs = runsOf(200, 1_000);
     for (let seed = 1; seed <= runs; seed++) {
@@ -279,7 +279,7 @@ describe.each(["", null])("AppendSearch with the initial value %j", (initial) =>
     expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(runs / 10);
   });
 
-  it("stops at the same return as the general search, or finds a legal order", () => {
+  it("fails at the same operation as the general search, or finds a legal order", () => {
     const { register: _, ...general } = store;
     const seen = { holds: 0, violated: 0, unknown: 0 };
     const runs = runsOf(300, 5_000);

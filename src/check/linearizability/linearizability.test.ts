@@ -29,8 +29,9 @@ const violation = (history: History<RegisterInput<number>, number>) => {
 };
 
 describe("linearizability of known histories", () => {
-  it("quorum reads without write-back are not linearizable, as 3 operations show", () => {
-    // set(1) reached only replica A; get at {A, B} sees it, a later get at {B, C} does not.
+  it("quorum reads without write-back are not linearizable, and the counterexample has 3 operations", () => {
+    // The write of 1 reached only replica A. A read from replicas A and B sees it, but a later read from B and C does
+    // not.
     const history = [write(0, 1, 0), read(1, 1, 10, 20), read(2, 0, 30, 40)];
     const culprit = violation(history);
     expect(culprit.operations).toEqual(history);
@@ -76,7 +77,7 @@ describe("linearizability of known histories", () => {
     expect(checkLinearizability([cas(1, 1, false), cas(2, 2, false)], casRegister<number>(0)).verdict).toBe("violated");
   });
 
-  it("Porcupine's README example: concurrent reads hold, and a stale read is violated", () => {
+  it("during a write, overlapping reads may disagree, but reading the old value after the new one is a violation", () => {
     const legal = [write(0, 100, 0, 100), read(1, 100, 25, 75), read(2, 0, 30, 60)];
     expect(checkLinearizability(legal, register(0)).verdict).toBe("holds");
     const stale = [write(0, 200, 0, 100), read(1, 200, 10, 30), read(2, 0, 40, 90)];
@@ -102,7 +103,7 @@ describe("linearizability of known histories", () => {
     expect(run("yx")).toBe("violated");
   });
 
-  it("a stale read is violated, although it is sequentially consistent", () => {
+  it("a stale read violates linearizability, although it is sequentially consistent", () => {
     expect(violation([write(0, 1, 0, 10), read(1, 0, 20, 30)]).operations).toHaveLength(2);
   });
 });
@@ -129,7 +130,7 @@ describe("indeterminate operations", () => {
     expect(checkLinearizability(twoWrites, register(0)).verdict).toBe("holds");
   });
 
-  it("an indeterminate write cannot take effect before its call", () => {
+  it("an indeterminate write cannot take effect before its invocation", () => {
     expect(violation([read(1, 1, 0, 10), write(0, 1, 20)]).operations).toHaveLength(1);
   });
 
@@ -159,7 +160,7 @@ describe("equal timestamps", () => {
     expect(checkLinearizability([write(0, 1, 0, 10), read(0, 0, 10, 20)], register(0)).verdict).toBe("violated");
   });
 
-  it("are ordered by events if every call and response has one", () => {
+  it("are ordered by events if every invocation and response has one", () => {
     const builder = new HistoryBuilder<RegisterInput<number>, number>();
     builder.invoke(0, { kind: "write", value: 1 }, 5);
     builder.complete(0, undefined, 5);
@@ -195,7 +196,7 @@ describe("keys", () => {
     });
   });
 
-  it("the culprit names the key and leaves the others out", () => {
+  it("the counterexample names the violated key and contains no operations on other keys", () => {
     const result = checkLinearizability(
       [
         at(0, { kind: "put", key: "a", value: 1 }, 0),
@@ -209,7 +210,7 @@ describe("keys", () => {
     expect(result.verdict === "violated" && result.culprit.operations).toHaveLength(2);
   });
 
-  it("a hard key does not hide a violation on another key", () => {
+  it("a key that is too expensive to check does not hide a violation on another key", () => {
     // Any of the 2^40 subsets of these indeterminate appends may have taken effect.
     const hard = Array.from({ length: 40 }, (_, i) => ({
       process: 100 + i,

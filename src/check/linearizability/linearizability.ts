@@ -58,7 +58,8 @@ interface Part<State, Input, Output> {
   search: Linearization<State, Input, Output> | undefined;
   done: boolean;
   /**
-   * A violation found by the zone algorithm. Once it is set, the general search only looks for an earlier violation.
+   * A violation found by the zone algorithm. Once it is set, the general search only looks for a violation earlier in
+   * the history.
    */
   violation: RegisterViolation | undefined;
   /** Whether the specification's monitor has already run. */
@@ -70,8 +71,8 @@ interface Part<State, Input, Output> {
  */
 const smallPartMax = 8;
 /**
- * The specification's monitor runs at once on a part with at least this many operations. On a smaller part, it runs
- * only after the general search has spent `monitoredAfterSteps` steps.
+ * If a part has at least this many operations, the specification's monitor runs before the general search. Otherwise it
+ * runs only after the general search has spent `monitoredAfterSteps` steps.
  */
 const monitoredMin = 500;
 const monitoredAfterSteps = 50_000;
@@ -83,18 +84,21 @@ const windowedMin = 10_000;
  * algorithm.
  */
 const brieflySearchedMax = 256;
-/** The steps that `AppendSearch` may take per operation, in its short first attempt and in its second one. */
+/**
+ * The step budget of `AppendSearch`, per operation. It first runs with the `brief` budget, and may run again with the
+ * `thorough` one.
+ */
 const appendSteps = { brief: 16, thorough: 256 };
 const bytesPerAppendStep = 512;
 
 const firstTurnSteps = 1_000;
 const turnGrowth = 4;
-/** The step budget for finding a violation earlier than a known one. */
+/** Once a violation is known, the search may spend this many steps looking for one earlier in the history. */
 const earlierStepsMax = 200_000;
 const explainStepsMin = 200_000;
 /**
- * The most steps that one part may search before the next part gets its turn. The memory limit is checked only after
- * all parts have had a turn, so turns must stay short.
+ * The parts of a history are searched in turns of at most this many steps. The memory limit is checked only after all
+ * parts have had a turn, so turns must stay short.
  */
 const turnStepsMax = 262_144;
 
@@ -133,15 +137,16 @@ const partsOf = <State, Input, Output>(
 
 /**
  * Merges the linearizations of the parts into one for the whole history. Each operation is given a linearization point:
- * the latest call of any operation up to and including it in its part's order. That point lies between the operation's
- * own call and return, so sorting by it respects real-time order (locality: Herlihy and Wing 1990, theorem 1).
+ * the latest invocation of any operation up to and including it in its part's order. That point lies between the
+ * operation's own invocation and response, so sorting by it respects real-time order (locality: Herlihy and Wing 1990,
+ * theorem 1).
  */
 const mergedWitness = <Input, Output>(
   order: EndpointOrder<Input, Output>,
   witnesses: readonly (readonly number[])[],
 ): readonly Operation<Input, Output>[] => {
-  // A counting sort by linearization point. Operations are numbered in call order, so the latest call so far is simply
-  // the largest index so far.
+  // A counting sort by linearization point. Operations are numbered in invocation order, so the largest index so far
+  // identifies the latest invocation so far.
   const places: number[] = new Array(order.operations.length + 1).fill(0);
   const forEach = (visit: (point: number, operation: number) => void): void => {
     for (const witness of witnesses) {
@@ -229,8 +234,8 @@ class Check<State, Input, Output> {
     for (const member of order) {
       const { input, output } = operations[member]!;
       const after = this.#specification.step(state, input, output);
-      // If an operation declared read-only returns a different state object, leave the part to the general search. It
-      // compares states by content and reports a wrong `readOnly`.
+      // A read-only operation should return the same state object. If it does not, fall back to the general search,
+      // which compares states by content and throws if `readOnly` is wrong.
       const isReadOnly = readOnly?.(input, output) === true;
       if (after === illegal || (isReadOnly && after !== state)) return undefined;
       state = after;

@@ -10,7 +10,10 @@ import { Transitions } from "./transitions.ts";
  */
 const windowReturns = 2_000;
 const lookAhead = 200;
-/** Only the latest indeterminate operations carry over to the next window: most take effect soon or never. */
+/**
+ * At most this many indeterminate operations carry over to the next window. The oldest are dropped, because most such
+ * operations take effect soon or never.
+ */
 const indeterminateCarriedMax = 64;
 /** The step budget per operation. If a window exceeds it, the general search takes over. */
 const stepsPerOperation = 200;
@@ -77,8 +80,8 @@ export const linearizeByWindows = <State, Input, Output>(
 };
 
 /**
- * The operations that move on to the next window because they are not in the order yet. Of the indeterminate ones, only
- * the latest `indeterminateCarriedMax` are kept.
+ * The operations that are not linearized yet and so move on to the next window. Only the latest
+ * `indeterminateCarriedMax` indeterminate operations are included.
  */
 const carriedOver = (
   window: readonly number[],

@@ -9,9 +9,12 @@ export interface Selection {
   readonly start: number;
   /** Operation indices, in invocation order. */
   readonly members: readonly number[];
-  /** Operations that may take effect at any time after their call, or never. Their outputs must still match. */
+  /** Operations that may take effect at any time after their invocation, or never. Their outputs must still match. */
   readonly optional?: ReadonlySet<number>;
-  /** An operation also counts as optional if it returns after this rank (position among all calls and returns). */
+  /**
+   * An operation is also optional if its response comes after this rank (a position among all invocations and
+   * responses).
+   */
   readonly endRank?: number;
 }
 
@@ -20,7 +23,10 @@ export interface LongestLinearization {
   readonly order: readonly number[];
   /** The state after `order`. */
   readonly state: number;
-  /** The earliest-returning required operation that is missing from `order`; `undefined` if none is missing. */
+  /**
+   * Of the required operations missing from `order`, the one with the earliest response; `undefined` if none is
+   * missing.
+   */
   readonly misfit: number | undefined;
 }
 

@@ -55,23 +55,26 @@ export interface OrderConstraint {
 export const constraintWords = 2;
 
 /**
- * The search goes over the candidates for the next operation three times, most promising first (see `#belongsToPass`).
- * A cursor records how far it got, as `pass * passStride + position`.
+ * The search makes three passes over the candidates for the next operation, trying the most promising ones first (see
+ * `#belongsToPass`). Its place is stored as one number, the cursor: `pass * passStride + position`.
  */
 const lastPass = 2;
 const passStride = 0x2000_0000;
 
 /**
- * After this many steps without progress, the search sets the current branch aside and tries another. The number is low
- * so that this also happens on small histories.
+ * Initially, the search switches to another branch after this many steps without progress. The number is low so that
+ * small histories trigger a switch too.
  */
 const stallStepsMin = 8;
-/** Each time a branch is set aside, the steps allowed without progress grow by 1/64, and to at least this number. */
+/**
+ * Each time the search switches branches, its limit on steps without progress grows by 1/64. After the first switch,
+ * the limit is at least this number.
+ */
 const stallStepsAfterSuspension = 64;
 const stallGrowthShift = 6;
 /**
- * When the search jumps back, it undoes a multiple of this many operations. It is about the number of concurrent
- * operations in a busy history.
+ * When the search jumps back, it undoes a multiple of this many operations. The value is roughly the number of
+ * concurrent operations in a busy history.
  */
 const backjumpUnit = 32;
 
@@ -130,7 +133,9 @@ export class OrderSearch<State, Input, Output> {
    */
   #forced = -1;
   readonly #waiting: WaitingEntries;
-  /** The steps allowed without progress, and the step count at which the current branch is suspended. */
+  /**
+   * The number of steps allowed without progress, and the step count at which the search will switch to another branch.
+   */
   #stallSteps = stallStepsMin;
   #suspendAt = stallStepsMin;
   #goesBack = false;
@@ -184,7 +189,9 @@ export class OrderSearch<State, Input, Output> {
     return this.#table.bytes + 12 * this.#parents.length;
   }
 
-  /** The legal order that got furthest. Among equals, it is the one with the fewest optional operations. */
+  /**
+   * The legal order that got furthest through the history. Ties go to the order with the fewest optional operations.
+   */
   longest(): LongestOrder {
     const order: number[] = [];
     for (let entry = this.#longest; this.#parents[entry]! >= 0; entry = this.#parents[entry]!) {
@@ -303,8 +310,8 @@ export class OrderSearch<State, Input, Output> {
   }
 
   /**
-   * Continues from the queued configuration that got furthest. It tries that configuration's remaining required
-   * operations or, if there are none, its next optional one.
+   * Resumes the search at the queued configuration with the most progress. It tries the remaining required operations
+   * there or, if there are none, the next optional operation.
    */
   #resume(): void {
     if (this.#waiting.isEmpty) {
@@ -337,7 +344,10 @@ export class OrderSearch<State, Input, Output> {
     return ((this.#here[this.#optionalWords + (bit >> 5)]! >>> (bit & 31)) & 1) === 1;
   }
 
-  /** Applies an operation to entry `from`, whose configuration is `#here`, and moves to the result if it is new. */
+  /**
+   * Applies an operation to the current configuration (`#here`, stored as entry `from`). The search moves to the
+   * resulting configuration unless it has visited it before.
+   */
   #place(from: number, operation: number): void {
     this.#placements++;
     const state = this.#here[1]!;

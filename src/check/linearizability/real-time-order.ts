@@ -2,12 +2,13 @@ import { never } from "../endpoint-order.ts";
 import { constraintWords, type OrderConstraint } from "./order-search.ts";
 
 /**
- * The real-time constraint: if an operation returns before another is called, it must come first in the order (Herlihy
- * and Wing 1990).
+ * The real-time constraint: if an operation completes before another is invoked, it must come first in the order
+ * (Herlihy and Wing 1990).
  *
- * The set of operations already in the order is stored compactly. Take the earliest return whose operation is not in
- * the order yet. All operations that returned earlier are in the order, and all that were called later are not. A
- * configuration therefore stores only the index of that return, and one bit for each operation pending at that moment.
+ * The set of operations already in the order is stored compactly. Take the earliest response whose operation is not in
+ * the order yet. All operations that completed earlier are in the order, and all that were invoked later are not. A
+ * configuration therefore stores only the index of that response, and one bit for each operation pending at that
+ * moment.
  */
 export class RealTimeOrder implements OrderConstraint {
   readonly width: number;
@@ -17,14 +18,14 @@ export class RealTimeOrder implements OrderConstraint {
   readonly #returned: Int32Array;
   readonly #byReturn: Int32Array;
   readonly #bit: Int32Array;
-  /** The operations pending at the nth return are `#pending[#pendingFrom[n] … #pendingFrom[n + 1] - 1]`. */
+  /** The operations pending at the nth response are `#pending[#pendingFrom[n] … #pendingFrom[n + 1] - 1]`. */
   readonly #pending: Int32Array;
   readonly #pendingFrom: Int32Array;
 
   /**
    * @param action The action id of each operation, in invocation order.
-   * @param invoked The rank of each operation's call.
-   * @param returned The rank of each operation's return, or `never` if it is indeterminate.
+   * @param invoked The rank of each operation's invocation.
+   * @param returned The rank of each operation's response, or `never` if it is indeterminate.
    */
   constructor(action: Int32Array, invoked: Int32Array, returned: Int32Array) {
     this.#invoked = invoked;
@@ -56,7 +57,7 @@ export class RealTimeOrder implements OrderConstraint {
   place(configuration: Int32Array, operation: number): void {
     this.#flip(configuration, operation);
     let returns = configuration[0]!;
-    // Advance past the returns of placed operations, and clear their bits for reuse.
+    // Advance past each response whose operation is already in the order, and free that operation's bit for reuse.
     while (returns < this.goal && this.#isPlaced(configuration, this.#byReturn[returns]!)) {
       this.#flip(configuration, this.#byReturn[returns]!);
       returns++;
@@ -79,14 +80,14 @@ export class RealTimeOrder implements OrderConstraint {
     return this.#invoked[twin]! < now && this.#returned[twin]! >= now && !this.#isPlaced(configuration, twin);
   }
 
-  /** The required operation at index `returns` when sorted by return time; `undefined` past the end. */
+  /** The required operation with the nth response, where n is `returns`; `undefined` if there are not that many. */
   returning(returns: number): number | undefined {
     return this.#byReturn[returns];
   }
 
   /**
    * Whether an operation is already in the order. Bits are reused, so the answer is valid only if the operation is
-   * pending at the return that `configuration[0]` points to.
+   * pending at the response that `configuration[0]` points to.
    */
   #isPlaced(configuration: Int32Array, operation: number): boolean {
     const bit = this.#bit[operation]!;
@@ -126,7 +127,10 @@ const assignBits = (
   return { bit, width };
 };
 
-/** Lists the operations pending at each return: the returning one first, then the others in call order. */
+/**
+ * For each response, lists the operations pending at that moment. The completing operation comes first, and the rest
+ * follow in invocation order.
+ */
 const pendingAtReturns = (
   invoked: Int32Array,
   returned: Int32Array,
@@ -150,8 +154,8 @@ const pendingAtReturns = (
 };
 
 /**
- * For each operation, finds the previous one with the same input and output, or -1. The search tries that one first.
- * "Previous" means by return time among required operations, and by call time among indeterminate ones.
+ * For each operation, finds the previous operation with the same input and output, or -1. The search tries the previous
+ * operation first. Required operations are ordered by response for this purpose, and indeterminate ones by invocation.
  */
 const twins = (action: Int32Array, returned: Int32Array, inReturnOrder: Int32Array): Int32Array => {
   const twin = new Int32Array(action.length).fill(-1);

@@ -4,8 +4,8 @@ import type { Specification } from "../specifications/specification.ts";
 import { decideByZones, type ZoneVerdict } from "./zones.ts";
 
 /**
- * `violation` searches for the earliest violation. Its first `probesMax` checks stop just before the earliest one known
- * so far, which usually settles it. After that it uses binary search.
+ * `violation` looks for the earliest point at which the history fails. Its first `probesMax` attempts test the point
+ * just before the earliest known failure, which is usually enough. After that it uses binary search.
  */
 const probesMax = 4;
 
@@ -13,15 +13,15 @@ const readOnlyKinds: ReadonlySet<string> = new Set(["read", "differs", "nothing"
 
 /** A violation found by the zone algorithm. Operations are indices into the whole history. */
 export interface RegisterViolation {
-  /** The operation at whose return the history stops being linearizable. */
+  /** The history is no longer linearizable once this operation has completed. */
   readonly misfit: number;
   /**
-   * A linearization of the operations that returned before `misfit`. If `isFirst` is false, it omits failed
+   * A linearization of the operations that completed before `misfit`. If `isFirst` is false, it omits failed
    * compare-and-sets, or is empty.
    */
   readonly order: readonly number[];
   /**
-   * True if the history is known to be linearizable until `misfit` returns. If false, there may be an earlier
+   * True if the history is known to be linearizable until `misfit` completes. If false, there may be an earlier
    * violation.
    */
   readonly isFirst: boolean;
@@ -30,7 +30,7 @@ export interface RegisterViolation {
 }
 
 interface DecisionOptions {
-  /** Operations that may take effect at any time after their call, or never. */
+  /** Operations that may take effect at any time after their invocation, or never. */
   readonly optional?: ReadonlySet<number>;
   /** Ignores failed compare-and-sets. */
   readonly ignoresFailed?: boolean;
@@ -77,7 +77,7 @@ export class RegisterPart<Input, Output> {
     return new RegisterPart(order, members, accesses, register.initial);
   }
 
-  /** Checks the history up to `endRank`. Operations that return later are optional. */
+  /** Checks the history up to `endRank`. Operations that complete later are optional. */
   decide(endRank: number = never, { optional, ignoresFailed = false }: DecisionOptions = {}): ZoneVerdict {
     const { invoked, returned } = this.#order;
     const indices: number[] = [];
@@ -105,11 +105,13 @@ export class RegisterPart<Input, Output> {
     return verdict.kind === "violated" ? { kind: "violated", suspects: toHistoryIndices(verdict.suspects) } : verdict;
   }
 
-  /** Finds the earliest return at which the history is violated. Call it only if `decide` reported a violation. */
+  /**
+   * Finds the first response after which the history is not linearizable. Use it only if `decide` reported a violation.
+   */
   violation(): RegisterViolation {
     const { returned, byReturn } = this.#order;
     let found = this.#suspectsAt(never);
-    // The history is violated by the time the last conflicting operation returns. Search for an earlier violation,
+    // The history is violated by the time the last conflicting operation completes. Search for an earlier violation,
     // although there usually is none.
     let low = 0;
     let high = returned[this.#lastOf(found)]!;
@@ -134,7 +136,7 @@ export class RegisterPart<Input, Output> {
     return verdict.kind === "violated" ? verdict.suspects : [];
   }
 
-  /** The operation among `members` that returns last. */
+  /** The operation among `members` that completes last. */
   #lastOf(members: readonly number[]): number {
     const { returned } = this.#order;
     let last = -1;

@@ -5,12 +5,14 @@ import { Interner } from "./transitions.ts";
 /** The writes of one value. */
 interface Writes {
   readonly operations: number[];
-  /** The rank of the earliest call and of the latest return among these writes. */
+  /** The rank of the earliest invocation and of the latest response among these writes. */
   firstCall: number;
   lastReturn: number;
 }
 
-/** Finds, among the writes called after a given rank, the one that returns first. */
+/**
+ * An index of writes. Given a point in time, it finds the first write to complete among those invoked after that point.
+ */
 class ReturnsAfter {
   readonly #calls: readonly number[];
   readonly #earliest: readonly number[];
@@ -27,7 +29,7 @@ class ReturnsAfter {
     this.#returned = returned;
   }
 
-  /** A write that is called after `start` and returns before `end`, or -1. */
+  /** A write that is invoked after `start` and completes before `end`, or -1. */
   between(start: number, end: number): number {
     let [low, high] = [0, this.#calls.length];
     while (low < high) {
@@ -42,7 +44,7 @@ class ReturnsAfter {
 
 /**
  * A fast, incomplete test for registers whose values repeat. It looks for a read or successful compare-and-set that
- * observed an impossible value: either no write of that value had been called, or another write ran entirely between
+ * observed an impossible value: either no write of that value had been invoked, or another write ran entirely between
  * the last such write and the read. This takes O(n log n), where a search may take exponential time. Returns the
  * conflicting operations, or `undefined`. The history must not contain appends.
  */
@@ -72,7 +74,7 @@ export const staleRead = (operations: RegisterOperations, initial: unknown): rea
     if (returned[at] === never || (access.kind !== "read" && access.kind !== "update")) continue;
     const sameValue = writesOf(access.kind === "read" ? access.value : access.expected);
     if (sameValue.firstCall > returned[at]!) return [at];
-    // Ignore writes called after the read returned, because it cannot have observed them.
+    // Ignore writes invoked after the read returned, because it cannot have observed them.
     const other = others.between(lastReturnBefore(sameValue, operations, returned[at]!), invoked[at]!);
     if (other >= 0) return [at, other, ...sameValue.operations.filter((write) => invoked[write]! < returned[at]!)];
   }
@@ -80,12 +82,12 @@ export const staleRead = (operations: RegisterOperations, initial: unknown): rea
 };
 
 /**
- * If a value was written more often than this, `lastReturnBefore` saves time by returning an upper bound: the latest
- * return of any of its writes.
+ * `lastReturnBefore` scans the writes of a value only if there are at most this many. Otherwise it returns an upper
+ * bound: the latest response of any write of that value.
  */
 const scannedWritesMax = 16;
 
-/** The latest return among the writes of a value that were called before `rank`. */
+/** Among the writes of a value that were invoked before `rank`, the rank of the latest response. */
 const lastReturnBefore = (
   { operations, lastReturn }: Writes,
   { invoked, returned }: RegisterOperations,

@@ -4,7 +4,7 @@ import { Deadline } from "../deadline.ts";
 import { illegal, type Specification, SpecificationError } from "../specifications/specification.ts";
 
 /**
- * The work charged to the `Deadline` for each call of the specification's `step`, in addition to the size of the state.
+ * Each call to the specification's `step` costs this many `Deadline` ticks, plus an amount for the size of the state.
  */
 const ticksPerStep = 16;
 
@@ -37,7 +37,7 @@ const estimateSize = (value: unknown, depth = 3): number => {
 export class Interner<Value> {
   readonly #values: Value[] = [];
   readonly #hashes: number[] = [];
-  // Starts at 64 bytes, which is cheap to allocate: the explorer checks a tiny history for every new state.
+  // The table starts small (64 bytes), because the exhaustive search runs a great many checks on tiny histories.
   #slots = new Int32Array(16);
   #items = 0;
 

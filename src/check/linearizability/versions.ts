@@ -127,7 +127,8 @@ class VersionResolver {
   #parserFor(items: ReadonlyMap<unknown, number>, initial: unknown): AppendParser | undefined {
     const written = this.#accesses.flatMap((access) => (access.kind === "write" ? [access.value] : []));
     const context = { items, predecessors: this.#predecessors, known: (value: unknown) => this.#known(value) };
-    // The expected string of a compare-and-set may never have existed, so it is no evidence of append order.
+    // Appends mixed with compare-and-sets are not supported. The string that a compare-and-set expects may never have
+    // existed, so it says nothing about the order of appends.
     if (this.#accesses.some(({ kind }) => kind === "update" || kind === "differs")) this.isUnambiguous = false;
     if (Array.isArray(initial) && initial.length === 0 && written.length === 0) return new ListParser(context);
     const isText = (value: unknown): value is string => typeof value === "string" && value !== "";
@@ -152,7 +153,7 @@ class Predecessors {
   #reader = -1;
   #contradicted: readonly [version: number, versions: readonly number[]] | undefined;
 
-  /** Attributes the following calls of `record` to this operation. */
+  /** Sets the read operation that later `record` calls take their versions from. */
   setReader(reader: number): void {
     this.#reader = reader;
     this.#contradicted = undefined;
@@ -178,8 +179,8 @@ class Predecessors {
   }
 
   /**
-   * Explains why `record` returned false. Returns the earlier read that saw a different order, and the writes that
-   * either read observed.
+   * After `record` has returned false, lists the conflicting operations: the earlier read that saw a different order,
+   * and the writes that either of the two reads observed.
    */
   contradicting(writers: readonly number[]): readonly number[] {
     if (this.#contradicted === undefined) return [];
@@ -237,7 +238,10 @@ class StringParser implements AppendParser {
   readonly #writtenLengths: ReadonlySet<number>;
   /** The version of the empty string. */
   readonly #empty: number;
-  /** Recently parsed strings. Each has exactly one parse, so parsing can stop at such a prefix. */
+  /**
+   * Recently parsed strings. Each can be split in only one way, so a string that starts with one of them needs only its
+   * remainder parsed.
+   */
   readonly #recent: { readonly text: string; readonly version: number }[] = [];
 
   constructor(context: ParserContext, initial: string | null, written: readonly string[]) {

@@ -53,7 +53,9 @@ const compare = <S, I, O>(
   return seen;
 };
 
-/** Whether the operations have no legal order if those that return after `end` are indeterminate. */
+/**
+ * Whether the history is not linearizable at time `end`. Operations that complete later are treated as indeterminate.
+ */
 const fails = <S, I, O>(operations: History<I, O>, end: number, specification: Specification<S, I, O>): boolean =>
   !hasLegalOrder(
     operations.map((operation) => {

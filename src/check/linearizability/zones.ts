@@ -8,9 +8,9 @@ import { initialVersion, noVersion, type Versions, versionsOf } from "./versions
  * write is directly followed by the reads of its value. This file extends such groups to chains: sequences of versions
  * in which each directly replaces the previous one, through compare-and-set or append.
  *
- * A chain's zone is the interval between the first return and the last call of its operations. If the return comes
- * first, the zone is called forward: the chain occupies the register for the whole interval. Otherwise it is called
- * backward: the whole chain can take effect at any one point of the interval.
+ * A chain's zone is the interval between the first response and the last invocation of its operations. If the response
+ * comes first, the zone is called forward: the chain occupies the register for the whole interval. Otherwise it is
+ * called backward: the whole chain can take effect at any one point of the interval.
  *
  * The history is linearizable if and only if each chain's order agrees with real time, no two forward zones overlap,
  * and no backward zone lies inside a forward one. Failed compare-and-sets are inserted afterwards; if one does not fit,
@@ -46,8 +46,8 @@ interface Chain {
   /** The writes and reads of its versions, in linearization order. */
   readonly operations: readonly number[];
   /**
-   * The ranks of the earliest return and the latest call in the chain. `first` is the operation with that return, and
-   * `last` the operation with that call.
+   * `first` is the chain's operation with the earliest response, and `firstReturn` is the rank of that response. `last`
+   * is the operation with the latest invocation, and `lastCall` is the rank of that invocation.
    */
   readonly firstReturn: number;
   readonly lastCall: number;
@@ -116,7 +116,8 @@ class Zones {
   }
 
   /**
-   * Extends a set of conflicting operations: for each indeterminate one, adds the operations that prove it took effect.
+   * Completes a set of conflicting operations. For each indeterminate operation in the set, it adds the operations that
+   * prove that it took effect.
    */
   #withDependents(suspects: readonly number[]): readonly number[] {
     const all = new Set<number>();
@@ -178,10 +179,7 @@ class Zones {
     return chains;
   }
 
-  /**
-   * A version that no chain reaches must lie on a cycle of versions that replace each other. Returns the operations
-   * that wrote such versions.
-   */
+  /** Returns the writers of the versions that belong to no chain. Such versions must replace each other in a cycle. */
   #cycle(chains: readonly Chain[]): readonly number[] {
     const { writers } = this.#versions;
     const chained = new Set(chains.flatMap((chain) => chain.versions));
@@ -213,8 +211,8 @@ class Zones {
   }
 
   /**
-   * Throws a `Contradiction` for conflicting `operations`. As evidence, it adds the writes of the versions that lie
-   * between them in each of the given `chains`.
+   * Throws a `Contradiction` for `operations`. If two of them belong to one of `chains`, the writes between them in
+   * that chain are included as evidence.
    */
   #contradict(operations: readonly number[], ...chains: readonly (readonly number[])[]): never {
     const evidence = new Set(operations.filter((at) => at >= 0));
@@ -249,8 +247,8 @@ class Zones {
   }
 
   /**
-   * Finds a read that shows what an append was appended to. Any read of its version, or of a later version in the same
-   * chain, does so. Returns an empty list if the version is not an append or there is no such read.
+   * Finds a read that reveals the value to which `version` was appended. Any read of `version`, or of a later version
+   * in its chain, will do. Returns an empty list if no append created `version`, or if there is no such read.
    */
   #revealingRead(version: number): readonly number[] {
     const writer = this.#versions.writers[version]!;
@@ -303,8 +301,7 @@ class Zones {
 }
 
 /**
- * Binary search for the last chain in `forward` whose first return is before `rank`. The list is sorted by first
- * return.
+ * Finds the last chain in `forward` whose `firstReturn` is before `rank`. `forward` must be sorted by `firstReturn`.
  */
 const lastBefore = (forward: readonly Chain[], rank: number): Chain | undefined => {
   let [low, high] = [0, forward.length];
@@ -318,7 +315,7 @@ const lastBefore = (forward: readonly Chain[], rank: number): Chain | undefined 
 
 /**
  * Collects a linearization point for each operation. Points are ranks multiplied by 4, which leaves room for points
- * between two consecutive calls or returns.
+ * between two consecutive invocations or responses.
  */
 class Placement {
   readonly #operations: RegisterOperations;
@@ -344,7 +341,7 @@ class Placement {
     }
   }
 
-  /** Places the whole chain just after the rank `call`. */
+  /** Linearizes all operations of a chain at one point, just after the rank `call`. */
   addBackward({ operations }: Chain, call: number): void {
     this.#group++;
     for (const at of operations) this.#add(at, 4 * call + 2);
@@ -360,9 +357,9 @@ class Placement {
   }
 
   /**
-   * Returns the order with the failed compare-and-sets inserted. Each goes right after its call. If the register holds
-   * the expected value at that moment, it could not have failed, so it goes after the next write instead. Returns
-   * `undefined` if there is no such write before it returns.
+   * Returns the order with the failed compare-and-sets inserted. Each is normally placed right after its invocation. If
+   * the register holds the expected value at that moment, the compare-and-set is placed after the next write instead.
+   * Returns `undefined` if no write occurs before its response.
    */
   orderWith(
     failed: readonly number[],

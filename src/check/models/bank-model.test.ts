@@ -57,7 +57,7 @@ it.each([[undefined], [[0, 0, 0]]])(
   },
 );
 
-it("a bank with a hundred indeterminate transfers is decided in linearly many steps", () => {
+it("a bank history with a hundred indeterminate transfers is decided in a linear number of steps", () => {
   const found = checkLinearizability(historyOf(1, 4_000, 1e6), bankModel.specification(undefined), { stepsMax: 8_000 });
   expect(found.verdict).toBe("holds");
 });

@@ -41,8 +41,8 @@ export const broadcastModel: HistoryModel<unknown, SetInput<string | number>, Se
 };
 
 /**
- * The owner of a lock is the call's argument, or else the client. A client without a name is identified by its thread
- * if known, because its process number changes after a crash.
+ * The lock owner that an operation acts for: its argument if it has one, and otherwise its client. An unnamed client is
+ * identified by its Jepsen thread if possible, because its process number changes after a crash.
  */
 const ownerOf = (call: RecordedCall): string | number =>
   call.argument === null ? (call.client ?? call.operation.thread ?? call.process) : call.scalar();

@@ -102,7 +102,10 @@ const describeDefault = ({ f, key, value }: RecordedInput, output: unknown): str
   return `${f}(${words.join(", ")})${output === undefined ? "" : ` → ${describe(output)}`}`;
 };
 
-/** Builds a model from a custom specification. If it throws, the check fails with the line of the operation. */
+/**
+ * Builds a model from a custom specification. If the specification throws, the error names the line of the operation
+ * that caused it.
+ */
 export const ownModel = (history: RecordedHistory, specification: RecordedSpecification): HistoryModel => {
   const guard = new SpecificationGuard(history, specification);
   return {

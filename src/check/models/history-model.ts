@@ -8,8 +8,8 @@ export interface Translated<Input, Output> {
   readonly input: Input;
   readonly output: Output | undefined;
   /**
-   * Set if one recorded operation stands for several, as a drain does for its dequeues. `input` and `output` then
-   * repeat the first part.
+   * Set if one recorded operation expands to several, such as a queue drain to its dequeues. `input` and `output` are
+   * then those of the first part.
    */
   readonly parts?: readonly Translated<Input, Output>[];
 }
@@ -33,7 +33,8 @@ export interface HistoryModel<State = unknown, Input = unknown, Output = unknown
   /** The default consistency model to check. If absent, it is `linearizable`. */
   readonly usual?: "linearizable" | "interval" | "final-interval" | "log";
   /**
-   * Returns a reason if these operations could not reveal a violation whatever their results, and otherwise undefined.
+   * Detects histories that would pass whatever their results were. Returns an explanation for such a history, and
+   * otherwise undefined.
    */
   readonly whyUndecided?: (operations: readonly RecordedOperation[], initial: unknown) => string | undefined;
   /** Rewrites the operations before translation, for models in which an operation's meaning depends on the others. */

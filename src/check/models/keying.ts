@@ -54,8 +54,8 @@ const keyedMonitor = ({ decide, replay }: Monitor<unknown, unknown>): Monitor<Ke
 });
 
 /**
- * Turns the specification of one object into one with a separate object per key. If keys are checked separately
- * (`isLocal`), the state is that of a single object; otherwise it is a map of all of them.
+ * Extends a single-object specification to one object per key. If `isLocal` is true, each key is checked separately, so
+ * the state is still that of one object. Otherwise the state maps each key to its object's state.
  */
 const keyedSpecification = (single: AnySpecification, isLocal: boolean): AnySpecification => {
   const { register, readOnly, describe, monitor, elementOf } = single;

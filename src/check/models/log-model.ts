@@ -39,8 +39,8 @@ export const logAccessOf = ({ outcome, argument, result }: RecordedOperation): L
   const sent: LogRecord[] = [];
   const polled = new Map<string, LogRecord[]>();
   for (const [kind, ...rest] of partsOf(isOk ? result : argument)) {
-    // An invocation does not know its offset yet. A pair in an invocation is therefore the value itself, not `[offset
-    // value]`.
+    // The offset of a record is unknown when the send is invoked. A pair in an invocation is therefore the value
+    // itself, not `[offset value]`.
     if (kind === "send") {
       sent.push(
         isOk

@@ -16,8 +16,9 @@ const growthOf = ({ name = "", outcome, result }: RecordedOperation, hasPairs: b
 };
 
 /**
- * An indeterminate drain may remove any number of elements at any time after its call. To model that, the first such
- * drain of each queue is repeated once per element that no client received; each copy acts as one optional dequeue.
+ * A drain dequeues until the queue is empty, so an indeterminate drain may remove any number of elements. To model
+ * this, each queue's first indeterminate drain is copied once per element that no client received. Each copy acts as
+ * one optional dequeue.
  */
 export const withPendingDrains = (history: RecordedHistory, initialLength: number): readonly RecordedOperation[] => {
   const { operations } = history;

@@ -96,7 +96,10 @@ export class RecordedCall {
     return argument;
   }
 
-  /** The boolean result, if the completion gives one instead of repeating the argument. */
+  /**
+   * The boolean result of the operation. Undefined if the completion has none, for example because it only echoes the
+   * argument.
+   */
   get agreed(): boolean | undefined {
     const { result, argument } = this;
     return typeof result === "boolean" && typeof argument !== "boolean" ? result : undefined;

@@ -22,17 +22,20 @@ describe("availability", () => {
     expect(digits(allDown, 1)).toBe("1e-10");
   });
 
-  it.each([3, 5])("n = %i: ten million draws agree within 5 %% on figures of 10⁻⁴ and above", (n) => {
-    const exact = unavailability(n, p);
-    const drawn = estimateUnavailability(n, p, draws, 1);
-    let compared = 0;
-    for (const figure of ["anyDown", "majorityDown", "allDown"] as const) {
-      if (exact[figure] < 1e-4) continue;
-      compared++;
-      expect(Math.abs(drawn[figure] / exact[figure] - 1)).toBeLessThan(0.05);
-    }
-    expect(compared).toBe(n === 3 ? 2 : 1);
-  });
+  it.each([3, 5])(
+    "n = %i: an estimate from ten million samples is within 5 %% for probabilities of at least 10⁻⁴",
+    (n) => {
+      const exact = unavailability(n, p);
+      const drawn = estimateUnavailability(n, p, draws, 1);
+      let compared = 0;
+      for (const figure of ["anyDown", "majorityDown", "allDown"] as const) {
+        if (exact[figure] < 1e-4) continue;
+        compared++;
+        expect(Math.abs(drawn[figure] / exact[figure] - 1)).toBeLessThan(0.05);
+      }
+      expect(compared).toBe(n === 3 ? 2 : 1);
+    },
+  );
 
   it("the probabilities of 0 to n failures sum to one", () => {
     for (const n of [1, 2, 3, 5, 7, 20]) {

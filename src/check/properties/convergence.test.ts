@@ -37,7 +37,7 @@ describe("SEC1: replicas that delivered the same updates have equal states", () 
     expect(checkConvergence(seen).verdict).toBe("violated");
   });
 
-  it("is unknown without two equal update sets, and accepts a custom equality", () => {
+  it("is unknown if no two replicas delivered the same updates, and accepts a custom equality function", () => {
     const seen = [
       { replica: 0, delivered: ["a"], state: 1 },
       { replica: 1, delivered: ["b"], state: 2 },

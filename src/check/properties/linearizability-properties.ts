@@ -49,8 +49,8 @@ const historyOf = <Input, Output>(steps: readonly Step<Input, Output>[]): Histor
 };
 
 /**
- * Sorts each run of consecutive calls, and each run of consecutive responses, by process. This preserves the real-time
- * order of operations, and lets the exhaustive search merge equivalent histories.
+ * Sorts consecutive invocations by process, and likewise consecutive responses. The real-time order of the operations
+ * stays the same, and the exhaustive search can then merge equivalent histories.
  */
 const canonicalSteps = <Input, Output>(steps: readonly Step<Input, Output>[]): Step<Input, Output>[] => {
   // Steps are recorded in event order, so these ids are ascending.
@@ -79,8 +79,8 @@ type CheckResult =
     };
 
 /**
- * A safety property that runs `check` on the history of a port at the end of a run. Each response counts as one checked
- * case, unless `countsCases` says that the checker counts them itself.
+ * A safety property that runs `check` on the history of a port at the end of a run. By default, each response counts as
+ * one checked case. If `countsCases` is set, the number comes from `check` instead.
  */
 export const historyProperty = <Input, Output>(
   { countsCases = false, ...about }: Pick<AnyProperty, "id" | "name" | "text"> & { readonly countsCases?: boolean },

@@ -4,7 +4,7 @@ import { processNames, withNames } from "./process-names.ts";
 const names = ["id1", "id2", "id3"];
 
 describe("withNames", () => {
-  it("replaces placeholders and leaves the rest of such a message unchanged", () => {
+  it("in a message with placeholders, replaces only the placeholders", () => {
     expect(withNames(`${processNames(0, 1, 2)} hear of no leader`, names)).toBe("id1, id2, id3 hear of no leader");
     expect(withNames(`process 2 and ${processNames(0)}`, names)).toBe("process 2 and id1");
   });

@@ -12,7 +12,10 @@ export const processNames = (...nodes: readonly NodeId[]): string => `${begin}${
 const placeholder = /\uE000([\d,]*)\uE001/g;
 const processPhrase = /\b([Pp]rocess) (\d+)\b(?!(?:,| and|, and) \d)/g;
 
-/** Yields "process p2", but "client 2": a name with a space already says what kind of process it is. */
+/**
+ * Puts `word` before a name, as in "process p2". A name with a space, such as "client 2", already says what it is and
+ * stays unchanged.
+ */
 const described = (word: string, name: string): string => (name.includes(" ") ? name : `${word} ${name}`);
 
 /**

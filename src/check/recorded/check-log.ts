@@ -25,7 +25,7 @@ const listAt = (lists: Map<string, Observation[]>, value: string): Observation[]
 /** The observations of one log: the sends of each value, and the record at each offset. */
 class Log {
   readonly #key: string;
-  /** The sends of each value, in call order. */
+  /** The sends of each value, in invocation order. */
   readonly #sends = new Map<string, Observation[]>();
   /** For each value, the number of its sends that did not fail. */
   readonly #copiesMax = new Map<string, number>();
@@ -104,7 +104,7 @@ class Log {
     return undefined;
   }
 
-  /** Checks that a polled value has a send that did not fail and was called before the poll returned. */
+  /** Checks that a polled value has a send that did not fail and was invoked before the poll completed. */
   #origin({ record: { value }, operation }: Observation): LogViolation | undefined {
     const sends = this.#sends.get(value);
     if (sends === undefined) return this.#violation(`a poll shows ${value}, which no client sent`, operation);
@@ -116,7 +116,9 @@ class Log {
     return this.#violation(`a poll shows ${value} before it was sent`, operation, send.operation);
   }
 
-  /** Checks that an offset holds one value, and that a value has no more offsets than sends. */
+  /**
+   * Checks that each offset holds only one value, and that a value appears in the log no more often than it was sent.
+   */
   #place(observation: Observation): LogViolation | undefined {
     const { offset, value } = observation.record;
     if (offset === undefined) return undefined;
@@ -150,7 +152,7 @@ const losesPosition = ({ name, outcome }: RecordedOperation): boolean =>
   name === "assign" || name === "crash" || (outcome !== "ok" && name !== "send");
 
 /**
- * The progress of one consumer. `last` holds, for each log, the last offset it received and the value of
+ * The progress of one consumer. For each log, `last` holds the last offset that the consumer received, and the value of
  * `indeterminatePolls` at that time.
  */
 interface Consumer {

@@ -184,7 +184,10 @@ const session =
 const isCompletedRead = ({ input, returnedAt, output }: Operation<unknown, unknown>): boolean =>
   !isUpdate(input) && returnedAt !== undefined && output !== undefined;
 
-/** Selects the final reads: those marked as final or, if none is, each client's last read after all updates. */
+/**
+ * Returns a test for final reads. If the history marks some reads as final, it uses the marks. Otherwise a read is
+ * final if it is its client's last and comes after all updates.
+ */
 const isFinal = (operations: Operations): ((read: Operation<unknown, unknown>) => boolean) => {
   const isMarked = (read: Operation<unknown, unknown>): boolean => recordOf(read).isFinal === true;
   if (operations.some(isMarked)) return isMarked;
@@ -192,7 +195,8 @@ const isFinal = (operations: Operations): ((read: Operation<unknown, unknown>) =
   for (const { input, invokeEvent = 0, returnEvent } of operations)
     if (isUpdate(input)) last = Math.max(last, returnEvent ?? invokeEvent);
   const clientOf = (read: Operation<unknown, unknown>): number => recordOf(read).thread ?? read.process;
-  // Keep the last read per client and input. A `contains` is thus replaced only by a later one for the same element.
+  // Keep each client's last read of each input. For example, `contains(1)` is superseded by a later `contains(1)`, but
+  // not by `contains(2)`.
   const groupOf = (read: Operation<unknown, unknown>): string => JSON.stringify([clientOf(read), read.input]);
   const late = operations.filter((read) => isCompletedRead(read) && (read.invokeEvent ?? 0) > last);
   const finals = new Set<Operation<unknown, unknown>>(new Map(late.map((read) => [groupOf(read), read])).values());
@@ -303,7 +307,10 @@ const checkEachKey = (history: RecordedHistory, model: HistoryModel, check: Reco
   return unknown ?? { verdict: "holds" };
 };
 
-/** In Porcupine's histories, keys start as "". A Jepsen history can look the same, but its reads return nil instead. */
+/**
+ * In Porcupine's key-value histories, every key starts as "". A Jepsen history can have the same format, and is
+ * recognized by reads that return nil.
+ */
 const defaultInitial = ({ format, operations }: RecordedHistory): "" | undefined => {
   if (format !== "porcupine-kv") return undefined;
   const isRead = (value: unknown): boolean =>

@@ -132,8 +132,8 @@ const databasesOf = (history: RecordedHistory): ReadonlyMap<unknown, RecordedHis
 };
 
 /**
- * Checks a recorded history of transactions against a consistency model. Transactions are reported as T0, T1 … in call
- * order. Throws `HistoryFormatError` if an operation is not a transaction of the workload.
+ * Checks a recorded history of transactions against a consistency model. Transactions are reported as T0, T1 … in
+ * invocation order. Throws `HistoryFormatError` if an operation is not a transaction of the workload.
  */
 export const checkRecordedTransactions = (
   history: RecordedHistory,

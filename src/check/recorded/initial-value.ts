@@ -5,8 +5,8 @@ import type { Transaction } from "../transactions/transaction.ts";
 import type { TransactionPart, TransactionWorkload } from "./transaction-history.ts";
 
 /**
- * If a read lacks the key's initial value, its result is replaced by this text. No transaction writes it, so the
- * checker reports the read as an anomaly.
+ * Replaces the result of a read that should show the key's initial value but does not. No transaction writes this text,
+ * so the checker reports the read as an anomaly.
  */
 const impossible = "nothing, though there is an initial value";
 

@@ -14,7 +14,7 @@ export interface ToldOperation {
   readonly invokedAt: number;
   /** Absent if the operation is indeterminate. */
   readonly returnedAt?: number;
-  /** Event positions, which determine the order of calls and returns. */
+  /** The positions of the invocation and the completion among all events. They determine the real-time order. */
   readonly invokeEvent: number;
   readonly returnEvent?: number;
   /** The line numbers of the invocation and the completion. */
@@ -104,7 +104,8 @@ export const reportOperation = (
     const returnLine = source.position(returnOffset).line;
     return { process, text, key, invokedAt, returnedAt, invokeEvent, returnEvent, line, returnLine };
   }
-  // Avoid conditional spreads: a witness lists every operation, and they would take longer than the search itself.
+  // Assign optional fields one by one. On a long witness, conditional object spreads would take longer than the search
+  // itself.
   const reported: { -readonly [Field in keyof ToldOperation]?: ToldOperation[Field] } = { process };
   if (client !== undefined) reported.client = client;
   reported.text = text;

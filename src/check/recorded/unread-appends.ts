@@ -5,7 +5,10 @@ import type { TransactionPart } from "./transaction-history.ts";
 
 type Transactions = readonly Transaction<TransactionPart>[];
 
-/** The orders of unread appends are tried only if their number times the number of transactions is at most this. */
+/**
+ * The work limit for trying every order of the appends that were never read. Work is the number of orders times the
+ * number of transactions.
+ */
 const workMax = 200_000;
 
 interface List {
@@ -34,8 +37,8 @@ const listsOf = (transactions: Transactions, initial: readonly unknown[]): Reado
   const seen = new Map([...lists].map(([key, { read }]) => [key, new Set(read)]));
   const isRead = ({ kind, key, value }: TransactionPart): boolean =>
     kind === "append" && seen.get(key)?.has(value) === true;
-  // If an append of an indeterminate transaction was read, that transaction committed. Its appends are missing from
-  // `appended`, so give up.
+  // If a read shows an append of an indeterminate transaction, that transaction committed. `appended` lacks its
+  // appends, so this method cannot decide the history.
   return transactions.some(({ status, operations }) => status === "info" && operations.some(isRead))
     ? undefined
     : lists;

@@ -20,9 +20,9 @@ const withInstantCalls = (history: RecordedHistory): RecordedHistory => ({
 });
 
 /**
- * Checks a history in which some invocations were not recorded. Each is first assumed to have happened as early as
- * possible. If that passes, the check is repeated with each as late as possible. If that fails, the verdict depends on
- * the missing times and is unknown.
+ * Checks a history in which some invocations were not recorded. The first check assumes that they happened as early as
+ * possible. If the history holds, a second check assumes that they happened as late as possible. If the two checks
+ * disagree, the verdict is unknown.
  */
 export const withMissingCalls = (
   history: RecordedHistory,

@@ -383,7 +383,7 @@ describe("records of whole operations", () => {
 });
 
 describe("incomplete events", () => {
-  it("violations are still found without invocations or without processes", () => {
+  it("a violation is found even if the history records no invocations or no process ids", () => {
     const own = edn(["txn", "[[:append 1 1] [:append 1 2]]"], ["txn", "[[:r 1 nil]]", "[[:r 1 [2 1]]]"]);
     expect(verdictOf(own.replaceAll(/:process \d+, /g, "")).verdict).toBe("violated");
     const completions = own.split("\n").filter((line) => line.includes(":ok"));
@@ -412,7 +412,7 @@ describe("timestamps", () => {
   const operation = (process: number, f: string, value: number, from: unknown, to: unknown): string =>
     [at(from, process, "invoke", f, f === "read" ? null : value), at(to, process, "ok", f, value)].join("\n");
 
-  it("that contradict the line order produce a note, unless an order is requested", () => {
+  it("produce a note if they contradict the line order, unless the order option is set", () => {
     const text = [operation(0, "write", 1, 1, 2), operation(1, "read", 1, 3, 4), operation(0, "write", 2, 2, 3)].join(
       "\n",
     );

@@ -17,8 +17,8 @@ const apply = <V>(state: V, input: CasRegisterInput<V>): Applied<V, CasRegisterO
 };
 
 /**
- * Converts a compare-and-set to a register access. One with an unknown result is treated as successful: if it failed,
- * it had no effect and can be left out of the order.
+ * Converts a compare-and-set to a register access. If the result is unknown, the operation is treated as successful.
+ * That is safe, because a failed one has no effect and can be left out of the order.
  */
 export const casAccess = (
   { expected, value }: { readonly expected: unknown; readonly value: unknown },

@@ -15,7 +15,10 @@ export type KeyValueInput<V> =
   | { readonly kind: "cas"; readonly key: Key; readonly expected: V | null; readonly value: V }
   | { readonly kind: "delete"; readonly key: Key };
 
-/** `get` returns the value, `cas` whether it succeeded, and `delete` whether the key existed. Others return nothing. */
+/**
+ * `get` returns the value. `cas` returns whether it succeeded, and `delete` whether the key existed. The other
+ * operations return nothing.
+ */
 export type KeyValueOutput<V> = V | null | boolean;
 
 /** The existing keys and their values. */
@@ -39,8 +42,8 @@ const describeKeyValue = <V>(input: KeyValueInput<V>, output: KeyValueOutput<V> 
 };
 
 /**
- * Converts an operation to a register access. A delete has none, because it both observes the key and writes the
- * initial value again.
+ * Converts an operation to a register access. A delete cannot be converted, because it both observes the key and writes
+ * the initial value again.
  */
 const accessOf = <V>(input: KeyValueInput<V>, output: unknown): RegisterAccess | undefined => {
   switch (input.kind) {

@@ -16,10 +16,10 @@ export type ComesBefore = (first: AnyTransaction, second: AnyTransaction) => boo
 
 /** No constraint. */
 export const inAnyOrder: ComesBefore = () => false;
-/** A committed transaction precedes the later ones of its process. */
+/** Session order: `first` committed, and the same process invoked `second` later. */
 export const inSessionOrder: ComesBefore = (first, second) =>
   first.status === "ok" && first.process === second.process && first.invokedAt < second.invokedAt;
-/** A committed transaction precedes those called after it returned, and the later ones of its process. */
+/** Real-time order: `first` committed and completed before `second` was invoked. Session order is included. */
 export const inRealTimeOrder: ComesBefore = (first, second) =>
   inSessionOrder(first, second) || (first.status === "ok" && (first.returnedAt as number) < second.invokedAt);
 

@@ -57,8 +57,8 @@ const drafts = <Input, Output>(
 };
 
 /**
- * Generates a random history. Half of the histories come from an atomic object, and half have arbitrary outputs. In
- * either kind, one output is then replaced with probability 1/2. Timestamps often tie.
+ * Generates a random history. Half of the histories come from an atomic object, and half have arbitrary outputs. Then,
+ * with probability 1/2, one output is replaced by a random one. Equal timestamps are common.
  */
 export const randomHistory = <State, Input, Output>(
   seed: number,

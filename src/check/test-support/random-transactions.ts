@@ -93,7 +93,9 @@ interface Timed {
   readonly status: "ok" | "fail" | "info";
 }
 
-/** Assigns each transaction an interval around its steps, and a process that is idle during it. */
+/**
+ * Gives each transaction a time interval that covers its steps, and a process that runs nothing else in that interval.
+ */
 const timed = (draw: Draw, order: readonly Step[], statuses: readonly Timed["status"][]): Timed[] => {
   const free: number[] = [];
   return statuses

@@ -3,7 +3,7 @@ import type { Operation } from "../history.ts";
 
 /**
  * Builds a history from `[process, operation]` steps, where `x=1` writes and `x:1` reads. The steps run one after
- * another, unless a third element gives the times of call and return.
+ * another, unless a third element gives the times of invocation and response.
  */
 export const readsAndWrites = (
   ...steps: readonly (readonly [process: number, what: string, times?: readonly [number, number]])[]

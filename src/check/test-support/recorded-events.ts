@@ -121,8 +121,8 @@ const processes = 3;
 const steps = 60;
 
 /**
- * Generates the events of clients that use several objects of one kind. Every operation takes effect between its call
- * and its return. Some operations end as `info`, and about half of the histories contain one wrong result.
+ * Generates the events of clients that use several objects of one kind. Every operation takes effect between its
+ * invocation and its response. Some operations end as `info`, and about half of the histories contain one wrong result.
  */
 export const recordedEvents = (object: SimulatedObject, seed: number): readonly EventLine[] => {
   const draw = seededRandom(seed + 1);

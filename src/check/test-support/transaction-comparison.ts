@@ -70,7 +70,10 @@ export const compareWithSerialOrders = <T extends ListAppendTransaction | Regist
   return seen;
 };
 
-/** Compares snapshot-isolation verdicts with brute force. `onlySnapshots` counts witnesses that are schedules. */
+/**
+ * Compares snapshot-isolation verdicts with brute force. `onlySnapshots` is the number of histories whose witness is a
+ * schedule of snapshots and commits rather than a serial order.
+ */
 export const compareWithSnapshots = <T extends ListAppendTransaction | RegisterTransaction>({
   histories,
   historyOf,

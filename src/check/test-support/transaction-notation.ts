@@ -5,8 +5,8 @@ import type { ListAppendTransaction, RegisterTransaction, Transaction } from "..
  * - `x+1` appends 1 to x, and `x=1` writes it.
  * - `x?` reads the initial value, `x?1,2` a list and `x?1` a register. `x??` is a read with an unknown result.
  * - A leading `!` means aborted, and a leading `~` indeterminate.
- * - `@3` sets the process, and `4-6` the times of call and return. By default each transaction has its own process, and
- *   all overlap.
+ * - `@3` sets the process, and `4-6` the times of invocation and response. By default each transaction has its own
+ * process, and all overlap.
  */
 
 const valuesOf = (text: string): number[] => text.split(",").map(Number);

@@ -156,7 +156,7 @@ describe("culprits on lists", () => {
 });
 
 describe("indeterminate transactions", () => {
-  it("count as committed in full if one append was read", () => {
+  it("count as committed, with all their appends, if any of their appends was read", () => {
     expect(kindsOnLists(lists("~x+1 y+1", "x?1 y?"))).toContain("G-single");
     expect(kindsOnLists(lists("~x+1 y+1", "x? y?"))).toEqual([]);
   });
@@ -166,11 +166,11 @@ describe("indeterminate transactions", () => {
     expect(checkListAppend(lists("~x+1 y?7,8", "x?1")).verdict).toBe("holds");
   });
 
-  it("cannot take effect before their call", () => {
+  it("cannot take effect before their invocation", () => {
     expect(checkListAppend(lists("x?1 0-1", "~x+1 2-3")).verdict).toBe("violated");
   });
 
-  it("may have aborted under read uncommitted, even if they were read", () => {
+  it("may have aborted under read uncommitted, even if their appends were read", () => {
     const history = lists("x+1 x?2,1", "~x+2 x+3", "x?2,1,3");
     for (const consistency of ["read-uncommitted", "strong-read-uncommitted"] as const) {
       expect(checkListAppend(history, { consistency }).verdict).toBe("holds");
@@ -307,7 +307,7 @@ describe("the version order of a register", () => {
     }
   });
 
-  it("is cyclic if a key violates the assumption made about it", () => {
+  it("is cyclic if a key is assumed to be sequential or linearizable but is not", () => {
     const writes = ["x=1", "x=2", "x?1 @5 0-1", "x?2 @5 2-3", "x?2 @6 0-1"];
     const kind: PlainAnomalyKind = "cyclic-versions";
     for (const assumption of [{ sequentialKeys: true }, { linearizableKeys: true }]) {

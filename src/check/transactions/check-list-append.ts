@@ -53,7 +53,7 @@ const unordered = (unobserved: readonly Unobserved[], { components }: CycleCheck
  * An indeterminate transaction counts as committed if one of its appends was read, except under read uncommitted. The
  * results of its own reads are ignored.
  *
- * Throws `HistoryError` if a transaction returns before its call, or if the model needs session order and two
+ * Throws `HistoryError` if a transaction completes before its invocation, or if the model needs session order and two
  * transactions of one process overlap.
  */
 export const checkListAppend = (

@@ -37,7 +37,7 @@ const impliedBy = (consistency: ConsistencyModel): VersionImplications => {
   return { sessions: !realTime && variants.includes("-process"), realTime };
 };
 
-/** The base number of times that `serialOrder` may backtrack and try again. Long histories get more. */
+/** The number of times that `serialOrder` may backtrack and try again. It adds further attempts for long histories. */
 const attempts = 30;
 
 /**
@@ -79,7 +79,7 @@ const orderBySearch = (
  *
  * An indeterminate transaction counts as committed if one of its writes was read, except under read uncommitted.
  *
- * Throws `HistoryError` if a transaction returns before its call, or if the model needs session order and two
+ * Throws `HistoryError` if a transaction completes before its invocation, or if the model needs session order and two
  * transactions of one process overlap.
  */
 export const checkRegisters = (

@@ -90,7 +90,7 @@ describe("the table of models", () => {
 });
 
 describe("edge cases", () => {
-  it("throws if a transaction returns before its call, or overlaps another of its session", () => {
+  it("throws if a transaction completes before its invocation, or overlaps another of its session", () => {
     expect(() => checkListAppend(lists("x+1 5-3"))).toThrow(HistoryError);
     expect(() => checkListAppend(lists("x+1 @0 0-5", "x+2 @0 3-6"))).toThrow(
       "process 0 has two overlapping transactions at 3",

@@ -51,7 +51,7 @@ export const consistencyModels = [
 /** A consistency model of transactions. */
 export type ConsistencyModel = (typeof consistencyModels)[number];
 
-/** The cycle classes, most severe first. A model that forbids one also forbids all before it. */
+/** The cycle classes, most severe first. A model that forbids one class also forbids all classes listed before it. */
 export const cycleKinds: readonly CycleKind[] = ["G0", "G1c", "G-single", "G-nonadjacent", "G2-item"];
 
 /** An isolation level forbids the first `cycles` entries of `cycleKinds`, and the anomalies in `plain`. */
@@ -71,7 +71,7 @@ const readCommitted: Level = {
   cycles: 2,
   plain: [...readUncommitted.plain, "G1a", "G1b", "dirty-update", "incompatible-order"],
 };
-// Bailis et al. 2014, plus internal consistency (INT in Cerone et al. 2015).
+// Read atomic (Bailis et al. 2014), extended with internal consistency (INT in Cerone et al. 2015).
 const readAtomic: Level = { cycles: 2, plain: [...readCommitted.plain, "internal", "fractured-read"] };
 // Adya's PL-2+.
 const consistentView: Level = { cycles: 3, plain: [...readAtomic.plain, "lost-update"] };

@@ -74,16 +74,16 @@ const toSimpleCycle = (walk: Cycle): Cycle => {
     const again = walk.findIndex(({ from }, other) => other > at && from === walk[at]!.from);
     if (again < 0) continue;
     const inner = walk.slice(at, again);
-    // The repeated transaction splits the walk into two loops. If two rw edges meet in one loop, they cannot meet in
-    // the other, so keep that one.
+    // The repeated transaction splits the walk into two loops. At most one of them has two adjacent rw edges, so keep a
+    // loop that has none.
     return toSimpleCycle(hasAdjacentRw(inner) ? [...walk.slice(again), ...walk.slice(0, at)] : inner);
   }
   return walk;
 };
 
 /**
- * For one cycle variant, the bit masks of the edge labels that count as ww (`writes`), as rw (`reads`), and as mere
- * ordering, such as session order (`orders`).
+ * Bit masks of edge labels for one cycle variant. `writes` selects the ww edges and `reads` the rw edges. `orders`
+ * selects the session-order or real-time edges.
  */
 interface VariantLabels {
   readonly writes: number;
@@ -146,9 +146,9 @@ class CycleSearch {
   }
 
   /**
-   * Looks for cycles that start with an edge whose label is in the mask `closed`, and return by a shortest path over
-   * edges in the mask `labels`. Returns false if the work limit stopped the search. If `labels` includes `closed`,
-   * every such edge inside a component lies on a cycle, so the limit applies only after one cycle has been found.
+   * Looks for cycles. Each starts with an edge from the mask `closed`, followed by a shortest path back over edges from
+   * the mask `labels`. Returns false if the work limit stopped the search. If `labels` includes `closed`, a cycle is
+   * sure to be found, so the limit applies only after the first one.
    */
   #closeEdges(
     graph: DependencyGraph,
@@ -183,8 +183,8 @@ class CycleSearch {
    */
   #keep(cycle: Cycle): void {
     const found = cycleKindOf(cycle);
-    // An indeterminate transaction on the cycle may have aborted, and the anomaly would then be an aborted read instead
-    // of G0. Report G1c, which the same models forbid as aborted reads.
+    // If an indeterminate transaction on a G0 cycle aborted, the real anomaly is an aborted read. Report G1c instead,
+    // because exactly the same models forbid G1c and aborted reads.
     const isObserved = found === "G0" && cycle.some(({ from }) => this.#isIndeterminate(from));
     const kind: AnomalyKind = `${isObserved ? "G1c" : found}${variantOf(cycle)}`;
     const best = this.cycles.get(kind);

@@ -45,15 +45,15 @@ export class ListAppendDependencies {
   readonly #anomalies: PlainAnomalies;
   readonly #uses: readonly OwnAccesses[];
   /**
-   * `#next[key][n]` is the first committed transaction to append after the first n elements of the list, other than the
-   * one that appended the nth. A read of n elements has an rw edge to it.
+   * `#next[key][n]` is the target of the rw edge from a read that saw n elements. It is the committed transaction that
+   * appended next, skipping the transaction that appended element n.
    */
   readonly #next: readonly Int32Array[];
   /** `#updater[key][n]` is a transaction that read exactly the first n elements of the list and then appended to it. */
   readonly #updater: readonly Int32Array[];
   /**
-   * For each key, the transactions that need an edge to every append that was never read: the last writer that was read
-   * (ww), and the readers that saw its append (rw).
+   * For each key, the transactions that must precede every append that was never read. These are the writer of the last
+   * element that was read (ww edge), and the readers of that element (rw edges).
    */
   readonly #last: Source[][];
 
@@ -181,9 +181,9 @@ export class ListAppendDependencies {
   }
 
   /**
-   * Returns the length of a list that was read, not counting the reader's own appends at its end. Reports an `internal`
-   * anomaly if the list does not end with exactly the reader's appends so far, or if the rest differs in length from
-   * the reader's previous read.
+   * Returns the length of a list that a transaction read, not counting the transaction's own appends. Reports an
+   * `internal` anomaly if the list does not end with exactly those appends, or if the length differs from that of the
+   * transaction's previous read.
    */
   #externalLength(transaction: number, key: ListKey, list: readonly TransactionValue[], use: OwnAccesses): number {
     const { writer, previousOwn } = this.#index;

@@ -39,7 +39,7 @@ describe("checkListAppend agrees with brute force", () => {
 });
 
 describe("anomalies", () => {
-  it("repeat no transaction in a cycle, and rule out exactly the violated models", () => {
+  it("contain no cycle that repeats a transaction, and rule out exactly the violated models", () => {
     for (let seed = 1; seed <= 150; seed++) {
       const history = historyOf(seed, 5);
       const { anomalies, ruledOut } = checkListAppend(history);
@@ -75,7 +75,7 @@ describe("many transactions on one key", () => {
     expect(explainsInOrder(order, inAnyOrder)).toBe(true);
   });
 
-  it("reports a lost update if all read an empty list and then append", () => {
+  it("reports a lost update if every transaction reads an empty list and then appends", () => {
     const history = lists(...texts(30, (at) => `x? x+${at + 1}`));
     const result = checkListAppend(history, { consistency: "serializable" });
     expect(result.anomalies.map(({ kind }) => kind)).toEqual(["lost-update", "G2-item"]);

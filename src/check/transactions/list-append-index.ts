@@ -171,8 +171,8 @@ export class ListAppendIndex {
   }
 
   /**
-   * Remembers the values of a read that contradicts another read. Their positions are unknown, but they still prove
-   * that their writers committed.
+   * Remembers the values in a read that contradicts another read. The order of these values is unknown, but being read
+   * still proves that their writers committed.
    */
   #noteObserved(key: ListKey, list: readonly TransactionValue[]): void {
     for (const value of list) this.#observed.push([key, value]);

@@ -7,7 +7,10 @@ export type Committed = Uint8Array;
 
 const noKey = -1;
 
-/** Transaction indices sorted by call time. Throws `HistoryError` if a transaction returns before its call. */
+/**
+ * Transaction indices sorted by invocation time. Throws `HistoryError` if a transaction completes before its
+ * invocation.
+ */
 export const inOrderOfCall = (transactions: readonly Transaction<unknown>[]): Int32Array => {
   const order = new Int32Array(transactions.length);
   let isSorted = true;
@@ -25,7 +28,10 @@ export const inOrderOfCall = (transactions: readonly Transaction<unknown>[]): In
   return order.sort((a, b) => transactions[a]!.invokedAt - transactions[b]!.invokedAt || a - b);
 };
 
-/** Only a completed transaction precedes later ones. An indeterminate one may take effect at any later time. */
+/**
+ * Only a completed transaction gets ordering edges to later transactions. An indeterminate transaction may take effect
+ * at any later time.
+ */
 const isCompleted = ({ status, returnedAt }: Transaction<unknown>): boolean =>
   status === "ok" && returnedAt !== undefined;
 
@@ -33,7 +39,7 @@ const isCompleted = ({ status, returnedAt }: Transaction<unknown>): boolean =>
  * Adds session-order edges. Each session gets a chain of auxiliary vertices, so that a transaction reaches every later
  * one of its session in a single step. Throws `HistoryError` if two transactions of one process overlap.
  *
- * @param order Transaction indices sorted by call time.
+ * @param order Transaction indices sorted by invocation time.
  */
 export const addSessionOrder = (
   edges: DependencyEdges,
@@ -65,10 +71,10 @@ export const addSessionOrder = (
 };
 
 /**
- * Adds real-time edges: a transaction precedes all that are called after it returns. A chain of auxiliary vertices
- * represents the timeline, so the number of edges is linear, whatever the concurrency.
+ * Adds real-time edges: A precedes B if A completed before B was invoked. A chain of auxiliary vertices represents the
+ * timeline, which keeps the number of edges linear.
  *
- * @param order Transaction indices sorted by call time.
+ * @param order Transaction indices sorted by invocation time.
  */
 export const addRealTimeOrder = (
   edges: DependencyEdges,
@@ -80,7 +86,7 @@ export const addRealTimeOrder = (
   const count = order.length;
   const calls = new Float64Array(count);
   for (let place = 0; place < count; place++) calls[place] = transactions[order[place]!]!.invokedAt;
-  /** For each transaction, the position in `order` of the first transaction that was called after it returned. */
+  /** For each transaction, the position in `order` of the first transaction that was invoked after it returned. */
   const next = new Int32Array(count).fill(count);
   const isNeeded = new Uint8Array(count);
   for (let at = 0; at < count; at++) {
@@ -102,7 +108,7 @@ export const addRealTimeOrder = (
   for (let at = 0; at < count; at++) if (next[at]! < count) edges.add(at, auxiliaries[next[at]!]!, realtime, noKey);
 };
 
-/** The index of the first call later than `time`. */
+/** The index of the first invocation later than `time`. */
 const firstAfter = (calls: Float64Array, time: number): number => {
   let [low, high] = [0, calls.length];
   while (low < high) {

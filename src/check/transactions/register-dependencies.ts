@@ -32,8 +32,8 @@ export class RegisterDependencies {
     const written = order.pairs.filter((pair) => index.writerOf(pair.newer) !== noVersion);
     for (const pair of written) {
       const older = index.writerOf(pair.older);
-      // If the newer version's writer read the older version, a wr edge already links the two transactions. A ww edge
-      // could produce a G0 cycle, which this inferred order is too weak to prove.
+      // If one transaction read the older version and wrote the newer one, a wr edge already links the two writers.
+      // Omit the ww edge: it could complete a G0 cycle, and this inferred order is not enough to prove G0.
       if (older !== noVersion && pair.reason !== "read-then-write") {
         edges.add(older, index.writerOf(pair.newer), labelsOf(pair).write, index.keyOfWrite[pair.newer]!);
       }

@@ -6,7 +6,7 @@ import { noVersion, type RegisterIndex, type RegisterUse } from "./register-inde
 
 /*
  * A heuristic search for a serial order of register transactions whose version order is not fully known. It sorts the
- * dependency graph topologically, preferring transactions that returned earlier. To "place" a transaction is to append
+ * dependency graph topologically, preferring transactions that completed earlier. To "place" a transaction is to append
  * it to the order.
  *
  * Values are unique, so an overwritten value can never be read again. A transaction T that writes a key must therefore
@@ -179,9 +179,9 @@ class SerialOrder {
   }
 
   /**
-   * `vertex` is about to write version `wrote` of a key. Looks for another writer of that key that is not in the order
-   * yet, and that a reader of `wrote` depends on. That writer must go first, or it would overwrite the version before
-   * the read.
+   * Finds a transaction that must be placed before `vertex`, which is about to write version `wrote` of a key. This is
+   * an unplaced writer of the same key on which a reader of `wrote` depends. If it came after `vertex`, it would
+   * overwrite `wrote` before the read.
    */
   #earlierWriter(vertex: number, key: number, wrote: number): number | undefined {
     const { predecessors, readersOf } = this.#problem;
@@ -248,8 +248,8 @@ class SerialOrder {
   }
 
   /**
-   * Requeues the transactions that wait to write a key, once its current value has no readers left. If one reader is
-   * left and is itself waiting to write the key, requeues only that one.
+   * Requeues the transactions that are waiting to write a key, once all readers of its current value are placed. If the
+   * last remaining reader is one of the waiting writers, only that transaction is requeued.
    */
   #wakeWriters(key: number): void {
     const current = this.#current[key]!;
@@ -303,8 +303,8 @@ class SerialOrder {
       )
       .sort((a, b) => this.#placedAt[b.second]! - this.#placedAt[a.second]!)[0];
     if (wrong !== undefined) return wrong;
-    // No writer can be blamed. If a transaction on the cycle waits because of an earlier constraint, reverse that
-    // constraint.
+    // Moving a writer cannot break this deadlock. If a transaction on the cycle waits because of a constraint added
+    // earlier, reverse that constraint.
     const misled = cycle.find(({ first }) => this.#isLearned(waitsFor.get(first) ?? noVersion, first));
     return misled && { first: misled.first, second: waitsFor.get(misled.first)! };
   }

@@ -19,9 +19,9 @@ export interface Transaction<Operation = ListAppendOperation | RegisterOperation
   readonly process: number;
   /** In the order in which the transaction executed them. */
   readonly operations: readonly Operation[];
-  /** The time or event number of the call. All transactions must use the same scale. */
+  /** The time or event number of the invocation. All transactions must use the same scale. */
   readonly invokedAt: number;
-  /** The time of the response, if any. A return and a call at the same time count as concurrent. */
+  /** The time of the response, if any. A response and an invocation at the same time count as concurrent. */
   readonly returnedAt?: number;
   /** `ok`: committed. `fail`: aborted. `info`: indeterminate; it may take effect at any later time, or never. */
   readonly status: "ok" | "fail" | "info";

@@ -19,7 +19,10 @@ import type { Transaction } from "./transaction.ts";
 
 /** The fields common to all verdicts on transactions. */
 export interface TransactionsFound {
-  /** One anomaly of each kind found, whether or not the model forbids it. For cycles, it is the shortest found. */
+  /**
+   * One anomaly of each kind found, whether or not the model forbids it. For each kind of cycle, the shortest cycle
+   * found is listed.
+   */
   readonly anomalies: readonly TransactionAnomaly[];
   /**
    * The consistency models that these anomalies rule out. Cycles through session or real-time edges are searched for
@@ -57,8 +60,8 @@ export interface Workload {
   readonly anomalies: PlainAnomalies;
   readonly deadline: Deadline;
   /**
-   * Looks for fractured reads. Both transactions of a fractured read lie on a cycle, so only those that do are
-   * examined.
+   * Looks for fractured reads. It examines only transactions that lie on a dependency cycle, because a fractured read
+   * always creates one.
    */
   findOnCycles(isOnCycle: (transaction: number) => boolean): void;
   explain(step: CycleStep): string;

@@ -14,7 +14,8 @@ export interface VersionAssumptions {
   /** Each key is sequentially consistent: a process never observes a version older than one it observed before. */
   readonly sequentialKeys?: boolean;
   /**
-   * Each key is linearizable: a transaction never observes a version older than one read or written before its call.
+   * Each key is linearizable: a transaction never observes a version older than one read or written before its
+   * invocation.
    */
   readonly linearizableKeys?: boolean;
 }
@@ -25,7 +26,7 @@ export interface VersionImplications {
   readonly realTime: boolean;
 }
 
-/** An inferred order of two versions, and the rule that it was inferred by. */
+/** Two versions of a key whose order has been inferred, and the rule that inferred it. */
 export interface VersionPair {
   readonly older: number;
   readonly newer: number;
@@ -70,8 +71,8 @@ export class VersionOrder {
   }
 
   /**
-   * The version that a write's transaction finally committed for the same key, which is its last write to that key.
-   * Returns `noVersion` if the transaction did not commit.
+   * The final version that the writer of `version` wrote to the same key. Returns `noVersion` if that transaction did
+   * not commit.
    */
   installedVersion(version: number): number {
     const { isIntermediate, keyOfWrite, writer } = this.#index;
@@ -114,7 +115,7 @@ export class VersionOrder {
     if (older !== noVersion && newer !== noVersion && older !== newer) pairs.push(pair);
   }
 
-  /** The indices of the `index.uses` entries of committed transactions, sorted by call time. */
+  /** The indices of the `index.uses` entries of committed transactions, sorted by invocation time. */
   #usesByCall(): Int32Array {
     const { transactions, uses, committed } = this.#index;
     const of = new Grouped(
@@ -142,8 +143,8 @@ export class VersionOrder {
   }
 
   /**
-   * Infers version order from real time. If transaction A returned before B was called, the last version of a key that
-   * A accessed is no newer than the first one that B accessed.
+   * Infers version order from real time. If transaction A completed before B was invoked, the last version of a key
+   * that A accessed is no newer than the first one that B accessed.
    */
   #addRealTime(pairs: VersionPair[], isImplied: boolean): void {
     const { transactions, uses, keys } = this.#index;
@@ -162,8 +163,8 @@ export class VersionOrder {
         .filter((at) => ended[at]! < Infinity)
         .sort((a, b) => ended[a]! - ended[b]!);
       let completed = 0;
-      // Skip transactions that returned before `latestCall`. They precede another completed transaction, so their order
-      // follows by transitivity.
+      // Skip transactions that completed before `latestCall`. They precede another completed transaction, so their
+      // order follows by transitivity.
       let latestCall = -Infinity;
       for (const at of byKey.of(key)) {
         for (; completed < returned.length && ended[returned[completed]!]! < called[at]!; completed++) {
@@ -208,8 +209,9 @@ export class VersionOrder {
     const ofKey = keys.map((_, key) => [this.#index.initialOf(key)]);
     for (const write of this.#index.installed()) ofKey[keyOfWrite[write]!]!.push(write);
     /**
-     * The versions of each key are sorted topologically, and `next` links each to the following one. The order is fully
-     * known only if every such link is one of `pairs`, which `isConfirmed` records.
+     * The versions of each key are sorted topologically, and `next` links each version to the one after it.
+     * `isConfirmed` records which of these links appear in `pairs`. A key's order is fully known only if all its links
+     * do.
      */
     const next = new Int32Array(versions).fill(noVersion);
     const isConfirmed = new Uint8Array(versions);

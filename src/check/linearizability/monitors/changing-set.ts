@@ -59,7 +59,10 @@ export class ChangingSet<V extends string | number> {
   readonly #after: number[] = [];
   readonly #before: number[] = [];
   readonly #pairs: number[] = [];
-  /** By graph node: the element that an add or remove changes, and the result of a test for a single element. */
+  /**
+   * Both maps are keyed by graph node. The first holds the element that an add or remove changes. The second holds the
+   * result of a membership test.
+   */
   readonly #changes = new Map<number, Lifetime<V>>();
   readonly #observations = new Map<number, Observation<V>>();
   readonly #adders = new Map<V, number>();
@@ -142,8 +145,8 @@ export class ChangingSet<V extends string | number> {
   }
 
   /**
-   * Adds edges between each read of the whole set and the adds and removes that overlap it in time. Real-time order
-   * already covers those that do not overlap.
+   * Adds edges between each read of the whole set and the adds and removes concurrent with it. All other adds and
+   * removes are already ordered with the read by real time.
    */
   #relateReads(): void {
     const changes = new ActiveOperations<Change<V>>(this.#before);
@@ -172,7 +175,10 @@ export class ChangingSet<V extends string | number> {
     return contradiction([...operations, ...lifetimes.flatMap((lifetime) => this.#evidence(lifetime))], sentence);
   }
 
-  /** An element's add and remove and, if they are indeterminate, the observations that prove they took effect. */
+  /**
+   * The operations that added and removed an element. If either is indeterminate, the result also includes the
+   * operation that proves it took effect.
+   */
   #evidence({ adder, remover, firstSeen, missed }: Lifetime<V>): readonly number[] {
     const { returned } = this.#observed;
     const isIndeterminate = (operation: number): boolean => operation !== none && returned[operation] === never;
@@ -185,8 +191,8 @@ export class ChangingSet<V extends string | number> {
   }
 
   /**
-   * Replays an order and reports the first wrong result. This is needed because the graph does not check a read against
-   * the adds and removes that do not overlap it.
+   * Replays an order and reports the first wrong result. The graph alone is not enough, because it only checks each
+   * read against concurrent adds and removes.
    */
   #firstWrongResult(order: readonly number[], initial: readonly V[]): MonitorVerdict | undefined {
     const members = new Set(initial);

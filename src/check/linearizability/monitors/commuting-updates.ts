@@ -30,7 +30,7 @@ interface Position<State> {
   readonly state: State;
   readonly hash: number | undefined;
   /**
-   * Operations with an index below `called` have been called. `open` lists those that may be added to the order next.
+   * Operations with an index below `called` have been invoked. `open` lists those that may be added to the order next.
    */
   readonly called: number;
   readonly open: readonly number[];
@@ -39,8 +39,8 @@ interface Position<State> {
 }
 
 /**
- * The search tries every subset of the latest `pendingCombined` indeterminate updates. It adds at most one older
- * indeterminate update per read.
+ * Before each read, the search tries every subset of the latest `pendingCombined` indeterminate updates. It may add one
+ * older indeterminate update to the subset.
  */
 const pendingCombined = 3;
 /** The maximum backtracking depth, in reads. */
@@ -109,7 +109,9 @@ class ReadToRead<State, Input, Output> {
     return this.#object.isRead(this.#observed.inputs[at]!);
   }
 
-  /** Extends `open` with the operations called before the next read returns, and sorts it by return time. */
+  /**
+   * Adds to `open` every operation invoked before the response of the next read, and sorts the list by response time.
+   */
   #widened({ state, hash, called: before, open: left }: Position<State>): Position<State> {
     const { invoked, returned } = this.#observed;
     const open = left.slice();
@@ -124,7 +126,9 @@ class ReadToRead<State, Input, Output> {
     return { state, hash, called, open: open.slice(0, completed + pendingCombined), placed: [] };
   }
 
-  /** Yields each way to extend the order by some updates and then one read. Those with fewer updates come first. */
+  /**
+   * Yields each way to extend the order by some updates and then one read. Extensions with fewer updates come first.
+   */
   *#next(before: Position<State>): Generator<Position<State>, undefined> {
     const { invoked, returned } = this.#observed;
     const here = this.#widened(before);
@@ -151,8 +155,9 @@ class ReadToRead<State, Input, Output> {
   }
 
   /**
-   * `difference` is the part of a read's hash that the chosen updates do not explain. Returns one older, unused
-   * indeterminate update with that hash, an empty list if none is needed, or `undefined` if none matches.
+   * Looks for an older, unused indeterminate update whose hash equals `difference`, the gap between a read's hash and
+   * the hash of the state. Returns a list with that update, an empty list if there is no gap, or `undefined` if no
+   * update matches.
    */
   #closeDifference({ hash, called, open }: Position<State>, difference: number): readonly number[] | undefined {
     if (difference === 0 || hash === undefined) return [];

@@ -27,7 +27,7 @@ const after = (before: Trail | undefined, operation: number, amount: number, ran
  */
 export const lostAddition = -1;
 
-/** One possible state of the counter after linearizing all operations that have returned so far. */
+/** One possible state of the counter after linearizing all operations that have completed so far. */
 export interface CounterState {
   /** Bit i is set if the pending operation in slot i (`CounterFrontier.pending[i]`) is already linearized. */
   readonly placed: number;
@@ -48,9 +48,7 @@ export interface PendingOperation {
 }
 
 export interface FrontierLimits {
-  /**
-   * `statesMax` limits the states kept after a return. `triedMax` limits the states explored while handling one return.
-   */
+  /** Limits for handling one response: the search explores at most `triedMax` states, and keeps at most `statesMax`. */
   readonly statesMax: number;
   readonly triedMax: number;
   /** A state is dropped if its `cost` exceeds that of the cheapest state by more than this. */
@@ -69,15 +67,15 @@ export interface FrontierLimits {
 export type CostOfAmount = (amount: number, effort: number) => number | undefined;
 
 /**
- * If a read returns more or less than the current sum, indeterminate additions must make up the difference. The effort
- * level limits how many: one at level 1, two at level 2, and any number at level 3.
+ * If a read's result differs from the current sum, indeterminate additions must make up the difference. The search may
+ * use one such addition at effort level 1, two at level 2, and any number at level 3.
  */
 export const effortMax = 3;
 
 /**
- * The set of possible states of a counter, updated at each call and return. This is just-in-time linearization (Lowe
- * 2017): an addition is placed only when its own return or a read requires it, and a read is placed as soon as the sum
- * equals its result.
+ * The set of possible states of a counter, updated at each invocation and response. This is just-in-time linearization
+ * (Lowe 2017): an addition is placed only when its own response or a read requires it, and a read is placed as soon as
+ * the sum equals its result.
  */
 export class CounterFrontier {
   readonly #costOf: CostOfAmount;
@@ -99,13 +97,16 @@ export class CounterFrontier {
     this.#costOf = costOf;
   }
 
-  /** Records the call of an operation in `pending[slot]`, which must be free. */
+  /** Records the invocation of an operation in `pending[slot]`, which must be free. */
   call(slot: number, operation: PendingOperation): void {
     this.pending[slot] = operation;
     if (operation.value !== undefined) this.states = this.states.map((state) => this.#withReads(state));
   }
 
-  /** Handles the return of the operation in `pending[slot]`. Afterwards, every remaining state has linearized it. */
+  /**
+   * Handles the response of the operation in `pending[slot]`. Afterwards, the operation is linearized in every
+   * remaining state.
+   */
   return(slot: number, effort: number): void {
     const bit = 1 << slot;
     const states: CounterState[] = [];
@@ -156,7 +157,8 @@ export class CounterFrontier {
   #after(state: CounterState, returning: number, effort: number): readonly CounterState[] {
     const next: CounterState[] = [];
     const rank = this.pending[returning]!.returned;
-    // If no read is waiting to be linearized, only the returning addition is tried. The others can safely wait.
+    // If no read is waiting to be linearized, try only the addition that is completing now. Other pending additions can
+    // safely be linearized later.
     const isAwaited = this.#isReadPending(state.placed);
     for (let slot = 0; slot < this.pending.length; slot++) {
       const candidate = this.pending[slot];
@@ -186,8 +188,8 @@ export class CounterFrontier {
   }
 
   /**
-   * Whether another pending addition has the same amount, returns earlier and is not linearized yet. The two have the
-   * same effect, so the search only tries the earlier one first.
+   * Whether another pending addition of the same amount completes earlier and is not linearized yet. The two are
+   * interchangeable, so the search always linearizes the earlier one first.
    */
   #hasTwin(placed: number, { delta, returned }: PendingOperation): boolean {
     for (let slot = 0; slot < this.pending.length; slot++) {

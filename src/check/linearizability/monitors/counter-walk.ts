@@ -18,15 +18,15 @@ export type ObservedCounter = ObservedOperations<CounterInput, number>;
 /** The maximum number of concurrent operations. Each needs a bit in `CounterState.placed`. */
 const slotCount = 24;
 /**
- * The search may still change its most recent `commitLag` steps. Indeterminate additions are therefore assigned only to
- * older steps.
+ * The search may still revise its latest `commitLag` steps. It therefore waits until a step is older than that before
+ * it decides which indeterminate additions the step uses.
  */
 const commitLag = 512;
-/** The search saves a checkpoint after every `checkpointInterval` calls and returns. */
+/** The number of events (invocations and responses) between two checkpoints of the search. */
 const checkpointInterval = 128;
 /**
- * A retry may have to go back several checkpoints, because the correct state may have been pruned before the latest
- * one.
+ * The number of checkpoints kept for retries. One is not enough, because the correct state may have been pruned before
+ * the latest checkpoint.
  */
 const checkpointsKept = 5;
 
@@ -35,8 +35,8 @@ const quick: Limits = { statesMax: 8, triedMax: 512, costMargin: 2 };
 const wide: Limits = { statesMax: 384, triedMax: 4_096, costMargin: 8 };
 const thorough: Limits = { statesMax: 8_192, triedMax: 8_192, costMargin: Number.POSITIVE_INFINITY };
 /**
- * A search state's cost estimates how many indeterminate additions it uses. If explaining a read takes three or more,
- * they are not counted; this fixed cost is charged instead.
+ * A search state's cost estimates how many indeterminate additions it uses. A read that needs three or more of them
+ * adds this fixed cost instead of the exact number.
  */
 const manyLostCost = 6;
 
@@ -52,7 +52,10 @@ interface Checkpoint {
   readonly pending: readonly (PendingOperation | undefined)[];
 }
 
-/** All calls and returns in time order. A call is encoded as the operation's index `i`, and its return as `~i`. */
+/**
+ * All invocations and responses in time order. The invocation of operation `i` is encoded as `i`, and its response as
+ * `~i`.
+ */
 const endpointsOf = ({ invoked, returned }: ObservedCounter): Int32Array => {
   const ranks = new Float64Array(2 * invoked.length).fill(Number.POSITIVE_INFINITY);
   // Packing rank and index into one number allows a native typed-array sort.
@@ -70,9 +73,9 @@ const endpointsOf = ({ invoked, returned }: ObservedCounter): Int32Array => {
 };
 
 /**
- * A beam search for a linearization of a counter history. It processes calls and returns in time order, and keeps only
- * the few states that use the fewest indeterminate additions. If no state is left, it retries from a checkpoint and
- * keeps more states.
+ * A beam search for a linearization of a counter history. It processes invocations and responses in time order, and
+ * keeps only the few states that use the fewest indeterminate additions. If no state is left, it retries from a
+ * checkpoint and keeps more states.
  *
  * Pruning can lose the solution. A violation is therefore reported only if a search without pruning also fails,
  * starting from every state that the counter could have had at the checkpoint.
@@ -132,9 +135,9 @@ export class CounterWalk {
   }
 
   /**
-   * Replaces each `lostAddition` placeholder in a trail with actual indeterminate additions, and marks those as used.
-   * The last `behind` steps are left for later. The surviving states almost always agree on the older steps; if the
-   * final state does not, the result is undecided.
+   * Chooses actual indeterminate additions for each `lostAddition` placeholder in a trail, and marks them as used. It
+   * skips the last `behind` steps, which may still change. Older steps almost never change; if they do, the result is
+   * undecided.
    */
   #commit(trail: Trail | undefined, behind: number): void {
     const until = (trail?.length ?? 0) - behind;
@@ -235,7 +238,7 @@ export class CounterWalk {
     }
   }
 
-  /** Processes the endpoints `from` to `to`, inclusive. */
+  /** Processes the invocations and responses from `#endpoints[from]` to `#endpoints[to]`, inclusive. */
   #stepTo(frontier: CounterFrontier, from: number, to: number, effort: number): void {
     for (let index = from; index <= to && frontier.states.length > 0; index++) {
       this.#deadline.check();
@@ -244,8 +247,8 @@ export class CounterWalk {
   }
 
   /**
-   * Whether the calls and returns from the checkpoint up to `to` cannot be linearized, whatever the counter's value was
-   * at the checkpoint and whichever pending operations had already taken effect.
+   * Whether the events between the checkpoint and `to` are impossible to linearize. The test covers every state that
+   * the counter could have had at the checkpoint: any value, and any subset of the pending operations already applied.
    */
   #isImpossible({ index, pending }: Checkpoint, to: number, initial: number): boolean {
     const states: CounterState[] = [];

@@ -1,15 +1,17 @@
 /**
- * `#sums` holds every sum that a subset of the additions can make. Beyond this many sums it is dropped, and only the
- * smallest and largest are tracked.
+ * `LostAdditions` tracks every subset sum of its additions, up to this many sums. Beyond that, it tracks only the
+ * smallest and the largest sum.
  */
 const sumsMax = 4_096;
 /** `use` combines at most `partsMax` additions into one amount, and gives up after `triedMax` steps. */
 const partsMax = 8;
 const triedMax = 20_000;
 
-/** The indeterminate ("lost") additions to a counter. Each may take effect at any time after its call, or never. */
+/**
+ * The indeterminate ("lost") additions to a counter. Each may take effect at any time after its invocation, or never.
+ */
 export class LostAdditions {
-  /** For each delta: its additions in call order, and how many of them are used. */
+  /** For each delta: its additions in invocation order, and how many of them are used. */
   readonly #byDelta = new Map<number, { readonly operations: number[]; readonly calls: number[]; used: number }>();
   #sums: Set<number> | undefined = new Set([0]);
   #least = 0;
@@ -40,14 +42,17 @@ export class LostAdditions {
     return false;
   }
 
-  /** Whether some of the additions may sum to `amount`. False is certain, but true may be wrong. */
+  /**
+   * Whether some subset of the additions may sum to `amount`. False positives are possible, but false negatives are
+   * not.
+   */
   hasSum(amount: number): boolean {
     if (this.#sums !== undefined) return this.#sums.has(amount);
     return amount >= this.#least && amount <= this.#greatest;
   }
 
   /**
-   * Finds unused additions that were called before `rank` and sum to `amount`, and marks them as used. Returns
+   * Finds unused additions that were invoked before `rank` and sum to `amount`, and marks them as used. Returns
    * `undefined` if it finds none.
    */
   use(amount: number, rank: number): readonly number[] | undefined {

@@ -6,9 +6,9 @@ export interface ObservedOperations<Input, Output> {
   readonly inputs: readonly Input[];
   /** `undefined` for an output that was not observed. */
   readonly outputs: readonly (Output | undefined)[];
-  /** The rank of each operation's call among all calls and returns. */
+  /** The rank of each operation's invocation among all invocations and responses. */
   readonly invoked: Int32Array;
-  /** The rank of each operation's return; 2^31 - 1 if the operation is indeterminate. */
+  /** The rank of each operation's response; 2^31 - 1 if the operation is indeterminate. */
   readonly returned: Int32Array;
 }
 
@@ -37,8 +37,8 @@ export interface Monitor<Input, Output> {
   /** Creates an object in its initial state, for verifying an order. */
   replay(): SequentialObject<Input, Output>;
   /**
-   * The `step` function that this monitor implements. If a derived specification overrides `step`, the inherited
-   * monitor is ignored.
+   * The specification's `step` function that this monitor was written for. The checker uses the monitor only if the
+   * specification still has that same function.
    */
   readonly step?: unknown;
 }
@@ -73,8 +73,8 @@ export const isLinearization = <Input, Output>(
 };
 
 /**
- * Merges the operations in `free` into an order, each at the time of its call. They must be legal in every state (such
- * as a read with an unknown result) and sorted by call.
+ * Inserts the operations in `free` into an order, each at the time of its invocation. `free` must be sorted by
+ * invocation. Each of its operations must be legal in every state, like a read with an unknown result.
  */
 export const withFree = (
   order: readonly number[],

@@ -175,7 +175,7 @@ const overlapping = <Input, Output>(
     returnedAt: 2 * at + 3,
   }));
 
-it("a monitor is ignored if a derived specification overrides step", () => {
+it("a stack specification copied from the queue's, with a new step function, rejects a FIFO history", () => {
   // A stack: it returns the newest value first.
   const stack: Specification<readonly number[], QueueInput<number>, number | null> = {
     ...queue<number>(),
@@ -214,14 +214,14 @@ it("the time limit is checked early in a search if states are large", () => {
   }));
   const { elementOf: _, ...whole } = counted;
   expect(checkLinearizability(history, whole, { expired: () => true }).verdict).toBe("unknown");
-  // Otherwise the search would first check the time after 1,000 steps.
+  // Without the early check, the search would take 1,000 steps before it noticed the time limit.
   expect(steps).toBeLessThan(500);
 });
 
 describe("large histories are decided in near-linear time", () => {
   const count = 20_000;
 
-  it("a set with full reads holds, and is violated if a read misses an element", () => {
+  it("a long set history holds, but is violated if its reads omit an added element", () => {
     const historyWith = (isWrong: boolean): History<SetInput<number>, SetOutput<number>> =>
       overlapping<SetInput<number>, SetOutput<number>>(count, (at) => {
         if (at % 5_000 !== 4_999) return { input: { kind: "add", value: at } };
@@ -236,7 +236,7 @@ describe("large histories are decided in near-linear time", () => {
     });
   });
 
-  it("a long queue holds, and is violated if a value is dequeued out of order", () => {
+  it("a long queue history holds, but is violated if a value is dequeued out of order", () => {
     const historyWith = (first: number): History<QueueInput<number>, number | null> =>
       overlapping<QueueInput<number>, number | null>(count, (at) => {
         if (at < count / 2) return { input: { kind: "enqueue", value: at } };

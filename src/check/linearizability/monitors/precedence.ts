@@ -36,8 +36,8 @@ export const orderByPrecedence = ({ after, before, pairs }: Precedence): Precede
   const count = after.length;
   const [starts, followers] = followersOf(count, pairs);
   /**
-   * For each operation, the number of predecessors that are not in the order yet, plus 1 until the sweep reaches the
-   * start of its interval. Set to `placed` once the operation is in the order.
+   * For each operation, the number of its predecessors that are not in the order yet. The count is 1 higher until the
+   * sort reaches the start of the operation's interval. It is set to `placed` once the operation is in the order.
    */
   const blockers = new Int32Array(count).fill(1);
   for (const follower of followers) blockers[follower]!++;

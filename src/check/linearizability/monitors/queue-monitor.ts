@@ -32,8 +32,8 @@ class QueueChecker<V extends string | number | boolean> {
   readonly #indeterminate: number[] = [];
   readonly #drainOf: DrainOf<V>;
   /**
-   * For each drain (a call that dequeues several values): the last value it took so far, and the one among its values
-   * whose enqueue was called last.
+   * A drain is one operation that dequeues several values. For each drain, this holds two of the values it has dequeued
+   * so far: the last one, and the one with the latest enqueue invocation.
    */
   readonly #drains = new Map<number | undefined, { readonly last: QueueValue; readonly newest: QueueValue }>();
 
@@ -124,9 +124,8 @@ class QueueChecker<V extends string | number | boolean> {
   }
 
   /**
-   * A value is overtaken if no completed dequeue returned it, although a later value was dequeued or the queue was
-   * later found empty. An indeterminate dequeue must have taken it. This pairs such values with indeterminate dequeues,
-   * starting with the value that had to leave the queue first.
+   * Assigns an indeterminate dequeue to each overtaken value. A value is overtaken if it must have left the queue, but
+   * no completed dequeue returned it. The value that had to leave first is assigned first.
    */
   #assignOvertaken(): MonitorVerdict | undefined {
     const { invoked } = this.#observed;
@@ -146,8 +145,9 @@ class QueueChecker<V extends string | number | boolean> {
   }
 
   /**
-   * The values that must have left the queue although no completed dequeue returned them. `by` is the proof: a later
-   * value that was dequeued, or a dequeue that found the queue empty. Sorted by the time that dequeue returned.
+   * The values that must have left the queue although no completed dequeue returned them. The proof, `by`, is either
+   * the dequeue of a later value or a dequeue that found the queue empty. The list is sorted by the response time of
+   * that dequeue.
    */
   #overtakenValues(): readonly { readonly value: QueueValue; readonly by: QueueValue }[] {
     const takers = sortedBy(
@@ -198,8 +198,8 @@ class QueueChecker<V extends string | number | boolean> {
       const moment = gaps.firstAfter(value.dequeuedAfter);
       if (moment > value.dequeuedBefore) {
         const cover = gaps.cover(value.dequeuedAfter, value.dequeuedBefore);
-        // If one of these values may have been taken by an indeterminate dequeue, its time in the queue is only a
-        // guess. There is then no proof of a violation.
+        // If an indeterminate dequeue may have removed a value in `cover`, it is unknown how long that value was in the
+        // queue. `cover` then does not prove a violation.
         if (
           this.#indeterminate.length > 0 &&
           cover.some(({ dequeue }) => dequeue === none || returned[dequeue] === never)
@@ -216,7 +216,8 @@ class QueueChecker<V extends string | number | boolean> {
     if ("first" in order) {
       const { first, second } = order;
       const isClash = first.enqueuedBefore < second.enqueuedAfter && second.dequeuedBefore < first.dequeuedAfter;
-      // Drains add ordering constraints of their own, so the two values returned need not conflict with each other.
+      // Drains add further ordering constraints. The sort can then fail even though `first` and `second` do not violate
+      // FIFO order.
       if (this.#drains.size > 0 && !isClash) return undecided;
       const sentence = "FIFO order is violated: one value was enqueued before another, but dequeued after it";
       return contradiction(this.#operationsOf([order.first, order.second]), sentence);
@@ -229,7 +230,7 @@ class QueueChecker<V extends string | number | boolean> {
 class Gaps {
   /** Values that must be in the queue from `enqueuedBefore` to `dequeuedAfter`, sorted by `enqueuedBefore`. */
   readonly #certain: readonly QueueValue[];
-  /** `#longest[i]` is the value among `#certain[0]` to `#certain[i]` that stays in the queue until the latest time. */
+  /** `#longest[i]` is the value that leaves the queue last, among `#certain[0]` to `#certain[i]`. */
   readonly #longest: QueueValue[] = [];
 
   constructor(values: readonly QueueValue[]) {
@@ -264,7 +265,8 @@ class Gaps {
   }
 
   /**
-   * Values that prove that the queue was never empty between `from` and `to`: at each moment, one of them was in it.
+   * Proves that the queue was never empty between `from` and `to`. At every moment of that interval, at least one of
+   * the returned values was in the queue.
    */
   cover(from: number, to: number): readonly QueueValue[] {
     const values: QueueValue[] = [];

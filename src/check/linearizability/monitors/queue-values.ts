@@ -14,13 +14,13 @@ export interface QueueValue {
   dequeuedAfter: number;
   dequeuedBefore: number;
   /**
-   * A counter for `orderOfValues`. It goes up once when the order of enqueues allows this value next, and once when the
-   * order of dequeues does. At 2 the value is ready; it is set to 3 (`placed`) once the value is in the order.
+   * Tells `orderOfValues` when this value may come next. It is incremented once when the order of enqueues allows that,
+   * and once when the order of dequeues does. So 2 means ready, and 3 (`placed`) means already in the order.
    */
   satisfied: number;
   /**
-   * The value that the same drain dequeued next. That value must also wait for this one, so its `satisfied` counter
-   * starts at -1.
+   * If a drain dequeued this value, the next value that the drain dequeued. The successor has one more condition to
+   * wait for, so its `satisfied` counter starts at -1.
    */
   successor?: QueueValue;
 }
@@ -30,7 +30,10 @@ const placed = 3;
 /** A rank greater than all others, including `never`. */
 export const atTheEnd: number = never + 1;
 
-/** Records the dequeue of a value, and narrows the bounds so that the enqueue comes first. */
+/**
+ * Records that `dequeue` removed `value`. A value is enqueued before it is dequeued, so the time intervals of both
+ * operations are trimmed to fit that order.
+ */
 export const take = (
   value: QueueValue,
   dequeue: number,
@@ -47,16 +50,16 @@ export const sortedBy = (
   time: "enqueuedAfter" | "enqueuedBefore" | "dequeuedAfter" | "dequeuedBefore",
 ): readonly QueueValue[] => values.slice().sort((a, b) => a[time] - b[time]);
 
-/** Two values that must each precede the other. */
+/** Two values that cannot be ordered, because the history requires each to come before the other. */
 export interface Clash {
   readonly first: QueueValue;
   readonly second: QueueValue;
 }
 
 /**
- * Sorts values so that both the real-time order of enqueues and that of dequeues are respected, or returns two values
- * that conflict. Both are interval orders, in which a < b and c < d imply a < d or c < b (Fishburn 1970), so every
- * cycle can be shortened to two values.
+ * Sorts values into an order that agrees with the real-time order of their enqueues and of their dequeues. If there is
+ * no such order, it returns two values that conflict. Two are always enough: both real-time orders are interval orders
+ * (Fishburn 1970), so any longer cycle can be shortened.
  */
 export const orderOfValues = (values: readonly QueueValue[]): readonly QueueValue[] | Clash => {
   const ready: QueueValue[] = [];

@@ -14,7 +14,7 @@ export interface Lifetime<V> {
   addedBefore: number;
   removedAfter: number;
   removedBefore: number;
-  /** The first and last operations, in call order, that observed the element. */
+  /** The first and last operations, in invocation order, that observed the element. */
   firstSeen: number;
   lastSeen: number;
   /** The first operation that found the element absent after it was added. */
@@ -42,7 +42,7 @@ export class SetLifetimes<V extends string | number> {
   readonly #observed: Observed<V>;
   readonly #removers = new Map<V, number>();
   readonly of: Map<V, Lifetime<V>> = new Map();
-  /** The reads of the whole set whose result is known, in call order. */
+  /** The reads of the whole set whose result is known, in invocation order. */
   readonly reads: number[] = [];
   readonly observations: Observation<V>[] = [];
   /** Completed operations that neither change nor observe the set, and so fit anywhere. */
@@ -120,8 +120,8 @@ export class SetLifetimes<V extends string | number> {
   }
 
   /**
-   * Handles a remove of an element that was never added. If it returned true, it is recorded as having seen the
-   * element, which is later reported as a violation. Otherwise it fits anywhere in the order.
+   * Handles a remove of an element that was never added. If the remove returned true, it claims that the element was
+   * present, which is later reported as a violation. Otherwise the remove is legal at any point.
    */
   #withoutAdder(value: V, remover: number): void {
     if (this.#observed.outputs[remover] === true)
@@ -157,8 +157,8 @@ export class SetLifetimes<V extends string | number> {
   }
 
   /**
-   * For each element with an indeterminate remove, finds the first read that was called after the add and lacks the
-   * element. The result is an index into `reads`, or `reads.length` if there is no such read.
+   * For each element with an indeterminate remove, finds the first read that started after the element was added and
+   * does not contain it. Each result is an index into `reads`, or `reads.length` if there is no such read.
    */
   #missedReads(): ReadonlyMap<V, number> {
     const missed = new Map<V, number>();
@@ -207,7 +207,7 @@ export class SetLifetimes<V extends string | number> {
     lifetime.addedBefore = Math.min(lifetime.addedBefore, lifetime.removedBefore);
   }
 
-  /** The position in `reads` of the first read called after `rank`. */
+  /** The position in `reads` of the first read invoked after `rank`. */
   #firstReadAfter(rank: number): number {
     const { invoked } = this.#observed;
     let [low, high] = [0, this.reads.length];

@@ -55,8 +55,8 @@ class GrowingSet<V extends string | number> {
   }
 
   /**
-   * Records the reads and the add of each element. Returns false if this checker does not apply: an element is added
-   * twice, or an operation is neither an add nor a read.
+   * Collects the reads, and the operation that added each element. Returns false if this checker does not apply,
+   * because an element is added twice or an operation is neither an add nor a read.
    */
   #classify(): boolean {
     const { inputs, outputs, returned } = this.#observed;
@@ -97,7 +97,10 @@ class GrowingSet<V extends string | number> {
     return steps;
   }
 
-  /** Records a read's elements in `shown`, and returns the add operations of those that were not in `shown` yet. */
+  /**
+   * Records a read's elements in `shown`. For each element that is new to `shown`, it returns the operation that added
+   * it.
+   */
   #newIn(read: number, shown: Map<V, number>): number[] {
     const added: number[] = [];
     for (const value of this.#membersOf(read)) {
@@ -113,7 +116,7 @@ class GrowingSet<V extends string | number> {
     return added;
   }
 
-  /** Reports a read that lacks an initial element, or an element of a smaller read. */
+  /** Reports a read that lacks an initial element, or lacks an element that the read `smaller` contains. */
   #reportMissing(read: number, smaller: number | undefined): never {
     const members = new Set(this.#membersOf(read));
     const initial = this.#initial.find((value) => !members.has(value));
@@ -125,7 +128,8 @@ class GrowingSet<V extends string | number> {
     }
     const before = new Set(this.#membersOf(smaller!));
     const missed = [...before].find((value) => !members.has(value))!;
-    // This read is at least as large and has no duplicates, so it must have an element that the other lacks.
+    // `read` has at least as many elements as `smaller` and lacks one of them, so it must contain an element that
+    // `smaller` lacks.
     const other = [...members].find((value) => !before.has(value))!;
     const adders = [missed, other].map((value) => this.#adder.get(value)!);
     throw new Violation(
@@ -134,7 +138,7 @@ class GrowingSet<V extends string | number> {
     );
   }
 
-  /** Checks that no operation returned before an operation of an earlier step was called. */
+  /** Checks that the order of the groups in `steps` agrees with real time. */
   #checkRealTime(steps: readonly (readonly number[])[]): void {
     const { invoked, returned } = this.#observed;
     let latest = -1;
@@ -148,7 +152,10 @@ class GrowingSet<V extends string | number> {
     }
   }
 
-  /** Reports that the reads put `late` before `early`, although `late` was called after `early` returned. */
+  /**
+   * Reports a conflict with real time: the results of the reads require `late` to precede `early`, but `late` was
+   * invoked after `early` completed.
+   */
   #reportInversion(
     steps: readonly (readonly number[])[],
     lateStep: number,

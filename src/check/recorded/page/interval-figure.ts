@@ -27,7 +27,9 @@ const columnNarrow = 27;
 const wideMax = 24;
 const pageWidth = 1_120;
 
-/** Gives each call and return its own column. On a true time axis, one long pause would hide everything else. */
+/**
+ * Gives each invocation and response its own column. On a true time axis, one long pause would hide everything else.
+ */
 const columns = (operations: readonly ToldOperation[]): ReadonlyMap<number, number> => {
   const events = new Set<number>();
   for (const { invokeEvent, returnEvent } of operations) {
@@ -38,8 +40,8 @@ const columns = (operations: readonly ToldOperation[]): ReadonlyMap<number, numb
 };
 
 /**
- * Chooses where to draw each linearization point: just after the latest call of any operation up to and including this
- * one in the order.
+ * Chooses where to draw each linearization point. It goes just after the operation's invocation, or after the
+ * invocation of a predecessor in the order if that is later.
  */
 const linearizationPoints = (
   { operations, numbers }: IntervalFigure,
