@@ -85,11 +85,16 @@ function distancesFrom(test) {
 
 /** `lock-command.test.ts` is named after `lock.ts`, and `http.test.ts` after each file in `http/`. */
 const isNamedAfter = (test, file) =>
-  [basename(file).split(".")[0], basename(dirname(file))].some((name) => basename(test).startsWith(name));
+  [basename(file).split(".")[0], basename(dirname(file))].some((name) =>
+    basename(test).replace(".", "-").startsWith(`${name}-`),
+  );
+
+/** A test of a command has the command's name as a string: `"compact"` for `compact.ts`. */
+const mentions = (test, file) => readFileSync(test, "utf8").includes(`"${basename(file).split(".")[0]}"`);
 
 /**
  * Selects the tests among `files`. For each file that they don't reach, adds the tests that import it or are
- * named after it. If there are none and `files` contains no test, adds the file's nearest tests instead. `unreached` lists the files with
+ * named after it. If there are none and `files` contains no test, adds the tests that mention it, or else its nearest. `unreached` lists the files with
  * exports that no selected test reaches. All paths are absolute.
  */
 export function relatedTests(files, allTests) {
@@ -104,7 +109,9 @@ export function relatedTests(files, allTests) {
     if (reaching(file, own).length > 0) return [];
     const candidates = reaching(file, allTests);
     const close = candidates.filter((test) => distances.get(test).get(file) === 1 || isNamedAfter(test, file));
-    return close.length > 0 || own.length > 0 ? close : nearest(file, candidates);
+    if (close.length > 0 || own.length > 0) return close;
+    const mentioning = candidates.filter((test) => mentions(test, file));
+    return mentioning.length > 0 ? mentioning : nearest(file, candidates);
   });
   const tests = [...new Set([...own, ...others])].sort();
   const unreached = files.filter((file) => moduleAt(file).declared.size > 0 && reaching(file, tests).length === 0);

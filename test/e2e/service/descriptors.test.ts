@@ -6,7 +6,7 @@ import { connect as dial } from "node:net";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { connect } from "../../../src/client/index.ts";
-import { issueCertificates } from "../../../src/host/index.ts";
+import { type CertificateFiles, issueCertificates } from "../../../src/host/index.ts";
 import { readReplicaConfiguration } from "../../../src/server/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
@@ -52,7 +52,7 @@ it("a write waits while another part of the process holds all descriptors", asyn
   expect(spawnSync("sh", args, { encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
 });
 
-it("a replica with 128 descriptors serves HTTP for 70 certificates, one after the other", async () => {
+it("a replica with 128 descriptors serves HTTP for 70 certificates, 14 at a time", async () => {
   await using local = await LocalReplicas.start({ open: false, only: [1, 2] });
   const file = local.cluster.replicaFiles.get(0)!;
   const replica = spawn("sh", [...limitedNode, "bin/quorate.mjs", "serve", "--config", file]);
@@ -67,11 +67,13 @@ it("a replica with 128 descriptors serves HTTP for 70 certificates, one after th
   const names = Array.from({ length: 70 }, (_, at) => `caller-${at}`);
   const directory = dirname(security.authorityFile);
   const { clients } = await issueCertificates({ cluster, directory, members: [], clients: names });
-  for (const { authorityFile, certificateFile, keyFile } of clients.values()) {
+  const put = async ({ authorityFile, certificateFile, keyFile }: CertificateFiles) => {
     const [ca, cert, key] = [authorityFile, certificateFile, keyFile].map((path) => readFileSync(path));
     const sent = request({ ...members[0]!.client, ca, cert, key, agent: false, method: "PUT", path: "/kv/a" });
     const [response] = await once(sent.end("2"), "response");
     expect(response.resume().statusCode).toBe(200);
-  }
+  };
+  const callers = [...clients.values()];
+  while (callers.length > 0) await Promise.all(callers.splice(0, 14).map(put));
   expect(said).not.toMatch(/EMFILE|open files/);
 });

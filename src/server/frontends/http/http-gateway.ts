@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import { type Connector, withConnector } from "../../../client/connection/replica-link.ts";
 import { KeyValueClient } from "../../../client/kv/key-value-client.ts";
 import { KeyValueError } from "../../../client/kv/store-errors.ts";
-import { descriptorLimit, descriptorRemedy } from "../../../host/descriptors.ts";
+import { descriptorLimit } from "../../../host/descriptors.ts";
 import { errorText } from "../../../host/error-text.ts";
 import { uriOf } from "../../../host/tls/member-name.ts";
 import { keyValueLimits, keyValueMachine } from "../../../store/index.ts";
@@ -44,8 +44,6 @@ const framingBytesMax = 1_024;
 const maxHeaderSize = 3 * keyBytesMax + 16_384;
 
 const overloaded = refusal(503, "overloaded", `${requestsMax} requests are pending: try again later`);
-
-const tooManyCallers = refusal(503, "overloaded", `too many callers have pending requests. ${descriptorRemedy}`);
 
 const statusByRefusal: { readonly [why: string]: number } = {
   "key too large": 414,
@@ -124,7 +122,11 @@ export class HttpGateway {
     const { configuration, machineName, handler, members } = options;
     this.#options = options;
     this.#isStore = machineName === keyValueMachine().name;
-    this.#clients = new ClientPool({ clientsMax: () => clientsMaxFor(members().length), idleMsMax: clientIdleMsMax });
+    this.#clients = new ClientPool({
+      clientsMax: () => clientsMaxFor(members().length),
+      waitersMax: requestsMax,
+      idleMsMax: clientIdleMsMax,
+    });
     this.#connectorFor = handlerConnectors(handler, configuration);
     const names = ["localhost", ...members().map(({ client }) => client.host), ...(configuration.adminNames ?? [])];
     this.#hostNames = configuration.security.kind === "tls" ? null : new Set(names.map((name) => name.toLowerCase()));
@@ -240,7 +242,7 @@ export class HttpGateway {
   ): Promise<Reply> {
     const { identity } = caller;
     const key = `${purpose} ${identity.kind === "anonymous" ? "" : uriOf(identity)}`;
-    return (await this.#clients.use(key, () => this.#openClient(caller), work)) ?? tooManyCallers;
+    return (await this.#clients.use(key, () => this.#openClient(caller), work)) ?? overloaded;
   }
 
   #openClient(caller: Caller): Promise<KeyValueClient> {

@@ -3,7 +3,7 @@ import { ClientPool } from "./client-pool.ts";
 
 const poolOfTwo = () => {
   const events: string[] = [];
-  const pool = new ClientPool({ clientsMax: () => 2, idleMsMax: 1_000 });
+  const pool = new ClientPool({ clientsMax: () => 2, waitersMax: 2, idleMsMax: 1_000 });
   onTestFinished(() => pool.close());
   const open = async (key: string) => {
     events.push(`open ${key}`);
@@ -45,14 +45,25 @@ describe("ClientPool", () => {
     expect(events).toEqual(["open a", "open b", "open c", "close b"]);
   });
 
-  it("never evicts a client in use, and returns null if all clients are in use", async () => {
+  it("if all clients are in use, later uses wait in order, and too many are refused", async () => {
     const { events, use } = poolOfTwo();
+    let finishB = (_: string): void => undefined;
     void use("a", endless);
-    await use("b");
-    void use("c", endless);
+    void use("b", new Promise((resolve) => (finishB = resolve)));
+    const waiting = [use("c"), use("a")];
     expect(await use("d")).toBeNull();
-    expect(await use("a")).toBe("done");
+    expect(events).toEqual(["open a", "open b"]);
+    finishB("done");
+    expect(await Promise.all(waiting)).toEqual(["done", "done"]);
     expect(events).toEqual(["open a", "open b", "open c", "close b"]);
+  });
+
+  it("closing the pool fails a waiting use, which has done nothing", async () => {
+    const { pool, use } = poolOfTwo();
+    for (const key of ["a", "b"]) void use(key, endless);
+    const waiting = expect(use("c")).rejects.toMatchObject({ happened: "no" });
+    await pool.close();
+    await waiting;
   });
 
   it("closes a client after the idle time, counted from the end of its last use", async () => {

@@ -3,6 +3,7 @@ import { ClientClosedError } from "../../../client/service-errors.ts";
 export interface PoolLimits {
   /** Asked whenever a client is added, since it may change. */
   readonly clientsMax: () => number;
+  readonly waitersMax: number;
   /** A client that was not used for this long is closed. */
   readonly idleMsMax: number;
 }
@@ -17,6 +18,13 @@ interface Entry<Client> {
   users: number;
 }
 
+interface Waiter<Client> {
+  readonly key: string;
+  readonly open: () => Promise<Client>;
+  readonly resolve: (entry: Entry<Client>) => void;
+  readonly reject: (error: Error) => void;
+}
+
 /**
  * Keeps clients by key, so that the requests of one caller share a session. When the pool is full, the least recently used
  * idle client is closed. A client that is in use is never evicted, since its commands would end with an unknown outcome.
@@ -25,6 +33,7 @@ export class ClientPool<Client extends Closable> {
   readonly #limits: PoolLimits;
   /** The least recently used first. */
   readonly #entries = new Map<string, Entry<Client>>();
+  readonly #waiters: Waiter<Client>[] = [];
   readonly #closing = new Set<Promise<unknown>>();
   #isClosed = false;
 
@@ -33,30 +42,47 @@ export class ClientPool<Client extends Closable> {
   }
 
   /**
-   * Runs `work` with the client for `key`, and opens that client if necessary. Returns null if there is no room for it.
+   * Runs `work` with the client for `key`, and opens that client if necessary. If all clients are in use, it waits for its
+   * turn. Returns null if too many are waiting already.
    *
    * @throws ClientClosedError if the pool is closed.
    */
   async use<T>(key: string, open: () => Promise<Client>, work: (client: Client) => Promise<T>): Promise<T | null> {
     if (this.#isClosed) throw new ClientClosedError("no");
-    const entry = this.#entries.get(key) ?? this.#add(key, open);
-    if (entry === null) return null;
-    this.#entries.delete(key);
-    this.#entries.set(key, entry);
-    entry.users++;
+    if (this.#waiters.length >= this.#limits.waitersMax) return null;
+    const entry = await new Promise<Entry<Client>>((resolve, reject) => {
+      this.#waiters.push({ key, open, resolve, reject });
+      this.#admit();
+    });
     try {
       return await work(await entry.client);
     } finally {
       entry.users--;
       if (!this.#isClosed) entry.idleTimer.refresh();
+      this.#admit();
     }
   }
 
   /** Closes all clients, which fails their pending calls. */
   async close(): Promise<void> {
     this.#isClosed = true;
+    for (const { reject } of this.#waiters.splice(0)) reject(new ClientClosedError("no"));
     for (const [key, entry] of this.#entries) this.#remove(key, entry);
     await Promise.all(this.#closing);
+  }
+
+  /** Strictly in order of arrival. Otherwise busy callers could keep their clients forever, and starve the others. */
+  #admit(): void {
+    while (this.#waiters.length > 0) {
+      const { key, open, resolve } = this.#waiters[0]!;
+      const entry = this.#entries.get(key) ?? this.#add(key, open);
+      if (entry === null) return;
+      this.#waiters.shift();
+      this.#entries.delete(key);
+      this.#entries.set(key, entry);
+      entry.users++;
+      resolve(entry);
+    }
   }
 
   #add(key: string, open: () => Promise<Client>): Entry<Client> | null {
