@@ -89,8 +89,9 @@ const isNamedAfter = (test, file) =>
     basename(test).replace(".", "-").startsWith(`${name}-`),
   );
 
-/** A test of a command has the command's name as a string: `"compact"` for `compact.ts`. */
-const mentions = (test, file) => readFileSync(test, "utf8").includes(`"${basename(file).split(".")[0]}"`);
+/** A test of a command has a string that begins with the command's name: `compact 5` for `compact.ts`. */
+const mentions = (test, file) =>
+  new RegExp(`["\`]${basename(file).split(".")[0]}[ "\`]`).test(readFileSync(test, "utf8"));
 
 /**
  * Selects the tests among `files`. For each file that they don't reach, adds the tests that import it or are

@@ -35,9 +35,7 @@ export interface Culprit<State, Input, Output> {
    * effect earlier, later or never.
    */
   readonly before: readonly State[];
-  /**
-   * The time at which the counterexample starts, in milliseconds. For a short history, this is its first invocation.
-   */
+  /** The time at which the counterexample starts, in milliseconds. */
   readonly beginsAt: number;
   /** The operation that cannot be linearized. */
   readonly misfit: Operation<Input, Output>;

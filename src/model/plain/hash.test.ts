@@ -88,7 +88,7 @@ describe("the names of fields", () => {
 });
 
 describe("hashPlain", () => {
-  it("tells kinds, lengths, orders and nestings apart", () => {
+  it("values that differ only in type, length, order or nesting get different hashes", () => {
     expect(new Set(distinct.map((value) => hashPlain(0, value))).size).toBe(distinct.length);
     expect(new Set(distinct.map((value) => hashPlain53(value))).size).toBe(distinct.length);
   });

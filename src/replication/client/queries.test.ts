@@ -51,7 +51,7 @@ it("if one server's answer stalls, the client takes the answer from another serv
   expect(results()).toEqual(["0 of 8,1 of 8"]);
 });
 
-it("once a stream has begun, the client stays with that server beyond the timeout", () => {
+it("after the first part of a result has arrived, a timeout does not make the client switch servers", () => {
   const { part, results, askedIn } = asking(true);
   part(1, 7, 0);
   expect(askedIn(30)).toEqual([]);

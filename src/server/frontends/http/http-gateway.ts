@@ -27,6 +27,8 @@ const { keyBytesMax, valueBytesMax } = keyValueLimits;
 const requestsMax = 256;
 /** A connection that completes no request for this long is closed, whether it is idle or slow. */
 const idleMsMax = 30_000;
+/** With the 10 s of a call, a response stays within the idle time of a connection. */
+const clientWaitMsMax = 10_000;
 const clientIdleMsMax = 5 * 60 * 1_000;
 /** The part of the process's descriptors that the gateway's clients may hold. Each connects to every other member. */
 const descriptorShare = 1 / 8;
@@ -44,6 +46,8 @@ const framingBytesMax = 1_024;
 const maxHeaderSize = 3 * keyBytesMax + 16_384;
 
 const overloaded = refusal(503, "overloaded", `${requestsMax} requests are pending: try again later`);
+
+const noClient = refusal(503, "overloaded", "too many callers have pending requests: try again later");
 
 const statusByRefusal: { readonly [why: string]: number } = {
   "key too large": 414,
@@ -125,6 +129,7 @@ export class HttpGateway {
     this.#clients = new ClientPool({
       clientsMax: () => clientsMaxFor(members().length),
       waitersMax: requestsMax,
+      waitMsMax: clientWaitMsMax,
       idleMsMax: clientIdleMsMax,
     });
     this.#connectorFor = handlerConnectors(handler, configuration);
@@ -226,13 +231,18 @@ export class HttpGateway {
         : this.#withClient(caller, "keys", (client) => getKey(client, asked));
       return conditionalRead(request.headers, await read);
     }
-    if (asked.method === "DELETE") return this.#withClient(caller, "keys", (client) => writeKey(client, asked, null));
+    // A caller that hung up while it waited for a client may have written a newer value through another replica.
+    const write = (value: Buffer | null): Promise<Reply> =>
+      this.#withClient(caller, "keys", async (client) =>
+        request.socket.writable ? writeKey(client, asked, value) : noClient,
+      );
+    if (asked.method === "DELETE") return write(null);
     // A follower relays the write as one native message, which the leader limits.
     const { messageBytesMax = Number.POSITIVE_INFINITY } = this.#options.limits ?? {};
     const bytesMax = Math.min(valueBytesMax, Math.max(0, messageBytesMax - 2 * asked.key.length - framingBytesMax));
     const value = await bodyOf(request, response, bytesMax);
     if (value === null) return refusal(413, "value too large", `a value has at most ${bytesMax} bytes: split it`);
-    return this.#withClient(caller, "keys", (client) => writeKey(client, asked, value));
+    return write(value);
   }
 
   async #withClient(
@@ -242,7 +252,7 @@ export class HttpGateway {
   ): Promise<Reply> {
     const { identity } = caller;
     const key = `${purpose} ${identity.kind === "anonymous" ? "" : uriOf(identity)}`;
-    return (await this.#clients.use(key, () => this.#openClient(caller), work)) ?? overloaded;
+    return (await this.#clients.use(key, () => this.#openClient(caller), work)) ?? noClient;
   }
 
   #openClient(caller: Caller): Promise<KeyValueClient> {

@@ -3,7 +3,7 @@ import { ClientPool } from "./client-pool.ts";
 
 const poolOfTwo = () => {
   const events: string[] = [];
-  const pool = new ClientPool({ clientsMax: () => 2, waitersMax: 2, idleMsMax: 1_000 });
+  const pool = new ClientPool({ clientsMax: () => 2, waitersMax: 2, waitMsMax: 500, idleMsMax: 1_000 });
   onTestFinished(() => pool.close());
   const open = async (key: string) => {
     events.push(`open ${key}`);
@@ -56,6 +56,17 @@ describe("ClientPool", () => {
     finishB("done");
     expect(await Promise.all(waiting)).toEqual(["done", "done"]);
     expect(events).toEqual(["open a", "open b", "open c", "close b"]);
+  });
+
+  it("a use that waits too long returns null, and the uses behind it proceed", async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { events, use } = poolOfTwo();
+    for (const key of ["a", "b"]) void use(key, endless);
+    const waiting = [use("c"), use("a")];
+    await vi.advanceTimersByTimeAsync(500);
+    expect(await Promise.all(waiting)).toEqual([null, "done"]);
+    expect(events).toEqual(["open a", "open b"]);
   });
 
   it("closing the pool fails a waiting use, which has done nothing", async () => {

@@ -4,6 +4,7 @@ export interface PoolLimits {
   /** Asked whenever a client is added, since it may change. */
   readonly clientsMax: () => number;
   readonly waitersMax: number;
+  readonly waitMsMax: number;
   /** A client that was not used for this long is closed. */
   readonly idleMsMax: number;
 }
@@ -21,7 +22,7 @@ interface Entry<Client> {
 interface Waiter<Client> {
   readonly key: string;
   readonly open: () => Promise<Client>;
-  readonly resolve: (entry: Entry<Client>) => void;
+  readonly resolve: (entry: Entry<Client> | null) => void;
   readonly reject: (error: Error) => void;
 }
 
@@ -43,17 +44,15 @@ export class ClientPool<Client extends Closable> {
 
   /**
    * Runs `work` with the client for `key`, and opens that client if necessary. If all clients are in use, it waits for its
-   * turn. Returns null if too many are waiting already.
+   * turn. Returns null without running `work` if too many are waiting already, or if the wait times out.
    *
    * @throws ClientClosedError if the pool is closed.
    */
   async use<T>(key: string, open: () => Promise<Client>, work: (client: Client) => Promise<T>): Promise<T | null> {
     if (this.#isClosed) throw new ClientClosedError("no");
     if (this.#waiters.length >= this.#limits.waitersMax) return null;
-    const entry = await new Promise<Entry<Client>>((resolve, reject) => {
-      this.#waiters.push({ key, open, resolve, reject });
-      this.#admit();
-    });
+    const entry = await this.#acquire(key, open);
+    if (entry === null) return null;
     try {
       return await work(await entry.client);
     } finally {
@@ -69,6 +68,22 @@ export class ClientPool<Client extends Closable> {
     for (const { reject } of this.#waiters.splice(0)) reject(new ClientClosedError("no"));
     for (const [key, entry] of this.#entries) this.#remove(key, entry);
     await Promise.all(this.#closing);
+  }
+
+  #acquire(key: string, open: () => Promise<Client>): Promise<Entry<Client> | null> {
+    let timer: NodeJS.Timeout | undefined;
+    return new Promise<Entry<Client> | null>((resolve, reject) => {
+      const waiter = { key, open, resolve, reject };
+      this.#waiters.push(waiter);
+      this.#admit();
+      if (this.#waiters.length > 0) timer = setTimeout(() => this.#giveUp(waiter), this.#limits.waitMsMax);
+    }).finally(() => clearTimeout(timer));
+  }
+
+  #giveUp(waiter: Waiter<Client>): void {
+    this.#waiters.splice(this.#waiters.indexOf(waiter), 1);
+    waiter.resolve(null);
+    this.#admit();
   }
 
   /** Strictly in order of arrival. Otherwise busy callers could keep their clients forever, and starve the others. */

@@ -101,7 +101,7 @@ describe("a script detects a known bug", () => {
 describe("docs/reference/scripted-raft.md", () => {
   const page = readFileSync(new URL("../../../../../docs/reference/scripted-raft.md", import.meta.url), "utf8");
 
-  it("lists every script, every lesson and every line pattern", () => {
+  it("the reference page lists every script, every lesson and the syntax of every script command", () => {
     const rows = [
       ...raftSituations.map(({ name, title, like }) => `| \`${name}\` | ${title} | ${like} |`),
       ...raftLessons.map(({ name, title }) => `| \`raft/course/${name}\` | ${title} |`),
