@@ -3,12 +3,14 @@ import { describe, expect, it } from "vitest";
 
 const root = new URL("../../", import.meta.url);
 const page = readFileSync(new URL("ARCHITECTURE.md", root), "utf8");
-const paths = readdirSync(new URL("src", root), { recursive: true, encoding: "utf8" }).map(
-  (path) => `/${path.replaceAll("\\", "/")}`,
+const paths = ["src", "test"].flatMap((folder) =>
+  readdirSync(new URL(folder, root), { recursive: true, encoding: "utf8" }).map(
+    (path) => `/${folder}/${path.replaceAll("\\", "/")}`,
+  ),
 );
 
 describe("ARCHITECTURE.md", () => {
-  it("names only source files that exist", () => {
+  it("names only files that exist", () => {
     const named = [...page.matchAll(/`([\w/.-]+\.ts)`/g)].map(([, name]) => name);
     expect(named.length).toBeGreaterThan(30);
     expect(named.filter((name) => !paths.some((path) => path.endsWith(`/${name}`)))).toEqual([]);
