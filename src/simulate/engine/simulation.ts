@@ -60,15 +60,15 @@ export class Simulation {
   }
 
   #faultControl(): FaultControl {
-    const lastPlannedMs = Math.max(0, ...this.#plan.map((fault) => ("until" in fault ? fault.until : fault.at)));
     return {
       inject: (fault) => {
         this.#plan.push(fault);
         this.#faults.schedule(fault);
       },
-      endAt: (atUs) => {
-        if (atUs > lastPlannedMs * microseconds) this.#world.agenda.push(atUs, { kind: "heal" });
-      },
+      lastsUntilUs: () =>
+        Math.ceil(
+          Math.max(0, ...this.#plan.map((fault) => ("until" in fault ? fault.until : fault.at))) * microseconds,
+        ),
     };
   }
 

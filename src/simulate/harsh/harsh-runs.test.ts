@@ -176,6 +176,17 @@ describe("the fault window", () => {
 
   it("lasts until the latest stabilization time that the user set", () => {
     const prepared = prepare(polling(50, weakest, { windowMs: 12 }), { gstMs: 3_000 });
-    expect(runOnce(prepared, searchedSource(1)).windowMs).toBe(3_000);
+    const windowsMs = Array.from({ length: 200 }, (_, at) => runOnce(prepared, searchedSource(at + 1)).windowMs);
+    expect(Math.min(...windowsMs)).toBe(3_000);
+  });
+
+  it("outlasts every pause, stall and withheld message, also where it ends early", () => {
+    const runs = tracedRuns(prepare(polling(50, weakest, { windowMs: 2_000, dials: { duplication: 0 } })), 300);
+    expect(runs.filter(({ windowMs }) => windowMs < 2_000).length).toBeGreaterThan(10);
+    for (const run of runs) {
+      expect(run.plan.filter((fault) => "until" in fault && fault.until > run.windowMs + 0.001)).toEqual([]);
+      if (run.windowMs < 2_000)
+        expect(delaysOf(run).filter(({ sentAt, ms }) => sentAt + ms > run.windowMs + 20 && ms > 20)).toEqual([]);
+    }
   });
 });

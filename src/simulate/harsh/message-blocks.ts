@@ -74,6 +74,8 @@ export const drawCut = (draw: Draw, shape: BlockShape, target: Target): Pick<Blo
  * the old leader returns just as the new one is cut off.
  */
 export class MessageBlocks {
+  /** When the last message that a block holds back may be released. */
+  holdsUntilUs = 0;
   readonly #blocksMax: number;
   readonly #blocks: Block[] = [];
 
@@ -82,6 +84,7 @@ export class MessageBlocks {
   }
 
   add(block: Block): void {
+    if (!block.drops) this.holdsUntilUs = Math.max(this.holdsUntilUs, block.untilUs);
     if (this.#blocks.push(block) > this.#blocksMax) this.#blocks.shift();
   }
 

@@ -20,8 +20,8 @@ const writeAction = hashText(0, "disk write");
 /** What a nemesis may do with the faults of its run. */
 export interface FaultControl {
   readonly inject: (fault: Fault) => void;
-  /** Ends the fault window early, unless planned faults are still to come. */
-  readonly endAt: (atUs: number) => void;
+  /** When every fault so far, planned or injected, is over. A crash is over when it has happened. */
+  readonly lastsUntilUs: () => number;
 }
 
 /**
@@ -39,6 +39,10 @@ export class Nemesis implements ActionWatcher {
   readonly #blocks: MessageBlocks;
   #hits = 0;
   #calmUntilUs: number;
+  /** When the fault window ends. The last hit may bring that forward. */
+  #endUs: number;
+  /** When the last message that was made late arrives. */
+  #lateUntilUs = 0;
 
   constructor(world: World, tactics: Tactics, calls: CallScheduler, faults: FaultControl) {
     this.#faults = faults;
@@ -49,6 +53,7 @@ export class Nemesis implements ActionWatcher {
     this.#moments = new Moments(world.input.choices, tactics);
     this.#blocks = new MessageBlocks(tactics.blocksMax);
     this.#attacker = new Attacker(world, tactics, this.#traffic, this.#blocks, faults.inject);
+    this.#endUs = tactics.windowMs * microseconds;
     this.#calmUntilUs = tactics.warmsUp ? (tactics.windowMs / 2) * microseconds : 0;
   }
 
@@ -93,12 +98,14 @@ export class Nemesis implements ActionWatcher {
     if (stragglerShare === 0 || !input.choices.chance(straggleDecision, link, order, stragglerShare)) return 0;
     recorder.strike("late message");
     const lateMs = (unitMs * input.choices.below("lateness", link, order, 256)) / 64;
-    return this.#withinWindowUs(lateMs);
+    const lateUs = this.#withinWindowUs(lateMs);
+    this.#lateUntilUs = Math.max(this.#lateUntilUs, agenda.now + lateUs);
+    return lateUs;
   }
 
   /** A delay from now, cut to what is left of the fault window. */
   #withinWindowUs(delayMs: number): number {
-    const leftUs = Math.max(0, this.#tactics.windowMs * microseconds - this.#world.agenda.now);
+    const leftUs = Math.max(0, this.#endUs - this.#world.agenda.now);
     return Math.floor(Math.min(delayMs * microseconds, leftUs));
   }
 
@@ -113,11 +120,20 @@ export class Nemesis implements ActionWatcher {
     this.#calmUntilUs = agenda.now + (draw.below("calm", 5) / 4) * calmUnits * unitMs * microseconds;
     this.#attacker.attack(draw, draw.pick("attack", attacks), node, moment);
     for (const attack of companions) if (draw.chance(attack, 0.5)) this.#attacker.attack(draw, attack, node, moment);
-    if (this.#hits === hitsMax) {
-      // The faults of this hit begin within two delays.
-      const endMs = 2 * input.dials.delayMsMax + (draw.below("end", 16) / 16) * unitMs;
-      this.#faults.endAt(agenda.now + Math.ceil(endMs * microseconds) + 2);
-    }
+    if (this.#hits === hitsMax) this.#endEarly((draw.below("end", 16) / 16) * unitMs);
     this.#calls.release(() => agenda.now + draw.below("call", 64) * (input.dials.delayMsMax / 16) * microseconds);
+  }
+
+  /** Ends the fault window soon after the last hit, but not before GST or the end of what the run has set in motion. */
+  #endEarly(afterMs: number): void {
+    const { agenda, input } = this.#world;
+    const { delayMsMax, gstMs } = input.dials;
+    // The faults of the last hit begin within two delays.
+    const soonestUs = agenda.now + Math.ceil((2 * delayMsMax + afterMs) * microseconds) + 2;
+    const gstUs = input.model.timing === "eventually-synchronous" ? gstMs * microseconds : 0;
+    const endUs = Math.max(soonestUs, gstUs, this.#lateUntilUs, this.#blocks.holdsUntilUs, this.#faults.lastsUntilUs());
+    if (endUs >= this.#endUs) return;
+    this.#endUs = endUs;
+    agenda.push(endUs, { kind: "heal" });
   }
 }

@@ -76,7 +76,7 @@ export const drawTactics = ({ input, unitMs, style }: HarshVariant): Tactics => 
   return {
     unitMs,
     windowMs,
-    attacks: Array.from({ length: attacks }, (_, at) => draw.pick(at === 0 ? `${style} attack` : "attack", possible)),
+    attacks: Array.from({ length: attacks }, () => draw.pick("attack", possible)),
     companions: companions.filter((attack) => draw.chance(attack, 0.5)),
     actionsWatched: draw.pick(`${style} actions watched`, isChase ? [1, 3, 5] : [3, 6, 64]),
     newRate: draw.pick(`${style} rate for new actions`, isChase ? [0.5, 1] : [0.1, 0.3, 0.6]),
