@@ -7,19 +7,27 @@ import type { RaftChanges } from "../known-bugs.ts";
 import { clients, hurried, processesOf, raftGuarantees, raftServer } from "./cluster.ts";
 import { jointStateSearches } from "./state-searches.ts";
 
+interface Cluster {
+  readonly n: number;
+  /** The voters at first. */
+  readonly voters: number;
+  readonly votersMin: number;
+}
+
 /**
  * What an operator asks for at every server now and then; the leader does it. In the end every server is to take part, and
  * one that is drawn is to lead.
  */
 const operators =
-  (n: number, changes: number) =>
+  (cluster: Cluster, changes: number) =>
   (draw: Draw): readonly Script[] => {
+    const { n } = cluster;
     const everybody = {
       request: "changeMembers",
       args: [{ voters: Array.from({ length: n }, (_, node) => node) }],
     };
     const successor = { request: "transferLeadership", args: [draw.below("successor", n)] };
-    const wishes = [...Array.from({ length: changes }, () => wish(draw, n)), everybody, successor];
+    const wishes = [...wishesOf(draw, cluster, changes), everybody, successor];
     const pauses = wishes.map(() => 30 + draw.pause("operator's pause", 171));
     return Array.from({ length: n }, (_, node) => ({
       node,
@@ -28,19 +36,29 @@ const operators =
     }));
   };
 
-const wish = (draw: Draw, n: number): { readonly request: string; readonly args: readonly unknown[] } => {
-  const node = draw.below("member", n);
-  const other = (node + 1 + draw.below("other member", n - 1)) % n;
-  const kind = draw.below("change", 5);
-  if (kind === 0) return { request: "transferLeadership", args: [node] };
-  const changes: readonly MembershipChange[] = [
-    { voters: [node] },
-    { removed: [node] },
-    { voters: [node], removed: [other] },
-    { voters: [node], learners: [other] },
-  ];
-  const change = changes[kind - 1]!;
-  return { request: "changeMembers", args: [change] };
+type Wish = { readonly request: string; readonly args: readonly unknown[] };
+
+/** Most wishes differ from the members that the earlier ones lead to, since a wish that changes nothing tests little. */
+const wishesOf = (draw: Draw, { n, voters, votersMin }: Cluster, count: number): readonly Wish[] => {
+  const nodes = Array.from({ length: n }, (_, node) => node);
+  let voting = nodes.slice(0, voters);
+  return Array.from({ length: count }, () => {
+    if (draw.chance("transfer", 0.2)) return { request: "transferLeadership", args: [draw.pick("member", nodes)] };
+    const others = nodes.filter((node) => !voting.includes(node));
+    const joining = others.length > 0 ? draw.pick("joining", others) : draw.pick("member", nodes);
+    const leaving = draw.pick("leaving", voting);
+    const changes: readonly MembershipChange[] = [
+      { voters: [joining] },
+      ...(voting.length > votersMin || draw.chance("too few", 0.2) ? [{ removed: [leaving] }] : []),
+      ...(joining === leaving ? [] : [{ voters: [joining], removed: [leaving] }]),
+      ...(joining === leaving ? [] : [{ voters: [joining], learners: [leaving] }]),
+    ];
+    const change = draw.pick("change", changes);
+    const gone = [...(change.removed ?? []), ...(change.learners ?? [])];
+    const next = nodes.filter((node) => !gone.includes(node) && (voting.includes(node) || change.voters?.includes(node)));
+    if (next.length >= votersMin) voting = next;
+    return { request: "changeMembers", args: [change] };
+  });
 };
 
 /** The scenario `consensus/raft-members`. */
@@ -66,9 +84,10 @@ export const raftMembersScenario: AnyScenario = scenario({
     const register = { snapshotEvery, snapshotsAnywhere: true, votersMin: 2 * f + 1 };
     const serversOf = (entriesKept: number) =>
       processesOf(n, raftServer({ ...options, entriesKept }, rules, register, undefined, slowdown));
+    const cluster = { n, voters, votersMin: register.votersMin };
     return {
       processes: serversOf(0),
-      workload: (draw) => [...operators(n, changes)(draw), ...clients(n, operations)(draw)],
+      workload: (draw) => [...operators(cluster, changes)(draw), ...clients(n, operations)(draw)],
       properties: [
         ...raftGuarantees(),
         ...membershipInvariants("log"),
