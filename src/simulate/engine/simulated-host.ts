@@ -41,7 +41,7 @@ const write = (world: World, node: SimulatedNode, frame: Frame, position: number
     node.outputsLeft = 0;
     return;
   }
-  world.nemesis?.wrote(node.id);
+  world.nemesis?.wrote(node.id, frame);
   const quantile = schedule === "ordered" ? 0 : choices.below("sync", node.id, node.syncs++, 1024);
   const durationMs = (dials.syncMsMin + ((dials.syncMsMax - dials.syncMsMin) * quantile) / 1024) * node.diskSlowdown;
   // Group commit: if a sync in progress also covers this write, no new one is scheduled.

@@ -1,4 +1,4 @@
-import { ChannelTable, type Message, type NodeId } from "../../model/index.ts";
+import { ChannelTable, type Frame, type Message, type NodeId } from "../../model/index.ts";
 import { clientErrors } from "../scenario/setup-shape.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import { type ClientState, drawFrom, Workload } from "../scenario/workload.ts";
@@ -11,7 +11,7 @@ import type { SimulatedNode } from "./simulated-node.ts";
 
 /** Is told of the actions of nodes as they happen. */
 export interface ActionWatcher {
-  wrote(node: NodeId): void;
+  wrote(node: NodeId, frame: Frame): void;
   answered(node: NodeId, indication: string): void;
   sent(message: Message, arrivesOnce: boolean): void;
   /** The extra delay of the message that was just sent, in microseconds; negative if it is dropped. */

@@ -48,6 +48,8 @@ export class Attacker {
     switch (attack) {
       case "crash":
         return this.#crash(draw, span.at, span.until, node);
+      case "kill":
+        return this.#crash(draw, span.at, Number.POSITIVE_INFINITY, node);
       case "power failure":
         for (const { id } of nodes) this.#crash(draw, span.at, span.until, id);
         return;
@@ -90,15 +92,17 @@ export class Attacker {
     const { recovers, windowMs } = this.#tactics;
     if (this.#crashesLeft === 0 || !this.#isCandidate(node) || !nodes[node]!.up || this.#crashed.has(node)) return;
     this.#crashesLeft--;
-    if (!recovers) {
+    const outputs = draw.chance("mid-step", recovers ? 0.25 : 0.5)
+      ? { outputs: draw.below("outputs", nodes.length + 1) }
+      : {};
+    if (!recovers || until === Number.POSITIVE_INFINITY) {
       this.#crashed.add(node);
-      const outputs = draw.chance("mid-step", 0.5) ? { outputs: draw.below("outputs", nodes.length + 1) } : {};
       return this.#inject({ kind: "crash", at, node, ...outputs });
     }
     // A quick restart meets the messages that were sent before the crash. A node that is down to the end may stay down.
     const quickMs = (1 + draw.below("restart", 16)) / 8;
     const downMs = draw.pick("down", [quickMs, quickMs, quickMs, until - at, until - at, windowMs - at + 1]);
     const recoverAt = at + Math.min(downMs, input.setup.faults?.downMsMax ?? downMs);
-    this.#inject({ kind: "crash", at, node, recoverAt });
+    this.#inject({ kind: "crash", at, node, ...outputs, recoverAt });
   }
 }

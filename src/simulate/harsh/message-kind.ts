@@ -1,4 +1,4 @@
-import { hashText, hashWord, type Message } from "../../model/index.ts";
+import { type Frame, hashText, hashWord, type Message } from "../../model/index.ts";
 
 /** Links and signatures wrap a protocol's message in at most this many layers. */
 const depthMax = 4;
@@ -42,4 +42,31 @@ const isRecord = (value: unknown): value is object =>
 export const kindOf = ({ channel, body }: Pick<Message, "channel" | "body">): number => {
   if (isRecord(body)) return withTags(channel, body, 1);
   return Array.isArray(body) && typeof body[0] === "string" ? hashWord(channel, hashOfTag(body[0])) : channel;
+};
+
+/** Mixes in the flags of a record, and the shape of the last item of each of its lists. */
+const withDetails = (hash: number, value: object, depth: number): number => {
+  let mixed = hash;
+  for (const name in value) {
+    const field = (value as { readonly [name: string]: unknown })[name];
+    const last: unknown = Array.isArray(field) ? field.at(-1) : undefined;
+    if (typeof field === "boolean") mixed = hashWord(mixed, field ? 1 : 2);
+    else if (last !== undefined) mixed = isRecord(last) ? withTags(mixed, last, depthMax) : hashWord(mixed, 3);
+    else if (depth < depthMax && isRecord(field)) mixed = withDetails(mixed, field, depth + 1);
+  }
+  return mixed;
+};
+
+/**
+ * A finer kind: it tells a refusal from a grant, and a heartbeat from a message with entries of one sort or another.
+ */
+export const variantOf = (message: Pick<Message, "channel" | "body">): number =>
+  isRecord(message.body) ? withDetails(kindOf(message), message.body, 1) : kindOf(message);
+
+/** The same for the writes of one step: it tells a vote from an append, a truncation and a snapshot. */
+export const variantOfWrites = (frame: Frame): number => {
+  const sorts = new Set(
+    frame.map((write) => hashWord(hashOfTag(write.kind), "name" in write ? hashOfTag(write.name) : 0)),
+  );
+  return [...sorts].reduce((hash, sort) => hash ^ sort, 0);
 };

@@ -1,4 +1,4 @@
-import { hashText, type Message, type NodeId } from "../../model/index.ts";
+import { type Frame, hashText, type Message, type NodeId } from "../../model/index.ts";
 import type { CallScheduler } from "../engine/call-scheduler.ts";
 import { microseconds } from "../engine/virtual-time.ts";
 import type { ActionWatcher, World } from "../engine/world.ts";
@@ -6,7 +6,7 @@ import type { Fault } from "../faults/fault.ts";
 import { type ClientState, drawFrom } from "../scenario/workload.ts";
 import { Attacker } from "./attacker.ts";
 import { MessageBlocks } from "./message-blocks.ts";
-import { kindOf } from "./message-kind.ts";
+import { kindOf, variantOf, variantOfWrites } from "./message-kind.ts";
 import { Moments } from "./moments.ts";
 import type { Tactics } from "./tactics.ts";
 import { Traffic } from "./traffic.ts";
@@ -57,8 +57,8 @@ export class Nemesis implements ActionWatcher {
     this.#calmUntilUs = tactics.warmsUp ? (tactics.windowMs / 2) * microseconds : 0;
   }
 
-  wrote(node: NodeId): void {
-    this.#acted(node, writeAction);
+  wrote(node: NodeId, frame: Frame): void {
+    this.#acted(node, this.#tactics.tellsVariants ? variantOfWrites(frame) : writeAction);
   }
 
   answered(node: NodeId, indication: string): void {
@@ -79,7 +79,7 @@ export class Nemesis implements ActionWatcher {
 
   sent(message: Message, arrivesOnce: boolean): void {
     if (this.#world.healed || message.from === message.to) return;
-    const kind = kindOf(message);
+    const kind = this.#tactics.tellsVariants ? variantOf(message) : kindOf(message);
     this.#traffic.add(message, kind, arrivesOnce);
     this.#acted(message.from, kind);
   }
@@ -111,16 +111,18 @@ export class Nemesis implements ActionWatcher {
 
   #acted(node: NodeId, action: number): void {
     const { agenda, input, healed } = this.#world;
-    const { attacks, companions, calmUnits, unitMs, hitsMax } = this.#tactics;
+    const { attacks, companions, calmUnits, unitMs, hitsMax, killsLast } = this.#tactics;
     if (healed || attacks.length === 0 || this.#hits >= hitsMax) return;
     const moment = this.#moments.hit(node, action, agenda.now / microseconds, this.#traffic.countTo(node));
     if (moment === undefined || agenda.now < this.#calmUntilUs) return;
     this.#hits++;
     const draw = drawFrom(input.choices, "aimed", moment.id);
     this.#calmUntilUs = agenda.now + (draw.below("calm", 5) / 4) * calmUnits * unitMs * microseconds;
+    const isLast = this.#hits === hitsMax;
+    if (isLast && killsLast) this.#attacker.attack(draw, "kill", node, moment);
     this.#attacker.attack(draw, draw.pick("attack", attacks), node, moment);
     for (const attack of companions) if (draw.chance(attack, 0.5)) this.#attacker.attack(draw, attack, node, moment);
-    if (this.#hits === hitsMax) this.#endEarly((draw.below("end", 16) / 16) * unitMs);
+    if (isLast) this.#endEarly((draw.below("end", 16) / 16) * unitMs);
     this.#calls.release(() => agenda.now + draw.below("call", 64) * (input.dials.delayMsMax / 16) * microseconds);
   }
 

@@ -7,10 +7,18 @@ import { type BlockShape, blockShapes } from "./message-blocks.ts";
 import type { Aim } from "./moments.ts";
 
 /**
- * What can happen at a moment. A power failure crashes every node. With `stale answers`, the messages that a node got
+ * What can happen at a moment. A killed node is down when the faults end, and a power failure crashes every node. With `stale answers`, the messages that a node got
  * when it took the same action earlier arrive again.
  */
-export type Attack = BlockShape | "crash" | "power failure" | "pause" | "stall" | "clock step" | "stale answers";
+export type Attack =
+  | BlockShape
+  | "crash"
+  | "kill"
+  | "power failure"
+  | "pause"
+  | "stall"
+  | "clock step"
+  | "stale answers";
 
 /** How one harsh run aims its faults. */
 export interface Tactics extends Aim {
@@ -25,6 +33,10 @@ export interface Tactics extends Aim {
   readonly calmUnits: number;
   /** After so many hits the faults end early, while the protocol is still in the middle of something. */
   readonly hitsMax: number;
+  /** Whether the last of those hits kills its node, so that the others must finish what it began. */
+  readonly killsLast: boolean;
+  /** Whether actions and blocks tell the variants of a kind of message or write apart. */
+  readonly tellsVariants: boolean;
   /** Whether the run also has faults at random times. */
   readonly keepsPlan: boolean;
   /** The longest fault, in units. */
@@ -83,7 +95,9 @@ export const drawTactics = ({ input, unitMs, style }: HarshVariant): Tactics => 
     routineRate: draw.pick(`${style} rate for routine actions`, [0.02, 0.1, 0.3]),
     warmsUp: draw.chance(`${style} warms up`, 0.4),
     calmUnits: draw.pick(`${style} calm`, isChase ? [0, 0.5, 2] : [0, 0.5]),
-    hitsMax: isChase && dials.windowMs === 0 ? draw.pick("hits", [hitsMax, hitsMax, hitsMax, 2, 4, 8]) : hitsMax,
+    hitsMax: isChase && dials.windowMs === 0 ? draw.pick("hits", [hitsMax, hitsMax, hitsMax, 1, 2, 4, 8]) : hitsMax,
+    killsLast: isChase && crashesMax > 0 && budget.downMsMax === undefined && draw.chance("kills last", 0.5),
+    tellsVariants: draw.chance("variants", 0.4),
     keepsPlan: !isChase,
     unitsMax: draw.pick(`${style} longest fault`, isChase ? [3, 8, 16] : [1.5, 4]),
     blocksMax: draw.pick(`${style} blocks at once`, [1, 1, 2]),

@@ -55,7 +55,9 @@ const wishesOf = (draw: Draw, { n, voters, votersMin }: Cluster, count: number):
     ];
     const change = draw.pick("change", changes);
     const gone = [...(change.removed ?? []), ...(change.learners ?? [])];
-    const next = nodes.filter((node) => !gone.includes(node) && (voting.includes(node) || change.voters?.includes(node)));
+    const next = nodes.filter(
+      (node) => !gone.includes(node) && (voting.includes(node) || change.voters?.includes(node)),
+    );
     if (next.length >= votersMin) voting = next;
     return { request: "changeMembers", args: [change] };
   });
