@@ -27,7 +27,7 @@ export interface Transfer {
   readonly snapshot: StoredSnapshot;
   /** The next chunk to send. */
   next: number;
-  /** The follower has all chunks below this one. */
+  /** The follower last reported that it has all chunks below this one. */
   acknowledged: number;
   /** The value of `acknowledged` at the last heartbeat. If it hasn't changed since, a message was lost. */
   acknowledgedBefore: number;

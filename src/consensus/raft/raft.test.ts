@@ -208,6 +208,24 @@ describe("a leader", () => {
     );
   });
 
+  it("if a follower starts a snapshot over, the leader sends its first chunk again", () => {
+    const host = leader({ entriesKept: 0, chunksInFlightMax: 1 });
+    const reply = { kind: "AppendEntriesReply", term: 1, success: true, hintIndex: 0, hintTerm: 0, round: 0 } as const;
+    hear(host, 1, { ...reply, matchIndex: 1 });
+    host.machine.request("propose", [1, "x"]);
+    sync(host);
+    hear(host, 1, { ...reply, matchIndex: 2 });
+    for (const number of [0, 1]) host.machine.request("saveSnapshot", [2, number, "x", number === 1]);
+    const { head } = hear(host, 2, { ...reply, matchIndex: 0 })[0] as InstallSnapshot<string>;
+    const position = { kind: "InstallSnapshotReply", term: 1, lastIncludedIndex: 2, checksum: head.checksum } as const;
+    expect(hear(host, 2, { ...position, next: 1 })).toMatchObject([{ number: 1 }]);
+    hear(host, 2, { ...position, next: 0 });
+    host.machine.fire(host.machine.at("")!.timers.get("heartbeat")!);
+    sync(host);
+    const chunks = host.messages.flatMap(({ body }) => (body as InstallSnapshot<string>).number ?? []);
+    expect(chunks).toEqual([0]);
+  });
+
   it("a leader sends a new commit index at once, or with the next heartbeat if commitPatienceMs is null", () => {
     const toldWith = (commitPatienceMs: number | null) => {
       const host = leader({ commitPatienceMs });

@@ -36,7 +36,9 @@ export const onInstallSnapshotReply = (s: RaftState, io: RaftIO, from: NodeId, m
   const { head } = transfer.snapshot;
   if (head.lastIncludedIndex !== m.lastIncludedIndex || head.checksum !== m.checksum) return;
   if (m.next > transfer.next) io.mark("goes on with a snapshot where it stopped");
-  if (m.next > transfer.acknowledged) transfer.acknowledged = m.next;
+  // The position may fall: a follower starts over after a wrong checksum, or after a late chunk of another snapshot.
+  // If the reply is merely late, the next one corrects it.
+  transfer.acknowledged = m.next;
   if (m.next > transfer.next) transfer.next = m.next;
 };
 
