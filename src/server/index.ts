@@ -1,6 +1,7 @@
 export * from "./config/replica-configuration.ts";
 export * from "./config/replica-node-options.ts";
 export * from "./local-cluster/cluster-lock.ts";
+export * from "./local-cluster/free-ports.ts";
 export * from "./local-cluster/local-cluster.ts";
 export * from "./local-cluster/renew-certificates.ts";
 export { pbftStack } from "./pbft/pbft-stack.ts";

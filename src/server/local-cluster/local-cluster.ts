@@ -1,5 +1,4 @@
 import { existsSync, readdirSync } from "node:fs";
-import { createServer } from "node:net";
 import { join, relative, resolve } from "node:path";
 import { isLockFile } from "../../host/directory/socket-file-lock.ts";
 import { type CertificateFiles, issueCertificates, nodeFiles } from "../../host/index.ts";
@@ -18,6 +17,7 @@ import { ConfigurationError } from "../../wire/configuration-error.ts";
 import { memberMax } from "../../wire/configuration-fields.ts";
 import { pbftReplicasMin, tooFewForPbft } from "../../wire/pbft/limits.ts";
 import { makeSigningKeys } from "../pbft/signing-keys.ts";
+import { freePorts } from "./free-ports.ts";
 import { certificatesFolder, clientName } from "./local-certificates.ts";
 
 /** Options of a local cluster. */
@@ -44,34 +44,6 @@ export interface LocalCluster {
 const clusterFileName = "cluster.json";
 
 const replicaFileOf = (directory: string, id: NodeId): string => join(directory, `replica-${id}.json`);
-
-/** Below the ephemeral ports. Otherwise an outgoing connection could occupy the port of a replica while it restarts. */
-const portMin = 15_000;
-const portMax = 32_000;
-const portTriesMax = 1_000;
-
-const isFree = (port: number): Promise<boolean> =>
-  new Promise((resolve) => {
-    const server = createServer().once("error", () => resolve(false));
-    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
-  });
-
-/**
- * Different ports of 127.0.0.1 that are free at the moment.
- *
- * @throws ConfigurationError if there are not enough.
- */
-export const freePorts = async (count: number): Promise<readonly number[]> => {
-  checkValue("freePorts", count, wholeNumber(0), "freePorts(3)");
-  const ports = new Set<number>();
-  for (let tries = 0; ports.size < count; tries++) {
-    if (tries === portTriesMax)
-      throw new ConfigurationError(`there are no ${count} free ports from ${portMin} to ${portMax} on 127.0.0.1.`);
-    const port = portMin + Math.floor(Math.random() * (portMax - portMin));
-    if (!ports.has(port) && (await isFree(port))) ports.add(port);
-  }
-  return [...ports];
-};
 
 /** Atomic and durable, since another process may be waiting for the file. */
 const writeJson = (file: string, value: object): Promise<void> =>
