@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import { thrownId } from "../src/check/properties/thrown-id.ts";
 import { type Refutation, refutations, violatedAt } from "../src/lab/catalog/refutations.ts";
 import { PropertyError, searchedSource } from "../src/simulate/index.ts";
+import { cpuSeconds } from "./cpu-seconds.ts";
 
 const seconds = Number(process.argv[2] ?? 30);
 if (!(seconds > 0)) {
@@ -13,11 +14,6 @@ if (!(seconds > 0)) {
 
 /** A seed without edits outlives changes of the harsh runs, and a stated property says more than an exception. */
 const choosySeconds = 0.3;
-
-const cpuSeconds = (): number => {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
-};
 
 const isPlain = (seed: number): boolean => {
   const source = searchedSource(seed);

@@ -1,16 +1,12 @@
 // A child's connection to `npm run mutate`. It is synchronous, since the next step may never end.
 import { readFileSync, writeSync } from "node:fs";
 import { Worker } from "node:worker_threads";
+import { cpuSeconds } from "../../cpu-seconds.ts";
 import type { Job, Message } from "./messages.ts";
 
 const messageFd = 3;
 
 export const job: Job = JSON.parse(readFileSync(process.env["QUORATE_JOB"]!, "utf8"));
-
-export const cpuSeconds = (): number => {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
-};
 
 export const send = (message: Message): void => {
   const bytes = Buffer.from(`${JSON.stringify({ ...message, cpuSeconds: cpuSeconds() })}\n`);

@@ -3,7 +3,8 @@ import { thrownId } from "../../../src/check/properties/thrown-id.ts";
 import { raftExercises, scenarios } from "../../../src/lab/index.ts";
 import { searchedSource } from "../../../src/simulate/harsh/harsh-source.ts";
 import { type Prepared, PropertyError, prepare, runOnce, type Violation } from "../../../src/simulate/index.ts";
-import { cpuSeconds, finish, job, limitCpuTime, send } from "./channel.ts";
+import { cpuSeconds } from "../../cpu-seconds.ts";
+import { finish, job, limitCpuTime, send } from "./channel.ts";
 import type { Tally } from "./messages.ts";
 import { takeCoverage, withMutant } from "./probe.ts";
 

@@ -2,7 +2,8 @@
 import "../../../test/support/fast-check-seed.ts";
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, type RunnerTestCase, type TestError } from "vitest";
-import { cpuSeconds, finish, job, send } from "./channel.ts";
+import { cpuSeconds } from "../../cpu-seconds.ts";
+import { finish, job, send } from "./channel.ts";
 import { isAboutGoal, isLeftOut, lineIn } from "./no-finds.ts";
 import { takeCoverage } from "./probe.ts";
 

@@ -10,7 +10,8 @@ export interface Expected {
 /** The expected value of each field of an object. */
 export type ExpectedFields = { readonly [name: string]: Expected };
 
-const isObject = (value: unknown): value is { readonly [name: string]: unknown } =>
+/** Whether a value is an object other than an array. */
+export const isObject = (value: unknown): value is { readonly [name: string]: unknown } =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 const textLengthMax = 60;

@@ -1,6 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
 import { findScenario, scenarios } from "../../lab/index.ts";
+import { isObject } from "../../model/arguments/check-argument.ts";
 import { nearest, quoteBack } from "../../model/text/nearest.ts";
 import { upgradeScenario } from "../../replication/upgrade/upgrade.scenario.ts";
 import type { AnyScenario, RunOptions, Scenario, Setup } from "../../simulate/index.ts";
@@ -28,14 +29,11 @@ export const scenarioOf = (id: string): Scenario => {
   throw usage(`there is no scenario ${quoteBack(id)}.${hint} \`quorate lab\` lists all ${ids.length}.`);
 };
 
-const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
-  typeof value === "object" && value !== null;
-
 const looksLikeScenario = (value: unknown): boolean =>
-  isRecord(value) && typeof value["setup"] === "function" && ("model" in value || "id" in value);
+  isObject(value) && typeof value["setup"] === "function" && ("model" in value || "id" in value);
 
 const isDefinition = (value: unknown): boolean => {
-  if (!isRecord(value)) return false;
+  if (!isObject(value)) return false;
   const { type, default: normal, min, max, options } = value;
   if (type === "integer" || type === "number")
     return [normal, min, max].every((each) => typeof each === "number" && Number.isFinite(each));
@@ -46,10 +44,10 @@ const isDefinition = (value: unknown): boolean => {
 const complaint = (value: { readonly [name: string]: unknown }): string | undefined => {
   if (typeof value["id"] !== "string") return 'id must be a string such as "my/protocol"';
   const model = value["model"];
-  if (!isRecord(model))
+  if (!isObject(model))
     return 'model must be an object such as { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" }';
   const parameters = value["parameters"];
-  if (!isRecord(parameters)) return "parameters must be an object; {} for none";
+  if (!isObject(parameters)) return "parameters must be an object; {} for none";
   for (const [name, definition] of Object.entries(parameters))
     if (!isDefinition(definition)) return `parameter ${name} must be created with integer(…), choice(…) or toggle(…)`;
   return undefined;

@@ -1,3 +1,4 @@
+import { isObject } from "../../model/arguments/check-argument.ts";
 import type { Script, Setup } from "./scenario.ts";
 
 /*
@@ -5,17 +6,14 @@ import type { Script, Setup } from "./scenario.ts";
  * is more useful than an exception in the middle of a run.
  */
 
-const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
-  typeof value === "object" && value !== null;
-
 const errorIf = (isInvalid: boolean, message: string): readonly string[] => (isInvalid ? [message] : []);
 
 const processErrors = (processes: unknown): readonly string[] => {
   if (!Array.isArray(processes)) return ["`processes` of its setup must be a list of { name, stack }"];
   return processes.flatMap((process: unknown, at) => [
-    ...errorIf(!isRecord(process) || typeof process["name"] !== "string", `process ${at} needs a name`),
+    ...errorIf(!isObject(process) || typeof process["name"] !== "string", `process ${at} needs a name`),
     ...errorIf(
-      !isRecord(process) || !isRecord(process["stack"]) || typeof process["stack"]["kind"] !== "string",
+      !isObject(process) || !isObject(process["stack"]) || typeof process["stack"]["kind"] !== "string",
       `process ${at} needs a stack created by stack() or network()`,
     ),
   ]);
@@ -24,9 +22,9 @@ const processErrors = (processes: unknown): readonly string[] => {
 const propertyErrors = (properties: unknown): readonly string[] => {
   if (!Array.isArray(properties)) return ["`properties` of its setup must be a list"];
   return properties.flatMap((property: unknown, at) => {
-    const name = isRecord(property) && typeof property["id"] === "string" ? property["id"] : `number ${at}`;
+    const name = isObject(property) && typeof property["id"] === "string" ? property["id"] : `number ${at}`;
     const isComplete =
-      isRecord(property) && typeof property["id"] === "string" && typeof property["init"] === "function";
+      isObject(property) && typeof property["id"] === "string" && typeof property["init"] === "function";
     return errorIf(!isComplete, `property ${name} must be made by property({ id, kind, text, init, … })`);
   });
 };
@@ -52,7 +50,7 @@ const distanceErrors = ({ distancesMs, processes }: { readonly [name: string]: u
 /** Checks the types of a setup's fields. Returns one message per error. */
 export const shapeErrors = (setup: Setup | undefined): readonly string[] => {
   const fields: unknown = setup;
-  if (!isRecord(fields) || fields instanceof Promise)
+  if (!isObject(fields) || fields instanceof Promise)
     return ["setup must return { processes, workload, properties } synchronously"];
   const parts = [
     ...processErrors(fields["processes"]),

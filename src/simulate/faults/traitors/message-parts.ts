@@ -1,3 +1,4 @@
+import { isObject } from "../../../model/arguments/check-argument.ts";
 import type { Signed } from "../../../model/index.ts";
 import { isMap, isSet, isUint8Array } from "../../../model/plain/realm.ts";
 
@@ -18,8 +19,7 @@ export interface Part {
 export const isList = (value: unknown): value is Iterable<unknown> =>
   Array.isArray(value) || isSet(value) || isMap(value);
 
-export const isRecord = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !isUint8Array(value) && !isList(value);
+export const isRecord = (value: unknown): value is Fields => isObject(value) && !isUint8Array(value) && !isList(value);
 
 export const isSigned = (value: unknown): value is Signed<unknown> & Fields =>
   isRecord(value) && "signer" in value && "body" in value && "proof" in value;
