@@ -109,6 +109,11 @@ export interface ExploreOptions {
   readonly isPast?: (part: number) => boolean;
   /** Called periodically with the numbers of distinct, generated and unexpanded states. */
   readonly progress?: (distinct: number, generated: number, open: number) => void;
+  /**
+   * Called as soon as a safety property is violated, before its counterexample is built. A search that has to start
+   * again without a reduction may report a property again.
+   */
+  readonly onViolation?: (property: string, clause: string) => void;
   /** Stop when this property is violated, or any property if `true`. Default: stop when all safety properties are. */
   readonly first?: string | true;
   /** Continue past violations, so that every state is counted. Only the first violation of each property is kept. */

@@ -3,7 +3,7 @@ import type { Prepared } from "../simulate/index.ts";
 import { createExploration, type Exploration, safetyOf } from "./exploration.ts";
 import type { ExploreOptions } from "./explore-options.ts";
 import { decideLiveness, fairnessText } from "./liveness/liveness.ts";
-import { type ReportEarly, reducedSearch } from "./reductions/reduced-search.ts";
+import { type EarlyViolations, reducedSearch } from "./reductions/reduced-search.ts";
 import type { Reduction } from "./reductions/reduction.ts";
 import { resolveOptions } from "./resolve-options.ts";
 import { counterexampleOf, type ExploredRun } from "./results/counterexample.ts";
@@ -52,10 +52,14 @@ const searchOf = (exploration: Exploration, options: ExploreOptions, findings: F
   const make = (reduction: Reduction | null): SearchInput => ({
     ...inputOf(exploration, options),
     reduction,
-    onViolation: (found, parent, event, choice) =>
-      found.map(({ property, clause }) => findings.add(property, { clause, parent, event, choice })).includes(true),
+    onViolation: (found, parent, event, choice) => {
+      findings.announce(found, reduction);
+      return found
+        .map(({ property, clause }) => findings.add(property, { clause, parent, event, choice }))
+        .includes(true);
+    },
   });
-  const reportEarly: ReportEarly = (search, [found, parent, event, choice]) => {
+  const keep: EarlyViolations["keep"] = (search, [found, parent, event, choice]) => {
     for (const id of findings.idsOf(found))
       if (!findings.early.has(id))
         findings.early.set(
@@ -64,7 +68,7 @@ const searchOf = (exploration: Exploration, options: ExploreOptions, findings: F
         );
   };
   const reduced = wantsReduction(options)
-    ? reducedSearch(exploration, options, origins, make, reportEarly)
+    ? reducedSearch(exploration, options, origins, make, { keep, announce: (...found) => findings.announce(...found) })
     : "not requested";
   if (typeof reduced !== "string") {
     if (!reduced.isRun) reduced.search.run();

@@ -37,6 +37,8 @@ export interface Searches<Job, Report> {
   readonly progressOf?: (job: Job, pulse: Int32Array, elapsedSeconds: number) => string;
   /** What must not wait for the other jobs, such as an unexpected violation. */
   readonly findingOf?: (job: Job, report: Report) => string | undefined;
+  /** What a job has found so far, oldest first. Each is shown at once, and `findingOf` doesn't repeat it. */
+  readonly findingsIn?: (job: Job, note: SearchNote) => readonly string[];
   /** The report for a failed job, so that the others continue. Absent: the first failure ends all jobs. */
   readonly onFailure?: (job: Job, failure: CliError) => Report;
 }
@@ -53,6 +55,8 @@ class Crew<Job, Report> {
   readonly #startedAt = performance.now();
   readonly #workers: number;
   readonly #line: ProgressLine;
+  /** How many findings were shown while each job ran. */
+  readonly #shown = new Map<Job, number>();
   #done = 0;
   stopped = false;
 
@@ -123,7 +127,7 @@ class Crew<Job, Report> {
       const report = await this.#report(job, share, pulse);
       if (report === undefined) return;
       onReport(job, report);
-      const finding = this.#done + 1 < jobs.length ? findingOf?.(job, report) : undefined;
+      const finding = this.#done + 1 < jobs.length && !this.#shown.has(job) ? findingOf?.(job, report) : undefined;
       if (finding !== undefined) this.#line.announce(finding);
     } catch (thrown) {
       if (onFailure === undefined || !(thrown instanceof CliError)) throw thrown;
@@ -135,11 +139,14 @@ class Crew<Job, Report> {
 
   /** The report of a search; undefined if a signal ended it. */
   async #report(job: Job, share: number | undefined, pulse: Int32Array): Promise<Report | undefined> {
-    const { taskOf, onLost, silenceMsMaxOf } = this.#searches;
+    const { taskOf, onLost, silenceMsMaxOf, findingsIn } = this.#searches;
     const task = taskOf(job, share);
     let note: SearchNote | undefined;
     const onNote = (said: unknown): void => {
       note = said as SearchNote;
+      const findings = findingsIn?.(job, note) ?? [];
+      for (const finding of findings.slice(this.#shown.get(job))) this.#line.announce(finding);
+      if (findings.length > 0) this.#shown.set(job, findings.length);
     };
     try {
       // The debugger cannot distinguish several workers.

@@ -1,5 +1,6 @@
 import type { Exploration } from "../exploration.ts";
 import type { ExploreOptions, ReductionEffort } from "../explore-options.ts";
+import type { Violation } from "../properties/monitor.ts";
 import { Search } from "../search/search.ts";
 import type { SearchInput } from "../search/search-input.ts";
 import { addInitialStates, budgetsOf, inputOf, resetMonitor } from "../search/search-setup.ts";
@@ -19,8 +20,13 @@ const analysisExpiredText = "the analysis took too long";
 const asymmetryText = "the processes are not interchangeable";
 const violationText = "it could hide the shortest counterexample";
 
-/** Receives a violation from a trial search, if its run also exists in the full state space. */
-export type ReportEarly = (search: Search, violation: Parameters<SearchInput["onViolation"]>) => void;
+/** Receives the violations of trial searches. */
+export interface EarlyViolations {
+  /** Called at once, with the reduction of the search, if any. */
+  readonly announce: (found: readonly Violation[], reduction: Reduction | null) => void;
+  /** Called with the first violation of a search that has ended, if its run also exists in the full state space. */
+  readonly keep: (search: Search, violation: Parameters<SearchInput["onViolation"]>) => void;
+}
 
 /** A search together with the reduction that it uses. */
 export interface ReducedSearch {
@@ -84,19 +90,19 @@ class Rounds {
   readonly #options: ExploreOptions;
   readonly #origins: readonly InitialState[];
   readonly #sample: SampledSteps;
-  readonly #reportEarly: ReportEarly;
+  readonly #early: EarlyViolations;
   #violation: Parameters<SearchInput["onViolation"]> | null = null;
 
   constructor(
     exploration: Exploration,
     options: ExploreOptions,
     origins: readonly InitialState[],
-    reportEarly: ReportEarly,
+    early: EarlyViolations,
   ) {
     this.#exploration = exploration;
     this.#options = options;
     this.#origins = origins;
-    this.#reportEarly = reportEarly;
+    this.#early = early;
     this.#sample = new SampledSteps(exploration.steps.nodes.length, exploration.local, budgetsOf(exploration.resolved));
   }
 
@@ -107,9 +113,9 @@ class Rounds {
     for (const order of ["breadth-first", "depth-first"] as const) {
       const reduction = new StepRecorder();
       const expired = (): boolean => isAnalysisExpired(this.#options);
-      const search = this.#search({ ...this.#input(), order, statesMax: triedMax, reduction, expired }, null);
+      const search = this.#search({ ...this.#input(null), order, statesMax: triedMax, reduction, expired }, null);
       if (search.cut === "asymmetry") return asymmetryText;
-      if (this.#violation !== null) this.#reportEarly(search, this.#violation);
+      if (this.#violation !== null) this.#early.keep(search, this.#violation);
       for (const row of reduction.taken) this.#sample.meet(row);
     }
     for (let round = 0, cap = triedMax; round < roundsMax && !this.#hasViolation; round++, cap *= 2) {
@@ -120,7 +126,7 @@ class Rounds {
       // After an unpredicted step this round must be repeated, so it only continues up to `cap` states.
       let distinct = 0;
       const input: SearchInput = {
-        ...this.#input(),
+        ...this.#input(reduction),
         reduction,
         progress: (...found) => {
           [distinct] = found;
@@ -130,7 +136,7 @@ class Rounds {
       };
       const search = this.#search(input, reduction);
       if (this.#violation !== null && !hasUnpredicted() && search.cut !== "asymmetry")
-        this.#reportEarly(search, this.#violation);
+        this.#early.keep(search, this.#violation);
       // The search ran out of time. It is incomplete, so no "holds" verdict depends on it.
       if (this.#isExpired()) return { search, reduction, isRun: true };
       // Only a round with a complete prediction counts: otherwise the violation may not exist in any real run.
@@ -181,10 +187,11 @@ class Rounds {
     return this.#options.expired?.() === true;
   }
 
-  #input(): SearchInput {
+  #input(reduction: Reduction | null): SearchInput {
     return {
       ...inputOf(this.#exploration, this.#options),
       onViolation: (...violation) => {
+        this.#early.announce(violation[0], reduction);
         this.#violation ??= violation;
         return this.#hasViolation;
       },
@@ -210,7 +217,7 @@ export const reducedSearch = (
   options: ExploreOptions,
   origins: readonly InitialState[],
   make: (reduction: Reduction) => SearchInput,
-  reportEarly: ReportEarly,
+  early: EarlyViolations,
 ): ReducedSearch | string => {
   const obstacle = obstacleOf(exploration);
   if (obstacle !== null) return obstacle;
@@ -222,7 +229,7 @@ export const reducedSearch = (
   if (closure === null && isAnalysisExpired(options)) return analysisExpiredText;
   if (closure === null && triedMax === 0)
     return `the local closure has more than ${stepsMaxOf(exploration, options)} steps`;
-  if (closure === null) return new Rounds(exploration, options, origins, reportEarly).run(make, hasMessageFaults);
+  if (closure === null) return new Rounds(exploration, options, origins, early).run(make, hasMessageFaults);
   if (symmetry !== null) permutePrediction(closure, local, symmetry, null);
   if ((symmetry?.refusal ?? null) !== null) return asymmetryText;
   const reduction = new Reduction(

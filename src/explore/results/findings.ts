@@ -1,6 +1,8 @@
 import { thrownId } from "../../check/properties/thrown-id.ts";
 import { type Exploration, safetyOf } from "../exploration.ts";
 import type { ExploreOptions } from "../explore-options.ts";
+import type { Violation } from "../properties/monitor.ts";
+import type { Reduction } from "../reductions/reduction.ts";
 import type { ExploredRun } from "./counterexample.ts";
 
 /** A violation and the step that caused it. */
@@ -18,6 +20,7 @@ export class Findings {
    * Violations found while preparing the reduction. They are reported if the main search stops before it finds them.
    */
   readonly early: Map<string, ExploredRun> = new Map();
+  readonly #announced = new Set<string>();
   readonly #exploration: Exploration;
   readonly #options: ExploreOptions;
 
@@ -32,6 +35,19 @@ export class Findings {
     return found
       .filter(({ property }) => property < 0 || !monitor.readsTime(property))
       .map(({ property }) => (property < 0 ? thrownId : safetyOf(prepared.setup.properties)[property]!.id));
+  }
+
+  /** Passes new violations to `onViolation`, unless a reduction has gone wrong: then no real run may have them. */
+  announce(found: readonly Violation[], reduction: Reduction | null): void {
+    const { onViolation } = this.#options;
+    if (onViolation === undefined || (reduction?.unpredicted.size ?? 0) > 0) return;
+    if ((this.#exploration.symmetry?.refusal ?? null) !== null) return;
+    for (const violation of found) {
+      const [id] = this.idsOf([violation]);
+      if (id === undefined || this.#announced.has(id)) continue;
+      this.#announced.add(id);
+      onViolation(id, violation.clause);
+    }
   }
 
   /** Records a violation. Returns true if the search should stop. */

@@ -181,10 +181,17 @@ export const searchStates = (
   note: (note: SearchNote) => void,
 ): ExploreReport => {
   const prepared = prepareTask(loaded, task);
-  note(noteOf(loaded, prepared));
+  const before = noteOf(loaded, prepared);
+  note(before);
+  const violated = new Map<string, { readonly property: string; readonly clause: string }>();
+  const onViolation = (property: string, clause: string): void => {
+    if (violated.has(property)) return;
+    violated.set(property, { property, clause });
+    note({ ...before, violated: [...violated.values()] });
+  };
   const clock = new SearchClock(pulse, task.seconds);
   return task.bug === undefined
-    ? searchPrepared(loaded, prepared, task, {}, clock, pulse)
+    ? searchPrepared(loaded, prepared, task, { onViolation }, clock, pulse)
     : searchBug(loaded, task, task.bug, clock, pulse);
 };
 

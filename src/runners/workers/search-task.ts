@@ -199,6 +199,8 @@ export interface SearchNote {
   readonly parameters: Parameters;
   readonly properties: readonly Pick<Verdict, "property" | "kind" | "text">[];
   readonly found?: readonly FoundViolation[];
+  /** The violations of a state-space search. They have no replay string. */
+  readonly violated?: readonly Pick<FoundViolation, "property" | "clause">[];
 }
 
 /** The replies of a search worker. */

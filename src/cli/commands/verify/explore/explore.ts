@@ -18,6 +18,7 @@ import {
   pulseRuns,
   type ScenarioReference,
 } from "../../../../runners/workers/search-task.ts";
+import type { DrawnViolation } from "../../../../search/draw-violation.ts";
 import { bugNamed } from "../../../../search/find-bug.ts";
 import type { Settings } from "../../../../search/reference-models.ts";
 import { isReferenceId, referenceOf } from "../../../../search/reference-models.ts";
@@ -119,6 +120,11 @@ const taskOf = (scenario: ScenarioReference, flags: ExploreFlags): ExploreTask =
 
 const nameOf = (scenario: ScenarioReference): string => (scenario.kind === "id" ? scenario.id : scenario.path);
 
+const findingText = (
+  scenario: ScenarioReference,
+  violation: Pick<DrawnViolation, "property" | "name" | "clause">,
+): string => `${nameOf(scenario)}: ${propertyTitle({ ...violation, text: "" })} is violated: ${violation.clause}`;
+
 const progressText = (scenario: ScenarioReference, pulse: Int32Array, seconds: number): string => {
   const name = nameOf(scenario);
   if (Atomics.load(pulse, pulsePhase) === phaseLoading) return `${name}: loading`;
@@ -188,8 +194,8 @@ export const explore = async (patterns: readonly string[], flags: ExploreFlags):
     onLost: (scenario, task, lost, pulse, note) =>
       lostExploration(task as ExploreTask, lost, pulse, note, stepSecondsFor(scenario, flags.stepSeconds)),
     progressOf: progressText,
-    findingOf: (scenario, { violations: [first] }) =>
-      first && `${nameOf(scenario)}: ${propertyTitle({ ...first, text: "" })} is violated: ${first.clause}`,
+    findingOf: (scenario, { violations: [first] }) => first && findingText(scenario, first),
+    findingsIn: (scenario, { violated = [] }) => violated.map((violation) => findingText(scenario, violation)),
   });
   const found = jobs.flatMap((job, at): readonly Explored[] => {
     const report = reports.get(job);
