@@ -35,6 +35,8 @@ export interface Verdict {
   readonly adversaryIn?: string;
   /** For a violation: the string that replays the run. */
   readonly replay?: string;
+  /** For a violation that no random run showed: the name of the scenario's story that does. */
+  readonly story?: string;
 }
 
 /** The strength of a verdict in words. */

@@ -51,7 +51,7 @@ const verdictText = (verdict: Verdict, terminal: Terminal, common: ReadonlySet<s
   );
   const head = line.startsWith(title) ? paint(title, "bold") + line.slice(title.length) : line;
   // A story is drawn by its own command, which the clause names.
-  const isUndrawn = outcome === "violated" && strength.by === "counterexample" && clause?.includes("--story") === true;
+  const isUndrawn = verdict.story !== undefined;
   const isUndecided = outcome === "unknown" && (exercised > 0 || strength.by === "budget");
   const isExplained = (isUndrawn || isUndecided) && clause !== undefined;
   const notes = [

@@ -1,6 +1,7 @@
 import type { AnyProperty, Strength, Verdict } from "../../check/index.ts";
 import { thrownId } from "../../check/properties/thrown-id.ts";
 import { tooHard } from "../engine/recorder.ts";
+import { declaredFaults } from "../faults/declared-faults.ts";
 import { replayString } from "../replay/replay-string.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { CampaignTotals } from "./campaign-totals.ts";
@@ -85,11 +86,15 @@ export const verdictOn = (
       ...unknownClause(exercised, overdue, totals.unjudged.has(id), enumeration),
     };
   const untried = untriedFaults(prepared, totals, enumeration !== null);
-  if (untried.length === 0)
-    return { ...common, verdict: "holds", ...(kind === "liveness" ? livenessCaveats(prepared, enumeration) : {}) };
+  const holds = (caveats: Caveats): Verdict => ({
+    ...common,
+    verdict: "holds",
+    ...withTraitorCaveat(prepared, caveats),
+  });
+  if (untried.length === 0) return holds(kind === "liveness" ? livenessCaveats(prepared, enumeration) : {});
   const clause = `faults that were never injected: ${untried.join(", ")}`;
   // A very short campaign cannot be expected to inject every fault, so it only lists the missing ones.
-  if (enumeration === null && runs < runsToCover) return { ...common, verdict: "holds", notTried: clause };
+  if (enumeration === null && runs < runsToCover) return holds({ notTried: clause });
   return { ...common, verdict: "unknown", clause };
 };
 
@@ -122,11 +127,20 @@ const omitsTolerance = ({ setup, model }: Prepared): boolean =>
 const omittedToleranceText =
   "crashes: only runs without a crash were checked, because the scenario does not declare how many it tolerates (f)";
 
+type Caveats = Pick<Verdict, "notTried" | "adversaryIn">;
+
+const noTraitorText = "lies: f is 0, so the simulator ran no traitor";
+
+/** In a Byzantine model, a bare "holds" would be taken to cover lies. */
+const withTraitorCaveat = (prepared: Prepared, caveats: Caveats): Caveats => {
+  if (prepared.model.nodes !== "byzantine" || prepared.setup.f !== 0) return caveats;
+  if (declaredFaults(prepared).some((fault) => fault === "byzantine" || fault.startsWith("traitor "))) return caveats;
+  const { notTried } = caveats;
+  return { ...caveats, notTried: notTried === undefined ? noTraitorText : `${noTraitorText}; ${notTried}` };
+};
+
 /** The caveats on a liveness property that held in every run. */
-const livenessCaveats = (
-  prepared: Prepared,
-  enumeration: Enumeration | null,
-): Pick<Verdict, "notTried" | "adversaryIn"> => {
+const livenessCaveats = (prepared: Prepared, enumeration: Enumeration | null): Caveats => {
   if (omitsTolerance(prepared)) return { notTried: omittedToleranceText };
   if (enumeration !== null || prepared.model.timing !== "asynchronous") return {};
   // With unbounded delays, an adversarial schedule may prevent progress that every random schedule makes.

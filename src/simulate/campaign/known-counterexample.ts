@@ -27,5 +27,11 @@ export const withKnownCounterexample = (prepared: Prepared, verdict: Verdict): V
   const violation = result.violations.find(({ property }) => property === verdict.property);
   if (violation === undefined) return verdict;
   const strength = { by: "counterexample", events: countedEvents(result.trace!.events) } as const;
-  return { ...rest, verdict: "violated", strength, clause: `${violation.clause}. See the run: ${command}` };
+  return {
+    ...rest,
+    verdict: "violated",
+    strength,
+    story: name,
+    clause: `${violation.clause}. See the run: ${command}`,
+  };
 };

@@ -12,3 +12,11 @@ it.each<[string, AnyScenario, { readonly [name: string]: unknown }, string, stri
   const { verdicts } = runCampaign(prepare(scenario, set), { runs: 5, shrinkRunsMax: 0 });
   expect(verdicts.find(({ property }) => property === id)?.verdict).toBe(due);
 });
+
+it("the verdict names the story that shows a violation", () => {
+  const { verdicts } = runCampaign(prepare(viewstampedScenario, { diskless: true }), { runs: 1, shrinkRunsMax: 0 });
+  expect(verdicts.find(({ property }) => property === "LOG1")).toMatchObject({
+    story: "forgotten-view-change",
+    clause: expect.stringContaining("--story forgotten-view-change"),
+  });
+});

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type Talk, talking } from "../../../../test/support/talk.ts";
 import { property } from "../../../check/index.ts";
+import { findScenario } from "../../../lab/index.ts";
 import { type Links, type Module, network, type Signed, type SystemModel, stack } from "../../../model/index.ts";
 import { runCampaign } from "../../campaign/campaign.ts";
 import { runOnce } from "../../engine/run.ts";
@@ -117,4 +118,13 @@ it.each([true, false])("correct processes recover beside a traitor only with `re
   const runs = runsOf(prepare(broadcast({ f: 1, properties: [], faults: { restarts } })), 20);
   expect(runs.some((run) => traitorsIn(run).length > 0 && run.struck.has("recovery"))).toBe(restarts);
   expect(runs.every(({ judged }) => judged)).toBe(true);
+});
+
+it("with f = 0, a verdict of holds says that no traitor ran", () => {
+  const notTriedWith = (f: number) =>
+    runCampaign(prepare(findScenario("byzantine/reliable-broadcast")!, { f }), { runs: 20 })
+      .verdicts.filter(({ verdict }) => verdict === "holds")
+      .map(({ notTried = "" }) => notTried.includes("ran no traitor"));
+  expect(new Set(notTriedWith(0))).toEqual(new Set([true]));
+  expect(new Set(notTriedWith(1))).toEqual(new Set([false]));
 });
