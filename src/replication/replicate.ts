@@ -258,7 +258,7 @@ const setupOf = <State, Command, Answer, Query, Result>(
     ],
     f,
     windowMs,
-    patienceMs: patienceMs * slowdown,
+    patienceMs,
     adversaryIn: "consensus/flp",
   };
 };

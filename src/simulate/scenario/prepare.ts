@@ -2,6 +2,7 @@ import type { Parameters } from "../../check/index.ts";
 import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../model/index.ts";
+import { livenessTimeoutMsDefault } from "../engine/liveness.ts";
 import { withTraitorDefaults } from "../faults/traitors/traitor-defaults.ts";
 import { modelFields, scenarioFields, setupFields } from "./known-fields.ts";
 import type { AnyScenario, ParameterDefinition, Scenario, Setup } from "./scenario.ts";
@@ -64,6 +65,17 @@ const checkModel = (model: SystemModel): void => {
 };
 
 /**
+ * If the user raises the delays, the liveness timeout grows in proportion. `usual` is the setup without the user's
+ * settings: a scenario that derives its timeout from them has grown it already.
+ */
+const withTimeForDelays = (setup: Setup, usual: Setup, { delayMsMax }: Dials): Setup => {
+  const slowdown = Math.ceil(delayMsMax / (dialsOf(usual.dials).delayMsMax || dialDefinitions.delayMsMax.default));
+  if (slowdown <= 1) return setup;
+  const timeoutMsOf = ({ patienceMs = livenessTimeoutMsDefault }: Setup): number => patienceMs;
+  return { ...setup, patienceMs: Math.max(timeoutMsOf(setup), timeoutMsOf(usual) * slowdown) };
+};
+
+/**
  * Resolves a scenario's parameters, model and simulator settings. The user's values override the scenario's, which
  * override the defaults. Throws UsageError if a value or the resulting setup is invalid.
  */
@@ -100,12 +112,16 @@ export const prepare = (
   const dials = dialsOf(setup.dials, dialsSet);
   if (dials.delayMsMin > dials.delayMsMax)
     throw new UsageError(`delayMsMin (${dials.delayMsMin}) is above delayMsMax (${dials.delayMsMax})`);
+  const timed =
+    "delayMsMax" in dialsSet
+      ? withTimeForDelays(setup, definition.setup(values as never, model, rules, {}), dials)
+      : setup;
   return {
     scenario: definition,
     model,
     parameters: { ...values, ...dialsSet },
     dials,
-    setup: withTraitorDefaults(setup, model, definition.model),
+    setup: withTraitorDefaults(timed, model, definition.model),
     mutant,
   };
 };

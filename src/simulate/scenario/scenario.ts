@@ -178,7 +178,8 @@ export interface Setup {
   /**
    * The liveness timeout: virtual milliseconds after the fault window within which pending obligations should complete.
    * Default: 10,000. Derive it from the parameters if they affect the duration. An obligation is violated only if it is
-   * still pending after eight times this timeout; one that completes in between gets no verdict.
+   * still pending after eight times this timeout; one that completes in between gets no verdict. If the user raises
+   * `delayMsMax`, the timeout grows in proportion.
    */
   readonly patienceMs?: number;
   /**

@@ -1,3 +1,4 @@
+import type { Parameters } from "../../check/index.ts";
 import { type Bound, type Links, network, type Port, type SystemModel, stack } from "../../model/index.ts";
 import {
   type Draw,
@@ -9,6 +10,7 @@ import {
 } from "../../simulate/index.ts";
 import { type ExcludeOnTimeoutRules, excludeOnTimeout, type PerfectFailureDetector } from "../detectors/index.ts";
 import { acknowledgedLink } from "../links/index.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { bestEffortBroadcast } from "./best-effort-broadcast.ts";
 import type { Broadcast } from "./broadcast.ts";
 import { type EagerReliableRules, eagerReliableBroadcast } from "./eager-reliable-broadcast.ts";
@@ -62,5 +64,8 @@ export const reliable = <M>(model: SystemModel, rules: Partial<EagerReliableRule
  * A failure detector that is perfect if delays are bounded and no message is lost. Otherwise it is still complete: it
  * sends heartbeats periodically, so it needs no retransmission.
  */
-export const detector = (rules: Partial<ExcludeOnTimeoutRules> = {}): Bound<PerfectFailureDetector> =>
-  stack(excludeOnTimeout({ timeoutMs: 25, rules }), { links: network() });
+export const detector = (
+  settings: Parameters | undefined,
+  rules: Partial<ExcludeOnTimeoutRules> = {},
+): Bound<PerfectFailureDetector> =>
+  stack(excludeOnTimeout({ timeoutMs: 25 * slowdownOf(settings), rules }), { links: network() });

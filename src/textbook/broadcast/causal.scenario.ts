@@ -81,10 +81,10 @@ export const garbageCollectingCausalScenario: AnyScenario = scenario({
     "A message is dropped from the past once every live process has delivered it. If the failure detector suspects a slow process, the past that this process still needs is dropped.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
   parameters: group(3, 3, 2),
-  setup: ({ n, messages, f }, model) => ({
+  setup: ({ n, messages, f }, model, _rules, settings) => ({
     processes: processes(
       n,
-      stack(garbageCollectingCausalBroadcast<string>(), { reliable: reliable(model), detector: detector() }),
+      stack(garbageCollectingCausalBroadcast<string>(), { reliable: reliable(model), detector: detector(settings) }),
     ),
     workload: everybodyBroadcasts(n, messages, 60),
     properties: causalProperties,

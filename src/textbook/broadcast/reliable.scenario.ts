@@ -51,12 +51,12 @@ export const lazyReliableScenario: AnyScenario = scenario({
     ...group(3, 2, 2),
     detector: choice("what the failure detector does", Object.keys(detectors)),
   },
-  setup: ({ n, messages, f, detector: kind }, model, rules: Partial<LazyReliableRules>) => ({
+  setup: ({ n, messages, f, detector: kind }, model, rules: Partial<LazyReliableRules>, settings) => ({
     processes: processes(
       n,
       stack(lazyReliableBroadcast<string>({ rules }), {
         bestEffort: bestEffort(model),
-        detector: detector(detectors[kind]),
+        detector: detector(settings, detectors[kind]),
       }),
     ),
     workload: everybodyBroadcasts(n, messages),

@@ -15,10 +15,10 @@ export const allAckUniformScenario: AnyScenario = scenario({
     "If any process delivers a message, even one that crashes right after, every correct process delivers it. Any number of processes may crash if the failure detector is perfect. A false suspicion lets a process deliver a message that no other process will deliver.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
   parameters: group(3, 2, 2),
-  setup: ({ n, messages, f }, model, rules: Partial<AllAckUniformRules>) => ({
+  setup: ({ n, messages, f }, model, rules: Partial<AllAckUniformRules>, settings) => ({
     processes: processes(
       n,
-      stack(allAckUniformBroadcast<string>({ rules }), { bestEffort: bestEffort(model), detector: detector() }),
+      stack(allAckUniformBroadcast<string>({ rules }), { bestEffort: bestEffort(model), detector: detector(settings) }),
     ),
     workload: everybodyBroadcasts(n, messages, 60),
     properties: uniformBroadcastProperties("URB"),

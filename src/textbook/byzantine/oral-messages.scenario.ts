@@ -1,5 +1,6 @@
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, scenario } from "../../simulate/index.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { commander, councilParameters, oneOrder, orders, roundMs, waysOf } from "./council.setup.ts";
 import { heToldMeToRetreat } from "./he-told-me-to-retreat.story.ts";
 import { hexagonRuns } from "./hexagon.story.ts";
@@ -15,9 +16,9 @@ export const oralMessagesScenario: AnyScenario = scenario({
     "With three generals, a lieutenant receives “attack” from the commander and “he told me to retreat” from the other lieutenant. It cannot know which of them lies. With four generals the majority decides.",
   model: { network: "reliable", nodes: "byzantine", timing: "synchronous" },
   parameters: councilParameters,
-  setup: ({ n, f, m }, _model, { bug }: { readonly bug?: "relay-not-checked" }) => {
+  setup: ({ n, f, m }, _model, { bug }: { readonly bug?: "relay-not-checked" }, settings) => {
     const passings = m < 0 ? f : m;
-    const council = { commander, m: passings, roundMs, fallback: "retreat" };
+    const council = { commander, m: passings, roundMs: roundMs * slowdownOf(settings), fallback: "retreat" };
     const general = stack(oralMessages<string>(council, bug), { links: network() });
     return {
       processes: Array.from({ length: n }, (_, node) => ({ name: `g${node + 1}`, stack: general })),

@@ -1,5 +1,6 @@
 import { type NodeId, network, stack } from "../../model/index.ts";
 import { type AnyScenario, scenario, toggle } from "../../simulate/index.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { commander, councilParameters, oneOrder, orders, roundMs, waysOf } from "./council.setup.ts";
 import { generalsProperties } from "./properties.ts";
 import { type SignedMessagesRules, type SignedOrder, signedMessages } from "./signed-messages.ts";
@@ -23,9 +24,9 @@ export const signedMessagesScenario: AnyScenario = scenario({
     n: { ...councilParameters.n, default: 3 },
     outOfTurn: toggle("whether traitors also speak when their protocol is silent", true),
   },
-  setup: ({ n, f, m, outOfTurn }, _model, rules: Partial<SignedMessagesRules>) => {
+  setup: ({ n, f, m, outOfTurn }, _model, rules: Partial<SignedMessagesRules>, settings) => {
     const passings = m < 0 ? f : m;
-    const council = { commander, m: passings, roundMs, fallback: "retreat" };
+    const council = { commander, m: passings, roundMs: roundMs * slowdownOf(settings), fallback: "retreat" };
     const general = stack(signedMessages<string>(council, { rules }), { links: network() });
     return {
       processes: Array.from({ length: n }, (_, node) => ({ name: `g${node + 1}`, stack: general })),

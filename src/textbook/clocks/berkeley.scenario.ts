@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { type Bound, network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { berkeley, type ClockGroup } from "./berkeley.ts";
 import { clocksAgree } from "./properties.ts";
 
@@ -17,8 +18,10 @@ export const berkeleyScenario: AnyScenario = scenario({
     offsetMs: integer("largest difference of a wall clock from true time", 5_000, 0, 2_000_000),
     f: integer("processes that may crash", 1, 0, 19),
   },
-  setup: ({ n, offsetMs, f }) => {
-    const group: Bound<ClockGroup> = stack(berkeley({ master: 0 }), { links: network() });
+  setup: ({ n, offsetMs, f }, _model, _rules, settings) => {
+    const group: Bound<ClockGroup> = stack(berkeley({ master: 0, patienceMs: 100 * slowdownOf(settings) }), {
+      links: network(),
+    });
     return {
       processes: Array.from({ length: n }, (_, node) => ({ name: node === 0 ? "master" : `p${node}`, stack: group })),
       workload: () => [{ node: 0, calls: [{ request: "synchronise", args: [] }] }],

@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, type Script, scenario, toggle } from "../../simulate/index.ts";
+import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import {
   panicCorrectsNothing,
   panicIsIndicated,
@@ -12,6 +13,7 @@ import { type DisciplineRules, disciplinedClock } from "./disciplined-clock.ts";
 import { timeServer } from "./time-server.ts";
 
 const [server, client] = [0, 1];
+const pollMsUsual = 40;
 /** Maximum drift of the client's clock in parts per million. */
 const driftPartsPerMillionMax = 500;
 
@@ -43,16 +45,24 @@ export const ntpDisciplineScenario: AnyScenario = scenario({
   ],
   parameters: {
     timings: integer("timings of 50 ms, with five readings each", 8, 1, 100),
-    pollMs: integer("milliseconds from one question to the next", 40, 1, 100_000),
+    pollMs: integer("time between two requests; the default follows the delays", pollMsUsual, 1, 100_000),
     offsetMs: integer("largest difference of a wall clock from true time", 1_500_000, 0, 100_000_000),
     exactTimings: toggle("ask also for what is not claimed: timings on this clock that are what passed", false),
   },
-  setup: ({ timings, pollMs, offsetMs, exactTimings }, _model, rules: Partial<DisciplineRules>) => ({
+  setup: ({ timings, pollMs, offsetMs, exactTimings }, _model, rules: Partial<DisciplineRules>, settings) => ({
     processes: [
       { name: "server", stack: stack(timeServer(), { links: network("time") }) },
       {
         name: "client",
-        stack: stack(disciplinedClock({ server, pollMs, pollsMax: 50, rules }), { links: network("time") }),
+        stack: stack(
+          disciplinedClock({
+            server,
+            pollMs: timeoutOf(pollMs, pollMsUsual, slowdownOf(settings)),
+            pollsMax: 50,
+            rules,
+          }),
+          { links: network("time") },
+        ),
       },
     ],
     workload: () => looking(timings),

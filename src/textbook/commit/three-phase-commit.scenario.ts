@@ -1,9 +1,12 @@
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { idsFrom, processesOf } from "../roles.setup.ts";
+import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { nonBlockingCommitProperties } from "./properties.ts";
 import { splitDecision, survivorsDecide } from "./three-phase-commit.story.ts";
 import { type ThreePhaseOptions, threePhaseCommit } from "./three-phase-commit.ts";
 import { transactionsOf } from "./two-phase-commit.scenario.ts";
+
+const roundMsUsual = 25;
 
 /** The scenario `commit/three-phase`. */
 export const threePhaseCommitScenario: AnyScenario = scenario({
@@ -18,14 +21,21 @@ export const threePhaseCommitScenario: AnyScenario = scenario({
     transactions: integer("transactions, one each round", 5, 1, 50),
     noOneIn: integer("one vote in this many is a no; 0 for none", 12, 0, 100),
     f: integer("processes that may crash", 3, 0, 10),
-    roundMs: integer("milliseconds that a coordinator waits for replies", 25, 1, 10_000),
+    roundMs: integer(
+      "time that a coordinator waits for replies; the default follows the delays",
+      roundMsUsual,
+      1,
+      10_000,
+    ),
     partitionAtMs: integer("time at which a partition cuts off the last participant, 0 for never", 0, 0, 1_000),
   },
   setup: (
-    { participants: count, transactions, noOneIn, f, roundMs, partitionAtMs: at },
+    { participants: count, transactions, noOneIn, f, partitionAtMs: at, ...values },
     { timing },
     { bug }: Pick<ThreePhaseOptions, "bug">,
+    settings,
   ) => {
+    const roundMs = timeoutOf(values.roundMs, roundMsUsual, slowdownOf(settings));
     const participants = idsFrom(1, count);
     const process = threePhaseCommit({ coordinator: 0, participants, roundMs, bug });
     const allTurnsMs = 3 * roundMs * (count + 1);

@@ -2,7 +2,6 @@ import { network, shared, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, numbered, scenario } from "../../simulate/index.ts";
 import { increasingTimeout } from "../detectors/index.ts";
 import { monarchicalLeaderDetector } from "../election/index.ts";
-import { slowdownOf } from "../slow-network.setup.ts";
 import { paxos } from "./paxos/paxos.ts";
 import { proposals } from "./paxos.scenario.ts";
 import { consensusProperties } from "./properties.ts";
@@ -21,7 +20,7 @@ export const ledPaxosScenario: AnyScenario = scenario({
     f: integer("processes that may stop", 1, 0, 4),
     retryMs: integer("milliseconds of a proposer's first timeout", 40, 1, 10_000),
   },
-  setup: ({ n, f, retryMs }, _model, _rules, settings) => {
+  setup: ({ n, f, retryMs }) => {
     const leader = shared(
       stack(monarchicalLeaderDetector(), { detector: stack(increasingTimeout({ stepMs: 40 }), { links: network() }) }),
     );
@@ -33,7 +32,7 @@ export const ledPaxosScenario: AnyScenario = scenario({
       f,
       adversaryIn: "consensus/flp",
       windowMs: 400,
-      patienceMs: 10_000 * slowdownOf(settings),
+      patienceMs: 10_000,
       dials: { gstMs: 300 },
     };
   },

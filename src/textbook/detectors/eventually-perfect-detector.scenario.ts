@@ -1,10 +1,13 @@
 import { properties } from "../../check/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
+import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { falseSuspicion } from "./false-suspicion.story.ts";
 import { type IncreasingTimeoutRules, increasingTimeout } from "./increasing-timeout.ts";
 import { eventualStrongAccuracy, strongCompleteness } from "./properties.ts";
 import { calmMs, timing, watching } from "./watching.setup.ts";
+
+const stepMsUsual = 40;
 
 /** The scenario `detectors/eventually-perfect`. */
 export const eventuallyPerfectDetectorScenario: AnyScenario = scenario({
@@ -18,11 +21,21 @@ export const eventuallyPerfectDetectorScenario: AnyScenario = scenario({
   parameters: {
     n: integer("processes", 3, 2, 10),
     f: integer("processes that may crash", 1, 0, 9),
-    stepMs: integer("first timeout, and by how much a mistake raises it", 40, 1, 10_000),
+    stepMs: integer(
+      "first timeout, and by how much a mistake raises it; the default follows the delays",
+      stepMsUsual,
+      1,
+      10_000,
+    ),
   },
-  setup: ({ n, f, stepMs }, _model, rules: Partial<IncreasingTimeoutRules>) => ({
-    ...watching(n, stack(increasingTimeout({ stepMs, rules }), { links: network() })),
-    properties: properties(strongCompleteness("EPFD1"), eventualStrongAccuracy("EPFD2", calmMs)),
+  setup: ({ n, f, stepMs }, _model, rules: Partial<IncreasingTimeoutRules>, settings) => ({
+    ...watching(
+      n,
+      stack(increasingTimeout({ stepMs: timeoutOf(stepMs, stepMsUsual, slowdownOf(settings)), rules }), {
+        links: network(),
+      }),
+    ),
+    properties: properties(strongCompleteness("EPFD1"), eventualStrongAccuracy("EPFD2", calmMs * slowdownOf(settings))),
     f,
     ...timing,
   }),

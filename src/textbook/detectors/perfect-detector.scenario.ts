@@ -1,9 +1,12 @@
 import { properties } from "../../check/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
+import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { type ExcludeOnTimeoutRules, excludeOnTimeout } from "./exclude-on-timeout.ts";
 import { strongAccuracy, strongCompleteness } from "./properties.ts";
 import { watching } from "./watching.setup.ts";
+
+const timeoutMsUsual = 25;
 
 /** The scenario `detectors/perfect`. */
 export const perfectDetectorScenario: AnyScenario = scenario({
@@ -17,14 +20,19 @@ export const perfectDetectorScenario: AnyScenario = scenario({
     n: integer("processes", 3, 2, 10),
     f: integer("processes that may crash", 2, 0, 9),
     timeoutMs: integer(
-      "timeout in ms; a message there and its answer take up to twice the longest delay",
-      25,
+      "timeout; it must exceed a round trip, and the default follows the delays",
+      timeoutMsUsual,
       1,
       10_000,
     ),
   },
-  setup: ({ n, f, timeoutMs }, _model, rules: Partial<ExcludeOnTimeoutRules>) => ({
-    ...watching(n, stack(excludeOnTimeout({ timeoutMs, rules }), { links: network() })),
+  setup: ({ n, f, timeoutMs }, _model, rules: Partial<ExcludeOnTimeoutRules>, settings) => ({
+    ...watching(
+      n,
+      stack(excludeOnTimeout({ timeoutMs: timeoutOf(timeoutMs, timeoutMsUsual, slowdownOf(settings)), rules }), {
+        links: network(),
+      }),
+    ),
     properties: properties(strongCompleteness("PFD1"), strongAccuracy("PFD2")),
     f,
     windowMs: 300,

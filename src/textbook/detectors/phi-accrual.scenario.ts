@@ -1,6 +1,7 @@
 import { at } from "../../check/index.ts";
 import { type Module, type NodeId, network, type Port, shared, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario, toggle } from "../../simulate/index.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { monotoneInSilence, orderedThresholds } from "./accrual.properties.ts";
 import type { EventuallyPerfectFailureDetector } from "./failure-detector.ts";
 import { type AccrualFailureDetector, type PhiAccrualRules, phiAccrual, suspicionThreshold } from "./phi-accrual.ts";
@@ -55,8 +56,10 @@ export const phiAccrualScenario: AnyScenario = scenario({
     cautious: integer("threshold of the cautious caller", 8, 1, 100),
     accurate: toggle("also demand that the cautious caller never errs", false),
   },
-  setup: ({ n, f, eager, cautious, accurate }, _model, rules: Partial<PhiAccrualRules>) => {
-    const accrual = shared(stack(phiAccrual({ rules }), { links: network() }));
+  setup: ({ n, f, eager, cautious, accurate }, _model, rules: Partial<PhiAccrualRules>, settings) => {
+    const slowdown = slowdownOf(settings);
+    const times = { intervalMs: 40 * slowdown, deviationMsMin: 5 * slowdown };
+    const accrual = shared(stack(phiAccrual({ ...times, rules }), { links: network() }));
     const callers = stack(twoCallers, {
       accrual,
       eager: stack(suspicionThreshold(eager), { accrual }),
@@ -68,7 +71,7 @@ export const phiAccrualScenario: AnyScenario = scenario({
         at("accrual", monotoneInSilence("PHI1")),
         orderedThresholds("PHI2", "cautious"),
         at("cautious", strongCompleteness("EPFD1")),
-        at("cautious", accurate ? strongAccuracy("PFD2", "suspect") : eventualStrongAccuracy("EPFD2", 300)),
+        at("cautious", accurate ? strongAccuracy("PFD2", "suspect") : eventualStrongAccuracy("EPFD2", 300 * slowdown)),
       ],
       f,
       windowMs: 200,

@@ -1,12 +1,14 @@
 import { type Bound, type NodeId, network, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, integer, type Setup, scenario } from "../../simulate/index.ts";
 import { watching } from "../detectors/watching.setup.ts";
+import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { type BullyRules, bully } from "./bully.ts";
 import { type ChangRobertsRules, changRoberts } from "./chang-roberts.ts";
 import { electionProperties } from "./election.properties.ts";
 import { coordinatorCrashes, twoInitiators } from "./election.story.ts";
 import type { Election } from "./election.ts";
 
+const timeoutMsUsual = 35;
 const initiatorsParameter = choice("which processes start an election", ["some", "lowest", "all"]);
 
 const electing = (n: number, initiators: string, bound: Bound<Election>): Setup => ({
@@ -38,10 +40,21 @@ export const bullyScenario: AnyScenario = scenario({
     n: integer("processes", 4, 2, 16),
     f: integer("processes that may crash", 2, 0, 15),
     initiators: initiatorsParameter,
-    timeoutMs: integer("timeout; it must exceed three message delays", 35, 1, 10_000),
+    timeoutMs: integer(
+      "timeout; it must exceed three message delays, and the default follows them",
+      timeoutMsUsual,
+      1,
+      10_000,
+    ),
   },
-  setup: ({ n, f, initiators, timeoutMs }, _model, rules: Partial<BullyRules>) => ({
-    ...electing(n, initiators, stack(bully({ timeoutMs, rules }), { links: network() })),
+  setup: ({ n, f, initiators, timeoutMs }, _model, rules: Partial<BullyRules>, settings) => ({
+    ...electing(
+      n,
+      initiators,
+      stack(bully({ timeoutMs: timeoutOf(timeoutMs, timeoutMsUsual, slowdownOf(settings)), rules }), {
+        links: network(),
+      }),
+    ),
     f,
     patienceMs: 100 + 6 * (f + 1) * timeoutMs,
   }),

@@ -3,8 +3,11 @@ import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { excludeOnTimeout } from "../detectors/index.ts";
 import { watching } from "../detectors/watching.setup.ts";
+import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { monarchicalLeaderElection } from "./monarchical-leader-election.ts";
 import { eventualDetection, leaderAccuracy } from "./properties.ts";
+
+const timeoutMsUsual = 25;
 
 /** The scenario `detectors/leader-election`. */
 export const leaderElectionScenario: AnyScenario = scenario({
@@ -17,12 +20,16 @@ export const leaderElectionScenario: AnyScenario = scenario({
   parameters: {
     n: integer("processes", 4, 2, 10),
     f: integer("processes that may crash", 3, 0, 9),
-    timeoutMs: integer("timeout of the detector in ms", 25, 1, 10_000),
+    timeoutMs: integer("timeout of the detector; the default follows the delays", timeoutMsUsual, 1, 10_000),
   },
-  setup: ({ n, f, timeoutMs }) => ({
+  setup: ({ n, f, timeoutMs }, _model, _rules, settings) => ({
     ...watching(
       n,
-      stack(monarchicalLeaderElection(), { detector: stack(excludeOnTimeout({ timeoutMs }), { links: network() }) }),
+      stack(monarchicalLeaderElection(), {
+        detector: stack(excludeOnTimeout({ timeoutMs: timeoutOf(timeoutMs, timeoutMsUsual, slowdownOf(settings)) }), {
+          links: network(),
+        }),
+      }),
     ),
     properties: properties(eventualDetection("LE1"), leaderAccuracy("LE2")),
     f,

@@ -2,6 +2,7 @@ import { properties } from "../../check/index.ts";
 import { type Links, type Module, type NodeId, network, stack } from "../../model/index.ts";
 import { type AnyScenario, scenario } from "../../simulate/index.ts";
 import { timelyDelivery } from "../links/timing.properties.ts";
+import { requireDelaysUpTo } from "../slow-network.setup.ts";
 
 type Mistake = { readonly bug?: "no-back-pressure" };
 
@@ -51,15 +52,21 @@ export const infiniteBandwidthScenario: AnyScenario = scenario({
     "A camera takes a frame every 20 ms, but its link needs about 90 ms for one. So it skips frames, and the picture stays current. If it sends every frame, they queue up, and each arrives later than the one before.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
   parameters: {},
-  setup: (_values, _model, mistake: Mistake) => ({
-    processes: ["camera", "viewer"].map((name) => ({ name, stack: stack(liveStream(mistake), { links: network() }) })),
-    workload: () => [
-      { node: 0, calls: [1, 2, 3, 4, 5].map((at) => ({ request: "send", args: [1, `frame ${at}`], afterMs: 20 })) },
-    ],
-    properties: properties({ ...timelyDelivery("FRESH", 270), name: "Freshness" }),
-    dials: { bandwidth: 0.1 },
-    f: 0,
-  }),
+  setup: (_values, _model, mistake: Mistake, settings) => {
+    requireDelaysUpTo(30, settings, "the time within which a frame must arrive assumes this bound");
+    return {
+      processes: ["camera", "viewer"].map((name) => ({
+        name,
+        stack: stack(liveStream(mistake), { links: network() }),
+      })),
+      workload: () => [
+        { node: 0, calls: [1, 2, 3, 4, 5].map((at) => ({ request: "send", args: [1, `frame ${at}`], afterMs: 20 })) },
+      ],
+      properties: properties({ ...timelyDelivery("FRESH", 270), name: "Freshness" }),
+      dials: { bandwidth: 0.1 },
+      f: 0,
+    };
+  },
   counterexamples: [
     {
       name: "no-back-pressure",

@@ -2,7 +2,8 @@ import { properties, property } from "../../check/index.ts";
 import { type Links, type Module, network, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, scenario } from "../../simulate/index.ts";
 import { completes } from "../completion.properties.ts";
-import { delayMatrix, regions } from "../links/regions.ts";
+import { delayMatrix, propagationMs, regions } from "../links/regions.ts";
+import { requireDelaysUpTo } from "../slow-network.setup.ts";
 
 type Mistake = { readonly bug?: "one-query-per-row" };
 
@@ -66,13 +67,20 @@ export const latencyScenario: AnyScenario = scenario({
     "A web server in Frankfurt loads three rows with one query. A loop with one query per row passes every test beside the database (region=Frankfurt). With the database in Sydney, each row costs a round trip of over 165 ms.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
   parameters: { region: choice("region of the database", regions, "Sydney") },
-  setup: ({ region }, _model, mistake: Mistake) => ({
-    processes: ["web", "database"].map((name) => ({ name, stack: stack(pageLoader(mistake), { links: network() }) })),
-    workload: () => [{ node: 0, calls: [{ request: "load", args: [[1, 2, 3]], until: ["loaded"] }] }],
-    properties: properties(responseTime, completes("load", "loaded")),
-    distancesMs: delayMatrix(["Frankfurt", region]),
-    f: 0,
-  }),
+  setup: ({ region }, _model, mistake: Mistake, settings) => {
+    requireDelaysUpTo(
+      Math.floor(budgetMs / 2 - propagationMs("Frankfurt", region)),
+      settings,
+      `a round trip to ${region} must fit into ${budgetMs} ms`,
+    );
+    return {
+      processes: ["web", "database"].map((name) => ({ name, stack: stack(pageLoader(mistake), { links: network() }) })),
+      workload: () => [{ node: 0, calls: [{ request: "load", args: [[1, 2, 3]], until: ["loaded"] }] }],
+      properties: properties(responseTime, completes("load", "loaded")),
+      distancesMs: delayMatrix(["Frankfurt", region]),
+      f: 0,
+    };
+  },
   counterexamples: [
     {
       name: "one-query-per-row",

@@ -2,6 +2,7 @@ import { properties } from "../../check/index.ts";
 import { type Links, type Module, type NodeId, network, stack } from "../../model/index.ts";
 import { type AnyScenario, scenario, toggle } from "../../simulate/index.ts";
 import { completes } from "../completion.properties.ts";
+import { requireDelaysUpTo } from "../slow-network.setup.ts";
 
 type Mistake = { readonly bug?: "caches-address-forever" };
 type Message =
@@ -73,7 +74,8 @@ export const topologyScenario: AnyScenario = scenario({
     "A service moves to a new host between two requests. After a timeout, the client looks the address up again. If it keeps its cached address, every retry goes to a host that is gone.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
   parameters: { moves: toggle("the old host is shut down when the new one starts", true) },
-  setup: ({ moves }, _model, mistake: Mistake) => {
+  setup: ({ moves }, _model, mistake: Mistake, settings) => {
+    requireDelaysUpTo(movesAtMs / 5, settings, "the hosts must register before the client has used up its attempts");
     const bound = stack(discovery(mistake), { links: network() });
     return {
       processes: [

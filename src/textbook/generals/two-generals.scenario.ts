@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { type Bound, network, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, type Fault, integer, type Setup, scenario } from "../../simulate/index.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import type { AnyFiniteProtocol } from "./finite-protocol.ts";
 import {
   alternatingMessengers,
@@ -14,19 +15,26 @@ import { lostAcknowledgement } from "./lost-acknowledgement.story.ts";
 import { attackIfNobodyIsCaught, attackTogether, everyGeneralDecides } from "./properties.ts";
 
 /** Milliseconds per round, longer than any message delay. */
-const roundMs = 20;
+const roundMsUsual = 20;
 const roundsMax = 40;
 
 type GeneralsBug = "round-shorter-than-way";
 
 /** Captures every messenger from the given round on. */
-const capturing = (fromRound: number): readonly Fault[] => {
+const capturing = (fromRound: number, roundMs: number): readonly Fault[] => {
   const at = Math.max(0, fromRound * roundMs - 1);
   return [{ kind: "partition", at, until: (roundsMax + 1) * roundMs, form: "full", left: [0], right: [1] }];
 };
 
 /** Two generals who follow a finite protocol. From the round `capturedFrom` on, if given, no messenger arrives. */
-const generals = (protocol: AnyFiniteProtocol, isLossy: boolean, capturedFrom: number, bug?: GeneralsBug): Setup => {
+const generals = (
+  protocol: AnyFiniteProtocol,
+  isLossy: boolean,
+  capturedFrom: number,
+  slowdown: number,
+  bug?: GeneralsBug,
+): Setup => {
+  const roundMs = roundMsUsual * slowdown;
   const timeoutMs = bug === "round-shorter-than-way" ? roundMs / 4 : roundMs;
   const camp: Bound<Campaign> = stack(general(protocol, { roundMs: timeoutMs }), { messengers: network() });
   return {
@@ -39,7 +47,7 @@ const generals = (protocol: AnyFiniteProtocol, isLossy: boolean, capturedFrom: n
     properties: isLossy
       ? properties(attackTogether, everyGeneralDecides)
       : properties(attackTogether, attackIfNobodyIsCaught, everyGeneralDecides),
-    plan: isLossy && capturedFrom < protocol.rounds ? capturing(capturedFrom) : [],
+    plan: isLossy && capturedFrom < protocol.rounds ? capturing(capturedFrom, roundMs) : [],
     windowMs: roundMs * (protocol.rounds + 1),
     patienceMs: roundMs,
     dials: { delayMsMin: 10, delayMsMax: 10, duplication: 0 },
@@ -56,7 +64,8 @@ export const twoGeneralsOf = (id: string, protocol: AnyFiniteProtocol): AnyScena
     parameters: {
       capturedFrom: integer("first round whose messengers are all caught (fair-loss)", roundsMax, 0, roundsMax),
     },
-    setup: ({ capturedFrom }, { network: links }) => generals(protocol, links !== "reliable", capturedFrom),
+    setup: ({ capturedFrom }, { network: links }, _rules, settings) =>
+      generals(protocol, links !== "reliable", capturedFrom, slowdownOf(settings)),
     counterexamples: [
       {
         change: "messengers may be caught",
@@ -106,8 +115,12 @@ export const twoGeneralsScenario: AnyScenario = scenario({
     messengers: integer("messengers (or rounds)", 4, 1, roundsMax),
     capturedFrom: integer("first round whose messengers are all caught (fair-loss)", roundsMax, 0, roundsMax),
   },
-  setup: ({ protocol, messengers, capturedFrom }, { network: links }, { bug }: { readonly bug?: GeneralsBug }) =>
-    generals(protocolOf(protocol, messengers), links !== "reliable", capturedFrom, bug),
+  setup: (
+    { protocol, messengers, capturedFrom },
+    { network: links },
+    { bug }: { readonly bug?: GeneralsBug },
+    settings,
+  ) => generals(protocolOf(protocol, messengers), links !== "reliable", capturedFrom, slowdownOf(settings), bug),
   tellingRun: lostAcknowledgement,
   counterexamples: generalsProtocols.map((protocol) => ({
     change: `messengers may be caught: ${protocol}`,

@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { network } from "../../model/index.ts";
 import { type AnyScenario, integer, numbered, scenario } from "../../simulate/index.ts";
+import { requireDelaysUpTo } from "../slow-network.setup.ts";
 import { fifoDelivery, reliableDelivery } from "./properties.ts";
 import { latencyBySize } from "./timing.properties.ts";
 
@@ -20,37 +21,44 @@ export const bandwidthScenario: AnyScenario = scenario({
     bytesPerMs: integer("bytes that a link takes in a millisecond", 1, 1, 1_000_000),
     jitterMs: integer("how much the propagation delay varies", 0, 0, 1_000),
   },
-  setup: ({ messages, longBytes, bytesPerMs, jitterMs }) => ({
-    processes: [0, 1].map((node) => ({ ...numbered(node), stack: network() })),
-    workload: (draw) => [
-      {
-        node: 0,
-        calls: Array.from({ length: messages }, (_, at) => ({
-          request: "send",
-          args: [1, `m${at + 1}`.padEnd(at % 2 === 0 ? longBytes : 0, ".")],
-          afterMs: draw.pause("pause", 60),
-        })),
+  setup: ({ messages, longBytes, bytesPerMs, jitterMs }, _model, _rules, settings) => {
+    requireDelaysUpTo(
+      propagationMs + jitterMs,
+      settings,
+      "the latency that it checks assumes this bound. Use jitterMs to raise it",
+    );
+    return {
+      processes: [0, 1].map((node) => ({ ...numbered(node), stack: network() })),
+      workload: (draw) => [
+        {
+          node: 0,
+          calls: Array.from({ length: messages }, (_, at) => ({
+            request: "send",
+            args: [1, `m${at + 1}`.padEnd(at % 2 === 0 ? longBytes : 0, ".")],
+            afterMs: draw.pause("pause", 60),
+          })),
+        },
+      ],
+      properties: properties(
+        reliableDelivery("PL1"),
+        fifoDelivery("FPL4"),
+        latencyBySize("LAT1", {
+          propagationMsMin: propagationMs,
+          propagationMsMax: propagationMs + jitterMs,
+          bytesPerMs,
+        }),
+      ),
+      dials: {
+        delayMsMin: propagationMs,
+        delayMsMax: propagationMs + jitterMs,
+        bandwidth: bytesPerMs,
+        packetBytes: 10,
       },
-    ],
-    properties: properties(
-      reliableDelivery("PL1"),
-      fifoDelivery("FPL4"),
-      latencyBySize("LAT1", {
-        propagationMsMin: propagationMs,
-        propagationMsMax: propagationMs + jitterMs,
-        bytesPerMs,
-      }),
-    ),
-    dials: {
-      delayMsMin: propagationMs,
-      delayMsMax: propagationMs + jitterMs,
-      bandwidth: bytesPerMs,
-      packetBytes: 10,
-    },
-    f: 0,
-    windowMs: 500,
-    patienceMs: 2_000,
-  }),
+      f: 0,
+      windowMs: 500,
+      patienceMs: 2_000,
+    };
+  },
   counterexamples: [
     {
       change: "the propagation delay varies: a short message overtakes a long one",

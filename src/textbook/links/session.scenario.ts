@@ -1,6 +1,7 @@
 import { at, properties } from "../../check/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, type Draw, integer, numbered, type Script, scenario } from "../../simulate/index.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { fifoDelivery, noCreation, noDuplication, reliableDelivery } from "./properties.ts";
 import { type ResumingLinkRules, resumingLink } from "./resuming-link.ts";
 import { sessionLossIsAnnounced, sessionOrder } from "./session.properties.ts";
@@ -32,11 +33,11 @@ export const sessionScenario: AnyScenario = scenario({
     f: integer("processes that may crash", 1, 0, 9),
     attemptsMax: integer("transmissions in vain that end a session", 4, 0, 100),
   },
-  setup: ({ n, messages, f, attemptsMax }, _model, rules: Partial<ResumingLinkRules>) => ({
+  setup: ({ n, messages, f, attemptsMax }, _model, rules: Partial<ResumingLinkRules>, settings) => ({
     processes: Array.from({ length: n }, (_, node) => ({
       ...numbered(node),
       stack: stack(resumingLink<string>({ rules }), {
-        sessions: stack(sessionLink({ attemptsMax }), { fairLoss: network() }),
+        sessions: stack(sessionLink({ attemptsMax, resendMs: 50 * slowdownOf(settings) }), { fairLoss: network() }),
       }),
     })),
     workload: eachSendsToOthers(n, messages),

@@ -4,12 +4,13 @@ import { reliableBroadcastProperties } from "../broadcast/properties.ts";
 import { paxos } from "../consensus/paxos/index.ts";
 import { excludeOnTimeout } from "../detectors/exclude-on-timeout.ts";
 import { watching } from "../detectors/watching.setup.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { flushedMessage } from "./flushed-message.story.ts";
 import { type GroupMembershipRules, groupMembership } from "./group-membership.ts";
 import { groupMembershipProperties, sameMessagesInView, viewInclusion } from "./view.properties.ts";
 import { type NextView, type ViewSynchronyRules, viewSynchrony } from "./view-synchrony.ts";
 
-const detector = stack(excludeOnTimeout({ timeoutMs: 40 }), { links: network() });
+const detectorFor = (slowdown: number) => stack(excludeOnTimeout({ timeoutMs: 40 * slowdown }), { links: network() });
 const model = { network: "reliable", nodes: "crash-stop", timing: "synchronous" } as const;
 const times = { windowMs: 60, patienceMs: 1_000 };
 const falseExclusion = {
@@ -31,8 +32,14 @@ export const groupMembershipScenario: AnyScenario = scenario({
     n: integer("processes", 5, 3, 9),
     f: integer("processes that may crash; Paxos needs a majority", 2, 0, 8),
   },
-  setup: ({ n, f }, _model, rules: Partial<GroupMembershipRules>) => ({
-    ...watching(n, stack(groupMembership({ rules }), { detector, consensus: many(paxos<readonly NodeId[]>()) })),
+  setup: ({ n, f }, _model, rules: Partial<GroupMembershipRules>, settings) => ({
+    ...watching(
+      n,
+      stack(groupMembership({ rules }), {
+        detector: detectorFor(slowdownOf(settings)),
+        consensus: many(paxos<readonly NodeId[]>()),
+      }),
+    ),
     properties: groupMembershipProperties(),
     f,
     ...times,
@@ -53,12 +60,12 @@ export const viewSynchronyScenario: AnyScenario = scenario({
     f: integer("processes that may crash; Paxos needs a majority", 1, 0, 8),
     messages: integer("broadcasts of each process", 4, 1, 20),
   },
-  setup: ({ n, f, messages }, _model, rules: Partial<ViewSynchronyRules>) => ({
+  setup: ({ n, f, messages }, _model, rules: Partial<ViewSynchronyRules>, settings) => ({
     ...watching(
       n,
       stack(viewSynchrony<string>({ rules }), {
         links: network(),
-        detector,
+        detector: detectorFor(slowdownOf(settings)),
         consensus: many(paxos<NextView<string>>()),
       }),
     ),

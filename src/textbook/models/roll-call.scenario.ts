@@ -2,6 +2,7 @@ import { properties } from "../../check/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, numbered, type Setup, scenario } from "../../simulate/index.ts";
 import { completes } from "../completion.properties.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { listsOnlyAsked, missesOnlyCrashed } from "./properties.ts";
 import { type RollCallOptions, rollCall } from "./roll-call.ts";
 
@@ -28,8 +29,8 @@ export const assumptionsScenario: AnyScenario = scenario({
     "p0 pings the others, waits for one round trip, and lists those that replied. This is correct if no message is lost, crashes are final, and delays are bounded. Weaken --network, --nodes or --timing, and the same code gives a wrong answer (safety) or none (liveness).",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
   parameters,
-  setup: ({ n, f }, _model, { bug }: RollCallOptions) => ({
-    ...twoRollCalls(n, f, { delayMsMax, bug }),
+  setup: ({ n, f }, _model, { bug }: RollCallOptions, settings) => ({
+    ...twoRollCalls(n, f, { delayMsMax: delayMsMax * slowdownOf(settings, delayMsMax), bug }),
     properties: properties(missesOnlyCrashed, listsOnlyAsked, completes("ask", "present")),
   }),
   counterexamples: [

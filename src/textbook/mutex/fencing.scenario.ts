@@ -62,7 +62,7 @@ export const fencingScenario: AnyScenario = scenario({
       ],
       faults: { crashes: 2, pauses: 2 },
       windowMs: 400,
-      patienceMs: 10_000 * slowdown + leaseMs * clients * lines,
+      patienceMs: 10_000 + leaseMs * clients * lines,
       dials: { gstMs: 400, chaosDelayMsMax: 100, syncMsMax: 5 },
     };
   },

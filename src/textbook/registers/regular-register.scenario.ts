@@ -4,6 +4,7 @@ import { type AnyScenario, choice, integer, numbered, scenario } from "../../sim
 import { bestEffortBroadcast } from "../broadcast/index.ts";
 import { excludeOnTimeout } from "../detectors/index.ts";
 import { withFourProcesses } from "../four-processes.setup.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { majorityVotingRegister } from "./majority-voting-register.ts";
 import { noInversion, operationTermination, regularValidity } from "./properties.ts";
 import { countedQuorums, gridQuorums, majorityQuorums, type Quorums, treeQuorums } from "./quorums.ts";
@@ -139,11 +140,11 @@ export const readOneWriteAllScenario: AnyScenario = scenario({
     reads: integer("reads of each reader", 3, 1, 50),
     f: integer("processes that may crash", 2, 0, 8),
   },
-  setup: ({ n, writes, reads, f }) => {
+  setup: ({ n, writes, reads, f }, _model, _rules, settings) => {
     const one: Bound<Register<string>> = stack(readOneWriteAllRegister<string>(), {
       broadcast: stack(bestEffortBroadcast(), { links: network() }),
       links: network(),
-      detector: stack(excludeOnTimeout(), { links: network() }),
+      detector: stack(excludeOnTimeout({ timeoutMs: 25 * slowdownOf(settings) }), { links: network() }),
     });
     return {
       processes: Array.from({ length: n }, (_, node) => ({

@@ -2,11 +2,14 @@ import { type AnyProperty, property } from "../../check/index.ts";
 import { describe, type NodeId } from "../../model/index.ts";
 import { type AnyScenario, integer, type ScenarioDefinition, scenario } from "../../simulate/index.ts";
 import { idsFrom, processesOf } from "../roles.setup.ts";
+import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { brokenChain, dirtyRead } from "./chain.story.ts";
 import type { ChainOptions } from "./chain-master.ts";
 import { chainReplication } from "./chain-replication.ts";
 import { appendsAndReads, linearizableList, listTermination } from "./list-workload.setup.ts";
 import type { ListUpdate } from "./replicated-list.ts";
+
+const heartbeatMsUsual = 50;
 
 /** The paper's Update Propagation Invariant. `servers` are in the order of the chain, spares last. */
 const updatePropagation = (servers: readonly NodeId[]): AnyProperty =>
@@ -51,13 +54,20 @@ const chainScenarioOf = (
       operations: integer("operations of each client", 6, 1, 50),
       readPercent: integer("share of reads, in percent", 50, 0, 100),
       f: integer("servers that may crash", 2, 0, 10),
-      heartbeatMs: integer("milliseconds between two heartbeats of a server", 50, 5, 10_000),
+      heartbeatMs: integer(
+        "time between two heartbeats of a server; the default follows the delays",
+        heartbeatMsUsual,
+        5,
+        10_000,
+      ),
     },
     setup: (
-      { n, spares, clients, operations, readPercent, f, heartbeatMs },
+      { n, spares, clients, operations, readPercent, f, ...values },
       _model,
       { bug }: Pick<ChainOptions, "bug">,
+      settings,
     ) => {
+      const heartbeatMs = timeoutOf(values.heartbeatMs, heartbeatMsUsual, slowdownOf(settings));
       const all = idsFrom(1, n + spares);
       const roles = chainReplication({
         master: 0,

@@ -1,5 +1,6 @@
 import { type AnyScenario, choice, integer, type Script, scenario } from "../../simulate/index.ts";
 import { idsFrom } from "../roles.setup.ts";
+import { requireDelaysUpTo } from "../slow-network.setup.ts";
 import { transact } from "../transactions/transaction-workload.setup.ts";
 import { clusterOf, replicasOf } from "./cluster.setup.ts";
 import { requestsComplete, throughputAtLeast } from "./properties.ts";
@@ -8,6 +9,7 @@ import { requestsComplete, throughputAtLeast } from "./properties.ts";
 const startMs = 250;
 /** The part of the groups' capacity that must be reached. */
 const efficiency = 0.75;
+const delayMsMax = 0.5;
 
 /** The scenario `sharding/throughput`. */
 export const throughputScenario: AnyScenario = scenario({
@@ -30,7 +32,19 @@ export const throughputScenario: AnyScenario = scenario({
     ]),
     acrossPercent: integer("share of transactions that also write to the next shard, in percent", 0, 0, 100),
   },
-  setup: ({ groups: count, replicas, costMs, transactions, load, acrossPercent, ...values }) => {
+  setup: (
+    { groups: count, replicas, costMs, transactions, load, acrossPercent, ...values },
+    _model,
+    _rules,
+    settings,
+  ) => {
+    // A transaction takes four messages. Meanwhile the other clients must keep the group busy.
+    const boundMs = Math.max(delayMsMax, ((values.clients - 1) * costMs) / 4);
+    requireDelaysUpTo(
+      boundMs,
+      settings,
+      "the groups would be idle, and miss their throughput. Raise clients or costMs",
+    );
     const groups = replicasOf(count, replicas);
     const clients = idsFrom(0, count * values.clients);
     // Longer than any queue, so that no retry adds to the load.
@@ -64,7 +78,7 @@ export const throughputScenario: AnyScenario = scenario({
       f: 0,
       windowMs: startMs,
       patienceMs: transactions * retryMs,
-      dials: { delayMsMin: 0.1, delayMsMax: 0.5, syncMsMax: 0.5 },
+      dials: { delayMsMin: 0.1, delayMsMax, syncMsMax: 0.5 },
     };
   },
   counterexamples: [

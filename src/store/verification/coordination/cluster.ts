@@ -136,7 +136,7 @@ const processesOf = (
 
 /** Replicas of the store with a short history, and clients that run the production modules. */
 export const coordinationSetup = (rules: Partial<CoordinationRules>, about: Clients): Setup => {
-  const { replicas, clients, calls, properties, slowdown, workMs, isRestored = false } = about;
+  const { replicas, clients, calls, properties, workMs, isRestored = false } = about;
   return {
     processes: processesOf(rules, about, usual),
     workload: (draw) =>
@@ -156,7 +156,7 @@ export const coordinationSetup = (rules: Partial<CoordinationRules>, about: Clie
     }),
     windowMs,
     // An obligation that is never met counts as a violation only if eight such timeouts fit into the event limit.
-    patienceMs: (2_500 + workMs) * slowdown,
+    patienceMs: 2_500 + workMs,
     adversaryIn: "consensus/flp",
     dials: { gstMs: 300, boundFactorMax: 5 },
   };

@@ -85,8 +85,11 @@ export const floodingScenario: AnyScenario = scenario({
     },
   ],
   parameters: regular,
-  setup: (values, model, rules) => {
-    const consensus = stack(floodingConsensus<string>(rules), { bestEffort: bestEffort(model), detector: detector() });
+  setup: (values, model, rules, settings) => {
+    const consensus = stack(floodingConsensus<string>(rules), {
+      bestEffort: bestEffort(model),
+      detector: detector(settings),
+    });
     const setup = setupOf(values, model, consensus, 12);
     return values.n > 3 && values.f > 1 ? withAgreementBrokenIn("overlapping-rounds", "C4", setup) : setup;
   },
@@ -105,11 +108,11 @@ export const hierarchicalScenario: AnyScenario = scenario({
   model: failStop,
   notClaimed: [notUniform],
   parameters: regular,
-  setup: (values, model, rules) =>
+  setup: (values, model, rules, settings) =>
     setupOf(
       values,
       model,
-      stack(hierarchicalConsensus<string>(rules), { bestEffort: bestEffort(model), detector: detector() }),
+      stack(hierarchicalConsensus<string>(rules), { bestEffort: bestEffort(model), detector: detector(settings) }),
       12,
     ),
   tellingRun: decidesAlone,
@@ -125,10 +128,15 @@ export const uniformFloodingScenario: AnyScenario = scenario({
     "No process decides before the last round, so even one that crashes afterwards agrees with the others. Each crash can hide a value for one round: f rounds are too few.",
   model: failStop,
   parameters: { ...group, rounds: integer("rounds before the decision; 0 for f + 1", 0, 0, 9) },
-  setup: (values, model, rules) => {
+  setup: (values, model, rules, settings) => {
     const rounds = values.rounds === 0 ? values.f + 1 : values.rounds;
     const module = uniformFloodingConsensus<string>({ ...rules, rounds });
-    return setupOf(values, model, stack(module, { bestEffort: bestEffort(model), detector: detector() }), 10 * rounds);
+    return setupOf(
+      values,
+      model,
+      stack(module, { bestEffort: bestEffort(model), detector: detector(settings) }),
+      10 * rounds,
+    );
   },
   counterexamples: [
     { change: "only f rounds for f crashes", parameters: { f: 1, rounds: 1 }, violates: "UC4" },
@@ -145,14 +153,14 @@ export const uniformHierarchicalScenario: AnyScenario = scenario({
     "The leader decides only after every live process has acknowledged its proposal. If it crashes, the next leader has the same value.",
   model: failStop,
   parameters: group,
-  setup: (values, model, rules) =>
+  setup: (values, model, rules, settings) =>
     setupOf(
       values,
       model,
       stack(uniformHierarchicalConsensus<string>(rules), {
         links: perfectLinks(model),
         reliable: reliable(model),
-        detector: detector(),
+        detector: detector(settings),
       }),
       25,
     ),

@@ -85,7 +85,7 @@ export const logSetup = (
     faults: { partitions: 3, ...(recovers ? { crashes: 4, downMsMax: 120 } : {}) },
     // Faults last for as long as commands arrive.
     windowMs: 200 + 100 * count,
-    patienceMs: (3_000 + 100 * n * count) * slowdown,
+    patienceMs: 3_000 + 100 * n * count,
     adversaryIn: "consensus/flp",
     dials: { gstMs: 400, chaosDelayMsMax: 60, syncMsMax: 4 },
     ...(size.commands === 0 && { swarm }),

@@ -35,7 +35,7 @@ export const raftDatagramsScenario: AnyScenario = scenario({
       f,
       faults: { crashes: 9, partitions: 3, deafens: true },
       windowMs: 300,
-      patienceMs: 4_000 * slowdown,
+      patienceMs: 4_000,
       adversaryIn: "consensus/flp",
       dials: { gstMs: 400, chaosDelayMsMax: 200, duplication: 0.2, syncMsMax: 20 },
     };

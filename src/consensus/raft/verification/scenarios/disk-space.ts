@@ -50,7 +50,7 @@ export const raftDiskSpaceScenario: AnyScenario = scenario({
       f,
       faults: { crashes: 1, partitions: 1 },
       windowMs: 400,
-      patienceMs: 4_000 * slowdown,
+      patienceMs: 4_000,
       adversaryIn: "consensus/flp",
       dials: { gstMs: 300, chaosDelayMsMax: 60, syncMsMax: 40 },
     };

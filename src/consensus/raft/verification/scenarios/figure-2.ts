@@ -112,7 +112,7 @@ export const figure2Scenario: AnyScenario = scenario({
       f,
       faults: { crashes: 4, partitions: 3 },
       windowMs: 700,
-      patienceMs: 1_500 * Math.max(3, operations || operationsDrawnMax) * slowdownOf(settings),
+      patienceMs: 1_500 * Math.max(3, operations || operationsDrawnMax),
       adversaryIn: "consensus/flp",
       dials: { gstMs: 300, chaosDelayMsMax: 60, syncMsMax: 20 },
     };

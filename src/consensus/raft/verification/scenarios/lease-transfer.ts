@@ -60,7 +60,7 @@ export const raftLeaseTransferScenario: AnyScenario = scenario({
       f: 0,
       faults: { crashes: 1, partitions: 4 },
       windowMs: 700,
-      patienceMs: 5_000 * slowdown,
+      patienceMs: 5_000,
       adversaryIn: "consensus/flp",
       dials: { gstMs: 600, chaosDelayMsMax: electionTimeoutMs, delayMsMax: 5, driftPartsPerMillion: 400 },
     };

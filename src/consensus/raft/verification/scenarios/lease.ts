@@ -46,7 +46,7 @@ export const raftLeaseScenario: AnyScenario = scenario({
       f: 0,
       faults: { crashes: 4, partitions: 4, clockSteps: 6, clockStepMsMax: 800 },
       windowMs: 900,
-      patienceMs: 5_000 * slowdown,
+      patienceMs: 5_000,
       adversaryIn: "consensus/flp",
       dials: { gstMs: 100, chaosDelayMsMax: 20, delayMsMax: 5, driftPartsPerMillion: 400 },
     };

@@ -60,7 +60,7 @@ export const raftLimitsScenario: AnyScenario = scenario({
       f,
       faults: { crashes: 2, partitions: 2, slowDisks: 1 },
       windowMs: 400,
-      patienceMs: 4_000 * slowdown,
+      patienceMs: 4_000,
       adversaryIn: "consensus/flp",
       dials: { gstMs: 300, chaosDelayMsMax: 60, delayMsMax: 3, syncMsMax: 20 },
     };

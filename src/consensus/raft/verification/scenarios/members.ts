@@ -101,7 +101,7 @@ export const raftMembersScenario: AnyScenario = scenario({
       f,
       faults: { crashes: 2, partitions: 2 },
       windowMs: 450,
-      patienceMs: 4_000 * slowdown,
+      patienceMs: 4_000,
       adversaryIn: "consensus/flp",
       dials: { gstMs: 300, chaosDelayMsMax: 60, syncMsMax: 40 },
       // Configurations behind a snapshot are in the log or not: a restart must pass over them.

@@ -1,4 +1,5 @@
 import { type AnyScenario, type Draw, integer, type Script, scenario } from "../../../../simulate/index.ts";
+import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import type { Configuration, MembershipChange } from "../../configuration.ts";
 import { figure2Rules } from "../../raft-rules.ts";
 import { indicationsAreCurrent, membershipInvariants } from "../invariants/membership.ts";
@@ -43,7 +44,8 @@ export const raftOneAtATimeScenario: AnyScenario = scenario({
     heartbeatMs: integer("time between two heartbeats", 30, 1, 10_000),
   },
   stateSearches: oneAtATimeStateSearches,
-  setup: (values, _model, rules: Partial<RaftChanges>) => {
+  setup: (values, _model, rules: Partial<RaftChanges>, settings) => {
+    const slowdown = slowdownOf(settings, 2);
     const { n, voters, operations, changes, electionTimeoutMs, heartbeatMs } = values;
     const options = {
       electionTimeoutMs,
@@ -60,7 +62,13 @@ export const raftOneAtATimeScenario: AnyScenario = scenario({
     const serversOf = (snapshotEvery: number) =>
       processesOf(
         n,
-        raftServer(options, changed, { retryMs: 10, votersMin: 3, snapshotEvery, snapshotsAnywhere: true }, "bare"),
+        raftServer(
+          options,
+          changed,
+          { retryMs: 10, votersMin: 3, snapshotEvery, snapshotsAnywhere: true },
+          "bare",
+          slowdown,
+        ),
       );
     return {
       processes: serversOf(0),
@@ -68,7 +76,7 @@ export const raftOneAtATimeScenario: AnyScenario = scenario({
       properties: [...raftSafety(), ...membershipInvariants("log"), indicationsAreCurrent("log")],
       f: 1,
       faults: { crashes: 6, partitions: 4, slowDisks: 2 },
-      windowMs: 400,
+      windowMs: 400 * slowdown,
       patienceMs: 1,
       dials: { delayMsMin: 0.5, delayMsMax: 2, syncMsMax: 5 },
       // Servers that fell behind get a snapshot, while changes in their own logs were never committed.

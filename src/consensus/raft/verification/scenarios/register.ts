@@ -39,7 +39,7 @@ export const raftScenario: AnyScenario = scenario({
       f,
       faults: { crashes: 4, partitions: 3, slowDisks: 1 },
       windowMs: 700,
-      patienceMs: 4_000 * slowdown,
+      patienceMs: 4_000,
       adversaryIn: "consensus/flp",
       dials: { gstMs: 300, chaosDelayMsMax: 60, syncMsMax: 40 },
     };

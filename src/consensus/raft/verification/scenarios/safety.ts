@@ -1,4 +1,5 @@
 import { type AnyScenario, integer, scenario } from "../../../../simulate/index.ts";
+import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import { figure2Rules } from "../../raft-rules.ts";
 import type { RaftChanges } from "../known-bugs.ts";
 import { clients, processesOf, raftSafety, raftServer } from "./cluster.ts";
@@ -21,7 +22,8 @@ export const raftSafetyScenario: AnyScenario = scenario({
     entriesPerMessage: integer("the most entries in one message", 2, 1, 10_000),
   },
   stateSearches: raftStateSearches,
-  setup: (values, _model, rules: Partial<RaftChanges>) => {
+  setup: (values, _model, rules: Partial<RaftChanges>, settings) => {
+    const slowdown = slowdownOf(settings, 2);
     const { n, f, operations, electionTimeoutMs, heartbeatMs, entriesPerMessage } = values;
     const serverOf = (probeMs: number) =>
       raftServer(
@@ -35,6 +37,7 @@ export const raftSafetyScenario: AnyScenario = scenario({
         { ...figure2Rules, ...rules },
         { retryMs: 15, probeMs },
         "bare",
+        slowdown,
       );
     return {
       processes: processesOf(n, serverOf(0)),
@@ -42,7 +45,7 @@ export const raftSafetyScenario: AnyScenario = scenario({
       properties: raftSafety(),
       f,
       faults: { crashes: 8, partitions: 4, slowDisks: 3 },
-      windowMs: 500,
+      windowMs: 500 * slowdown,
       patienceMs: 1,
       dials: { delayMsMin: 0.5, delayMsMax: 2, syncMsMax: 5 },
       swarm: (draw) => ({ processes: processesOf(n, serverOf(draw.pick("time between two probing reads", [0, 10]))) }),

@@ -2,12 +2,14 @@ import { linearizableRegister } from "../../../../check/index.ts";
 import { type AnyScenario, integer, type Script, scenario, toggle } from "../../../../simulate/index.ts";
 import { operationTermination } from "../../../../textbook/registers/properties.ts";
 import { readCall, writeCall } from "../../../../textbook/registers/register-workload.setup.ts";
+import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import type { RaftChanges } from "../known-bugs.ts";
 import { processesOf, raftServer } from "./cluster.ts";
 
 /** Time of the first call, when a leader is usually elected, and between two calls. */
 const firstCallMs = 300;
 const pauseMs = 40;
+const delayMsMax = 16;
 
 /** One client writes 1, 2, 3 … at the last server. Another one reads at the first. */
 const writerAndReader = (n: number, operations: number): readonly Script[] => {
@@ -34,7 +36,7 @@ export const raftStaleReadScenario: AnyScenario = scenario({
     cutMs: integer("for how long", 700, 1, 60_000),
     confirmsReads: toggle("a leader asks a majority before it answers a read", true),
   },
-  setup: ({ n, operations, cutAtMs, cutMs, confirmsReads }, _model, rules: Partial<RaftChanges>) => ({
+  setup: ({ n, operations, cutAtMs, cutMs, confirmsReads }, _model, rules: Partial<RaftChanges>, settings) => ({
     processes: processesOf(
       n,
       raftServer(
@@ -42,6 +44,8 @@ export const raftStaleReadScenario: AnyScenario = scenario({
         // A leader that steps down without a majority would answer few reads after the cut.
         { checksQuorum: () => false, ...(confirmsReads ? {} : { readsAskQuorum: () => false }), ...rules },
         { retryMs: 100 },
+        undefined,
+        slowdownOf(settings, delayMsMax),
       ),
     ),
     workload: () => writerAndReader(n, operations),
@@ -62,7 +66,7 @@ export const raftStaleReadScenario: AnyScenario = scenario({
     faults: { crashes: 0 },
     windowMs: 1_600,
     patienceMs: 6_000,
-    dials: { loss: 0, duplication: 0, delayMsMin: 4, delayMsMax: 16, syncMsMax: 4 },
+    dials: { loss: 0, duplication: 0, delayMsMin: 4, delayMsMax, syncMsMax: 4 },
   }),
   counterexamples: [
     {

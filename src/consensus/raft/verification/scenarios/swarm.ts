@@ -1,4 +1,5 @@
 import { type AnyScenario, type Draw, integer, scenario } from "../../../../simulate/index.ts";
+import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import type { RaftOptions } from "../../raft-options.ts";
 import { figure2Rules, type RaftRules } from "../../raft-rules.ts";
 import type { RaftChanges } from "../known-bugs.ts";
@@ -19,8 +20,8 @@ const optionsOf = (draw: Draw): RaftOptions<string> => ({
 });
 
 /** The network, the disks and how often servers go down. */
-const worldOf = (draw: Draw) => ({
-  windowMs: draw.pick("window", [200, 400]),
+const worldOf = (draw: Draw, slowdown: number) => ({
+  windowMs: draw.pick("window", [200, 400]) * slowdown,
   faults: {
     crashes: draw.pick("crashes", [15, 4, 30]),
     downMsMax: draw.pick("longest time down", [2, 1, 4, 20]),
@@ -50,7 +51,8 @@ export const raftSwarmScenario: AnyScenario = scenario({
     operations: integer("operations of each process", 40, 1, 1_000),
   },
   stateSearches: raftStateSearches,
-  setup: ({ n, f, operations }, _model, rules: Partial<RaftChanges>) => {
+  setup: ({ n, f, operations }, _model, rules: Partial<RaftChanges>, settings) => {
+    const slowdown = slowdownOf(settings, 2);
     const serversOf = (
       options: RaftOptions<string>,
       election: Partial<RaftRules>,
@@ -59,7 +61,13 @@ export const raftSwarmScenario: AnyScenario = scenario({
     ) =>
       processesOf(
         n,
-        raftServer(options, { ...election, ...rules }, { retryMs: 15, snapshotEvery, chunkValues: 2, probeMs }, "bare"),
+        raftServer(
+          options,
+          { ...election, ...rules },
+          { retryMs: 15, snapshotEvery, chunkValues: 2, probeMs },
+          "bare",
+          slowdown,
+        ),
       );
     return {
       processes: serversOf({ electionTimeoutMs: 12, heartbeatMs: 100 }, figure2Rules, 0, 0),
@@ -67,11 +75,11 @@ export const raftSwarmScenario: AnyScenario = scenario({
       properties: raftSafety(),
       f,
       faults: { crashes: 30, partitions: 4, slowDisks: 3 },
-      windowMs: 200,
+      windowMs: 200 * slowdown,
       patienceMs: 1,
       dials: { delayMsMin: 0.5, delayMsMax: 2, syncMsMax: 4, duplication: 0.3 },
       swarm: (draw) => ({
-        ...worldOf(draw),
+        ...worldOf(draw, slowdown),
         processes: serversOf(
           optionsOf(draw),
           electionRules(draw),
