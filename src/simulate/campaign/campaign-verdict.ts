@@ -129,11 +129,11 @@ const omittedToleranceText =
 
 type Caveats = Pick<Verdict, "notTried" | "adversaryIn">;
 
-const noTraitorText = "lies: f is 0, so the simulator ran no traitor";
+const noTraitorText = "random lies: the simulator ran no traitor";
 
-/** In a Byzantine model, a bare "holds" would be taken to cover lies. */
+/** In a Byzantine model, a bare "holds" would be taken to cover lies, although `f` or the budget may rule them out. */
 const withTraitorCaveat = (prepared: Prepared, caveats: Caveats): Caveats => {
-  if (prepared.model.nodes !== "byzantine" || prepared.setup.f !== 0) return caveats;
+  if (prepared.model.nodes !== "byzantine") return caveats;
   if (declaredFaults(prepared).some((fault) => fault === "byzantine" || fault.startsWith("traitor "))) return caveats;
   const { notTried } = caveats;
   return { ...caveats, notTried: notTried === undefined ? noTraitorText : `${noTraitorText}; ${notTried}` };
