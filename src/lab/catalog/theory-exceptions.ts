@@ -18,13 +18,16 @@ export type TheoryException =
   /** The scenario's properties need not break, although the protocol doesn't promise them. */
   | { readonly kind: "no claim"; readonly reason: string }
   | ({ readonly kind: "run" } & WantedRun)
-  /** Theory expects a violation, but no run of this scenario is known to show it. */
-  | { readonly kind: "no run"; readonly reason: string };
+  /** Theory expects a violation, but it takes faults that never end, and those of a simulated run do. */
+  | { readonly kind: "endless"; readonly reason: string };
 
 const noClaim = (reason: string): TheoryException => ({ kind: "no claim", reason });
 const needs = (set: Parameters): TheoryException => ({ kind: "run", set });
 const restartBreaks = (violates: string) => ({ "crash-recovery": { kind: "run", set: {}, violates } }) as const;
-const noRun = (reason: string): TheoryException => ({ kind: "no run", reason });
+const endless = (reason: string): TheoryException => ({
+  kind: "endless",
+  reason: `${reason} Only an endless run shows that.`,
+});
 
 const timeless = noClaim("No property of this scenario depends on how long a message takes.");
 const anyDelay = { "eventually-synchronous": timeless, "unknown-bound": timeless };
@@ -37,44 +40,26 @@ const durablePaxos = {
   "crash-recovery": noClaim("Paxos keeps its promises and votes on disk, so a restart doesn't break agreement."),
 };
 const detector = {
-  "fair-loss": noClaim("It recovers when the loss ends with the fault window. Endless loss causes endless suspicions."),
+  "fair-loss": endless("Loss that never ends causes false suspicions that never end."),
   "crash-recovery": noClaim("A restarted process is trusted again. The restarts end with the fault window."),
 };
-const restartUnobserved = {
-  "crash-recovery": noClaim("A restarted replica has lost its state, but in this scenario it gets no more calls."),
-};
-const proposesOnce = {
-  "crash-recovery": noClaim("A restarted process has lost its state, but in this scenario it doesn't propose again."),
-};
 /** Default timeouts follow the delays, so the run sets its own. */
-const slowerThanProbes = { asynchronous: needs({ delayMsMin: 300, delayMsMax: 400, periodMs: 120 }) };
+const slowerThanProbes = { asynchronous: needs({ delayMsMin: 30, delayMsMax: 40, periodMs: 12 }) };
 const moreForgery = { arbitrary: needs({ forgery: 0.6, windowMs: 1_000 }) };
 
 export const theoryExceptions: { readonly [scenario: string]: { readonly [W in Weakening]?: TheoryException } } = {
   "links/packets": anyDelay,
   "links/fair-loss": { "crash-recovery": noClaim("A fair-loss link has no state that a restart could lose.") },
-  "fallacies/reliable": {
-    ...anyDelay,
-    arbitrary: noRun(
-      "A forged acknowledgement loses the order. With one order, the simulator has too little to forge from.",
-    ),
-  },
+  "fallacies/reliable": anyDelay,
   "fallacies/bandwidth": safetyOnly,
   "fallacies/secure": anyDelay,
   "fallacies/administrator": anyDelay,
   "fallacies/transport-cost": anyDelay,
   "fallacies/homogeneous": { ...safetyOnly, ...anyDelay },
   "models/reduction": { ...retransmits, ...durablePaxos },
-  "rpc/at-least-once": {
-    arbitrary: noRun(
-      "A forged call adds a like. The simulator forges only names that it has seen, and a set counts each once.",
-    ),
-  },
   "clocks/stopwatch": { byzantine: ownClock },
   "clocks/leap-second": { "crash-recovery": noClaim("A restart ends a measurement, and doesn't change a clock.") },
-  "clocks/ntp": {
-    byzantine: noRun("A lying server can make its client believe any time. The check doesn't see a liar's true clock."),
-  },
+  "clocks/ntp": { byzantine: needs({ offsetMs: 0 }) },
   "clocks/ntp-symmetric": safetyOnly,
   "clocks/ntp-discipline": {
     ...moreForgery,
@@ -88,12 +73,12 @@ export const theoryExceptions: { readonly [scenario: string]: { readonly [W in W
   "clocks/commit-wait": { byzantine: ownClock },
   "detectors/eventually-perfect": detector,
   "detectors/phi-accrual": detector,
-  "detectors/eventual-leader": detector,
-  "mutex/fencing": {
-    asynchronous: noRun(
-      "It stays safe, but a client whose lease always expires can starve. Only an endless run shows that.",
-    ),
+  "detectors/eventual-leader": {
+    ...detector,
+    "crash-recovery": endless("A process that restarts again and again takes the lead each time."),
   },
+  // Each lease expires before its write arrives, and the next client is always waiting.
+  "mutex/fencing": { asynchronous: needs({ delayMsMin: 9, delays: "uniform", leaseMs: 10, clients: 8 }) },
   "membership/swim": {
     ...slowerThanProbes,
     "crash-recovery": noClaim("A restarted member refutes its death with a higher incarnation: see membership/gossip."),
@@ -113,21 +98,16 @@ export const theoryExceptions: { readonly [scenario: string]: { readonly [W in W
   "registers/abd-of-four": restartBreaks("LIN"),
   "registers/sequential-consistency": retransmits,
   "registers/ivy": retransmits,
-  "replication/compare-and-set": restartUnobserved,
   "replication/compare-and-set-consensus": {
-    ...restartUnobserved,
     "fair-loss": noClaim("Paxos retries its messages, so loss only delays a command."),
   },
   "replication/by-broadcast": retransmits,
   "replication/primary-backup": {
-    asynchronous: noRun("It stays safe, but late pings can change the view forever. Only an endless run shows that."),
+    asynchronous: endless("It stays safe, but late pings can change the view forever."),
   },
   "replication/cap": { "fair-loss": onlySafety },
-  "consensus/flooding": proposesOnce,
-  "consensus/flooding-uniform": proposesOnce,
-  "consensus/hierarchical-uniform": { "crash-recovery": needs({ windowMs: 40 }) },
+  "consensus/hierarchical-uniform": restartBreaks("UC4"),
   "consensus/paxos-led": durablePaxos,
-  "consensus/ben-or": proposesOnce,
   "consensus/raft-stale-read": {
     "eventually-synchronous": noClaim("Raft is safe under any delays, and live once they are short again."),
     "unknown-bound": needs({ boundFactorMax: 500 }),
@@ -136,9 +116,8 @@ export const theoryExceptions: { readonly [scenario: string]: { readonly [W in W
   "byzantine/weak-consensus": overHotStuff,
   "byzantine/strong-consensus": overHotStuff,
   "byzantine/proof-of-work": { "fair-loss": needs({ loss: 0.9, windowMs: 40_000 }) },
-  "byzantine/pbft": {
-    arbitrary: noClaim("Its certificates are signed, but it relies on links that authenticate the sender."),
-  },
+  // Commits are not signed.
+  "byzantine/pbft": moreForgery,
   "commit/two-phase": moreForgery,
   "commit/total-order": retransmits,
   "transactions/snapshot-isolation": {

@@ -18,8 +18,26 @@ describe("what theory expects", () => {
     ["byzantine/proof-of-work", { timing: "eventually-synchronous" }],
     ["membership/swim", { timing: "asynchronous" }],
     ["clocks/lease", { nodes: "byzantine" }],
+    ["clocks/ntp", { nodes: "byzantine" }],
+    ["fallacies/reliable", { network: "arbitrary" }],
+    ["rpc/at-least-once", { network: "arbitrary" }],
+    ["byzantine/pbft", { network: "arbitrary" }],
+    ["mutex/fencing", { timing: "asynchronous" }],
+    ["consensus/flooding", { nodes: "crash-recovery" }],
+    ["consensus/flooding-uniform", { nodes: "crash-recovery" }],
+    ["consensus/ben-or", { nodes: "crash-recovery" }],
+    ["replication/compare-and-set", { nodes: "crash-recovery" }],
+    ["replication/compare-and-set-consensus", { nodes: "crash-recovery" }],
   ])("%s is violated with %o, in a stored run", (id, change) => {
     expect(expectation(id, change)).toMatchObject({ expected: "violated", run: expect.any(Object) });
+  });
+
+  it.each<[string, Partial<SystemModel>]>([
+    ["detectors/eventually-perfect", { network: "fair-loss" }],
+    ["detectors/eventual-leader", { nodes: "crash-recovery" }],
+    ["replication/primary-backup", { timing: "asynchronous" }],
+  ])("%s is violated with %o, but only by faults that never end", (id, change) => {
+    expect(expectation(id, change)).toEqual({ expected: "violated", reason: expect.stringContaining("endless run") });
   });
 
   it("a claim covers stronger models, and a violation covers weaker ones", () => {

@@ -8,7 +8,7 @@ import { theoryExceptions, type WantedRun, type Weakening } from "./theory-excep
 export interface Expectation {
   readonly expected: "holds" | "violated" | "no claim";
   readonly reason?: string;
-  /** Absent if no stored run is due: the violation isn't expected, or no run of this scenario can show it. */
+  /** Absent if no stored run is due: the violation isn't expected, or only an endless run can show it. */
   readonly run?: WantedRun;
 }
 
@@ -66,7 +66,7 @@ const oneStepOutside = (scenario: AnyScenario, step: SystemModel): Expectation =
   const weakening = weakeningOf(scenario, step);
   const exception = theoryExceptions[scenario.id]?.[weakening];
   if (exception?.kind === "no claim") return { expected: "no claim", reason: exception.reason };
-  if (exception?.kind === "no run") return { expected: "violated", reason: exception.reason };
+  if (exception?.kind === "endless") return { expected: "violated", reason: exception.reason };
   const unaffected = whyUnaffected(prepared, weakening);
   if (unaffected !== undefined) return { expected: "no claim", reason: unaffected };
   return { expected: "violated", reason: reasons[weakening]!, run: exception ?? { set: {} } };

@@ -44,11 +44,17 @@ export const ntpScenario: AnyScenario = scenario({
     times: integer("exchanges", 4, 1, 100),
     offsetMs: integer(offsetText, 200_000, 0, 2_000_000),
   },
-  setup: ({ algorithm, times, offsetMs }) => ({
+  setup: ({ algorithm, times, offsetMs }, _model, _rules, settings) => ({
     processes: serverAndClient(algorithm),
     workload: () => asksOften(times),
     properties: properties(
-      offsetErrorWithin("NTP1", server, 0.5, "The estimated offset is off by at most half of the delay."),
+      offsetErrorWithin(
+        "NTP1",
+        server,
+        0.5,
+        "The estimated offset is off by at most half of the delay.",
+        2 * Number(settings?.["clockOffsetMsMax"] ?? offsetMs),
+      ),
     ),
     dials: { clockOffsetMsMax: offsetMs },
     faults: { crashes: 1 },

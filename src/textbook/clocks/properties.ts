@@ -209,8 +209,18 @@ interface Offsets {
   readonly offsets: Map<NodeId, number>;
 }
 
-/** NTP1: the error of an offset is at most half of the delay. NTP2, with `share` 0: the offset is exact. */
-export const offsetErrorWithin = (id: string, server: NodeId, share: number, text: string): AnyProperty =>
+/**
+ * NTP1: the error of an offset is at most half of the delay. NTP2, with `share` 0: the offset is exact. Properties don't
+ * see the clock of a Byzantine server. It is then taken to be within `differenceMsMax` of the client's; without that
+ * bound, the estimates aren't checked.
+ */
+export const offsetErrorWithin = (
+  id: string,
+  server: NodeId,
+  share: number,
+  text: string,
+  differenceMsMax?: number,
+): AnyProperty =>
   property<Offsets>({
     id,
     kind: "safety",
@@ -219,13 +229,17 @@ export const offsetErrorWithin = (id: string, server: NodeId, share: number, tex
     on(s, { kind, name, node, event, wall, at: now, args }, report) {
       s.offsets.set(node, wall - now);
       if (kind !== "indication" || name !== "estimate") return;
+      const serverOffsetMs = s.offsets.get(server);
+      const uncertaintyMs = serverOffsetMs === undefined ? differenceMsMax : 0;
+      if (uncertaintyMs === undefined) return;
       report.premise();
       const { offset, delay } = args[0] as { readonly offset: number; readonly delay: number };
-      const truth = s.offsets.get(server)! - s.offsets.get(node)!;
-      const errorMs = Math.abs(offset - truth);
-      if (errorMs > delay * share + resolutionMs)
+      const truth = serverOffsetMs === undefined ? 0 : serverOffsetMs - s.offsets.get(node)!;
+      const margin = uncertaintyMs > 0 ? `, give or take ${uncertaintyMs} ms` : "";
+      // Negated, so that an estimate that is not a number fails too.
+      if (!(Math.abs(offset - truth) <= delay * share + uncertaintyMs + resolutionMs))
         report.violated(
-          `process ${node} takes the server to be ${offset} ms ahead, and it is ${truth} ms ahead; the messages took ${delay} ms`,
+          `process ${node} takes the server to be ${offset} ms ahead, and it is ${truth} ms ahead${margin}; the messages took ${delay} ms`,
           event,
         );
     },

@@ -25,6 +25,7 @@ export const benOrScenario: AnyScenario = scenario({
       workload: (draw) =>
         Array.from({ length: n }, (_, node) => ({
           node,
+          resumes: true,
           calls: [
             {
               request: "propose",

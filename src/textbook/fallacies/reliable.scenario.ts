@@ -22,6 +22,8 @@ export const reliableScenario: AnyScenario = scenario({
     properties: properties(reliableDelivery("PL1"), noDuplication("PL2")),
     dials: { loss: 0.3, duplication: 0.3 },
     f: 0,
+    // With only one order, a forger has no other one to copy.
+    vocabulary: [{ body: { kind: "message", sequence: 0, message: "forged order" } }],
   }),
   counterexamples: [
     {

@@ -47,6 +47,7 @@ const clients =
   (draw: Draw): readonly Script[] =>
     Array.from({ length: n }, (_, node) => ({
       node,
+      resumes: true,
       calls: race
         ? [casCall(null, `p${node}`, draw.pause("pause", 5))]
         : Array.from({ length: operations }, (_one, at) => drawnCall(draw, node, at)),

@@ -29,6 +29,9 @@ export const oneLikeEach = (before: number): AnyProperty =>
     },
   });
 
+/** Users who never press the button. */
+const strangers = [100_000_001, 100_000_002];
+
 /** The scenario `rpc/at-least-once`. */
 export const atLeastOnceScenario: AnyScenario = scenario({
   id: "rpc/at-least-once",
@@ -55,6 +58,11 @@ export const atLeastOnceScenario: AnyScenario = scenario({
         service === "counter" ? ["like"] : ["likeAs", 1_000_000 * client + call],
       ),
       properties: properties(executedAtLeastOnce("RPC3"), oneLikeEach(likesBefore)),
+      // Copies of real calls name real users, whom a set counts once.
+      vocabulary: strangers.map((user) => ({
+        channel: "rpc",
+        body: { kind: "call", call: 1, incarnation: 0, doneBelow: 1, invocation: { method: "likeAs", args: [user] } },
+      })),
       faults: { crashes },
       windowMs: 300,
       patienceMs: 5_000,

@@ -236,7 +236,7 @@ describe("quorate matrix", () => {
       env,
     });
     expect(status).toBe(0);
-    expect(stdout).toMatch(/--timing asynchronous +violated .*\n +With delayMsMin=300 delayMsMax=400 periodMs=120\./);
+    expect(stdout).toMatch(/--timing asynchronous +violated .*\n +With delayMsMin=30 delayMsMax=40 periodMs=12\./);
     expect(stdout).toMatch(/--nodes crash-recovery +not refuted .*\n +No claim\. Only clients may crash/);
     expect(stdout).toContain("Never faulty: ");
     expect(stdout.match(/^.* holds .*$/gm)).toEqual(Array(2).fill(expect.stringContaining("claimed model")));

@@ -32,6 +32,7 @@ const proposals =
   (draw) =>
     Array.from({ length: n }, (_, node) => ({
       node,
+      resumes: true,
       calls: [
         { request: "propose", args: [`v${node}`], afterMs: draw.pause("pause", 8) + (node === n - 1 ? lateMs : 0) },
       ],
