@@ -33,8 +33,8 @@ export interface CampaignResult {
   readonly marks: ReadonlyMap<string, number>;
   /** The source of the first run, from which its trace can be reproduced. */
   readonly firstSource: RunSource;
-  /** The earliest and the latest end of a run's fault window, in virtual milliseconds. */
-  readonly windowMs: { readonly min: number; readonly max: number };
+  /** The earliest and the latest end of a run's fault window, in virtual milliseconds. `runCampaign` always sets it. */
+  readonly windowMs?: { readonly min: number; readonly max: number };
   readonly events: number;
   readonly deliveries: number;
 }

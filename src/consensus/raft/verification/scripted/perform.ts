@@ -20,7 +20,7 @@ export interface Performance {
   /**
    * True if every `then` line passed, and the violated properties are exactly those that the script lists in `breaks`.
    */
-  readonly passed: boolean;
+  readonly passed?: boolean;
   /** @deprecated Use `passed`. */
   readonly isAsSaid: boolean;
   /** How often each safety property was checked. */
@@ -101,7 +101,7 @@ class ScriptRunner {
 }
 
 /** Runs a script. Throws if a line is invalid, or its action is impossible in the current state. */
-export const perform = (situation: Situation, code = "unknown"): Performance => {
+export const perform = (situation: Situation, code = "unknown"): Required<Performance> => {
   const runner = new ScriptRunner(situation);
   for (const line of situation.play.trim().split("\n")) {
     const words = line.trim();
