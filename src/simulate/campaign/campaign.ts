@@ -33,7 +33,7 @@ export interface CampaignResult {
   readonly marks: ReadonlyMap<string, number>;
   /** The source of the first run, from which its trace can be reproduced. */
   readonly firstSource: RunSource;
-  /** The earliest and the latest end of a run's fault window, in virtual milliseconds. `runCampaign` always sets it. */
+  /** The earliest and the latest end of a run's fault window, in virtual milliseconds. */
   readonly windowMs?: { readonly min: number; readonly max: number };
   readonly events: number;
   readonly deliveries: number;
@@ -83,7 +83,7 @@ const runSeeds = (
  * Runs a scenario with many seeds, or exhaustively, and returns a verdict on each property. A verdict states how strong
  * the evidence is and how often the property's premise occurred. Violations come with a shrunk counterexample.
  */
-export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): CampaignResult =>
+export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): Required<CampaignResult> =>
   runCampaignUntil(prepared, options, undefined);
 
 /** A campaign that also ends by a rule of the caller. */
@@ -91,7 +91,7 @@ export const runCampaignUntil = (
   prepared: Prepared,
   options: CampaignOptions,
   until: StopRule | undefined,
-): CampaignResult => {
+): Required<CampaignResult> => {
   warnOfUnknownOptions("runCampaign", options, knownOptions);
   const totals = new CampaignTotals(
     prepared.setup.properties.flatMap(({ id, kind }) => (kind === "liveness" ? [id] : [])),
