@@ -38,14 +38,15 @@ export const benOrScenario: AnyScenario = scenario({
       properties: consensusProperties("all propose"),
       f,
       windowMs: 200,
-      patienceMs: 20_000,
+      // Without a majority the rounds never end, and the event limit would come before a longer timeout.
+      patienceMs: n > 2 * f ? 20_000 : 500,
     };
   },
   tellingRun: coinToss,
   counterexamples: [
     {
       change: "n = 2f: half of the votes show no majority, and every round ends with a coin toss",
-      parameters: { n: 4, f: 2, delayMsMin: 200, delayMsMax: 400 },
+      parameters: { n: 4, f: 2 },
       violates: "C1",
     },
     {
