@@ -68,9 +68,11 @@ const verdictsOf = (prepared: Prepared, result: RunResult, text: string): Verdic
       const { clause } = violation;
       return { ...common, verdict: "violated", strength: { by: "counterexample", events }, clause, replay: text };
     }
-    // A run that ended early, at a violation or its budget, does not decide the other properties.
+    // A run that ended early, at a violation or its budget, does not decide the other properties. An unfair
+    // run does not decide liveness.
     const overdue = result.overdue.find(({ property }) => property === id);
-    const whole = (result.ended === "quiet" || result.ended === "patience") && overdue === undefined;
+    const isOver = result.ended === "quiet" || result.ended === "patience";
+    const whole = isOver && overdue === undefined && (kind === "safety" || result.judged);
     const verdict = whole && exercised > 0 ? "holds" : "unknown";
     const clause =
       exercised === 0
