@@ -16,6 +16,8 @@ export interface SyncItem {
   readonly kind: "sync";
   readonly node: NodeId;
   readonly incarnation: number;
+  /** How many of the latest frames it does not cover, even if they are due. Default: 0. */
+  readonly framesLeft?: number;
 }
 
 /** A node has no more input waiting, so it may flush its batches. */

@@ -109,7 +109,8 @@ export class InputRouter {
     const node = this.#receiver(item.node, item, item.incarnation);
     if (node === undefined) return;
     const { agenda, reporter, input } = this.#world;
-    const position = node.disk.sync(input.schedule === "ordered" ? Number.POSITIVE_INFINITY : agenda.now);
+    const now = input.schedule === "ordered" ? Number.POSITIVE_INFINITY : agenda.now;
+    const position = node.disk.sync(now, item.framesLeft);
     this.#outputs.beginBatch(node, reporter.event("disk", node, "sync", position));
     node.gate.advance(position);
     this.#outputs.endBatch(node, "sync");

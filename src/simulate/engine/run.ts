@@ -1,6 +1,8 @@
 import { type Choices, edited, following, seeded } from "../../model/index.ts";
 import { harshDecision } from "../harsh/harsh-source.ts";
 import { timescaleOf } from "../harsh/measure-timescale.ts";
+import { pinnedInput } from "../pinned/pinned-input.ts";
+import { scheduleOf } from "../pinned/pinned-schedule.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { HashCover } from "./recorder.ts";
 import type { RunInput, RunResult, RunSource } from "./run-input.ts";
@@ -37,16 +39,11 @@ const lawsDefault: Laws = { rebuild: false, freeze: true };
 /** Default maximum number of events in one run. */
 export const eventsMaxDefault = 200_000;
 
-/** Runs a prepared scenario once with the given choices. */
-export const runWith = (
-  prepared: Prepared,
-  source: RunSource,
-  choices: Choices,
-  options: RunOptions = {},
-): RunResult => {
+/** The input of a run, without the schedule that its source may have. */
+export const runInputOf = (prepared: Prepared, source: RunSource, choices: Choices, options: RunOptions): RunInput => {
   const { scenario, setup, model, parameters, dials } = prepared;
   const isHarsh = dials.knobs === "harsh" && choices.forced(harshDecision, 0, 0) === 1;
-  return new Simulation({
+  return {
     scenario: scenario.id,
     setup,
     model,
@@ -68,7 +65,19 @@ export const runWith = (
     atPatience: options.atPatience,
     afterStep: options.afterStep,
     ...(source.kind === "path" ? { crashesMax: source.crashesMax, lossesMax: source.lossesMax } : {}),
-  }).run();
+  };
+};
+
+/** Runs a prepared scenario once with the given choices. */
+export const runWith = (
+  prepared: Prepared,
+  source: RunSource,
+  choices: Choices,
+  options: RunOptions = {},
+): RunResult => {
+  const input = runInputOf(prepared, source, choices, options);
+  const schedule = scheduleOf(source);
+  return new Simulation(schedule === undefined ? input : pinnedInput(input, schedule)).run();
 };
 
 /** Runs a prepared scenario once. */

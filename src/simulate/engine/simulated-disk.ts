@@ -63,11 +63,11 @@ export class SimulatedDisk implements Storage {
     this.#lastReadyAt = Math.min(this.#lastReadyAt, readyAt);
   }
 
-  /** Completes the syncs that are due at `now` and returns the durable position. */
-  sync(now: number): number {
+  /** Completes the syncs that are due at `now`, except for the last `framesLeft`, and returns the durable position. */
+  sync(now: number, framesLeft = 0): number {
     const pending = this.#pending;
     let done = 0;
-    while (done < pending.length && pending[done]!.readyAt <= now) this.#markSynced(pending[done++]!);
+    while (done < pending.length - framesLeft && pending[done]!.readyAt <= now) this.#markSynced(pending[done++]!);
     if (done === pending.length) this.#pending = [];
     else if (done > 0) pending.splice(0, done);
     return this.#position;

@@ -1,6 +1,7 @@
 import { thrownId } from "../../check/properties/thrown-id.ts";
 import type { EventId, Trace, TraceEvent } from "../../model/index.ts";
 import { type MessageFate, type Prepared, runOnce, sliceOf } from "../../simulate/index.ts";
+import { isScheduleEdit } from "../../simulate/pinned/pinned-schedule.ts";
 import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
 import { countedAs, viewOf } from "../../trace/index.ts";
 import { eventSentence } from "./event-details.ts";
@@ -48,8 +49,8 @@ const withoutOneChange = (request: RunRequest): readonly Candidate[] => [
     difference: `there is no ${fault.kind} at ${fault.at} ms`,
     request: { ...request, faults: without(request.faults, at) },
   })),
-  ...request.edits.map(({ name }, at) => ({
-    difference: `the random choice “${name}” has another outcome`,
+  ...request.edits.map((edit, at) => ({
+    ...(isScheduleEdit(edit) ? {} : { difference: `the random choice “${edit.name}” has another outcome` }),
     request: { ...request, edits: without(request.edits, at) },
   })),
 ];
