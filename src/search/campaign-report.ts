@@ -11,6 +11,7 @@ import {
 import type { Drawing, DrawnViolation } from "./draw-violation.ts";
 import { drawViolation, rowsShownOfMany } from "./draw-violation.ts";
 import { drawnOptions } from "./drawn-options.ts";
+import { neverFaultyIn } from "./never-faulty.ts";
 import { type RandomSearchOptions, randomSearch } from "./random-search.ts";
 import type { RunReport } from "./reports.ts";
 
@@ -92,6 +93,7 @@ const campaignReport = (
     ],
     ...(adversary?.wins === false ? { adversary } : {}),
     struck: [...result.struck],
+    neverFaulty: neverFaultyIn(prepared),
     windowMs: task.exhaustive ? undefined : result.windowMs,
   };
 };

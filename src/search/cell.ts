@@ -68,10 +68,3 @@ export type Finding = Outcome | "not refuted";
 /** Runs without a violation support only what is expected to hold. */
 export const findingOf = (outcome: Outcome, { expected }: Expectation): Finding =>
   outcome === "holds" && expected !== "holds" ? "not refuted" : outcome;
-
-/** The names of the processes that the scenario spares from crashes, pauses and lies. */
-export const neverFaultyIn = ({ setup: { processes, faults, plan = [] } }: Prepared): readonly string[] =>
-  processes
-    .filter((_, node) => faults?.candidates?.includes(node) === false)
-    .filter((process) => !plan.some((fault) => "node" in fault && processes[fault.node] === process))
-    .map(({ name }) => name);

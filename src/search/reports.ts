@@ -22,6 +22,8 @@ export interface RunReport {
   readonly violations: readonly DrawnViolation[];
   /** How often each fault was injected. */
   readonly struck: readonly (readonly [string, number])[];
+  /** The processes that the scenario spares from crashes, pauses and lies. */
+  readonly neverFaulty?: readonly string[];
   /** The earliest and the latest end of the faults in a random run, in virtual milliseconds. */
   readonly windowMs?: { readonly min: number; readonly max: number } | undefined;
   readonly seconds: number;

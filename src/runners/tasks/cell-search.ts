@@ -1,5 +1,6 @@
 import { keepUndecided } from "../../explore/index.ts";
-import { decideCell, decideLabCell, neverFaultyIn } from "../../search/cell.ts";
+import { decideCell, decideLabCell } from "../../search/cell.ts";
+import { neverFaultyIn } from "../../search/never-faulty.ts";
 import type { CellReport } from "../../search/reports.ts";
 import { type CampaignOptions, type Prepared, prepare } from "../../simulate/index.ts";
 import type { CellTask, SearchNote } from "../workers/search-task.ts";

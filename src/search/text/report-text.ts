@@ -7,7 +7,7 @@ import { bugText } from "./bug-text.ts";
 import { propertyTitle } from "./property-title.ts";
 import { headOf } from "./report-head.ts";
 import { storyText } from "./story-text.ts";
-import { type Paint, type Terminal, wrapText } from "./terminal-text.ts";
+import { escapeControls, type Paint, type Terminal, wrapText } from "./terminal-text.ts";
 import { verdictLines } from "./verdict-text.ts";
 
 /** What the simulator counts beside the faults that it injects: lost messages, and what traitors do. */
@@ -36,13 +36,14 @@ const windowText = ({ windowMs }: RunReport): string => {
 
 /** Runs, time, hash; the injected faults, and when they ended. */
 export const effortOf = (report: RunReport, { paint, width, ascii }: Terminal): string => {
-  const { runs, seed, seconds, hash, exhaustive } = report;
+  const { runs, seed, seconds, hash, exhaustive, neverFaulty = [] } = report;
   const which = exhaustive ? "by enumeration" : runs === 1 ? `with seed ${seed}` : `with seeds from ${seed}`;
   const effort = `${counted(runs, exhaustive ? "run" : "random run")} ${which} in ${seconds.toFixed(1)} s, hash ${hash}`;
   const faults = faultsOf(report);
   const injected =
     faults === "" ? "" : `Injected faults: ${ascii ? faults.replaceAll("·", ",").replaceAll("×", "x") : faults}`;
-  const lines = [effort, injected, windowText(report)].filter((line) => line !== "");
+  const spared = neverFaulty.length === 0 ? "" : `Never faulty: ${escapeControls(neverFaulty.join(", "))}.`;
+  const lines = [effort, injected, spared, windowText(report)].filter((line) => line !== "");
   return paint(lines.map((line) => wrapText(line, width)).join("\n"), "dim");
 };
 

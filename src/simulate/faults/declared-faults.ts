@@ -38,7 +38,8 @@ export const declaredFaults = (prepared: Prepared): readonly string[] => {
   const restarts = crashesRecover(model, budget) && allowed.crash > 0;
   const onlyIf = (declared: boolean, ...names: readonly string[]): readonly string[] => (declared ? names : []);
   const drawn = [
-    ...onlyIf(sends, ...networkFaults(prepared)),
+    // The network leaves alone what a process sends to itself.
+    ...onlyIf(sends && nodes.length > 1, ...networkFaults(prepared)),
     ...onlyIf(
       allowed.byzantine > 0,
       ...(budget.behaviours ?? behavioursDefault).map((behaviour) => `traitor ${behaviour}`),

@@ -1,6 +1,7 @@
 import { expectationOf, theoryText } from "../../lab/catalog/theory.ts";
 import type { SystemModel } from "../../model/index.ts";
-import { decideLabCell, type Finding, findingOf, neverFaultyIn } from "../../search/cell.ts";
+import { decideLabCell, type Finding, findingOf } from "../../search/cell.ts";
+import { neverFaultyIn } from "../../search/never-faulty.ts";
 import type { AnyScenario, Prepared } from "../../simulate/index.ts";
 import { titleOf } from "./property-title.ts";
 
