@@ -39,6 +39,10 @@ describe("with delays of 300 to 400 ms", () => {
   });
 });
 
+it.each(["rpc/no-reply", "rpc/deadlines"])("%s holds with delays that are a large part of its deadline", (id) => {
+  expect(failuresIn(prepare(findScenario(id)!, { delayMsMin: 30, delayMsMax: 40 }), 20)).toEqual([]);
+});
+
 describe("the liveness timeout", () => {
   const timeoutMsOf = (id: string, set = {}) => prepare(findScenario(id)!, set).setup.patienceMs!;
 

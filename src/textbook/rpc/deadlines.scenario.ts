@@ -10,7 +10,7 @@ import { everyCallEnds, notExecutedLate } from "./properties.ts";
 import { type Likes, likes } from "./services.setup.ts";
 import { type Stub, stub } from "./stub.ts";
 
-/** The bounds of this scenario in milliseconds: for a message, and for a sync before the server indicates an effect. */
+/** The default bounds of this scenario in milliseconds: for a message, and for a sync before the server indicates an effect. */
 const delayMsMax = 10;
 const syncMsMax = 2;
 
@@ -30,7 +30,8 @@ export const deadlinesScenario: AnyScenario = scenario({
     deadlines: choice("how a deadline crosses the network", ["remaining time", "time of day"]),
     offsetMs: integer("largest difference of a wall clock from true time", 1_000, 0, 1_000_000),
   },
-  setup: ({ clients, calls, deadlineMs, workMs, deadlines: form, offsetMs }) => {
+  setup: ({ clients, calls, deadlineMs, workMs, deadlines: form, offsetMs }, _model, _rules, settings) => {
+    const bounds = { delayMsMax, syncMsMax, ...settings };
     const deadlines = form === "time of day" ? timeOfDay : remainingTime;
     const counting: Bound<Serving> = stack(atMostOnceServer(likes(12_300), { workMs, deadlines }), {
       links: network("rpc"),
@@ -41,7 +42,10 @@ export const deadlinesScenario: AnyScenario = scenario({
     return {
       processes: serverAndClients(clients, counting, calling),
       workload: everyClientCalls(clients, calls, () => ["like"]),
-      properties: properties(notExecutedLate("RPC5", deadlineMs, delayMsMax + syncMsMax), everyCallEnds("RPC4")),
+      properties: properties(
+        notExecutedLate("RPC5", deadlineMs, bounds.delayMsMax + bounds.syncMsMax),
+        everyCallEnds("RPC4"),
+      ),
       dials: { delayMsMax, syncMsMax, clockOffsetMsMax: offsetMs },
       windowMs: 300,
       patienceMs: 3_000,

@@ -1,6 +1,7 @@
 import { type AnyProperty, properties, property } from "../../check/index.ts";
 import { type Bound, network, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, type Fault, integer, scenario } from "../../simulate/index.ts";
+import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { type AtMostOnceClientOptions, atMostOnceClient } from "./at-most-once-client.ts";
 import { atMostOnceServer } from "./at-most-once-server.ts";
 import type { Serving } from "./calls.ts";
@@ -22,6 +23,7 @@ const client = 1;
 const troubleAtMs = 50;
 const callAtMs = 60;
 const endMs = 1_000;
+const deadlineMsUsual = 80;
 
 /** The fault that causes the trouble. */
 const faultOf = (trouble: string): readonly Fault[] => {
@@ -58,9 +60,10 @@ export const noReplyScenario: AnyScenario = scenario({
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
   parameters: {
     trouble: choice("why no reply comes", troubles),
-    deadlineMs: integer("milliseconds that the caller waits", 80, 60, 60_000),
+    deadlineMs: integer("time that the caller waits; the default follows the delays", deadlineMsUsual, 60, 60_000),
   },
-  setup: ({ trouble, deadlineMs }, _model, { bug }: Pick<AtMostOnceClientOptions, "bug">) => {
+  setup: ({ trouble, ...values }, _model, { bug }: Pick<AtMostOnceClientOptions, "bug">, settings) => {
+    const deadlineMs = timeoutOf(values.deadlineMs, deadlineMsUsual, slowdownOf(settings));
     const counting: Bound<Serving> = stack(atMostOnceServer(likes(12_300)), { links: network("rpc") });
     const calling: Bound<Stub<Likes>> = stack(stub<Likes>("like", "likeAs"), {
       calls: stack(atMostOnceClient({ server, deadlineMs, bug }), { links: network("rpc") }),
