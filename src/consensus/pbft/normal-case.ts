@@ -243,8 +243,10 @@ export const receiveBatch = (
   batch: Batch<unknown>,
 ): void => {
   const slot = s.slots.get(sequence);
-  const wanted = slot === undefined ? [] : [slot.order?.body.digest, claimedDigest(slot, settings)];
-  if (slot === undefined || wanted.every((one) => one == null || slot.batches.has(one))) return;
+  if (slot === undefined) return;
+  // A batch that came with its order may be forged, and does not become genuine by being sent again.
+  const wanted = missingDigests(slot, settings);
+  if (wanted.length === 0) return;
   const digest = settings.digestOf(batch);
   if (!wanted.includes(digest)) return;
   // The batch has a certificate or was executed, so correct replicas have verified its requests.
@@ -294,8 +296,14 @@ export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot
 };
 
 /** The digest that f + 1 replicas report as executed, or null. At least one of them is correct. */
-export const claimedDigest = ({ claims }: Slot, { f }: Settings): string | null =>
+const claimedDigest = ({ claims }: Slot, { f }: Settings): string | null =>
   claims.find(({ digest }) => claims.filter((other) => other.digest === digest).length > f)?.digest ?? null;
+
+/** The digests that the order or f + 1 reports name, and whose batch this replica lacks. */
+export const missingDigests = (slot: Slot, settings: Settings): readonly string[] =>
+  [...new Set([slot.order?.body.digest, claimedDigest(slot, settings)])].filter(
+    (digest): digest is string => digest != null && !slot.batches.has(digest),
+  );
 
 const committedDigest = (slot: Slot, settings: Settings): string | null => {
   const order = slot.isPrepared ? slot.order!.body : null;
@@ -330,6 +338,7 @@ export const execute = (s: PbftState, io: PbftIO, settings: Settings): void => {
     s.executed++;
     assert(slot.sequence === s.executed, "batches are executed in the order of their sequence numbers");
     assert(s.executed <= s.stable.sequence + settings.windowSize, "no batch above the high watermark is executed");
+    assert(slot.executedAs === null, "no batch is executed twice");
     slot.executedAs = digest;
     const { batch } = known;
     for (const [place, request] of batch.entries()) executeRequest(s, io, settings, request.body, place);

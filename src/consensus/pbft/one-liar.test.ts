@@ -61,6 +61,21 @@ describe("PBFT is safe with one liar", () => {
     expect(script.executed).toEqual(correct.map(() => ["1:y"]));
   });
 
+  it("a backup prepares no forged batch if the liar sends it again while the backup fetches another one", () => {
+    const script = new PbftScript();
+    const forged = signed(liar, x.body);
+    const changes = [1, 2, liar].map((signer) => signed(signer, changeOf(3).body));
+    script.lie(0, { kind: "new-view", newView: signed(liar, { view: 3, changes, orders: [] }) });
+    script.lie(0, { kind: "pre-prepare", order: orderOf(liar, 3, forged), batch: [forged] });
+    const executed = { kind: "executed", sequence: 1, digest: digestOf([y]) } as const;
+    script.inFlight.push(...[1, 2].map((from) => ({ from, to: 0, body: executed })));
+    script.passAll(({ body }) => body === executed);
+    script.lie(0, { kind: "batch", sequence: 1, batch: [forged] });
+    expect(script.seen("prepare")).toEqual([]);
+    script.lie(0, { kind: "batch", sequence: 1, batch: [y] });
+    expect(script.executed[0]).toEqual(["1:y"]);
+  });
+
   it("a primary sends its new-view message only after its writes are durable", () => {
     const script = beforeViewOne();
     script.stalledDisks.add(1);

@@ -1,7 +1,7 @@
 import type { NodeId } from "../../model/index.ts";
 import { fetchState } from "./checkpoints.ts";
 import type { Progress } from "./messages.ts";
-import { claimedDigest } from "./normal-case.ts";
+import { missingDigests } from "./normal-case.ts";
 import { multicast, type PbftIO, type PbftState, primaryOf, type Settings, type Slot, slotsOf } from "./state.ts";
 
 /** Maximum sequence numbers whose messages are resent for one progress report. */
@@ -34,9 +34,8 @@ export const reportProgress = (s: PbftState, io: PbftIO, settings: Settings): vo
   multicast(settings, io, { kind: "progress", progress: { view, isInView, stable: stable.sequence, executed } });
   if (executed < stable.sequence && s.reported.get(io.self) === executed) fetchState(s, io, settings);
   for (const slot of s.slots.values())
-    for (const digest of new Set([slot.order?.body.digest, claimedDigest(slot, settings)]))
-      if (digest != null && !slot.batches.has(digest))
-        multicast(settings, io, { kind: "fetch-batch", sequence: slot.sequence, digest });
+    for (const digest of missingDigests(slot, settings))
+      multicast(settings, io, { kind: "fetch-batch", sequence: slot.sequence, digest });
   const own = s.viewChanges.find(({ signer, body }) => signer === io.self && body.view === view);
   if (!isInView && own !== undefined) multicast(settings, io, { kind: "view-change", change: own });
   s.reported.set(io.self, executed);
