@@ -23,9 +23,12 @@ export interface ManualHost {
   readonly answers: Answer[];
   readonly notices: DurableNotice[];
   readonly frames: { readonly frame: Frame; readonly position: number }[];
+  /** A timer's `due` is the delay with which it was set. */
   readonly armed: TimerBox[];
   readonly notes: string[];
   settledWanted: number;
+  /** What the clocks show. */
+  nowMs: number;
   /** Delivers a message from another node on the channel of that name. */
   deliver(channel: string, from: number, body: unknown, keys?: readonly number[]): boolean;
 }
@@ -69,8 +72,9 @@ export const manualHost = (
       program,
       {
         write: (frame, position) => frames.push({ frame, position }),
-        arm: (box) => {
+        arm: (box, delay) => {
           box.armed = true;
+          box.due = typeof delay === "number" ? delay : delay.from;
           armed.push(box);
         },
         disarm: (box) => {
@@ -80,7 +84,7 @@ export const manualHost = (
         wantSettled: () => {
           host.settledWanted++;
         },
-        clock: () => 42,
+        clock: () => host.nowMs,
         random: () => 0,
         sign: (body) => authenticator.sign(body),
         verify: (signed) => authenticator.verify(signed),
@@ -97,6 +101,7 @@ export const manualHost = (
     armed,
     notes,
     settledWanted: 0,
+    nowMs: 42,
     deliver: (channel, from, body, keys) =>
       host.machine.deliver({
         kind: "message",

@@ -18,6 +18,25 @@ const replicaOf = (self: number) => {
   return { host, s: host.machine.at("")!.state as PbftState };
 };
 
+it("a replica whose state differs from the stable checkpoint fetches the state that the quorum signed", () => {
+  const { host, s } = replicaOf(3);
+  const snapshot = { application: {}, replies: new Map(), forgotten: 0 };
+  const stable = { sequence: settings.checkpointEvery, digest: digestOf(snapshot) };
+  const fromAll = (m: (from: number) => unknown): void => {
+    for (const from of [0, 1, 2]) host.deliver("pbft", from, m(from));
+    host.gate.advance(host.frames.at(-1)?.position ?? 0);
+  };
+  fromAll((from) => ({ kind: "checkpoint", checkpoint: signed(from, stable) }));
+  s.replicated.application = { isCorrupt: true };
+  for (let sequence = 1; sequence <= stable.sequence; sequence++) {
+    fromAll(() => ({ kind: "executed", sequence, digest: digestOf([]) }));
+    fromAll(() => ({ kind: "batch", sequence, batch: [] }));
+  }
+  expect(host.messages.at(-1)!.body).toEqual({ kind: "fetch-state", sequence: stable.sequence });
+  fromAll(() => ({ kind: "state", sequence: stable.sequence, snapshot }));
+  expect([s.executed, s.replicated]).toEqual([stable.sequence, snapshot]);
+});
+
 describe("a PBFT replica with a corrupt state fails an assertion", () => {
   it.each<[Partial<PbftState>, string]>([
     [{ view: 1 }, "the last entered view is the current one"],

@@ -1,6 +1,7 @@
 import type { AnyProperty } from "../../../../check/properties/property.ts";
 import { catchUp, executedOnce } from "./execution.ts";
 import type { Group } from "./group.ts";
+import { boundedMemory } from "./memory.ts";
 import { validProofs } from "./proofs.ts";
 import { backoff, executedIsCommitted, noForcedViewChange, vouchedResults } from "./quorums.ts";
 import { chosenForGood, keptPromises, oneVote } from "./votes.ts";
@@ -21,4 +22,5 @@ export const pbftInvariants = (group: Group): readonly AnyProperty[] =>
     executedOnce,
     catchUp,
     backoff,
+    boundedMemory,
   ].map((invariant) => invariant(group));

@@ -44,7 +44,16 @@ const followsCertificates = (newView: NewView): boolean => {
   return newView.orders.length === end - start && newView.orders.every(follows);
 };
 
-const checksOf = ({ n, quorum, windowSizeMax }: Group) => {
+export interface Checks {
+  readonly isByReplica: (one: Signed<unknown>) => boolean;
+  readonly isIn: (phase: Order["phase"], one: Signed<Order>) => boolean;
+  readonly isCertificate: (certificate: PreparedCertificate) => boolean;
+  readonly isStable: (checkpoint: Checkpoint, proof: readonly Signed<Checkpoint>[]) => boolean;
+  readonly isViewChange: (change: Signed<ViewChange>) => boolean;
+  readonly isNewView: (newView: Signed<NewView>) => boolean;
+}
+
+export const checksOf = ({ n, quorum, windowSizeMax }: Group): Checks => {
   const isByReplica = (one: Signed<unknown>): boolean => verifySymbolically(one) && one.signer >= 0 && one.signer < n;
   const isQuorum = (all: readonly Signed<unknown>[]): boolean =>
     all.length >= quorum && all.every(isByReplica) && areDistinct(signersOf(all));
@@ -78,8 +87,6 @@ const checksOf = ({ n, quorum, windowSizeMax }: Group) => {
   return { isByReplica, isIn, isCertificate, isStable, isViewChange, isNewView };
 };
 
-type Checks = ReturnType<typeof checksOf>;
-
 const flawOfOrder = (s: PbftState, { order, sequence }: Slot, checks: Checks): string | null => {
   if (order === null) return null;
   const { view, digest } = order.body;
@@ -105,7 +112,8 @@ const flawOfSlot = (s: PbftState, slot: Slot, checks: Checks): string | null => 
   return flawOfOrder(s, slot, checks);
 };
 
-const flawOf = (s: PbftState, checks: Checks, { windowSizeMax }: Group): string | null => {
+/** What a replica holds without a valid proof, or null. */
+export const flawOf = (s: PbftState, checks: Checks, { windowSizeMax }: Group): string | null => {
   if (!checks.isStable(s.stable, s.proof)) return `the stable checkpoint ${s.stable.sequence} without a valid proof`;
   if (!s.checkpoints.every(checks.isByReplica)) return "a checkpoint that no replica signed";
   const change = s.viewChanges.find((one) => !checks.isViewChange(one));
