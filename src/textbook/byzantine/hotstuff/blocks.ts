@@ -1,4 +1,13 @@
-import { fieldsOf, listOf, refusalOf, type Shape, type Signed, signedOf, wholeNumber } from "../../../model/index.ts";
+import {
+  assert,
+  fieldsOf,
+  listOf,
+  refusalOf,
+  type Shape,
+  type Signed,
+  signedOf,
+  wholeNumber,
+} from "../../../model/index.ts";
 
 /** A block names its parent by digest, so its own digest stands for its whole branch. */
 export interface Block<Command> {
@@ -36,8 +45,10 @@ export const branchAfter = <Command>(
   tip: string,
 ): readonly PlacedBlock<Command>[] => {
   const branch: PlacedBlock<Command>[] = [];
-  for (let block = tree.get(tip); block !== undefined && block.view > view; block = tree.get(block.parent))
+  for (let block = tree.get(tip); block !== undefined && block.view > view; block = tree.get(block.parent)) {
+    assert(block.height > 0, "a branch ends before the root, which is its own parent");
     branch.push(block);
+  }
   return branch.reverse();
 };
 

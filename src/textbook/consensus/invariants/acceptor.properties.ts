@@ -62,10 +62,13 @@ export const promisesKept = (view: PaxosView): AnyProperty =>
 /** `announced` has the highest announced ballot of each slot. */
 const checkVotes = (view: PaxosView, look: Inspection, node: NodeId, announced: Ballot[], report: Report): void => {
   if (announced.length === 0) return;
-  for (let slot = view.compactedOf(look, node) + 1; slot < announced.length; slot++) {
+  const compacted = view.compactedOf(look, node);
+  const votes = view.votesOf(look, node);
+  if (votes.some(({ slot }) => slot <= compacted))
+    report.violated(`process ${node} keeps a vote for a committed slot, so its promises grow with its log`);
+  for (let slot = compacted + 1; slot < announced.length; slot++) {
     const ballot = announced[slot]!;
-    if (ballot === noBallot || view.votesOf(look, node).some((vote) => vote.slot === slot && vote.ballot >= ballot))
-      continue;
+    if (ballot === noBallot || votes.some((vote) => vote.slot === slot && vote.ballot >= ballot)) continue;
     report.violated(`process ${node} has lost its vote of ballot ${ballot} for slot ${slot}`);
   }
 };

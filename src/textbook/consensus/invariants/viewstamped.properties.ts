@@ -311,6 +311,43 @@ const promisesAreDurable = (path: string): AnyProperty =>
     },
   });
 
+interface Recovery {
+  readonly nonce: number;
+  /** By replica, the view in its latest response. */
+  readonly views: Map<NodeId, number>;
+}
+
+/** It takes five replicas for a recovery from too few to lose a command, so this counts the responses themselves. */
+const recoveryHasQuorum = (path: string): AnyProperty =>
+  property<{ readonly n: number; readonly recoveries: Map<NodeId, Recovery> }>({
+    id: "RecoveryHasQuorum",
+    kind: "safety",
+    auxiliary: true,
+    port: `${path}.links`,
+    text: "A replica recovers only after a majority has answered since its restart, and into the latest view that they name.",
+    init: ({ nodes }) => ({ n: nodes.length, recoveries: new Map() }),
+    on({ recoveries }, { kind, name, node, args }) {
+      if (kind === "crash") recoveries.delete(node);
+      const [peer, m] = args as readonly [NodeId, ViewstampedMessage<unknown> | undefined];
+      if (name === "send" && m?.kind === "Recovery" && !recoveries.has(node))
+        recoveries.set(node, { nonce: m.nonce, views: new Map() });
+      if (name === "deliver" && m?.kind === "RecoveryResponse" && m.nonce === recoveries.get(node)?.nonce)
+        recoveries.get(node)!.views.set(peer, m.view);
+    },
+    inspect({ n, recoveries }, look, report) {
+      for (const [node, { views }] of recoveries) {
+        const replica = operationalAt(look, node, path);
+        if (replica === undefined) continue;
+        recoveries.delete(node);
+        report.premise();
+        const latest = Math.max(...views.values());
+        if (views.size < majorityOf(n)) report.violated(`process ${node} recovers with ${views.size} responses`);
+        else if (replica.lastNormalView < latest)
+          report.violated(`process ${node} recovers a log from before view ${latest}, which a response names`);
+      }
+    },
+  });
+
 /** The invariants of replicas that run `viewstampedReplication()` at a port path. */
 export const viewstampedInvariants = (path: string): readonly AnyProperty[] =>
   [
@@ -321,4 +358,5 @@ export const viewstampedInvariants = (path: string): readonly AnyProperty[] =>
     logsFollowPrimary,
     committedOnQuorum,
     electableIsComplete,
+    recoveryHasQuorum,
   ].map((of) => of(path));
