@@ -3,6 +3,7 @@ import { manualHost } from "../../../test/support/manual-host.ts";
 import { bareSessions } from "../../consensus/raft/verification/scenarios/bare-sessions.ts";
 import { network, stack } from "../../model/index.ts";
 import type { ToReplica } from "../service-messages.ts";
+import { PlayedServers } from "../test-support/played-servers.ts";
 import { serviceClient } from "./service-client.ts";
 
 it("if a retry opens a second session, the client uses the first and closes the second", () => {
@@ -25,3 +26,29 @@ it("if a retry opens a second session, the client uses the first and closes the 
   expect(sentBy(opened(1, 70))).toMatchObject([{ kind: "execute", run: { session: 70, count: 1 } }]);
   expect(sentBy(opened(2, 71))).toEqual([{ kind: "close", session: 71 }]);
 });
+
+it.each([
+  ["is silent", true, 2 + 4],
+  ["replies that it is not the leader", false, null],
+])(
+  "a client turns to forwarding once the leader has been silent for four ticks (the leader %s)",
+  (_what, isSilent, expected) => {
+    const client = new PlayedServers();
+    for (const server of [1, 2]) client.connect(server);
+    client.node.request("execute", 1, null);
+    // The client gives up on a silent server at its second tick.
+    let forwardsAt: number | null = null;
+    for (let tick = 0; tick < 20; tick++) {
+      client.node.machine.settle();
+      for (const { to, message } of client.requests) {
+        if (message.kind === "forward") forwardsAt ??= tick;
+        if (message.kind !== "open" || forwardsAt !== null || (to === 1 && isSilent)) continue;
+        const hint = to === 1 ? { leader: null } : { leader: 1, forwards: true };
+        client.reply(to, { kind: "open refused", token: message.token, why: "not leader", ...hint });
+      }
+      client.requests.length = 0;
+      client.node.fireNext(Number.MAX_VALUE);
+    }
+    expect(forwardsAt).toBe(expected);
+  },
+);

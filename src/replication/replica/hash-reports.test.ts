@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { forSeeds } from "../../../test/support/for-seeds.ts";
 import { type HashReports, isHashedAt, noReports, ownHash, peerHash } from "./hash-reports.ts";
 
 const at = (index: number, hash: number) => ({ index, hash });
@@ -13,6 +14,23 @@ describe("hash reports", () => {
     expect(ownHash(late, 4, 5)).toEqual([]);
     expect(ownHash(late, 8, 1)).toEqual([{ peer: 2, index: 8, own: 1, peers: 9 }]);
     expect([early.divergedAt, late.divergedAt]).toEqual([8, 8]);
+  });
+
+  it("each difference is reported once, in any order of own hashes and reports", () => {
+    forSeeds(20, (draw) => {
+      const reports: HashReports = noReports();
+      const differing = [2, 3, 5, 8];
+      const found: number[] = [];
+      let [own, peers] = [0, 0];
+      while (own < 9 || peers < 9) {
+        const isOwn = peers === 9 || (own < 9 && draw.chance("own", 0.5));
+        const differences = isOwn
+          ? ownHash(reports, ++own, 0)
+          : [peerHash(reports, 1, at(++peers, Number(differing.includes(peers))), own)];
+        found.push(...differences.flatMap((difference) => difference?.index ?? []));
+      }
+      expect([found, reports.ahead]).toEqual([differing, []]);
+    });
   });
 
   it("hash reports are due at indexes that are powers of two, and later at a fixed interval", () => {

@@ -46,3 +46,14 @@ it.each([30, 90, 400, 900, 5_000])(
     expect(s.committedMs).toBeLessThanOrEqual(10 * termMs);
   },
 );
+
+it.each([5_000, 5_100, 5_200, 5_300])("a leader logs the time as soon as it reaches a deadline (%i ms)", (dueMs) => {
+  const { s, lead } = replica();
+  s.dueMs = 1e9;
+  lead(dueMs);
+  const reachedMs = s.timeMs;
+  const again = replica();
+  again.s.dueMs = reachedMs;
+  again.lead(dueMs);
+  expect(again.s.committedMs).toBe(reachedMs);
+});
