@@ -40,7 +40,7 @@ const expectSameChanges = (state: KeyValueState, model: ModelStore, request: Cha
 };
 
 it("the store answers all commands and queries like its reference model, also after snapshots", () => {
-  const answers = new Set<string>();
+  const exercised = new Set<string>();
   for (let seed = 1; seed <= runsOf(100, 5_000); seed++) {
     const draw = drawFrom(seeded(seed));
     const seen: Seen = { revision: 1, leases: [] };
@@ -56,14 +56,15 @@ it("the store answers all commands and queries like its reference model, also af
       expect(answer, `seed ${seed}`).toEqual(due.output);
       model = due.state;
       see(seen, answer);
-      answers.add(answer.kind === "refused" ? answer.why : answer.kind);
+      exercised.add(answer.kind === "refused" ? answer.why : answer.kind);
+      if (draw.chance("enables again", 0.05)) machine.enable!(state, coordinationFeature);
       if (draw.chance("snapshot", 0.1)) state = throughSnapshot(state);
       const query = resolved(drawQuery(draw), seen);
       expect(machine.query(state, query), `seed ${seed}`).toEqual(askModel(model, query, limits));
       expectSameChanges(state, model, resolved(drawWatch(draw), seen));
     }
   }
-  expect([...answers].sort()).toEqual([
+  expect([...exercised].sort()).toEqual([
     "compacted",
     "done",
     "duplicate key",
