@@ -21,5 +21,8 @@ export const lineIn = (stack: string, file: string): number =>
 
 const goals = /\bmarks\b|\bexercised\b|\bdistinct\b|\.hash\)\.toBe\(["\d]|(?<!not)\.toBe\("violated"\)/;
 
-/** Whether a failed assertion is only about reaching a goal, the size of a search, or a golden hash. */
-export const isAboutGoal = (assertion: string): boolean => goals.test(assertion);
+/** A test that runs once with the correct rules and once with a broken one, as in `commitWith({ rule: () => true })`. */
+const brokenRule = /With\(.*\{ \w+: \(/;
+
+/** Whether a failed assertion is only about reaching a goal or a known bug, the size of a search, or a golden hash. */
+export const isAboutGoal = (assertion: string): boolean => goals.test(assertion) || brokenRule.test(assertion);
