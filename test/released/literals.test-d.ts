@@ -1,5 +1,5 @@
 import type { Performance } from "quorate/scenarios";
-import type { CampaignResult } from "quorate/simulate";
+import type { CampaignResult, Dials, RunResult } from "quorate/simulate";
 
 // A program that builds one of these types with the fields of 0.2.0 must still compile, so later fields are optional.
 // This file is compiled, never run.
@@ -28,3 +28,47 @@ declare const performance: Pick<
   "text" | "wrong" | "claims" | "violations" | "isAsSaid" | "exercised" | "trace"
 >;
 performance satisfies Performance;
+
+declare const dials: Pick<
+  Dials,
+  | "bandwidth"
+  | "boundFactorMax"
+  | "chaosDelayMsMax"
+  | "clockOffsetMsMax"
+  | "copyDelayMsMax"
+  | "delayMsMax"
+  | "delayMsMin"
+  | "delays"
+  | "driftPartsPerMillion"
+  | "duplication"
+  | "forgery"
+  | "gstMs"
+  | "knobs"
+  | "loss"
+  | "packetBytes"
+  | "quantumMs"
+  | "queueMax"
+  | "severance"
+  | "syncMsMax"
+  | "syncMsMin"
+>;
+dials satisfies Dials;
+
+declare const runResult: Pick<
+  RunResult,
+  | "deliveries"
+  | "durationMs"
+  | "ended"
+  | "events"
+  | "exercised"
+  | "hash"
+  | "judged"
+  | "marks"
+  | "overdue"
+  | "plan"
+  | "struck"
+  | "trace"
+  | "violations"
+  | "writes"
+>;
+runResult satisfies RunResult;

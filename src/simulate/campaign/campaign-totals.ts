@@ -46,8 +46,9 @@ export class CampaignTotals {
         : this.runs === 1
           ? hashWord(hashWord(0, this.hash), result.hash)
           : hashWord(this.hash, result.hash);
-    const { min, max } = this.runs === 0 ? { min: result.windowMs, max: 0 } : this.windowMs;
-    this.windowMs = { min: Math.min(min, result.windowMs), max: Math.max(max, result.windowMs) };
+    const { windowMs = result.durationMs } = result;
+    const { min, max } = this.runs === 0 ? { min: windowMs, max: 0 } : this.windowMs;
+    this.windowMs = { min: Math.min(min, windowMs), max: Math.max(max, windowMs) };
     this.runs++;
     this.events += result.events;
     this.deliveries += result.deliveries;

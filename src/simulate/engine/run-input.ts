@@ -91,8 +91,8 @@ export interface RunResult {
   readonly writes: readonly number[];
   /** Virtual milliseconds. */
   readonly durationMs: number;
-  /** The time at which the fault window ends, in virtual milliseconds. */
-  readonly windowMs: number;
+  /** The time at which the fault window ends, in virtual milliseconds. The simulator always sets it. */
+  readonly windowMs?: number;
   /**
    * Why the run ended. `quiet`: nothing was pending. `patience`: the liveness timeout expired. `budget`: it was cut
    * short, usually by the event limit. `violated`: a property was violated.

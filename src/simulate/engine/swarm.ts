@@ -9,7 +9,8 @@ const userSettings = ({ parameters }: RunInput): { readonly [name: string]: unkn
 /** Applies the user's window. Otherwise the window grows to a `gstMs` that the user set, which it would cut short. */
 const withWindow = (input: RunInput): RunInput => {
   const { setup, dials, model, parameters } = input;
-  if (dials.windowMs > 0) return { ...input, setup: { ...setup, windowMs: dials.windowMs } };
+  const { windowMs = 0 } = dials;
+  if (windowMs > 0) return { ...input, setup: { ...setup, windowMs } };
   if (model.timing !== "eventually-synchronous" || !("gstMs" in parameters)) return input;
   return { ...input, setup: { ...setup, windowMs: Math.max(setup.windowMs ?? windowMsDefault, dials.gstMs) } };
 };

@@ -129,17 +129,17 @@ describe("harsh runs", () => {
       pending: () => null,
     });
     for (const run of tracedRuns(prepare(polling(50, weakest, { properties: [lasting], patienceMs: 200 })), 40)) {
-      const after = delaysOf(run).filter(({ sentAt }) => sentAt > run.windowMs + 2);
+      const after = delaysOf(run).filter(({ sentAt }) => sentAt > run.windowMs! + 2);
       expect(after.length).toBeGreaterThan(0);
       expect(Math.max(...after.map(({ ms }) => ms))).toBeLessThanOrEqual(10.001);
-      expect(run.trace!.events.filter(({ name, at }) => name === "lost" && at > run.windowMs)).toEqual([]);
+      expect(run.trace!.events.filter(({ name, at }) => name === "lost" && at > run.windowMs!)).toEqual([]);
     }
   });
 
   it("keep a rate that the user set, and one that is 0", () => {
     const faults = { partitions: 0 };
     const runs = tracedRuns(prepare(polling(50, weakest, { faults, dials: { duplication: 0 } }), { loss: 1 }));
-    expect(runs.flatMap((run) => delaysOf(run).filter(({ sentAt }) => sentAt < run.windowMs))).toEqual([]);
+    expect(runs.flatMap((run) => delaysOf(run).filter(({ sentAt }) => sentAt < run.windowMs!))).toEqual([]);
     expect(runs.filter(({ struck }) => struck.has("duplicate"))).toEqual([]);
   });
 
@@ -176,17 +176,17 @@ describe("the fault window", () => {
 
   it("lasts until the latest stabilization time that the user set", () => {
     const prepared = prepare(polling(50, weakest, { windowMs: 12 }), { gstMs: 3_000 });
-    const windowsMs = Array.from({ length: 200 }, (_, at) => runOnce(prepared, searchedSource(at + 1)).windowMs);
+    const windowsMs = Array.from({ length: 200 }, (_, at) => runOnce(prepared, searchedSource(at + 1)).windowMs!);
     expect(Math.min(...windowsMs)).toBe(3_000);
   });
 
   it("outlasts every pause, stall and withheld message, also where it ends early", () => {
     const runs = tracedRuns(prepare(polling(50, weakest, { windowMs: 2_000, dials: { duplication: 0 } })), 300);
-    expect(runs.filter(({ windowMs }) => windowMs < 2_000).length).toBeGreaterThan(10);
+    expect(runs.filter(({ windowMs }) => windowMs! < 2_000).length).toBeGreaterThan(10);
     for (const run of runs) {
-      expect(run.plan.filter((fault) => "until" in fault && fault.until > run.windowMs + 0.001)).toEqual([]);
-      if (run.windowMs < 2_000)
-        expect(delaysOf(run).filter(({ sentAt, ms }) => sentAt + ms > run.windowMs + 20 && ms > 20)).toEqual([]);
+      expect(run.plan.filter((fault) => "until" in fault && fault.until > run.windowMs! + 0.001)).toEqual([]);
+      if (run.windowMs! < 2_000)
+        expect(delaysOf(run).filter(({ sentAt, ms }) => sentAt + ms > run.windowMs! + 20 && ms > 20)).toEqual([]);
     }
   });
 });

@@ -39,7 +39,7 @@ const drawUnitMs = (draw: Draw, { timeoutsMs, windowMsMax }: Timescale, { dials,
 
 const drawWindowMs = (draw: Draw, unitMs: number, { windowMsMax }: Timescale, { dials, setup }: RunInput): number => {
   const { windowMs = windowMsDefault } = setup;
-  if (dials.windowMs > 0) return windowMs;
+  if ((dials.windowMs ?? 0) > 0) return windowMs;
   const units = draw.pick("window", [unitsPerWindowMin, 8, 8, 16, 16, 32]);
   return Math.max(windowMs, Math.min(units * unitMs, windowMsMax));
 };

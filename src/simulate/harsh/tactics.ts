@@ -95,7 +95,8 @@ export const drawTactics = ({ input, unitMs, style }: HarshVariant): Tactics => 
     routineRate: draw.pick(`${style} rate for routine actions`, [0.02, 0.1, 0.3]),
     warmsUp: draw.chance(`${style} warms up`, 0.4),
     calmUnits: draw.pick(`${style} calm`, isChase ? [0, 0.5, 2] : [0, 0.5]),
-    hitsMax: isChase && dials.windowMs === 0 ? draw.pick("hits", [hitsMax, hitsMax, hitsMax, 1, 2, 4, 8]) : hitsMax,
+    hitsMax:
+      isChase && (dials.windowMs ?? 0) === 0 ? draw.pick("hits", [hitsMax, hitsMax, hitsMax, 1, 2, 4, 8]) : hitsMax,
     killsLast: isChase && crashesMax > 0 && budget.downMsMax === undefined && draw.chance("kills last", 0.5),
     tellsVariants: draw.chance("variants", 0.4),
     keepsPlan: !isChase,

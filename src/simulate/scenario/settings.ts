@@ -29,14 +29,15 @@ export interface Dials {
   readonly delays: DelayDistribution;
   readonly knobs: "harsh" | "as set" | "drawn";
   readonly severance: number;
-  readonly windowMs: number;
+  /** Absent means 0. */
+  readonly windowMs?: number;
 }
 
 /**
  * Definitions of the simulator's settings. Every scenario accepts them through `--set`. Times are virtual milliseconds.
  */
 export const dialDefinitions: {
-  readonly [K in keyof Dials]: Dials[K] extends number
+  readonly [K in keyof Dials]-?: Required<Dials>[K] extends number
     ? Extract<ParameterDefinition, { readonly type: "number" | "integer" }>
     : Extract<ParameterDefinition, { readonly type: "choice" }>;
 } = {
