@@ -14,6 +14,9 @@ const limits = {
 /** The encoded size of a message's commands if it has only one. Two commands together take 27 bytes. */
 const commandBytesMin = 23;
 
+/** The header, the sessions and the counter. */
+const chunksMax = 3;
+
 /** A scenario in which clients send so many requests that a replica reaches each of its limits. */
 export const serviceLimitsScenario: AnyScenario = replicate(counterMachine, {
   limits: { commandsMax: 2 },
@@ -34,7 +37,7 @@ export const serviceLimitsScenario: AnyScenario = replicate(counterMachine, {
   pipelined: 2,
   reaches: (client, replicas) =>
     Array.from({ length: replicas }, (_, replica) => replica).filter((replica) => replica !== (client % 2) % replicas),
-  properties: [...replicaLimits({ ...limits, commandBytesMin }), answersAreKept()],
+  properties: [...replicaLimits({ ...limits, commandBytesMin, chunksMax }), answersAreKept()],
 });
 
 const fewSessions = { sessionsMax: 2, commandsMax: 2 } as const;

@@ -17,6 +17,8 @@ export interface ReplicaLimits {
   readonly forwarding: ForwardingLimits;
   /** Bytes of the smallest command. */
   readonly commandBytesMin: number;
+  /** Chunks of the largest snapshot that the service's state needs. */
+  readonly chunksMax: number;
 }
 
 const sumOf = <T>(all: Iterable<T>, amountOf: (one: T) => number): number => {
@@ -166,6 +168,7 @@ export const replicaLimits = ({
   queriesMax,
   forwarding,
   commandBytesMin,
+  chunksMax,
 }: ReplicaLimits): readonly AnyProperty[] => [
   countsAreRight(),
   forwardedRequestsEnd(),
@@ -185,5 +188,11 @@ export const replicaLimits = ({
     "ForwardedBytes",
     "A follower forwards no command while too many bytes have no answer.",
     ofReplica(forwarding.bytesMax, forwardedBytesOf, commandBytesMin),
+  ),
+  // A snapshot that never ends delays no call, but the log is never compacted.
+  limit(
+    "SnapshotChunks",
+    "A snapshot has no more chunks than its state needs.",
+    ofReplica(chunksMax, ({ chunks }) => chunks),
   ),
 ];
