@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { prepare, type RunResult, runCampaign, runOnce } from "../simulate/index.ts";
+import { prepare, type RunResult, runCampaign, runOnce, searchedSource } from "../simulate/index.ts";
 import { runSaved, saveRun, stepsOf, writeSavedRun } from "../simulate/replay/saved-run.ts";
 import { runSteps } from "../simulate/replay/scripted-run.ts";
-import { bugsOf } from "./catalog/bugs.ts";
+import { bugsOf, knownBugs } from "./catalog/bugs.ts";
 import { findScenario } from "./index.ts";
 
 const eventsOf = ({ trace }: RunResult) => trace!.events.map(({ kind, node, name, path }) => [kind, node, name, path]);
@@ -40,4 +40,20 @@ it("a violation that follows that of an invariant can be saved, and its steps sh
   const { source } = runCampaign(prepared, { first: "C4", shrinkRunsMax: 50 }).counterexamples.get("C4")!;
   const violated = runSaved(buggy, writeSavedRun(saveRun(prepared, source, "C4"))).map(({ property }) => property);
   expect(violated.indexOf("C4")).toBeGreaterThan(0);
+});
+
+it.each([
+  ["a client waits for each answer", "register/A4"],
+  ["a harsh run has a faster disk", "commit/T4"],
+])("violating runs can be saved if %s, and their steps pass once the bug is fixed", (_, bug) => {
+  const { scenario, rules, parameters, violates } = knownBugs().find(({ id }) => id === bug)!;
+  const correct = findScenario(scenario)!;
+  const prepared = prepare(correct, parameters, {}, { rules });
+  const found = Array.from({ length: 400 }, (_, at) => searchedSource(at + 1))
+    .map((source) => ({ source, property: runOnce(prepared, source).violations[0]?.property }))
+    .filter(({ property }) => violates.includes(property!))
+    .slice(0, 4);
+  expect(found.length).toBeGreaterThan(1);
+  for (const { source, property } of found)
+    expect(runSaved(correct, writeSavedRun(saveRun(prepared, source, property!)), { skips: true })).toEqual([]);
 });

@@ -10,7 +10,7 @@ import { type Prepared, prepare } from "../scenario/prepare.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import type { SavedStep } from "./saved-step.ts";
-import { recordingSteps } from "./scripted-agenda.ts";
+import { type Caller, recordingSteps } from "./scripted-agenda.ts";
 import { namesOf, type RecordedSteps, runSteps } from "./scripted-run.ts";
 
 /** A counterexample stored as named steps. Unlike a replay string, it stays valid when the code changes. */
@@ -47,13 +47,14 @@ export const stepsOf = (
 ): RecordedSteps => {
   const steps: SavedStep[] = [];
   const decisions: Decision[] = [];
+  const callers = new Map<SavedStep, Caller>();
   const choices = recording(edited(seeded(source.seed), source.edits), decisions);
   runWith(prepared, source, choices, {
-    agenda: recordingSteps(new TimedAgenda(), namesOf(prepared), steps),
+    agenda: recordingSteps(new TimedAgenda(), namesOf(prepared), steps, callers),
     stopAtViolation,
   });
   const drawn = decisions.filter(({ value, alternatives }) => value !== 0 && alternatives > 1);
-  return { steps, decisions: drawn.map(({ name, which, count, value }) => ({ name, which, count, value })) };
+  return { steps, callers, decisions: drawn.map(({ name, which, count, value }) => ({ name, which, count, value })) };
 };
 
 /**
@@ -67,18 +68,20 @@ export const saveRun = (prepared: Prepared, source: RunSource, property: string)
     violations.find((violation) => violation.property === property);
   const run = (recorded: RecordedSteps, skips: boolean) =>
     runSteps(prepared, recorded, skips, { stopAtViolation: property });
-  const all = stepsOf(prepared, source, property);
-  const first = run(all, true);
-  if (violationOf(first.result) === undefined)
+  const drawn = stepsOf(prepared, source, property);
+  // A harsh run may have had a faster disk than the steps get. Without their draws, syncs are ready in time.
+  const quickSyncs = { ...drawn, decisions: drawn.decisions.filter(({ name }) => name !== "sync") };
+  const all = [drawn, quickSyncs].find((recorded) => violationOf(run(recorded, true).result) !== undefined);
+  if (all === undefined)
     throw new UsageError(`the violation of ${property} cannot be saved as steps: keep its replay string`);
   const steps = (decisions: readonly Edit[], from: readonly SavedStep[]): readonly SavedStep[] =>
     minimize(from, (fewer) => {
-      const { result, taken } = run({ steps: fewer, decisions }, true);
+      const { result, taken } = run({ ...all, steps: fewer, decisions }, true);
       return violationOf(result) === undefined ? null : taken;
     });
-  const minimal = steps(all.decisions, first.taken);
+  const minimal = steps(all.decisions, run(all, true).taken);
   const decisions = minimize(all.decisions, (fewer) =>
-    violationOf(run({ steps: minimal, decisions: fewer }, true).result) === undefined ? null : fewer,
+    violationOf(run({ ...all, steps: minimal, decisions: fewer }, true).result) === undefined ? null : fewer,
   );
   const saved = { steps: steps(decisions, minimal), decisions };
   const { clause } = violationOf(run(saved, false).result)!;

@@ -1,6 +1,7 @@
 import { equal, type NodeId, type TimerBox } from "../../model/index.ts";
 import type { Agenda, Item, TimerItem } from "../engine/agenda.ts";
 import { microseconds } from "../engine/virtual-time.ts";
+import type { Call } from "../scenario/scenario.ts";
 import type { SavedStep } from "./saved-step.ts";
 
 /** A step of a saved run is not possible with the current code. */
@@ -52,12 +53,26 @@ const stepOf = (item: Item, ms: number, names: StepNames): SavedStep => {
   }
 };
 
-/** Wraps an agenda and appends each event that happens to `steps`. */
-export const recordingSteps = (agenda: Agenda, names: StepNames, steps: SavedStep[]): Agenda => {
+/** The client that made a call, and the call as its script has it. */
+export interface Caller {
+  readonly client: number;
+  readonly call: Call;
+}
+
+/** Wraps an agenda and appends each event that happens to `steps`. `callers` gets the origin of each call. */
+export const recordingSteps = (
+  agenda: Agenda,
+  names: StepNames,
+  steps: SavedStep[],
+  callers?: Map<SavedStep, Caller>,
+): Agenda => {
   const incarnations = new Map<NodeId, number>();
   let last: Item | undefined;
   const keep = (item: Item): void => {
-    steps.push(stepOf(item, agenda.now / microseconds, names));
+    const step = stepOf(item, agenda.now / microseconds, names);
+    steps.push(step);
+    if (item.kind === "call")
+      callers?.set(step, { client: item.running.number, call: item.running.script.calls[item.next]! });
   };
   return {
     get now() {

@@ -3,14 +3,16 @@ import { livenessTimeoutMsDefault } from "../engine/liveness.ts";
 import { type RunOptions, runWith } from "../engine/run.ts";
 import type { RunResult, RunSource } from "../engine/run-input.ts";
 import type { Prepared } from "../scenario/prepare.ts";
-import type { Draw, Setup } from "../scenario/scenario.ts";
+import type { Call, Draw, Script, Setup } from "../scenario/scenario.ts";
 import type { SavedStep } from "./saved-step.ts";
-import { ScriptedAgenda, type StepNames } from "./scripted-agenda.ts";
+import { type Caller, ScriptedAgenda, type StepNames } from "./scripted-agenda.ts";
 
 /** The steps of a run, and its decisions that differ from the benign default. */
 export interface RecordedSteps {
   readonly steps: readonly SavedStep[];
   readonly decisions: readonly Edit[];
+  /** Known only while a run is being saved. With it, a client's call is possible only once its previous one has ended. */
+  readonly callers?: ReadonlyMap<SavedStep, Caller>;
 }
 
 /** The process and channel names of a scenario. */
@@ -21,15 +23,23 @@ export const namesOf = ({ setup }: Prepared): StepNames => {
   return { processes: setup.processes.map(({ name }) => name), channels: table.names };
 };
 
-/** Replaces the scenario's workload and fault plan with the calls and faults in `steps`. */
-const scripted = (prepared: Prepared, steps: readonly SavedStep[]): Prepared => {
+const scriptsOf = ({ steps, callers }: RecordedSteps, names: readonly string[]): readonly Script[] => {
+  const scripts = new Map<unknown, Omit<Script, "calls"> & { readonly calls: Call[] }>();
+  for (const step of steps) {
+    if (step.step !== "call") continue;
+    const { client = step, call } = callers?.get(step) ?? {};
+    const script = scripts.get(client) ?? { node: names.indexOf(step.process), calls: [] as Call[], resumes: true };
+    script.calls.push({ ...call, request: step.request, args: step.args });
+    scripts.set(client, script);
+  }
+  return [...scripts.values()];
+};
+
+/** Replaces the scenario's workload and fault plan with the calls and faults in the steps. */
+const scripted = (prepared: Prepared, recorded: RecordedSteps): Prepared => {
+  const { steps } = recorded;
   const names = prepared.setup.processes.map(({ name }) => name);
-  const workload: Setup["workload"] = () =>
-    steps.flatMap((step) =>
-      step.step === "call"
-        ? [{ node: names.indexOf(step.process), calls: [{ request: step.request, args: step.args }], resumes: true }]
-        : [],
-    );
+  const workload: Setup["workload"] = () => scriptsOf(recorded, names);
   const plan = steps.flatMap((step) => (step.step === "fault" ? [step.fault] : []));
   const { swarm, ...setup } = prepared.setup;
   const drawn = swarm === undefined ? {} : { swarm: (draw: Draw) => ({ ...swarm(draw), workload }) };
@@ -41,13 +51,14 @@ const scripted = (prepared: Prepared, steps: readonly SavedStep[]): Prepared => 
 /** Runs a scenario by following steps. An impossible step throws StepError, or is skipped if `skips` is set. */
 export const runSteps = (
   prepared: Prepared,
-  { steps, decisions }: RecordedSteps,
+  recorded: RecordedSteps,
   skips: boolean,
   options: RunOptions = {},
 ): { readonly result: RunResult; readonly taken: readonly SavedStep[] } => {
+  const { steps, decisions } = recorded;
   const duplicates = prepared.model.network !== "reliable" && prepared.dials.duplication > 0;
   const agenda = new ScriptedAgenda(steps, namesOf(prepared), skips, duplicates);
   const source: RunSource = { kind: "seed", seed: 0, edits: [] };
-  const result = runWith(scripted(prepared, steps), source, edited(harmless, decisions), { ...options, agenda });
+  const result = runWith(scripted(prepared, recorded), source, edited(harmless, decisions), { ...options, agenda });
   return { result, taken: agenda.taken };
 };
