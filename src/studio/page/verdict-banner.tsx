@@ -1,6 +1,10 @@
 import type { JSX } from "preact";
 import { thrownId } from "../../check/properties/thrown-id.ts";
+import type { Edit } from "../../model/index.ts";
+import { harshDecision, searchedSource } from "../../simulate/harsh/harsh-source.ts";
+import { isScheduleEdit } from "../../simulate/pinned/pinned-schedule.ts";
 import { titleOf } from "../engine/property-title.ts";
+import { type RunRequest, withSource } from "../engine/run-request.ts";
 import { Button, counted, type StoreProps } from "./controls.tsx";
 import type { RunStore } from "./run-store.ts";
 
@@ -13,6 +17,14 @@ const compare = (store: RunStore): Promise<void> =>
     await store.layOut({ isFocused: false });
     store.nearest.value = nearest;
   }, "Searching for a run that holds");
+
+const isHarshEdit = ({ name }: Edit): boolean => name === harshDecision;
+
+/** The run before it was minimized, which may have replaced the edit that made it harsh. */
+const originalOf = (request: RunRequest, wasSearched: boolean): RunRequest =>
+  wasSearched || request.edits.some((edit) => isHarshEdit(edit) || isScheduleEdit(edit))
+    ? withSource(request, searchedSource(request.seed))
+    : { ...request, edits: [] };
 
 const minimize = (store: RunStore, violates: string): Promise<void> =>
   store.attempt(async () => {
@@ -50,8 +62,8 @@ export const VerdictBanner = ({ store }: StoreProps): JSX.Element | null => {
           <small> This run has injected faults, which may exceed what the protocol claims to tolerate.</small>
         )}
       </p>
-      {origin === "seed" && request?.violates !== undefined && request.edits.length > 0 && (
-        <Button onClick={() => store.start({ ...request, edits: [] }, "original run")}>Original run</Button>
+      {origin === "seed" && request?.violates !== undefined && request.edits.some((edit) => !isHarshEdit(edit)) && (
+        <Button onClick={() => store.start(originalOf(request, search !== null), "original run")}>Original run</Button>
       )}
       {origin === "seed" && search === null && (
         <Button onClick={() => minimize(store, violation.property)}>Minimize</Button>
