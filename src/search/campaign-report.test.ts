@@ -21,6 +21,8 @@ it("a report names the processes that never fail", () => {
   const textOf = (id: string) => effortOf(reportOn(id), { ...drawing, paint: painter(false) });
   expect(textOf("transactions/snapshot-isolation")).toContain("Never faulty: server 1.");
   expect(textOf("links/perfect")).not.toContain("Never faulty");
+  // Its runs draw who may crash.
+  expect(textOf("consensus/viewstamped")).not.toContain("Never faulty");
 });
 
 it("a single server gets a verdict, although the network can't lose its messages to itself", () => {
