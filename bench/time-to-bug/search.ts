@@ -3,7 +3,7 @@ import type { ExpectedCounterexample, Mutant, Prepared } from "quorate/simulate"
 import { median, processorMs } from "../support/processor-time.ts";
 import { type Lab, labRunOptions } from "./labs.ts";
 
-export type Bug = Pick<Mutant, "id" | "scenario" | "rules" | "model" | "parameters">;
+export type Bug = Pick<Mutant, "id" | "scenario" | "rules" | "model" | "parameters" | "violates">;
 
 const rulesText = (rules: object): string =>
   JSON.stringify(rules, (_name, value) => (typeof value === "function" ? String(value) : value));
@@ -16,20 +16,30 @@ export const bugsOf = ({ mutants, scenarios, raftExercises }: Lab): readonly Bug
     (counterexamples as readonly ExpectedCounterexample[]).flatMap(({ name, rules, ...rest }) =>
       name === undefined || rules === undefined || isListed(scenario, rules)
         ? []
-        : [{ ...rest, id: `${scenario}/${name}`, scenario, rules }],
+        : [{ ...rest, id: `${scenario}/${name}`, scenario, rules, violates: [rest.violates] }],
     ),
   );
   return [...mutants.filter(({ equivalent }) => equivalent === undefined), ...counterexamples];
 };
 
-/** Of the bug's own parameters, only those that change the number of processes apply. Its system model applies too. */
+/** Of the bug's own parameters, only the numbers of processes and of faulty ones apply. Its system model applies too. */
 const withDefaults = (lab: Lab, { id, scenario: name, rules, model = {}, parameters = {} }: Bug): Prepared => {
   const scenario = lab.findScenario(name)!;
   const processesWith = (set: Prepared["parameters"]): number => lab.prepare(scenario, set).setup.processes.length;
   const kept = Object.entries(parameters).filter(
-    ([key, value]) => Object.hasOwn(scenario.parameters, key) && processesWith({ [key]: value }) !== processesWith({}),
+    ([key, value]) =>
+      Object.hasOwn(scenario.parameters, key) && (key === "f" || processesWith({ [key]: value }) !== processesWith({})),
   );
   return lab.prepare(scenario, Object.fromEntries(kept), model, { rules, mutant: id });
+};
+
+/** The properties that a bug's settings violate even without it. They count only if the bug is listed for them. */
+const violatedAnyway = (lab: Lab, bug: Bug): ReadonlySet<string> => {
+  if (bug.model === undefined && bug.parameters === undefined) return new Set();
+  const options = { ...labRunOptions, runs: 40, shrinkRunsMax: 0 };
+  const { verdicts } = lab.runCampaign(withDefaults(lab, { ...bug, rules: {} }), options);
+  const violated = verdicts.filter(({ verdict }) => verdict === "violated").map(({ property }) => property);
+  return new Set(violated.filter((property) => !bug.violates.includes(property)));
 };
 
 export interface Find {
@@ -40,7 +50,7 @@ export interface Find {
   readonly property: string | null;
 }
 
-const searchFrom = (lab: Lab, prepared: Prepared, seed: number, capMs: number): Find => {
+const searchFrom = (lab: Lab, prepared: Prepared, ignored: ReadonlySet<string>, seed: number, capMs: number): Find => {
   const startedAt = processorMs();
   let find: Find | undefined;
   const { runs } = lab.runCampaign(prepared, {
@@ -50,7 +60,7 @@ const searchFrom = (lab: Lab, prepared: Prepared, seed: number, capMs: number): 
     shrinkRunsMax: 0,
     expired: () => find !== undefined || processorMs() - startedAt > capMs,
     progress(runs, _violated, violations) {
-      const [property] = violations.keys();
+      const property = [...violations.keys()].find((id) => !ignored.has(id));
       if (property !== undefined) find ??= { ms: Math.min(capMs, processorMs() - startedAt), runs, property };
     },
   });
@@ -62,9 +72,10 @@ const seedsApart = 10_000_000;
 /** The median search among `starts` searches with disjoint seeds. */
 export const timeToBug = (lab: Lab, bug: Bug, starts: number, capMs: number): Find => {
   const prepared = withDefaults(lab, bug);
+  const ignored = violatedAnyway(lab, bug);
   const finds: Find[] = [];
   for (let start = 0; start < starts; start++) {
-    finds.push(searchFrom(lab, prepared, 1 + start * seedsApart, capMs));
+    finds.push(searchFrom(lab, prepared, ignored, 1 + start * seedsApart, capMs));
     const misses = finds.filter(({ property }) => property === null);
     // Further searches cannot change the median.
     if (2 * misses.length >= starts) return misses[0]!;
