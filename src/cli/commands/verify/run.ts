@@ -65,6 +65,7 @@ export interface RunFlags {
 
 const runsDefault = 1_000;
 const secondsDefault = 10;
+const shrinkSecondsDefault = 20;
 const secondsExhaustiveDefault = 60;
 /** A search for a known bug ends soon after the bug is found, and some take long. */
 const runsForBug = 10_000;
@@ -110,7 +111,7 @@ const taskOf = (scenario: ScenarioReference, flags: RunFlags): RunTask => ({
   seed: flags.seed,
   ...boundsOf(flags),
   ...shardOf(flags),
-  shrinkSeconds: flags.shrinkSeconds,
+  shrinkSeconds: flags.shrinkSeconds ?? (flags.seconds === undefined ? shrinkSecondsDefault : undefined),
   team: teamOf(flags),
   exhaustive: flags.exhaustive ?? false,
   drawing: drawingOf(),
@@ -189,7 +190,7 @@ export const declareRun = (command: Command, finish: Finish): void => {
     .addOption(
       new Option(
         "--shrink-seconds <N>",
-        "time limit for shrinking (default: what --seconds leaves, from 5 to 20)",
+        "time limit for shrinking (default: 20, or what --seconds leaves, at least 5)",
       ).argParser(secondsOption),
     )
     .addOption(setOption())
