@@ -132,7 +132,9 @@ describe("harsh runs", () => {
       const after = delaysOf(run).filter(({ sentAt }) => sentAt > run.windowMs! + 2);
       expect(after.length).toBeGreaterThan(0);
       expect(Math.max(...after.map(({ ms }) => ms))).toBeLessThanOrEqual(10.001);
-      expect(run.trace!.events.filter(({ name, at }) => name === "lost" && at > run.windowMs!)).toEqual([]);
+      expect(
+        run.trace!.events.filter(({ name, at }) => (name === "lost" || name === "cut off") && at > run.windowMs!),
+      ).toEqual([]);
     }
   });
 
@@ -141,6 +143,20 @@ describe("harsh runs", () => {
     const runs = tracedRuns(prepare(polling(50, weakest, { faults, dials: { duplication: 0 } }), { loss: 1 }));
     expect(runs.flatMap((run) => delaysOf(run).filter(({ sentAt }) => sentAt < run.windowMs!))).toEqual([]);
     expect(runs.filter(({ struck }) => struck.has("duplicate"))).toEqual([]);
+  });
+
+  it("count what a cut drops as no loss", () => {
+    const runs = tracedRuns(prepare(polling(50), { loss: 0 }), 40);
+    expect(runs.filter(({ struck }) => struck.has("withheld") && struck.has("cut off")).length).toBeGreaterThan(0);
+    expect(runs.filter(({ struck }) => struck.has("loss"))).toEqual([]);
+  });
+
+  it("cut only in the forms that the budget names", () => {
+    const withheldIn = (form: "full" | "bridge") =>
+      tracedRuns(prepare(polling(50, weakest, { faults: { forms: [form] } })), 40).filter(({ struck }) =>
+        struck.has("withheld"),
+      ).length;
+    expect([withheldIn("full") > 0, withheldIn("bridge")]).toEqual([true, 0]);
   });
 
   it("never make a call earlier than its script says", () => {

@@ -1,4 +1,5 @@
 import type { Message, NodeId } from "../../model/index.ts";
+import type { PartitionForm } from "../faults/fault.ts";
 import type { Draw } from "../scenario/scenario.ts";
 
 /** Withholds the messages of some links for a while. */
@@ -22,8 +23,16 @@ export interface Target {
   readonly kindsSeen: readonly number[];
 }
 
-export const blockShapes = ["isolate", "mute", "deafen", "one link", "this kind", "another kind", "split"] as const;
+const blockShapes = ["isolate", "mute", "deafen", "one link", "this kind", "another kind", "split"] as const;
 export type BlockShape = (typeof blockShapes)[number];
+
+/** The forms of partition that a shape may amount to. Withholding a kind of message cuts in one direction. */
+const formsOf = (shape: BlockShape): readonly PartitionForm[] =>
+  shape === "isolate" || shape === "split" ? ["full"] : shape === "one link" ? ["one-way", "bridge"] : ["one-way"];
+
+/** The shapes that a budget with these forms of partition allows. */
+export const blockShapesOf = (forms: readonly PartitionForm[]): readonly BlockShape[] =>
+  blockShapes.filter((shape) => formsOf(shape).every((form) => forms.includes(form)));
 
 const drawGroup = (draw: Draw, nodes: readonly NodeId[], share: number): readonly boolean[] =>
   nodes.map(() => draw.chance("member", share));

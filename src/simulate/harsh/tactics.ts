@@ -1,9 +1,9 @@
 import type { Fault, FaultKind } from "../faults/fault.ts";
-import { crashesRecover, faultLimits, windowMsDefault } from "../faults/fault-plan.ts";
+import { allPartitionForms, crashesRecover, faultLimits, windowMsDefault } from "../faults/fault-plan.ts";
 import type { Setup } from "../scenario/scenario.ts";
 import { drawFrom } from "../scenario/workload.ts";
 import type { HarshVariant } from "./harsh-variant.ts";
-import { type BlockShape, blockShapes } from "./message-blocks.ts";
+import { type BlockShape, blockShapesOf } from "./message-blocks.ts";
 import type { Aim } from "./moments.ts";
 
 /**
@@ -70,10 +70,11 @@ export const drawTactics = ({ input, unitMs, style }: HarshVariant): Tactics => 
   // In a Byzantine model the plan has already shared the tolerated failures between traitors and crashes.
   const crashesMax = recovers ? (budget.crashes ?? restartsMax) : model.nodes === "byzantine" ? 0 : allowed.crash;
   const withholds = allowed.partition > 0;
+  const shapes = blockShapesOf(budget.forms ?? allPartitionForms);
   const loses = model.network !== "reliable";
   const possible = [
-    ...times(1, withholds, ...blockShapes),
-    ...times(2, withholds, "isolate"),
+    ...times(1, withholds, ...shapes),
+    ...times(2, withholds && shapes.includes("isolate"), "isolate"),
     ...times(3, crashesMax > 0, "crash"),
     ...times(1, crashesMax > 1 && recovers, "power failure"),
     ...times(1, allowed.pause > 0, "pause"),

@@ -134,7 +134,7 @@ export class SimulatedNetwork {
     if (links.lost !== null) return this.#drop(message, links.lost);
     if (arrives === neverArrives) return;
     const withheldUs = nemesis === null || links.isForced ? 0 : nemesis.delayOf(message);
-    if (withheldUs < 0) return this.#drop(message, "lost");
+    if (withheldUs < 0) return this.#drop(message, "cut off");
     // A node that is slowed by a factor of k receives its messages k - 1 milliseconds later.
     const late = withheldUs + (nodes[to]!.slowdown - 1) * microseconds;
     agenda.push(arrives + late, message);
