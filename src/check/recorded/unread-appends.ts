@@ -56,7 +56,7 @@ const factorial = (count: number): number => (count < 2 ? 1 : count * factorial(
 const finalStates = (transactions: Transactions, initial: unknown): readonly (readonly TransactionPart[])[] => {
   const ambiguous = [...(listsOf(transactions, initial) ?? [])]
     .map(([key, { read, appended }]) => {
-      const seen = new Set(read);
+      const seen = new Set(read.slice(((initialOfKey(initial, key) ?? []) as readonly unknown[]).length));
       return { key, read, unread: appended.filter((value) => !seen.has(value)) };
     })
     .filter(({ unread }) => unread.length > 1);

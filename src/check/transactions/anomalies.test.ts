@@ -197,6 +197,11 @@ describe("indeterminate transactions", () => {
 });
 
 describe("the verdict on lists is unknown", () => {
+  it("if a correct history appends a value twice", () => {
+    for (const history of [lists("x+1 x?1", "x+1"), lists("x+1", "x+1", "x?1,1"), lists("x+1 x+2", "x?1,2", "x+1")])
+      expect(checkListAppend(history).verdict).toBe("unknown");
+  });
+
   it("if a value is appended twice and no anomaly is found", () => {
     const result = checkListAppend(lists("x+1", "x+1", "x?1"));
     expect(result).toMatchObject({

@@ -48,7 +48,8 @@ const unordered = (unobserved: readonly Unobserved[], { components }: CycleCheck
  * Checks list-append transactions against a consistency model, as Elle does (Adya 1999; Kingsbury and Alvaro 2020). The
  * longest read of each key reveals its version order. That order yields the ww, wr and rw dependencies, whose graph is
  * searched for forbidden cycles. Appends that were never read come last in an unknown order, which matters only for
- * models between read committed and serializable. If an element is appended twice to a key, the verdict is unknown.
+ * models between read committed and serializable. If an element is appended twice to a key, that key gives no
+ * dependencies, and the verdict cannot be `holds`.
  *
  * An indeterminate transaction counts as committed if one of its appends was read, except under read uncommitted. The
  * results of its own reads are ignored.

@@ -76,6 +76,7 @@ export class ListAppendDependencies {
   #addWriteEdges(key: ListKey, keyIndex: number): Int32Array {
     const { at } = key;
     const next = new Int32Array(at.length + 1).fill(none);
+    if (key.isAmbiguous) return next;
     let following = none;
     let afterThat = none;
     for (let place = at.length - 1; place >= 0; place--) {
@@ -110,6 +111,7 @@ export class ListAppendDependencies {
     for (let append = 0; append < appends; append++) {
       const [transaction, key] = [writer[append]!, keyOfAppend[append]!];
       if (place[append]! >= 0 || committed[transaction] === 0 || keys[key]!.isContradicted) continue;
+      if (keys[key]!.isAmbiguous) continue;
       const ofKey = writers[key]!;
       if (ofKey.at(-1) !== transaction) ofKey.push(transaction);
     }
@@ -164,6 +166,7 @@ export class ListAppendDependencies {
 
   #onRead(transaction: number, keyIndex: number, list: readonly TransactionValue[], hasUnobserved: boolean): void {
     const key = this.#index.keys[keyIndex]!;
+    if (key.isAmbiguous) return this.#findAborted(transaction, key, list);
     const use = this.#useOf(transaction, keyIndex);
     const length = this.#externalLength(transaction, key, list, use);
     if (list.length > key.firstAborted || list.length > key.at.length) this.#findAborted(transaction, key, list);
@@ -227,7 +230,7 @@ export class ListAppendDependencies {
         const sentence = (): string =>
           `T${transaction} reads ${describe(value)} from key ${key.name}, which was never appended`;
         this.#anomalies.add("unexpected-element", [transaction], sentence);
-      } else if (seen.has(value)) {
+      } else if (seen.has(value) && key.appendOf.get(value) !== none) {
         const sentence = (): string =>
           `T${transaction} reads ${describe(value)} twice in one list from key ${key.name}`;
         this.#anomalies.add("duplicate-elements", [transaction], sentence);
@@ -279,6 +282,7 @@ export class ListAppendDependencies {
     return transactions[transaction]!.operations.flatMap((operation, place) => {
       if (operation.kind !== "read" || operation.value === undefined) return [];
       const keyIndex = keyOfOperation[firstOperation[transaction]! + place]!;
+      if (keys[keyIndex]!.isAmbiguous) return [];
       const list = operation.value ?? [];
       let length = list.length;
       while (length > 0 && this.#writerAt(keys[keyIndex]!, list, length) === transaction) length--;

@@ -16,6 +16,8 @@ export class ListKey {
   readonly name: Key;
   /** The index of the append of each value; `none` if the value was appended twice. */
   readonly appendOf: Map<TransactionValue, number> = new Map();
+  /** Set if a value is appended twice. The key then gives no dependencies, since a read may show either append. */
+  isAmbiguous: boolean = false;
   /** The longest list read, and the transaction that read it. */
   longest: readonly TransactionValue[] = empty;
   longestBy: number = none;
@@ -148,6 +150,7 @@ export class ListAppendIndex {
     const other = key.appendOf.get(value);
     key.appendOf.set(value, other === undefined ? append : none);
     if (other !== undefined) {
+      key.isAmbiguous = true;
       this.ambiguity ??= `${describe(value)} is appended twice to key ${key.name}, so its writer is ambiguous`;
     }
     return append;
@@ -214,7 +217,7 @@ export class ListAppendIndex {
     const writer = this.writer[append]!;
     if (this.isAborted(append)) key.firstAborted = Math.min(key.firstAborted, place);
     const previous = this.previousOwn[append]!;
-    if (previous >= 0 && this.place[previous]! < 0 && !this.isAborted(append)) {
+    if (previous >= 0 && this.place[previous]! < 0 && !this.isAborted(append) && !key.isAmbiguous) {
       this.#anomalies.add("incompatible-order", [key.longestBy, writer], () => {
         const [first, second] = [this.valueOf(previous), this.valueOf(append)].map((value) => describe(value));
         return `T${writer} appends ${first} and then ${second} to key ${key.name}, and T${key.longestBy} reads ${second} without ${first} before it`;
