@@ -1,12 +1,15 @@
 /*
- * Checks a queue that promises no order, by matching each element's deliveries with its enqueues.
+ * Checks a queue that promises no order, by matching each element's deliveries with its enqueues. Counting
+ * decides if each element is enqueued once. Otherwise it finds only some violations, and a search follows.
  */
 
 import { describe } from "../../model/plain/plain.ts";
 import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
 import type { History } from "../history.ts";
+import type { CheckLimits } from "../linearizability/linearizability.ts";
 import type { DeliveryInput } from "../specifications/collection-operations.ts";
 import type { IntervalCulprit } from "./interval-verdict.ts";
+import { type QueueStep, searchSteps, type TimedStep } from "./repeated-elements.ts";
 
 type Element = string | number;
 type Elements = readonly Element[];
@@ -15,6 +18,8 @@ type Culprit = IntervalCulprit<DeliveryInput, Elements>;
 /** What became of the elements. */
 export interface Delivery {
   readonly culprit?: Culprit;
+  /** Set if the search reached a limit. */
+  readonly reason?: string;
   /** The number of acknowledged elements that no client received. */
   readonly undelivered: number;
   /** The number of deliveries beyond one per enqueue. */
@@ -23,6 +28,9 @@ export interface Delivery {
 
 /** Stands for the enqueue of an initial element. */
 const initially = -1;
+
+/** A counterexample from the search shows this many of the operations before the one that does not fit. */
+const shownMax = 20;
 
 /** The operations on one element, in invocation order. */
 interface Fate {
@@ -38,16 +46,52 @@ interface Stay {
   readonly to: number;
 }
 
+/** A time in which a call found the queue empty, as ranks. */
+interface Probe {
+  readonly operation: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+const byStart = (a: { readonly from: number }, b: { readonly from: number }): number => a.from - b.from;
+
+const isRepeated = ({ enqueues }: Fate): boolean => enqueues.length > 1;
+
+/**
+ * Gives each enqueue in turn the first free delivery that ends after it began, and returns those that get none. `ends`
+ * is ascending.
+ */
+const unmatched = (stays: readonly Stay[], ends: readonly number[], invoked: Int32Array): readonly Stay[] => {
+  // For a delivery that is taken, a later one to try instead.
+  const skips = new Map<number, number>();
+  return stays.filter(({ enqueue }) => {
+    let [free, high] = [0, ends.length];
+    while (free < high) {
+      const middle = (free + high) >> 1;
+      if (ends[middle]! < (invoked[enqueue] ?? initially)) free = middle + 1;
+      else high = middle;
+    }
+    const passed = [];
+    for (; skips.has(free); free = skips.get(free)!) passed.push(free);
+    if (free === ends.length) return true;
+    for (const taken of [...passed, free]) skips.set(taken, free + 1);
+    return false;
+  });
+};
+
 class Deliveries {
   readonly #order: EndpointOrder<DeliveryInput, Elements>;
   readonly #fates = new Map<Element, Fate>();
+  /** The dequeues and drains without an answer. */
+  readonly #takers: number[] = [];
 
   constructor(history: History<DeliveryInput, Elements>, initial: Elements) {
     this.#order = endpointOrder(history);
     for (const element of initial) this.#fateOf(element).enqueues.push(initially);
-    for (const [at, { input, output = [] }] of this.#order.operations.entries()) {
+    for (const [at, { input, output }] of this.#order.operations.entries()) {
       if (input.kind === "enqueue") this.#fateOf(input.value).enqueues.push(at);
-      for (const element of output) this.#fateOf(element).deliveries.push(at);
+      else if (output === undefined) this.#takers.push(at);
+      for (const element of output ?? []) this.#fateOf(element).deliveries.push(at);
     }
   }
 
@@ -74,55 +118,128 @@ class Deliveries {
     return undefined;
   }
 
-  /** For each acknowledged enqueue, the time until a delivery of its element begins. */
-  stays(): readonly Stay[] {
+  /** The acknowledged enqueues that no delivery can belong to. If there is a choice, they are the latest. */
+  undelivered(): readonly Stay[] {
     const { invoked, returned } = this.#order;
-    const stays = [...this.#fates].flatMap(([element, { enqueues, deliveries }]) =>
-      enqueues
-        .map((enqueue) => ({ element, enqueue, from: returned[enqueue] ?? initially }))
-        .filter(({ from }) => from !== never)
-        .sort((a, b) => a.from - b.from)
-        .map((stay, count) => ({ ...stay, to: invoked[deliveries[count] ?? initially] ?? never })),
-    );
-    return stays.filter(({ from, to }) => from < to).sort((a, b) => a.from - b.from);
-  }
-
-  /** Ends the stays of undelivered elements where a dequeue or drain without an answer may have taken them. */
-  shortened(stays: readonly Stay[]): readonly Stay[] {
-    const { operations, invoked } = this.#order;
-    const takers = [...operations.keys()].filter(
-      (at) => operations[at]!.input.kind !== "enqueue" && operations[at]!.output === undefined,
-    );
-    let next = 0;
-    return stays.map((stay) => {
-      const taker = takers[next];
-      if (stay.to !== never || taker === undefined) return stay;
-      if (operations[taker]!.input.kind === "dequeue") next++;
-      return { ...stay, to: invoked[taker]! };
+    return [...this.#fates].flatMap(([element, fate]) => {
+      const ends = fate.deliveries.map((at) => returned[at]!).sort((a, b) => a - b);
+      return unmatched(this.#acknowledged(element, fate), ends, invoked);
     });
   }
 
   /**
-   * Finds a dequeue or drain that found the queue empty, although it held an element at every moment of the call. With
-   * `isLastOnly`, a dequeue counts only if it is the last one, since elements may be hidden for a while.
+   * The times in which more enqueues of an element were acknowledged than deliveries had begun. A call without an answer
+   * may have taken any copy of a repeated element, so such a stay ends with the first of those calls.
    */
-  falselyEmpty(stays: readonly Stay[], isLastOnly: boolean): Culprit | undefined {
+  stays(): readonly Stay[] {
+    const { invoked } = this.#order;
+    const firstTaker = invoked[this.#takers[0] ?? initially] ?? never;
+    return [...this.#fates].flatMap(([element, fate]) =>
+      this.#acknowledged(element, fate).map((stay, count) => {
+        const to = invoked[fate.deliveries[count] ?? initially] ?? never;
+        return { ...stay, to: isRepeated(fate) ? Math.min(to, firstTaker) : to };
+      }),
+    );
+  }
+
+  /** The dequeues and drains that found the queue empty. With `isLastOnly`, a dequeue counts only if it is the last. */
+  probes(isLastOnly: boolean): readonly Probe[] {
     const { operations, invoked, returned } = this.#order;
     const last = operations.findLastIndex(({ output }) => output !== undefined);
-    // The queue is not empty from the invocation until this rank, because the stays leave no gap.
+    const probes = operations.flatMap(({ input, output }, at) => {
+      if (output === undefined || (input.kind !== "drain" && (output.length > 0 || (isLastOnly && at !== last))))
+        return [];
+      // A drain finds the queue empty only after all of its elements have been enqueued.
+      const enqueued = output.map((element) => invoked[this.#fateOf(element).enqueues[0]!] ?? initially);
+      return { operation: at, from: enqueued.reduce((a, b) => Math.max(a, b), invoked[at]!), to: returned[at]! };
+    });
+    return probes.sort(byStart);
+  }
+
+  /** Finds a call that found the queue empty, although it held an element at every moment of the call. */
+  falselyEmpty(all: readonly Stay[], probes: readonly Probe[]): Culprit | undefined {
+    const stays = this.#shortened(all.filter(({ from, to }) => from < to).sort(byStart));
+    // The queue is not empty from the start of the probe until this rank, because the stays leave no gap.
     let heldUntil = 0;
     let next = 0;
-    for (const [at, { input, output }] of operations.entries()) {
-      if (output === undefined || (input.kind !== "drain" && (output.length > 0 || (isLastOnly && at !== last))))
-        continue;
-      for (; next < stays.length && stays[next]!.from < Math.max(invoked[at]!, heldUntil); next++)
+    for (const { operation, from, to } of probes) {
+      for (; next < stays.length && stays[next]!.from < Math.max(from, heldUntil); next++)
         heldUntil = Math.max(heldUntil, stays[next]!.to);
-      if (heldUntil < returned[at]!) continue;
-      const held = stays.findLast(({ from, to }) => from < returned[at]! && to > returned[at]!)!;
+      if (heldUntil < to) continue;
+      const held = stays.findLast((stay) => stay.from < to && stay.to > to)!;
       const what = `finds the queue empty, but ${describe(held.element)} was enqueued and not delivered`;
-      return this.#culprit(at, what, [held.enqueue, at]);
+      return this.#culprit(operation, what, [held.enqueue, operation]);
     }
     return undefined;
+  }
+
+  /** Decides a history with repeated elements, for which counting has found no violation. */
+  search(probes: readonly Probe[], limits: CheckLimits): Pick<Delivery, "culprit" | "reason"> {
+    const repeats = [...this.#fates.values()].filter(isRepeated);
+    if (repeats.length === 0 || probes.length === 0) return {};
+    const { misfit, reason } = searchSteps(this.#steps(repeats, probes), limits);
+    if (reason !== undefined) return { reason: `${reason}: enqueue each element once, which is fast to check` };
+    if (misfit === undefined) return {};
+    const { invoked, returned } = this.#order;
+    const involved = [
+      ...repeats.flatMap(({ enqueues, deliveries }) => [...enqueues, ...deliveries]),
+      ...probes.map(({ operation }) => operation),
+    ].filter((at) => invoked[at]! < returned[misfit]!);
+    const shown = involved.sort((a, b) => a - b).slice(-shownMax);
+    const what =
+      "fits no order in which each element is delivered once, and the queue is empty only when it holds none";
+    return { culprit: this.#culprit(misfit, what, [...shown, misfit]) };
+  }
+
+  #steps(repeats: readonly Fate[], probes: readonly Probe[]): readonly TimedStep[] {
+    const { operations, invoked, returned } = this.#order;
+    const steps: TimedStep[] = [];
+    const add = (step: QueueStep, operation: number, from: number, to = from): void =>
+      void steps.push({ step, operation, from, to });
+    const drained = new Map<number, number>();
+    for (const [index, { enqueues, deliveries }] of repeats.entries()) {
+      const element = index + 1;
+      for (const at of enqueues) {
+        if (returned[at] === never) add({ kind: "offer", element }, at, invoked[at]!);
+        else add({ kind: "enqueue", element }, at, invoked[at] ?? initially, returned[at]);
+      }
+      for (const at of deliveries) {
+        const isDrain = operations[at]!.input.kind === "drain";
+        if (isDrain) drained.set(at, (drained.get(at) ?? 0) + 1);
+        add({ kind: "deliver", element, ...(isDrain ? { drain: at } : {}) }, at, invoked[at]!, returned[at]!);
+      }
+    }
+    for (const { element, enqueue, from, to } of this.stays()) {
+      if (isRepeated(this.#fateOf(element)) || from >= to) continue;
+      add(to === never ? { kind: "enqueue", element: 0 } : { kind: "hold", change: 1 }, enqueue, from);
+      if (to !== never) add({ kind: "hold", change: -1 }, enqueue, to);
+    }
+    const countMax = steps.length;
+    for (const at of this.#takers)
+      add({ kind: "take", count: operations[at]!.input.kind === "drain" ? countMax : 1 }, at, invoked[at]!);
+    for (const { operation, from, to } of probes)
+      add({ kind: "empty", drain: operation, deliveries: drained.get(operation) ?? 0 }, operation, from, to);
+    return steps;
+  }
+
+  /** A stay without an end for each acknowledged enqueue of an element. */
+  #acknowledged(element: Element, { enqueues }: Fate): readonly Stay[] {
+    return enqueues
+      .map((enqueue) => ({ element, enqueue, from: this.#order.returned[enqueue] ?? initially, to: never }))
+      .filter(({ from }) => from !== never)
+      .sort(byStart);
+  }
+
+  /** Ends the stays of undelivered elements where a dequeue or drain without an answer may have taken them. */
+  #shortened(stays: readonly Stay[]): readonly Stay[] {
+    const { operations, invoked } = this.#order;
+    let next = 0;
+    return stays.map((stay) => {
+      const taker = this.#takers[next];
+      if (stay.to !== never || taker === undefined) return stay;
+      if (operations[taker]!.input.kind === "dequeue") next++;
+      return { ...stay, to: invoked[taker]! };
+    });
   }
 
   #fateOf(element: Element): Fate {
@@ -147,12 +264,14 @@ export const checkDelivery = (
   history: History<DeliveryInput, Elements>,
   initial: Elements,
   mayRepeat: boolean,
+  limits: CheckLimits = {},
 ): Delivery => {
   const deliveries = new Deliveries(history, initial);
-  const stays = deliveries.stays();
-  const undelivered = stays.filter(({ to }) => to === never);
+  const undelivered = deliveries.undelivered();
+  const counts = { undelivered: undelivered.length, repeated: deliveries.repeated };
+  const probes = deliveries.probes(mayRepeat);
   const culprit =
-    deliveries.unexpected(mayRepeat) ??
-    deliveries.falselyEmpty(deliveries.shortened(mayRepeat ? undelivered : stays), mayRepeat);
-  return { ...(culprit && { culprit }), undelivered: undelivered.length, repeated: deliveries.repeated };
+    deliveries.unexpected(mayRepeat) ?? deliveries.falselyEmpty(mayRepeat ? undelivered : deliveries.stays(), probes);
+  if (culprit !== undefined) return { ...counts, culprit };
+  return mayRepeat ? counts : { ...counts, ...deliveries.search(probes, limits) };
 };

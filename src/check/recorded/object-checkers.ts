@@ -167,11 +167,13 @@ const log: Checker = (all, _specification, reporter, _check, { history }) => {
 
 type Elements = readonly (string | number)[];
 
-const delivery: Checker = (operations, specification, reporter, _check, { model }) => {
+const delivery: Checker = (operations, specification, reporter, limits, { model }) => {
   const mayRepeat = model.name === totalQueueModel.name;
   const history = operations as History<DeliveryInput, Elements>;
-  const { culprit, undelivered, repeated } = checkDelivery(history, specification.init() as Elements, mayRepeat);
+  const initial = specification.init() as Elements;
+  const { culprit, reason, undelivered, repeated } = checkDelivery(history, initial, mayRepeat, limits);
   if (culprit !== undefined) return reporter.violated(culprit);
+  if (reason !== undefined) return { verdict: "unknown", reason };
   const missing = `no client received ${counted(undelivered, "acknowledged element")}`;
   if (mayRepeat && undelivered > 0) {
     return {
