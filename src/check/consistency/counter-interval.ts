@@ -151,9 +151,10 @@ export const checkCounterSums = (
 export const checkCounterInterval = (
   history: History<CounterInput, number>,
   { initial = 0, isSettled = () => true }: CounterIntervalOptions = {},
-): IntervalVerdict<CounterInput, number> =>
+): IntervalVerdict<CounterInput, number> => {
   // The casts are safe, because the check returns the operations that it was given.
-  checkCounterSums(history, initial, isSettled as (read: CounterOperation) => boolean).verdict as IntervalVerdict<
-    CounterInput,
-    number
-  >;
+  const { verdict, boundedOnly } = checkCounterSums(history, initial, isSettled as (read: CounterOperation) => boolean);
+  if (verdict.verdict !== "holds" || boundedOnly === 0) return verdict as IntervalVerdict<CounterInput, number>;
+  const reason = "the stale reads are within their bounds, but the possible sums are too many to list";
+  return { verdict: "unknown", exercised: verdict.exercised, reason };
+};

@@ -8,6 +8,7 @@ import { type Decimal, isNegative, minus, plus } from "../decimals.ts";
 import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
 import type { ExactCounterInput, SetInput, SetOutput } from "../specifications/collection-operations.ts";
+import { choicesOf } from "./addition-choices.ts";
 import { type CounterOperation, checkCounterSums } from "./counter-interval.ts";
 import type { IntervalCulprit } from "./interval-verdict.ts";
 
@@ -48,7 +49,9 @@ export const findLostElement = (
 };
 
 /** Each choice among the indeterminate additions costs a pass over the history. This limits choices times operations. */
-const workMax = 500_000;
+const workMax = 2_000_000;
+/** A long history still gets this many passes. */
+const passesMin = 8;
 
 /** Without decrements, a final read must return at least what any earlier read did. */
 const findDecrease = (
@@ -72,6 +75,17 @@ const findDecrease = (
   return undefined;
 };
 
+/** A violation, or the reason why the search for one gave up. Neither is set if there is none. */
+export interface LostAddition {
+  readonly culprit?: IntervalCulprit<ExactCounterInput, Decimal>;
+  readonly reason?: string;
+}
+
+const deltaOf = ({ input }: CounterOperation): Decimal => (input.kind === "add" ? input.delta : 0);
+
+const totalOf = (additions: readonly CounterOperation[], initial: Decimal): Decimal =>
+  additions.map(deltaOf).reduce(plus, initial);
+
 /**
  * Finds a final read that lacks an indeterminate addition that an earlier read must have included. It looks for a
  * choice of indeterminate additions that the last final read includes, and that suffices for the reads before it.
@@ -80,26 +94,44 @@ export const findLostAddition = (
   history: History<ExactCounterInput, Decimal>,
   initial: Decimal,
   isFinal: (read: CounterOperation) => boolean,
-): IntervalCulprit<ExactCounterInput, Decimal> | undefined => {
+): LostAddition => {
   const order = endpointOrder(history);
   const { operations, invoked, returned } = order;
   const decrease = findDecrease(order, isFinal);
+  if (decrease !== undefined) return { culprit: decrease };
   const last = operations.findLastIndex((read) => read.output !== undefined && isFinal(read));
-  const isOpen = ({ input }: CounterOperation, at: number): boolean => input.kind === "add" && returned[at] === never;
-  const open = operations.filter((one, at) => isOpen(one, at) && invoked[at]! < invoked[last]!);
-  const choices = open.reduce((count) => 2 * count, 1);
-  if (decrease !== undefined || open.length === 0 || choices * operations.length > workMax) return decrease;
+  const additionsThat = (test: (at: number) => boolean) =>
+    operations.filter(({ input }, at) => input.kind === "add" && test(at));
+  const isOpen = (at: number): boolean => returned[at] === never && at < last;
+  const open = additionsThat(isOpen);
+  if (open.length === 0) return {};
   const read = operations[last]!;
-  const others = operations.filter((one, at) =>
-    one.input.kind === "add" ? !open.includes(one) : returned[at]! < invoked[last]!,
+  const others = operations.filter(({ input }, at) =>
+    input.kind === "add" ? !isOpen(at) : returned[at]! < invoked[last]!,
   );
-  for (let choice = 0; choice < choices; choice++) {
-    const chosen = open.filter((_one, at) => (choice >> at) % 2 === 1);
-    const shift = chosen.reduce((sum, { input }) => (input.kind === "add" ? plus(sum, input.delta) : sum), initial);
-    const additions = others.filter(({ input }) => input.kind === "add").map(({ output, ...addition }) => addition);
-    if (checkCounterSums([...additions, read], shift, isFinal).verdict.verdict === "violated") continue;
-    if (checkCounterSums([...others, ...chosen], initial, isFinal).verdict.verdict !== "violated") return undefined;
+  const isCounted = (at: number): boolean => returned[at]! < invoked[last]!;
+  const rest = minus(read.output!, totalOf(additionsThat(isCounted), initial));
+  const concurrent = additionsThat((at) => !isOpen(at) && !isCounted(at) && invoked[at]! < returned[last]!);
+  const additions = additionsThat((at) => !isOpen(at)).map(({ output, ...addition }) => addition);
+  let passes = Math.max(passesMin, workMax / operations.length);
+  let isExhaustive = true;
+  for (const choice of choicesOf(open.map(deltaOf), rest, concurrent.map(deltaOf))) {
+    if (choice === undefined || --passes < 0) {
+      isExhaustive = false;
+      break;
+    }
+    const chosen = choice.map((at) => open[at]!);
+    const final = checkCounterSums([...additions, read], totalOf(chosen, initial), isFinal).verdict;
+    if (final.verdict === "violated") continue;
+    const earlier = checkCounterSums([...others, ...chosen], initial, isFinal).verdict;
+    if (earlier.verdict === "violated") continue;
+    if (final.verdict === "holds" && (earlier.verdict === "holds" || earlier.exercised === 0)) return {};
+    isExhaustive = false;
   }
-  const sentence = `the final read → ${read.output} of process ${read.process} lacks an addition that an earlier read included`;
-  return { operations: [...open, read], sentence };
+  const subject = `the final read → ${read.output} of process ${read.process}`;
+  const lost = "an addition that an earlier read included";
+  if (isExhaustive) return { culprit: { operations: [...open, read], sentence: `${subject} lacks ${lost}` } };
+  return {
+    reason: `${subject} may lack ${lost}: the ${open.length} additions without an answer leave too many choices`,
+  };
 };

@@ -94,6 +94,7 @@ describe("errors", () => {
     "rpc error: code = NotFound desc = a",
     "sql: no rows in result set",
     "redis: nil",
+    "KeeperErrorCode = NoNode for /a",
     404,
     ["key-does-not-exist", "not found"],
     { code: "ENOENT" },
@@ -116,9 +117,101 @@ describe("errors", () => {
     { error: "thing is missing" },
     { output: 7, error: "fine" },
     { output: 7, end: null },
+    { output: 7, status: "error" },
+    { output: 7, unknown: true },
+    { error: "key not found", end: null },
+    { error: "lookup on n1 failed, key not found" },
+    { error: "key not found: retry on the leader" },
+    { error: "no result" },
+    { error: {} },
+    { op: "delete", ok: false },
+    { op: "cas", input: [5, 6], output: true, error: "slow" },
+    { op: "cas", input: [5, 6], output: true, end: null },
   ])("a violation that depends on the meaning of %j is undecided", (more) => {
     expect(checked(putAndGet(more))).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("line 3") });
     expect(verdictOf([putAndGet(more), get({ output: 2 }, 8)])).toBe("violated");
+  });
+
+  it.each([
+    "commit_unknown_result",
+    "unknown result",
+    "no result from leader: timed out",
+    "not found: leader",
+    "missing value in response",
+    210,
+    262,
+  ])("%j is neither an answer nor a success", (error) => {
+    expect(verdictOf(putAndGet({ error }))).toBe("holds");
+    expect(verdictOf([get({ error }, -2), put])).toBe("unknown");
+    expect(verdictOf([putAndGet({ output: 1 }), { ...put, value: 2, start: 2.1, end: 2.2, errorCode: error }])).toBe(
+      "holds",
+    );
+    expect(
+      verdictOf([call(0, "write", 1), call(0, "cas", [1, 2], null, { type: "info", error }), call(1, "read", null, 2)]),
+    ).toBe("holds");
+  });
+
+  it("an error that only resembles a failed comparison is a doubt", () => {
+    const error = "retrying after precondition failed";
+    expect(verdictOf([call(0, "write", 1), call(0, "read", null, 1), failed(0, "cas", [1, 2], error)])).toBe("unknown");
+  });
+
+  it("an error code counts beside an empty message, and a status of 202 acknowledges nothing", () => {
+    const written = (more: object): Lines => [
+      putAndGet({ output: 1 }),
+      { ...put, value: 2, start: 2.1, end: 2.2, ...more },
+    ];
+    const verdicts = [{ error: "", errorCode: 262 }, { status: 202 }, { status: 204 }].map((more) =>
+      verdictOf(written(more)),
+    );
+    expect(verdicts).toEqual(["holds", "holds", "violated"]);
+  });
+
+  it("the reads of a transaction that did not succeed are doubtful answers, or are noted", () => {
+    const txn = (start: number, value: unknown, more: object = {}) => ({
+      op: "txn",
+      value: [value],
+      start,
+      end: start + 1,
+      ...more,
+    });
+    const lines = (...last: readonly [unknown, object]): Lines => [
+      txn(1, ["w", "x", 1]),
+      txn(3, ["r", "x", 1]),
+      txn(5, ...last),
+    ];
+    for (const more of [{ error: "key not found" }, { error: "slow", output: [["r", "x", 9]] }])
+      expect(verdictOf(lines(["r", "x", null], more))).toBe("unknown");
+    expect(readHistory(textOf(lines(["r", "x", 9], { end: null }))).notes).toEqual([
+      expect.stringContaining("the values of its reads are not checked"),
+    ]);
+  });
+
+  it("a key that was found is not missing", () => {
+    const deleted = (more: object): Lines => [put, { client: 0, op: "delete", key: "a", start: 3, end: 4 }, get(more)];
+    expect(() => verdictOf(deleted({ output: null, found: true }))).toThrow(/found a value, but has none/);
+    expect(() => verdictOf(call(0, "read", [1, null], [1, null], { found: true }))).toThrow(/but has none/);
+    expect(verdictOf(deleted({ output: { Value: "", Exists: true } }))).toBe("violated");
+    expect(checked(deleted({ output: 0, found: true }), { initial: 0 }).notes).toEqual([
+      expect.stringContaining("cannot be told from a missing key"),
+    ]);
+  });
+
+  it("a recognized field that says nothing to its function is listed as not read", () => {
+    const unread = (record: object) =>
+      readHistory(textOf([{ ...put, ...record }])).unreadFields?.map(({ name }) => name);
+    expect(unread({ op: "cas", value: [2, 3], output: { Ok: false, Value: 99 } })).toEqual(["output.value"]);
+    expect(unread({ op: "delete", value: null, found: false })).toEqual(["found"]);
+    expect(unread({ unknown: "maybe" })).toEqual(["unknown"]);
+    expect(unread({ error: "timeout", output: { Err: "OK" } })).toEqual(["output.error"]);
+  });
+
+  it("a put whose Ok is never true is not certain to have happened", () => {
+    const lines = [{ ...put, output: { Ok: false } }, get({ output: { Ok: true, Value: 0 } })];
+    expect(checked(lines, { initial: 0 })).toMatchObject({
+      verdict: "unknown",
+      reason: expect.stringContaining("ok is never true"),
+    });
   });
 
   it("a status, a flag or a struct may say that the key is missing", () => {
@@ -174,7 +267,7 @@ describe("answers of updates", () => {
     ];
     expect(checked(answered(false))).toMatchObject({
       verdict: "holds",
-      notes: [expect.stringContaining("had no effect")],
+      notes: expect.arrayContaining([expect.stringContaining("had no effect")]),
     });
     expect([true, "OK", { ok: true }].map((answer) => verdictOf(answered(answer)))).toEqual(Array(3).fill("violated"));
     expect(() => verdictOf(answered("denied"))).toThrow(/found "denied"/);
@@ -187,6 +280,28 @@ describe("answers of updates", () => {
     }
     expect(() => verdictOf([call(0, "acquire", null, "busy")])).toThrow(/found "busy"/);
     expect(() => verdictOf([call(0, "add", 5), call(0, "contains", 5)])).toThrow(/expected true or false/);
+  });
+
+  it("additions that all return their argument are checked if that is an output, and noted otherwise", () => {
+    const outputs = [1, 3, 5].map((start) => ({ op: "add", input: 1, output: 1, start, end: start + 1 }));
+    const read = (output: number) => ({ op: "read", output, start: 7, end: 8 });
+    expect([3, 2].map((sum) => verdictOf([outputs, read(sum)]))).toEqual(["unknown", "violated"]);
+    expect(checked([call(0, "add", 1), call(0, "add", 1), call(0, "read", null, 2)])).toMatchObject({
+      verdict: "holds",
+      notes: ["2 calls of add: the answer repeats the argument, so it is not checked as a sum"],
+    });
+  });
+
+  it("the interval checks take the answers of a set's updates for reads", () => {
+    const added = call(0, "add", 1, true);
+    const read = call(1, "read", null, [1], { final: true });
+    expect(checked([added, call(0, "add", 2, false), read]).culprit?.sentence).toBe(
+      "add → false of process 0 shows 2, which no client had tried to add",
+    );
+    const verdicts = [call(0, "remove", 1, false), call(0, "remove", 2, true), added, call(0, "add", 1, false)].map(
+      (update) => verdictOf([added, update, read], { model: "set", consistency: "interval" }),
+    );
+    expect(verdicts).toEqual(["violated", "violated", "violated", "holds"]);
   });
 
   it("an addition returns the new sum, unless the user says that it returns the old one", () => {

@@ -1,11 +1,12 @@
 import { type ErrorMeaning, errorTextOf, meaningOf } from "./error-texts.ts";
+import { flagOf } from "./flags.ts";
 import { isQuery, isRead, isTake, standardName } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import { isMap, type RecordFields } from "./record-fields.ts";
 import type { SourceText } from "./source-text.ts";
 
 /** How a call ended, and with what value. */
-export type Completion = Pick<HistoryEvent, "type" | "value" | "error" | "isAbsent" | "doubt">;
+export type Completion = Pick<HistoryEvent, "type" | "value" | "error" | "isAbsent" | "isPresent" | "doubt">;
 
 type Stated = "ok" | "fail" | "info";
 
@@ -18,20 +19,18 @@ const outcomes: ReadonlyMap<string, Stated> = new Map([
 
 export const isOutcome = (word: unknown): boolean => outcomes.has(`${word}`.toLowerCase());
 
-const flags: ReadonlyMap<string, boolean> = new Map([
-  ...["true", "t", "yes", "1"].map((word) => [word, true] as const),
-  ...["false", "f", "no", "0"].map((word) => [word, false] as const),
-]);
-
-/** A boolean as programs and databases write it; undefined for any other value. */
-export const flagOf = (value: unknown): boolean | undefined => {
-  if (typeof value === "boolean") return value;
-  return typeof value === "string" || typeof value === "number" ? flags.get(`${value}`.toLowerCase()) : undefined;
-};
-
 /** Whether a value may be the default of an unused field, as in a Go struct. */
 export const isZero = (value: unknown): boolean =>
   !value || (Array.isArray(value) ? value.length === 0 : isMap(value) && Object.keys(value).length === 0);
+
+const isNullPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value[1] === null;
+
+/** Whether a query's value holds an answer. A pair of a key and null does not. */
+const isFilled = (value: unknown): boolean => !isZero(value) && !isNullPair(value);
+
+/** The reads of a transaction, each a list of a function, a key and a value. */
+export const readsIn = (value: unknown): readonly (readonly unknown[])[] =>
+  Array.isArray(value) ? value.filter((part) => Array.isArray(part) && isRead(`${part[0]}`)) : [];
 
 const lookups: ReadonlySet<string> = new Set(["delete", "remove", "contains"]);
 const attempts: ReadonlySet<string> = new Set(["cas", "acquire", "release"]);
@@ -40,14 +39,19 @@ const attempts: ReadonlySet<string> = new Set(["cas", "acquire", "release"]);
 export const isAttempt = (name: string): boolean => attempts.has(standardName(name));
 
 /** The answer for which an error of this function stands, if any. */
-const answerOf = (name: string, meaning: ErrorMeaning): Completion | undefined => {
+const answerOf = (name: string, { kind }: ErrorMeaning): Completion | undefined => {
   const isCas = standardName(name) === "cas";
-  if (meaning === "mismatch") return isCas ? { type: "refused", value: null } : undefined;
-  if (meaning === "empty") return isTake(name) ? { type: "ok", value: null, isAbsent: true } : undefined;
-  if (meaning === "other") return undefined;
+  if (kind === "mismatch") return isCas ? { type: "refused", value: null } : undefined;
+  if (kind === "empty") return isTake(name) ? { type: "ok", value: null, isAbsent: true } : undefined;
   if (isRead(name) || isTake(name)) return { type: "ok", value: null, isAbsent: true };
   if (isCas) return { type: "refused", value: null, isAbsent: true };
   return lookups.has(standardName(name)) ? { type: "ok", value: false, isAbsent: true } : undefined;
+};
+
+const resemblances: { readonly [Kind in ErrorMeaning["kind"]]: string } = {
+  absent: "the key is missing",
+  empty: "the queue is empty",
+  mismatch: "the comparison failed",
 };
 
 /**
@@ -56,12 +60,18 @@ const answerOf = (name: string, meaning: ErrorMeaning): Completion | undefined =
  */
 export const withError = (name: string, stated: Stated | undefined, value: unknown, error: string): Completion => {
   const meaning = meaningOf(error);
-  const answer = answerOf(name, meaning);
-  const hasValue = isQuery(name) && !isZero(value) && stated !== "fail" && stated !== "info";
-  if (answer !== undefined && !(hasValue && !Array.isArray(value))) {
-    if (meaning !== "maybe absent") return { ...answer, error };
-    return { ...answer, error, doubt: "the error may mean that the key is missing, or that the call failed" };
+  const answer = meaning && answerOf(name, meaning);
+  const hasValue = isQuery(name) && isFilled(value) && stated !== "fail" && stated !== "info";
+  if (meaning !== undefined && answer !== undefined && !hasValue) {
+    if (meaning.isCertain) return { ...answer, error };
+    return {
+      ...answer,
+      error,
+      doubt: `the error may mean that ${resemblances[meaning.kind]}, or that the call failed`,
+    };
   }
+  if (meaning?.kind === "absent" && name === "txn" && readsIn(value).length === 1 && (value as unknown[]).length === 1)
+    return { type: "ok", value, error, doubt: "the error may mean that the key is missing, or that the call failed" };
   if (stated === "ok" || hasValue) return { type: "ok", value, error, doubt: "it has both an answer and an error" };
   return { type: stated ?? "info", value, error };
 };
@@ -76,10 +86,12 @@ const statusOf = (status: unknown): Status | undefined => {
   if (status === undefined || status === null || status === "") return {};
   const stated = outcomes.get(`${status}`.toLowerCase());
   if (stated !== undefined) return { stated };
+  // HTTP's 202 says that the request has not been executed yet.
+  if (/^2\d\d\b/.test(`${status}`)) return `${status}`.startsWith("202") ? { error: `${status}` } : { stated: "ok" };
   const error = errorTextOf(status);
   // A status of 0 is success in some systems, and false in others.
   if (error === undefined) return `${status}` === "0" ? undefined : { stated: "ok" };
-  return meaningOf(error) !== "other" || /^[45]\d\d\b/.test(error) ? { error } : undefined;
+  return meaningOf(error) !== undefined || /^[45]\d\d\b/.test(error) ? { error } : undefined;
 };
 
 /** Whether `completionOf` understands a status. */
@@ -87,12 +99,24 @@ export const isStatus = (value: unknown): boolean => statusOf(value) !== undefin
 
 /** Interprets `ok: false` without an error. */
 const withoutSuccess = (name: string, value: unknown): Completion => {
-  if (isAttempt(name)) {
+  if (isAttempt(name) || (lookups.has(standardName(name)) && value !== true)) {
     return { type: "refused", value: null, doubt: "ok: false may mean that it was refused, or that the call failed" };
   }
   if (!isRead(name) && !isTake(name)) return { type: "info", value };
   const doubt = "ok: false may mean that nothing was found, or that the call failed";
   return isZero(value) ? { type: "ok", value: null, isAbsent: true, doubt } : { type: "ok", value, doubt };
+};
+
+/** Interprets the answer of a call that ended well, together with its `found` flag. */
+const withExistence = (name: string, value: unknown, exists: boolean, refuse: (what: string) => never): Completion => {
+  if (standardName(name) === "contains") return { type: "ok", value: exists };
+  if (!isRead(name) && !isTake(name)) return { type: "ok", value };
+  if (!exists) {
+    if (!isFilled(value)) return { type: "ok", value: null, isAbsent: true };
+    return refuse(`found nothing, but has the value ${JSON.stringify(value)}`);
+  }
+  if (value !== null && !isNullPair(value)) return { type: "ok", value, isPresent: true };
+  return refuse("found a value, but has none: null stands for a missing one, so record the value that was found");
 };
 
 /** Combines all fields of a record that say how the call ended. `value` is its answer. */
@@ -112,14 +136,28 @@ export const completionOf = (
   // If the fields disagree, a failure or a timeout says more than "ok", which may only mean that the call returned.
   const stated = (["info", "fail", "ok"] as const).find((type) => said.some((one) => one.stated === type));
   const isDenied = success === false || record.status === false;
-  if (flagOf(record.unknown) === true) return { type: "info", value, ...(error === undefined ? {} : { error }) };
+  const isUnknown = flagOf(record.unknown) === true;
+  const errors = error === undefined ? {} : { error };
+  // Only the type of an event settles that its value is not an answer.
+  const isWithheld = record.type === "info" || record.type === "fail";
+  if ((isUnknown || stated === "info") && !isWithheld && isQuery(name) && isFilled(value))
+    return { type: "ok", value, ...errors, doubt: "it has both an answer and an error" };
+  if (isUnknown) return { type: "info", value, ...errors };
   if (error !== undefined) return withError(name, isDenied && stated === "ok" ? undefined : stated, value, error);
   if (stated === "info" || stated === "fail") return { type: stated, value };
   const exists = flagOf(record.exists);
-  if (exists === false && (isRead(name) || isTake(name))) {
-    if (isZero(value)) return { type: "ok", value: null, isAbsent: true };
-    throw source.error(`this ${name} found nothing, but has the value ${JSON.stringify(value)}`, offset);
-  }
-  if (isDenied) return withoutSuccess(name, value);
-  return { type: "ok", value: exists !== undefined && standardName(name) === "contains" ? exists : value };
+  if (isDenied && !(exists === false && isQuery(name))) return withoutSuccess(name, value);
+  const refuse = (what: string): never => {
+    throw source.error(`this ${name} ${what}`, offset);
+  };
+  if (standardName(name) === "contains" && value === !exists && exists !== undefined)
+    refuse(`has the answer ${value}, but its flag says ${exists}`);
+  const completion = exists === undefined ? { type: "ok" as const, value } : withExistence(name, value, exists, refuse);
+  const isErrorEmpty = isMap(record.error) && isZero(record.error) && !(isQuery(name) && isFilled(value));
+  const doubt = isErrorEmpty ? "the error {} may be none, or an exception that lost its text in JSON" : record.doubt;
+  return doubt === undefined ? completion : { ...completion, doubt };
 };
+
+/** Whether `completionOf` reads the `found` flag of a function. */
+export const usesExistence = (name: string): boolean =>
+  isRead(name) || isTake(name) || standardName(name) === "contains";

@@ -1,29 +1,68 @@
 /*
  * Clients report some answers as errors: a missing key, an empty queue, a failed comparison. Taking these for timeouts
- * would hide a lost write.
+ * would hide a lost write. Taking a timeout for one of them would invent an answer, so only a whole known phrase is
+ * certain.
  */
 
 import { isMap } from "./record-fields.ts";
 
-/** What an error says. `maybe absent` is a "not found" that does not say what was missing. */
-export type ErrorMeaning = "absent" | "maybe absent" | "empty" | "mismatch" | "other";
+/** The answer for which an error stands. It is not certain if the error only resembles a known phrase. */
+export interface ErrorMeaning {
+  readonly kind: "absent" | "empty" | "mismatch";
+  readonly isCertain: boolean;
+}
 
 const noError =
-  /^(?:|ok|okay|success|successful|succeeded|none|null|nil|<nil>|no[-_ ]?error|err[-_ ]?none|n\/?a|nan|undefined|false|0|2\d\d(?: ok)?|-)$/i;
+  /^(?:|ok|okay|success|successful|succeeded|none|null|nil|<nil>|no[-_ ]?error|err[-_ ]?none|n\/?a|nan|undefined|false|0|200(?: ok)?|-)$/i;
 
-const entry = "(?:key|value|item|entry|record|row|object|document|element|result)s?";
-const missing = "(?:(?:was |is )?not ?found|(?:does not|doesn t|doesnt|not) exists?|missing|absent)";
-const absent = new RegExp(
-  `^(?:(?:err|error|http|status) )?(?:404|enoent|(?:404 )?${missing}(?: error| exception)?|redis nil|no node|nonode)$` +
-    `|\\b${entry} (?:\\S+ )?${missing}\\b|\\b(?:no|no such|missing|unknown) ${entry}\\b|^(?:keynotfound|nokey|nosuchkey)$|\\bcode not found\\b`,
-);
-const maybeAbsent = new RegExp(`\\b(?:${missing}|no such|404)\\b`);
-/** If one of these is missing, the request never reached the data. */
+const entry = "(?:key|value|item|entry|record|row|object|document|element)s?";
+const missing = "(?:(?:was |is )?not ?found|(?:does not|doesn t|doesnt|not) exists?)";
+
+/** If one of these words occurs, the request may never have reached the data. */
 const infrastructure =
-  /\b(?:leader|primary|master|node|host|server|peer|replica|member|quorum|region|shard|partition|route|session|lease|connection|table|relation|database|bucket|method|handler|service|timeout|timed out)\b/;
-const empty = /^(?:err |error )?(?:queue (?:is )?)?empty(?: queue)?$|^no (?:messages?|elements?|items?)$/;
-const mismatch =
-  /\bprecondition failed\b|^(?:err |error )?(?:cas |compare |value )?mismatch$|\b(?:compare|comparison) failed\b|^412$/;
+  /\b(?:leader|primary|master|node|host|server|peer|replica|member|quorum|region|shard|partition|route|session|lease|connection|table|relation|database|bucket|method|handler|service|request|response|reply|timeout|timed out|deadline|unknown|indeterminate|unavailable|retry)\b/;
+
+interface Phrases {
+  readonly kind: ErrorMeaning["kind"];
+  /** Phrases that name their subject. Details may follow them. */
+  readonly specific: string;
+  /** Phrases that are certain only if they stand alone. */
+  readonly bare: string;
+  /** Words that suggest the meaning, but are never certain. */
+  readonly vague: string;
+}
+
+const phrases: readonly Phrases[] = [
+  {
+    kind: "mismatch",
+    specific: "precondition failed|(?:cas|compare|value) mismatch|(?:compare|comparison) failed",
+    bare: "412(?: precondition failed)?|mismatch",
+    vague: "conditional check failed|cas failed",
+  },
+  {
+    kind: "empty",
+    specific: "queue (?:is )?empty|empty queue",
+    bare: "empty|no (?:message|element|item)s?",
+    vague: "nothing to dequeue",
+  },
+  {
+    kind: "absent",
+    specific: `${entry} ${missing}|no such ${entry}|no (?:rows|documents) in result(?: set)?|keynotfound|nosuchkey|keeper error code no node(?: for .*)?`,
+    bare: `404|enoent|(?:404 )?${missing}|(?:${entry} (?:is )?)?(?:missing|absent)|redis nil|no ?node|no ?key`,
+    vague: `no such|no ${entry}|no results?|^unknown key`,
+  },
+];
+
+const patterns = phrases.map(({ kind, specific, bare, vague }) => ({
+  kind,
+  specific: new RegExp(`^(?:${specific})$`),
+  whole: new RegExp(`^(?:${specific}|${bare})$`),
+  named: new RegExp(`\\b(?:${specific})\\b|^unknown key$`),
+  hinted: new RegExp(`\\b(?:${bare}|${vague})\\b`),
+}));
+
+/** Words that libraries put around an error, and that say nothing about it. */
+const labels = /^(?:(?:err|error|rpc|code|http|status|etcdserver|sql|mongo)(?: |$))+| (?:error|exception)$/g;
 
 const textOf = (error: unknown): string => {
   if (typeof error === "string") return error.trim();
@@ -45,15 +84,36 @@ export const errorTextOf = (error: unknown): string | undefined => {
 /** Longer errors are stack traces, whose words say nothing about the answer. */
 const examinedMax = 200;
 
-export const meaningOf = (error: string): ErrorMeaning => {
-  const words = error
-    .slice(0, examinedMax)
+const wordsOf = (text: string): string =>
+  text
     .replace(/([a-z])([A-Z])/g, "$1 $2")
     .replace(/[^\p{L}\p{N}]+/gu, " ")
     .trim()
     .toLowerCase();
-  if (mismatch.test(words)) return "mismatch";
-  if (empty.test(words)) return "empty";
-  if (absent.test(words) && !/^(?:timeout|timed out|net timeout|indeterminate)\b/.test(words)) return "absent";
-  return maybeAbsent.test(words) && !infrastructure.test(words) ? "maybe absent" : "other";
+
+/** The parts of an error between its colons, without labels and without the name of the key. */
+const partsOf = (error: string): readonly string[] =>
+  error
+    .replace(/^rpc error: code = NotFound desc =/, "key not found:")
+    .replace(/\b(key) (?:"[^"]*"|'[^']*'|\S+) (?=not found|does not exist)/i, (text, key) =>
+      /^key (?:is|was) /i.test(text) ? text : `${key} `,
+    )
+    .split(/(?<!^redis):/)
+    .map((part) => wordsOf(part).replace(labels, ""))
+    .filter((part) => part !== "");
+
+/** Undefined if the error does not look like an answer. */
+export const meaningOf = (error: string): ErrorMeaning | undefined => {
+  const examined = error.slice(0, examinedMax);
+  const [head = "", ...details] = partsOf(examined);
+  const words = wordsOf(examined);
+  for (const { kind, specific, whole } of patterns) {
+    const isAbout = (part: string): boolean => whole.test(part) || (specific.test(head) && !infrastructure.test(part));
+    if (whole.test(head) && details.every(isAbout)) return { kind, isCertain: examined === error };
+  }
+  const isOfData = !infrastructure.test(words);
+  const resembled =
+    patterns.find(({ named }) => named.test(words)) ??
+    patterns.findLast(({ hinted }) => isOfData && hinted.test(words));
+  return resembled && { kind: resembled.kind, isCertain: false };
 };

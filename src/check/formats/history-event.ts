@@ -8,6 +8,10 @@ export interface RecordDetails {
   readonly error?: string;
   /** Whether the answer was that the key does not exist, or that the queue is empty. */
   readonly isAbsent?: boolean;
+  /** Whether the answer says that the key exists, even if its value is empty. */
+  readonly isPresent?: boolean;
+  /** Whether the answer is in a field for answers, such as `output`, and not in one that may repeat the argument. */
+  readonly isOutput?: boolean;
   /** Set if the record may also mean that the outcome is unknown. It says why. */
   readonly doubt?: string;
   /** The fields that were not read, and that might hold its answer. */

@@ -37,6 +37,10 @@ const columnsOf = (
   return { value, rest: source.text.slice(end, Math.max(end, to)).trim() };
 };
 
+/** Turns `[:code "details"]` into `code: details`. */
+const plainError = (text: string): string =>
+  text.replace(/^(\[:[^\s\]]+) /, "$1: ").replace(/[[\]"]|(?<![^\s[]):/g, "");
+
 /** Matches the part of an event that even a damaged line still has. */
 const eventWords = /(?:^|\s)\d+[ \t]+:(?:invoke|ok|fail|info)(?:\s|$)/;
 
@@ -59,7 +63,7 @@ export const readJepsenLog = (source: SourceText, reading: Reading): readonly Hi
       const type = word as "invoke" | "ok" | "fail" | "info";
       const name = reading.functionOf(source, recorded, offset);
       const { value, rest } = columnsOf(source, values, offset + found.index + whole.length, offset + line.length);
-      const error = errorTextOf(rest.replace(/[[\]"]|(?<![^\s[]):/g, ""));
+      const error = errorTextOf(plainError(rest));
       if (type === "invoke" && error !== undefined) reading.countUnread(["the text after the value"]);
       events.push({
         client: /^\d+$/.test(process) ? Number(process) : process.replace(/^:|"/g, ""),

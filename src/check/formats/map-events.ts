@@ -1,7 +1,8 @@
 import { equalContent } from "../content-equality.ts";
-import { completionOf, flagOf, isStatus, isZero } from "./completions.ts";
+import { completionOf, isStatus, isZero, usesExistence } from "./completions.ts";
+import { flagOf } from "./flags.ts";
 import type { Form } from "./form-scanner.ts";
-import { isQuery, standardName } from "./function-names.ts";
+import { isQuery } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import type { Reading } from "./reading.ts";
 import {
@@ -86,7 +87,8 @@ class EventReader {
     event.value = value ?? input ?? null;
     if (value === undefined && input === undefined) event.hasNoValue = true;
     if (input !== undefined && event.value !== input) leaveOut(fields, record, "input");
-    if (output !== undefined || hasDetails(record)) leaveOut(fields, record, "output", "error", "success", "exists");
+    if (output !== undefined || hasDetails(record))
+      leaveOut(fields, record, "output", "error", "success", "exists", "unknown");
   }
 
   #complete(event: Draft, fields: Fields, record: RecordFields): void {
@@ -98,6 +100,7 @@ class EventReader {
     const isEcho = (): boolean => equalContent(value, call?.value) && (isQuery(name) || !isMap(output));
     event.value = output === undefined ? (value ?? null) : (value ?? null) === null || isEcho() ? output : value;
     if (output !== undefined && event.value !== output) leaveOut(fields, record, "output");
+    if (output !== undefined && event.value === output) event.isOutput = true;
     if (output === undefined && value === undefined) event.hasNoValue = true;
     if (input !== undefined && input !== null) event.echo = input;
     if (!hasDetails(record)) return;
@@ -107,7 +110,8 @@ class EventReader {
       leaveOut(fields, record, field);
       record[field] = undefined;
     }
-    if (!isQuery(name) && standardName(name) !== "contains") leaveOut(fields, record, "exists");
+    if (!usesExistence(name) && flagOf(record.exists) !== undefined)
+      leaveUnread(record, eventFields.nameOf(fields, "exists")!);
     const details = { name, value: event.value, offset: event.offset };
     Object.assign(event, completionOf(this.#source, { ...record, type: event.type }, details));
   }

@@ -3,8 +3,9 @@
  * Every struct has all fields, and those that the function does not use hold zero values.
  */
 
-import { isAttempt, isZero } from "./completions.ts";
-import { isQuery, standardName } from "./function-names.ts";
+import { isAttempt, isZero, usesExistence } from "./completions.ts";
+import { errorTextOf } from "./error-texts.ts";
+import { standardName } from "./function-names.ts";
 import { answerFields, callFields, isMap, leaveUnread, type RecordFields } from "./record-fields.ts";
 
 /** Moves the function, key and value of a nested input into the record. */
@@ -34,32 +35,56 @@ const structOf = ({ output }: RecordFields): RecordFields | undefined => {
 const counts: ReadonlySet<string> = new Set(["add", "fetchadd"]);
 const updates: ReadonlySet<string> = new Set(["put", "write", "append", "delete", "enqueue", ...counts]);
 
+const structFields = ["value", "success", "exists", "error", "status", "unknown"] as const;
+
+type StructField = (typeof structFields)[number];
+
+/** Whether any call of a function sets a field. If none does, the field's zero value means nothing. */
+type IsSet = (field: "success" | "value" | "exists") => boolean;
+
+/** The field of a struct that holds the answer of a function, if it has one. */
+const answerFieldOf = (name: string, struct: RecordFields, isSet: IsSet): StructField | undefined => {
+  const firstOf = (...fields: readonly StructField[]) => fields.find((field) => (struct[field] ?? null) !== null);
+  if (isAttempt(name)) return firstOf("success", "value");
+  if (name === "contains") return isSet("exists") ? "exists" : firstOf("value", "success", "exists");
+  return !updates.has(name) || (counts.has(name) && isSet("value")) ? "value" : undefined;
+};
+
+/** Moves the fields of a struct into its record. Any field that holds something and is not moved counts as unread. */
+const unpackOutput = (record: RecordFields, struct: RecordFields, isSet: IsSet, hasAttempts: boolean): void => {
+  const name = standardName(record.f as string);
+  const answer = answerFieldOf(name, struct, isSet);
+  record.output = answer && (struct[answer] ?? null);
+  leaveUnread(record, ...(struct.unread ?? []));
+  for (const field of structFields) {
+    const held = struct[field] ?? null;
+    if (field === answer || held === null) continue;
+    const isMeant =
+      field === "success" || field === "exists"
+        ? isSet(field) || (field === "exists" && usesExistence(name) && isZero(struct.value))
+        : !isZero(held);
+    const isFree = field === "error" ? errorTextOf(record.error) === undefined : (record[field] ?? held) === held;
+    const applies = field !== "value" && (field !== "exists" || usesExistence(name));
+    if (isMeant && applies && isFree) record[field] = held;
+    else if (isMeant) leaveUnread(record, `output.${field === "success" ? "ok" : field}`);
+    else if (field === "success" && isZero(record.output) && !hasAttempts)
+      record.doubt = "ok is never true, which may mean that it is unused, or that the calls failed";
+    else if (field === "success" && answer === undefined) leaveUnread(record, "output.ok");
+  }
+};
+
 /** Moves the fields of nested outputs into their records. Each record's `f` must be a name. */
 export const unpackOutputs = (records: readonly RecordFields[]): void => {
   // If clients write maps as values, a map in a result is such a value.
   if (records.some(({ value }) => isMap(value))) return;
   const structs = records.map(structOf);
-  /** The functions that ever set a field. For the others, its zero value means nothing. */
-  const usersOf = (field: "success" | "value" | "exists"): ReadonlySet<unknown> =>
+  const usersOf = (field: StructField): ReadonlySet<unknown> =>
     new Set(records.filter((_record, at) => !isZero(structs[at]?.[field])).map(({ f }) => f));
-  const [succeeding, answering, finding] = [usersOf("success"), usersOf("value"), usersOf("exists")];
+  const users = { success: usersOf("success"), value: usersOf("value"), exists: usersOf("exists") };
+  // A struct that serves a compare-and-set has `Ok` for that purpose.
+  const hasAttempts = records.some(({ f }) => isAttempt(f as string));
   for (const [at, record] of records.entries()) {
     const struct = structs[at];
-    if (struct === undefined) continue;
-    const name = standardName(record.f as string);
-    const { value, success, exists } = struct;
-    for (const field of ["error", "status", "unknown"] as const)
-      if (!isZero(struct[field])) record[field] = struct[field];
-    leaveUnread(record, ...(struct.unread ?? []));
-    if (isAttempt(name)) record.output = success ?? value;
-    else if (name === "contains") record.output = finding.has(record.f) ? exists : (value ?? success ?? exists);
-    else {
-      if (succeeding.has(record.f)) record.success = success;
-      if (isQuery(name) && (isZero(value) || finding.has(record.f))) record.exists = exists;
-      const isAnswer = !updates.has(name) || (counts.has(name) && answering.has(record.f));
-      record.output = isAnswer ? (value ?? null) : undefined;
-      if (!isAnswer && !isZero(value)) leaveUnread(record, "output.value");
-      if (!isQuery(name) && !isZero(exists)) leaveUnread(record, "output.exists");
-    }
+    if (struct !== undefined) unpackOutput(record, struct, (field) => users[field].has(record.f), hasAttempts);
   }
 };

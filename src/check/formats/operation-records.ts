@@ -1,5 +1,7 @@
-import { completionOf, flagOf, isOutcome, isZero } from "./completions.ts";
+import { equalContent } from "../content-equality.ts";
+import { type Completion, completionOf, isOutcome, isZero, usesExistence } from "./completions.ts";
 import { etcdRequest } from "./etcd-requests.ts";
+import { flagOf } from "./flags.ts";
 import type { Form } from "./form-scanner.ts";
 import { isQuery, standardName } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
@@ -70,9 +72,25 @@ const recordOf = (source: SourceText, form: Form, reading: Reading): RecordField
     record.value = input;
   } else if (isQuery(name) && (output === undefined || (output === null && !isZero(value)))) record.output = value;
   else if (value === undefined) record.value = input;
-  if (!isQuery(name) && standardName(name) !== "contains" && !isZero(record.exists))
-    leaveUnread(record, operationFields.nameOf(fields, "exists")!);
+  if (!usesExistence(name) && flagOf(record.exists) !== undefined)
+    leaveUnread(record, operationFields.nameOf(fields, "exists") ?? "exists");
   return record;
+};
+
+/** Whether a record without an end has an answer. A zero may be the default of its field, and an echo says nothing. */
+const hasAnswer = ({ f, value, output, exists }: RecordFields, completion: Completion): boolean => {
+  if (completion.type === "info") return false;
+  if (completion.error !== undefined || (flagOf(exists) === true && usesExistence(f as string))) return true;
+  return !isZero(output) && (isQuery(f as string) || !equalContent(output, value));
+};
+
+/** An update that has an error may have been executed all the same, if it also has an answer. */
+const withAnswerOfUpdate = ({ f, type, value, output }: RecordFields, completion: Completion): Completion => {
+  const isSum = typeof output === "number" && standardName(f as string).endsWith("add");
+  const isAnswer =
+    (output === true || isSum || Array.isArray(output)) && !isZero(output) && !equalContent(output, value);
+  if (completion.type !== "info" || type === "info" || isQuery(f as string) || !isAnswer) return completion;
+  return { ...completion, type: "ok", doubt: "it has both an answer and an error" };
 };
 
 const eventsOf = (
@@ -102,13 +120,19 @@ const eventsOf = (
   if (record.value === undefined) call.hasNoValue = true;
   if (flagOf(record.final) === true) call.isFinal = true;
   if (flagOf(record.rewinds) === true) call.rewinds = true;
-  const completion = completionOf(source, record, { name, value: output === undefined ? value : output, offset });
-  const event = { ...shared, ...completion, call, ...(output === undefined ? { hasNoValue: true } : {}) };
+  const stated = completionOf(source, record, { name, value: output === undefined ? value : output, offset });
+  const completion = withAnswerOfUpdate(record, stated);
+  const event = {
+    ...shared,
+    ...completion,
+    call,
+    ...(output === undefined ? { hasNoValue: true } : { isOutput: true }),
+  };
   if (completion.type === "info" || hasNoEnd(record)) {
     if (completion.type === "fail") return [call, { ...event, atMs: call.atMs }];
-    const hasAnswer = completion.type !== "info" && isQuery(name) && !isZero(output);
     // The answer was given at some time, so the operation stays pending until the history ends.
-    if (hasAnswer) return [call, { ...event, atMs: Number.POSITIVE_INFINITY, doubt: "it has an answer, but no end" }];
+    if (hasAnswer(record, completion))
+      return [call, { ...event, atMs: Number.POSITIVE_INFINITY, doubt: "it has an answer without an end" }];
     const { error } = completion;
     return [call, { ...shared, type: "info", value: event.value, atMs: call.atMs, call, ...(error && { error }) }];
   }

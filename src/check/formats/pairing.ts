@@ -17,10 +17,13 @@ export interface PairingRules {
   readonly mayLackCalls: boolean;
 }
 
-const takeDetails = (operation: Draft, { isFinal, rewinds, error, isAbsent, doubt, unread }: HistoryEvent): void => {
+const takeDetails = (operation: Draft, event: HistoryEvent): void => {
+  const { isFinal, rewinds, error, isAbsent, isPresent, isOutput, doubt, unread } = event;
   if (isFinal === true) operation.isFinal = true;
   if (rewinds === true) operation.rewinds = true;
   if (isAbsent === true) operation.isAbsent = true;
+  if (isPresent === true) operation.isPresent = true;
+  if (isOutput === true) operation.isOutput = true;
   if (error !== undefined) operation.error = error;
   if (doubt !== undefined) operation.doubt = doubt;
   if (unread !== undefined) operation.unread = [...(operation.unread ?? []), ...unread];

@@ -1,6 +1,6 @@
 import { counted } from "../../model/text/numbers.ts";
 import { equalContent } from "../content-equality.ts";
-import { isZero } from "./completions.ts";
+import { isZero, readsIn } from "./completions.ts";
 import { isQuery } from "./function-names.ts";
 import type { RecordedOperation } from "./recorded-operation.ts";
 
@@ -29,8 +29,10 @@ export const readingNotes = (operations: readonly RecordedOperation[]): readonly
     else if (outcome === "ok") {
       if (hasNoResult === true && isAbsent !== true && isQuery(name))
         notes.add(operation, "the answer has no value, and is read as null");
-    } else if (!isZero(result) && !equalContent(result, argument)) {
+    } else if (outcome !== "refused" && result !== null && result !== "" && !equalContent(result, argument)) {
       notes.add(operation, "the call did not succeed, so the value of its completion is not checked");
+    } else if (name === "txn" && readsIn(argument).some(([, , value]) => !isZero(value))) {
+      notes.add(operation, "the call did not succeed, so the values of its reads are not checked");
     }
   }
   return notes.sentences;

@@ -1,3 +1,4 @@
+import { flagOf } from "./flags.ts";
 import type { Form } from "./form-scanner.ts";
 import type { SourceText } from "./source-text.ts";
 
@@ -85,12 +86,20 @@ export type Field =
 export type RecordFields = { [Name in Field]?: unknown } & {
   /** The recorded names of the other fields. */
   unread?: string[];
+  /** Set if its outcome may also be unknown. It says why. */
+  doubt?: string;
 };
 
 interface Meaning {
   readonly field: Field;
   readonly rank: number;
 }
+
+const flagFields: ReadonlySet<Field> = new Set(["exists", "unknown", "final", "rewinds"]);
+
+/** Whether a field can hold a value. A flag that is neither true nor false cannot be read. */
+const fits = (field: Field, value: unknown): boolean =>
+  !flagFields.has(field) || value === null || value === "" || flagOf(value) !== undefined;
 
 /** Spellings are cached up to this number, since a history repeats a few names millions of times. */
 const spellingsMax = 1_000;
@@ -112,11 +121,12 @@ export class Vocabulary {
     return this.#meaningOf(name)?.field;
   }
 
-  /** The recorded name from which a field is read. A null value gives way to any other. */
+  /** The recorded name from which a field is read. A null value, or an empty error, gives way to any other. */
   nameOf(fields: Fields, field: Field): string | undefined {
-    const rankOf = (name: string): number => this.#meaningOf(name)!.rank + (fields[name] === null ? spellingsMax : 0);
+    const isBlank = (name: string): boolean => fields[name] === null || (field === "error" && !fields[name]);
+    const rankOf = (name: string): number => this.#meaningOf(name)!.rank + (isBlank(name) ? spellingsMax : 0);
     return Object.keys(fields)
-      .filter((name) => this.fieldOf(name) === field)
+      .filter((name) => this.fieldOf(name) === field && fits(field, fields[name]))
       .sort((a, b) => rankOf(a) - rankOf(b))[0];
   }
 
@@ -126,13 +136,13 @@ export class Vocabulary {
     let hasRivals = false;
     for (const name in fields) {
       const field = this.#meaningOf(name)?.field;
-      if (field === undefined) leaveUnread(record, prefix + name);
+      if (field === undefined || !fits(field, fields[name])) leaveUnread(record, prefix + name);
       else if (record[field] === undefined) record[field] = fields[name];
       else hasRivals = true;
     }
     for (const name of hasRivals ? Object.keys(fields) : []) {
       const field = this.fieldOf(name);
-      if (field === undefined) continue;
+      if (field === undefined || !fits(field, fields[name])) continue;
       if (name === this.nameOf(fields, field)) record[field] = fields[name];
       else leaveUnread(record, prefix + name);
     }

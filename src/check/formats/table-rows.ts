@@ -50,6 +50,20 @@ const appendsText = (
 
 const valueFields: ReadonlySet<unknown> = new Set(["value", "input", "output"]);
 
+/** Notices different cells that are read as the same value, such as 1.10 and 1.1. */
+class Spellings {
+  readonly #cells = new Map<unknown, string>();
+  notes: readonly string[] = [];
+
+  add(cell: string, value: unknown): void {
+    if (typeof value === "object" || this.notes.length > 0) return;
+    const first = this.#cells.get(value) ?? cell;
+    this.#cells.set(value, first);
+    if (first !== cell)
+      this.notes = [`the cells ${first} and ${cell} are read as the same value: to compare them as text, use JSON`];
+  }
+}
+
 /**
  * Converts the rows below a header. A cell that is valid JSON is read as JSON, and any other as text. Empty cells are
  * left out, so that they mean the same as a missing field.
@@ -59,12 +73,16 @@ export const recordsOfTable = (
   [header, ...rest]: readonly TableRow[],
   functions: { readonly [code: string]: string } = {},
 ): { readonly records: readonly Form[]; readonly notes: readonly string[] } => {
-  const names = header!.cells.map((name, at) => name || `column ${at + 1}`);
+  const names = header!.cells.map((name, at) => name?.trim() || `column ${at + 1}`);
   const twice = names.find((name, at) => names.indexOf(name) !== at);
   if (twice !== undefined) throw source.error(`the column ${JSON.stringify(twice)} appears twice`, header!.offset);
   // Tables that were joined end to end repeat their header.
-  const rows = rest.filter(({ cells }) => cells.some(Boolean) && cells.some((cell, at) => cell !== header!.cells[at]));
+  const rows = rest.filter(
+    ({ cells }) => cells.some((cell) => cell?.trim()) && cells.some((cell, at) => cell !== header!.cells[at]),
+  );
   const holdsValue = names.map((name) => valueFields.has(eventFields.fieldOf(name)));
+  const holdsData = names.map((name, at) => holdsValue[at] === true || eventFields.fieldOf(name) === "key");
+  const spellings = new Spellings();
   const isText = appendsText(names, rows, functions);
   const columnsMin = header!.cells.findLastIndex(Boolean) + 1;
   const records = rows.map(({ cells, offset }) => {
@@ -75,14 +93,15 @@ export const recordsOfTable = (
       );
     }
     const entries = names.flatMap((name, at) => {
-      const cell = cells[at] ?? null;
+      const cell = (holdsData[at] === true ? cells[at] : cells[at]?.trim()) ?? null;
       if (cell === null || nulls.has(cell)) return holdsValue[at] === true && cell !== null ? [[name, null]] : [];
-      return [
-        [name, isText && holdsValue[at] === true && !/^(?:\[|true$|false$)/i.test(cell) ? cell : cellValueOf(cell)],
-      ];
+      const isPlain = isText && holdsValue[at] === true && !/^(?:\[|true$|false$)/i.test(cell);
+      const value = isPlain ? cell : cellValueOf(cell);
+      if (holdsData[at] === true) spellings.add(cell, value);
+      return [[name, value]];
     });
     return { value: Object.fromEntries(entries), offset };
   });
   const hasNulls = rows.some(({ cells }) => cells.some((cell) => cell !== null && cell !== "null" && nulls.has(cell)));
-  return { records, notes: hasNulls ? ["cells with NULL or \\N are read as null"] : [] };
+  return { records, notes: [...(hasNulls ? ["cells with NULL or \\N are read as null"] : []), ...spellings.notes] };
 };

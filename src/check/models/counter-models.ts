@@ -86,12 +86,26 @@ export const returnsSums = (operations: readonly RecordedOperation[]): boolean =
     return sum !== undefined && sum !== delta;
   });
 
-/** In Jepsen, the completion of an addition repeats its argument. That is not a sum. */
-const withoutEchoes = ({ operations }: RecordedHistory): readonly RecordedOperation[] => {
-  if (returnsSums(operations)) return operations;
+/** The additions that return their argument, if no addition returns another number. */
+export const echoesOf = (operations: readonly RecordedOperation[]): readonly RecordedOperation[] => {
   const isNumber = (value: unknown): boolean => decimalOf(Array.isArray(value) ? value[1] : value) !== undefined;
-  return operations.map((one) => (isAddition(one) && isNumber(one.result) ? { ...one, result: null } : one));
+  return returnsSums(operations) ? [] : operations.filter((one) => isAddition(one) && isNumber(one.result));
 };
+
+export const withoutAnswers = (
+  operations: readonly RecordedOperation[],
+  echoes: readonly RecordedOperation[],
+): readonly RecordedOperation[] => {
+  const dropped = new Set(echoes);
+  return operations.map((one) => (dropped.has(one) ? { ...one, result: null } : one));
+};
+
+/** In Jepsen, the value of a completion repeats the argument. A separate output is taken for a sum all the same. */
+export const plainEchoesOf = (operations: readonly RecordedOperation[]): readonly RecordedOperation[] =>
+  echoesOf(operations).filter(({ isOutput }) => isOutput !== true);
+
+const withoutEchoes = ({ operations }: RecordedHistory): readonly RecordedOperation[] =>
+  withoutAnswers(operations, plainEchoesOf(operations));
 
 const specification = (initial: Decimal): Specification<Decimal, ExactCounterInput, Decimal> => ({
   name: "counter",

@@ -1,6 +1,6 @@
 import { equalContent } from "../content-equality.ts";
 import { decimalOf } from "../decimals.ts";
-import { flagOf } from "../formats/completions.ts";
+import { flagOf } from "../formats/flags.ts";
 import { KeyNames } from "../formats/key-names.ts";
 import { answerFields, isMap } from "../formats/record-fields.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
@@ -124,8 +124,10 @@ export class RecordedCall {
    * example because it only echoes the argument. Throws for any other answer.
    */
   get agreed(): boolean | undefined {
-    if (this.isAcknowledged) return undefined;
-    return this.flag ?? this.#unexpected("true or false");
+    if (!this.isAcknowledged) return this.flag ?? this.#unexpected("true or false");
+    if (this.#operation.isOutput === true && this.flag !== undefined)
+      this.leaveUnchecked("an answer that repeats the argument");
+    return undefined;
   }
 
   /** The result, if it is a boolean in any spelling. */

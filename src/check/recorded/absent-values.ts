@@ -13,6 +13,7 @@ export const startsAsEmptyText = ({ format, operations }: RecordedHistory): bool
       ({ name = "", outcome, result, isAbsent }) =>
         result === value && outcome === "ok" && isAbsent !== true && isRead(name),
     );
+  if (operations.some(({ isPresent, result }) => isPresent === true && result === "")) return false;
   if (format === "porcupine-kv") return isAnswer("") || !isAnswer(null);
   return (
     isAnswer("") &&

@@ -89,18 +89,42 @@ const checkCounter = (
       : [
           `the possible sums are too many to list, so ${counted(boundedOnly, "early read")} had only their bounds checked`,
         ];
-  return { culprit: isFinal && findLostAddition(history, initial, isFinal), notes };
+  return { ...(isFinal && findLostAddition(history, initial, isFinal)), notes };
+};
+
+type SetOperation = Operation<SetInput<Element>, SetOutput<Element>>;
+
+/** The `contains` that the answer of an add or a remove implies. */
+const impliedBy = (operation: SetOperation): SetOperation | undefined => {
+  const { input, output } = operation;
+  if ((input.kind !== "add" && input.kind !== "remove") || output === undefined) return undefined;
+  return {
+    ...operation,
+    input: { kind: "contains", value: input.value },
+    output: (input.kind === "remove") === output,
+  };
 };
 
 const checkSet = (
-  all: History<SetInput<Element>, SetOutput<Element>>,
+  all: readonly SetOperation[],
   initial: Iterable<Element>,
   isFinal: IsSettled | undefined,
 ): Outcome => {
-  // An update that returns false has changed nothing.
-  const history = all.filter(({ input, output }) => output !== false || input.kind === "contains");
+  const updates = new Map<SetOperation, SetOperation>();
+  const history = all.flatMap((operation) => {
+    const implied = impliedBy(operation);
+    if (implied === undefined) return operation;
+    updates.set(implied, operation);
+    // An update that returns false has changed nothing.
+    return operation.output === false ? implied : [implied, operation];
+  });
   const verdict = checkSetInterval(history, { initial: [...initial], isSettled: isFinal ?? (() => true) });
-  return verdict.verdict === "holds" ? { culprit: isFinal && findLostElement(history, isFinal) } : verdict;
+  if (verdict.verdict === "unknown") return verdict;
+  const culprit = verdict.verdict === "violated" ? verdict.culprit : isFinal && findLostElement(history, isFinal);
+  if (culprit === undefined) return {};
+  const update = updates.get(culprit.operations.at(-1)!);
+  const sentence = culprit.sentence.replace(/^contains/, update ? `${update.input.kind} → ${update.output}` : "$&");
+  return { culprit: { sentence, operations: culprit.operations.map((one) => updates.get(one) ?? one) } };
 };
 
 const silentNote = ({ operations }: RecordedHistory, { last }: Finals): readonly string[] => {

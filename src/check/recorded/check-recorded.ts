@@ -3,6 +3,7 @@ import { CallNotes } from "../formats/reading-notes.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { HistoryError } from "../history.ts";
+import { plainEchoesOf } from "../models/counter-models.ts";
 import type { HistoryModel } from "../models/history-model.ts";
 import { historiesByKey, keyedModel, keyingOf } from "../models/keying.ts";
 import { startsAsEmptyText, withAbsentAs } from "./absent-values.ts";
@@ -12,7 +13,7 @@ import { objectOperations, type SourcedOperation } from "./object-history.ts";
 import { ifObserved, isQueryCall, returnsNull } from "./observations.ts";
 import { ObservedKeys } from "./observed-keys.ts";
 import { OperationReporter } from "./operation-reporter.ts";
-import { readingsOfSums, underAllReadings } from "./other-readings.ts";
+import { type Check, doubtsAsTimeouts, readingsOfSums, underAllReadings } from "./other-readings.ts";
 import type { RecordedVerdict, ToldOperation } from "./recorded-verdict.ts";
 
 type Operations = readonly SourcedOperation[];
@@ -153,8 +154,34 @@ class ObjectCheck {
 /** Returns a reason if no key of the history could reveal a violation, according to `model.whyUndecided`. */
 const whyUndecided = (history: RecordedHistory, model: HistoryModel, initial: unknown): string | undefined => {
   if (model.whyUndecided === undefined) return undefined;
-  const reasons = [...partsOf(history).values()].map(({ operations }) => model.whyUndecided?.(operations, initial));
+  const reasons = [...partsOf(history).values()].map(({ operations }) =>
+    model.whyUndecided?.(
+      operations.filter(({ doubt }) => doubt === undefined),
+      initial,
+    ),
+  );
   return reasons.includes(undefined) ? undefined : reasons[0];
+};
+
+/**
+ * Under most checks, a history that holds with an answer also holds without it. Final reads and drains are different:
+ * they must be answered to show that nothing was lost.
+ */
+const whyDoubtful = (history: RecordedHistory, { consistency }: RecordedCheck, run: Check): string | undefined => {
+  const other = ["final-interval", "delivery"].includes(consistency) ? doubtsAsTimeouts(history) : undefined;
+  const lenient = other && run({ ...history, operations: other.operations });
+  if (lenient === undefined || lenient.verdict === "holds") return undefined;
+  return `if the calls with a doubtful answer timed out, ${lenient.reason ?? lenient.culprit?.sentence}`;
+};
+
+/** Says which answers a model takes for less than they may mean. */
+const answerNotes = ({ operations }: RecordedHistory, model: HistoryModel, initial: unknown): readonly string[] => {
+  const notes = new CallNotes();
+  for (const echo of "fetchadd" in model.functions ? plainEchoesOf(operations) : [])
+    notes.add(echo, "the answer repeats the argument, so it is not checked as a sum");
+  for (const read of operations.filter(({ isPresent, result }) => isPresent === true && result === initial))
+    notes.add(read, "it found the initial value, which cannot be told from a missing key");
+  return notes.sentences;
 };
 
 /**
@@ -174,7 +201,10 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
   const run = (one: RecordedHistory): RecordedVerdict =>
     (one === known ? first : new ObjectCheck(model, options)).run(one);
   const found = underAllReadings(known, run, readingsOfSums(model.functions));
-  const reason = found.verdict === "holds" ? whyUndecided(known, model, options.initial) : undefined;
+  const reason =
+    found.verdict === "holds"
+      ? (whyUndecided(known, model, options.initial) ?? whyDoubtful(known, options, run))
+      : undefined;
   // A log check says itself what its polls have not shown.
   const roles = {
     isObserved: first.keys.hasObservation,
@@ -189,6 +219,7 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
   );
   const notes = [
     ...(isText ? ['a missing key is read as "": --initial sets another value'] : []),
+    ...answerNotes(known, model, options.initial),
     ...first.callNotes.sentences,
     ...(verdict.verdict === "holds" ? first.keys.notes : []),
     ...first.verdictNotes,

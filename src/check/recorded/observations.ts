@@ -59,13 +59,16 @@ const misplacedAnswers = (
   return `the answers may be in ${listed(names)}, which was not read: record each answer as "value" or "output", also if it is null`;
 };
 
+const isUncertain = ({ outcome, doubt }: RecordedOperation): boolean => outcome === "info" || doubt !== undefined;
+
 /** Whether no update was answered, and no answer depends on an indeterminate one. */
 const hasNoEffect = (history: RecordedHistory, { isUpdate }: Roles, check: Check): boolean => {
   const { operations } = history;
-  if (operations.some((one) => one.outcome === "ok" && one.isAbsent !== true && isUpdate(one))) return false;
+  if (operations.some((one) => one.outcome === "ok" && one.isAbsent !== true && !isUncertain(one) && isUpdate(one)))
+    return false;
   const updates = operations.filter(isUpdate);
-  if (!updates.some(({ outcome }) => outcome === "info")) return updates.length > 0;
-  const failed = operations.map((one) => (one.outcome === "info" ? { ...one, outcome: "fail" as const } : one));
+  if (!updates.some(isUncertain)) return updates.length > 0;
+  const failed = operations.map((one) => (isUncertain(one) ? { ...one, outcome: "fail" as const } : one));
   return check({ ...history, operations: failed }).verdict !== "violated";
 };
 

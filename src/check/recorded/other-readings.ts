@@ -7,7 +7,7 @@ import { standardName } from "../formats/function-names.ts";
 import { isMap } from "../formats/record-fields.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
-import { isAddition, returnsSums } from "../models/counter-models.ts";
+import { echoesOf, isAddition, returnsSums, withoutAnswers } from "../models/counter-models.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 
 export type Check = (history: RecordedHistory) => RecordedVerdict;
@@ -39,7 +39,7 @@ type OtherReading = (
   history: RecordedHistory,
 ) => { readonly operations: readonly RecordedOperation[]; readonly reason: string } | undefined;
 
-const unanswered = ({ isAbsent, doubt, ...operation }: RecordedOperation): RecordedOperation => ({
+const unanswered = ({ isAbsent, isPresent, doubt, ...operation }: RecordedOperation): RecordedOperation => ({
   ...operation,
   outcome: "info",
   result: null,
@@ -47,7 +47,7 @@ const unanswered = ({ isAbsent, doubt, ...operation }: RecordedOperation): Recor
   returnEvent: undefined,
 });
 
-const doubtsAsTimeouts: OtherReading = ({ operations, source }) => {
+export const doubtsAsTimeouts: OtherReading = ({ operations, source }) => {
   const doubtful = operations.filter(({ doubt }) => doubt !== undefined);
   const [first] = doubtful;
   if (first === undefined) return undefined;
@@ -55,6 +55,15 @@ const doubtsAsTimeouts: OtherReading = ({ operations, source }) => {
   return {
     operations: operations.map((operation) => (operation.doubt === undefined ? operation : unanswered(operation))),
     reason: `the history is violated if the ${first.name ?? "call"} in ${where} was answered, but ${first.doubt}: record an answer without an error, or a timeout`,
+  };
+};
+
+const sumsAsEchoes: OtherReading = ({ operations }) => {
+  const echoes = echoesOf(operations);
+  if (!echoes.some(({ isOutput }) => isOutput === true)) return undefined;
+  return {
+    operations: withoutAnswers(operations, echoes),
+    reason: "the history is violated if add returns the new sum: if it only repeats its argument, record no output",
   };
 };
 
@@ -93,7 +102,7 @@ const sumsAsFloats: OtherReading = ({ operations }) => {
 
 /** The other readings of a counter's answers, and of a bank's. */
 export const readingsOfSums = (functions: object): readonly OtherReading[] => {
-  if ("fetchadd" in functions) return [sumsAsEarlier, sumsAsFloats];
+  if ("fetchadd" in functions) return [sumsAsEchoes, sumsAsEarlier, sumsAsFloats];
   return "transfer" in functions ? [sumsAsFloats] : [];
 };
 
@@ -112,7 +121,7 @@ export const underAllReadings = (
     const lenient = check(changed);
     if (lenient.verdict !== "violated") return { verdict: "unknown", reason: other.reason };
     // A counterexample should not rest on a doubtful answer.
-    if (reading === doubtsAsTimeouts) [verdict, certain] = [lenient, changed];
+    if (reading === doubtsAsTimeouts || reading === sumsAsEchoes) [verdict, certain] = [lenient, changed];
   }
   return verdict;
 };

@@ -1,6 +1,7 @@
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { drawing } from "../../../../../test/support/drawing.ts";
-import { runsOf } from "../../../../../test/support/scale.ts";
+import { isCampaign, runsOf } from "../../../../../test/support/scale.ts";
+import { consistencyModels } from "../../../../check/index.ts";
 import { claimOf, holdHistory } from "./hold-history.ts";
 import { parseHistory } from "./parse-history.ts";
 import * as oracles from "./test-support/oracles.ts";
@@ -16,7 +17,11 @@ interface Workload {
   readonly initial?: unknown;
   /** Set if few histories are decided. More are then tried. */
   readonly isRarelyDecided?: boolean;
-  generate(draw: Draw): readonly Call[];
+  /** Set if the check is undecided unless each value is written once. */
+  readonly needsUniqueValues?: boolean;
+  /** An update that no answer can depend on. Under hard conditions, twenty of them time out before the history. */
+  readonly padding?: objects.Request;
+  generate(draw: Draw, conditions: oracles.Conditions): readonly Call[];
   /** Whether the model allows a history. For the weakest models, it rejects only some of those that are not allowed. */
   accepts(history: readonly Call[]): boolean;
   falsify?(call: Call, draw: Draw): unknown;
@@ -29,7 +34,7 @@ const atomic = (
   order = oracles.realTime,
 ): Workload => ({
   model,
-  generate: (draw) => oracles.correctHistory(object, draw, 7),
+  generate: (draw, conditions) => oracles.correctHistory(object, draw, 7, conditions),
   accepts: (history) => oracles.hasOrder(object, history, order),
   ...more,
 });
@@ -71,20 +76,27 @@ const readsAreWritten = (history: readonly Call[]): boolean => {
   );
 };
 
+const weakerModels = isCampaign
+  ? consistencyModels.filter((name) => !["serializable", "strict-serializable"].includes(name))
+  : ["read-uncommitted", "read-committed", "read-atomic", "snapshot-isolation", "strong-session-serializable"];
+
 const transactions = (model: string, write: "append" | "w", start: object): readonly Workload[] => {
   const object = objects.database(write);
-  const base = { falsify: falsifyRead, generate: (draw: Draw) => oracles.correctHistory(object, draw, 5) };
+  const base = {
+    needsUniqueValues: true,
+    falsify: falsifyRead,
+    generate: (draw: Draw, conditions: oracles.Conditions) => oracles.correctHistory(object, draw, 5, conditions),
+  };
   return [
     atomic(model, object, base),
     atomic(model, object, { ...base, consistency: "serializable" }, oracles.anyOrder),
     atomic(model, objects.database(write, start), {
       falsify: falsifyRead,
+      needsUniqueValues: true,
       variant: "an initial value per key",
       initial: start,
     }),
-    ...["read-uncommitted", "read-committed", "snapshot-isolation"].map((consistency) =>
-      atomic(model, object, { ...base, consistency, accepts: readsAreWritten }),
-    ),
+    ...weakerModels.map((consistency) => atomic(model, object, { ...base, consistency, accepts: readsAreWritten })),
   ];
 };
 
@@ -114,8 +126,8 @@ const kafka = (variant: keyof typeof scales): Workload => {
     ];
   };
   // After a poll that timed out, a client may be anywhere.
-  const generate = (draw: Draw) =>
-    oracles.correctHistory(object, draw, 7).filter(({ f, outcome }) => f !== "poll" || outcome !== "info");
+  const generate = (draw: Draw, conditions: oracles.Conditions) =>
+    oracles.correctHistory(object, draw, 7, conditions).filter(({ f, outcome }) => f !== "poll" || outcome !== "info");
   // Offsets may have any gaps, so only their order counts.
   const accepts = (history: readonly Call[]): boolean => {
     const offsets = new Set<number | bigint>();
@@ -143,10 +155,18 @@ const converging = (
   merge: oracles.Merge,
   update: (draw: Draw, serial: number) => objects.Request,
 ): readonly Workload[] => {
-  const generate = (draw: Draw) => oracles.convergingHistory(merge, update, draw);
-  const finalsOnly = (draw: Draw) => generate(draw).filter(({ f, isFinal }) => f !== "read" || isFinal);
+  const generate = (draw: Draw, conditions: oracles.Conditions) =>
+    oracles.convergingHistory(merge, update, draw, conditions);
+  const finalsOnly = (draw: Draw, conditions: oracles.Conditions) =>
+    generate(draw, conditions).filter(({ f, isFinal }) => f !== "read" || isFinal);
   return [
-    { model, generate, falsify: sortedAnswer, accepts: (history) => oracles.converges(merge, history) },
+    {
+      model,
+      generate,
+      padding: { ...update(() => 0, 1), argument: 100 },
+      falsify: sortedAnswer,
+      accepts: (history) => oracles.converges(merge, history),
+    },
     {
       model,
       consistency: "interval",
@@ -196,7 +216,8 @@ const session = (consistency: string, shows: (call: Call) => boolean): Workload 
     model: "register",
     consistency,
     isRarelyDecided: true,
-    generate: (draw) => oracles.correctHistory(readsAndWrites, draw, 12),
+    needsUniqueValues: true,
+    generate: (draw, conditions) => oracles.correctHistory(readsAndWrites, draw, 12, conditions),
     falsify: () => null,
     accepts,
   };
@@ -207,13 +228,21 @@ const workloads: readonly Workload[] = [
   atomic("register", objects.register(["read", "write"], 1n << 62n), { falsify: orNull, variant: "64-bit values" }),
   atomic("register", readsAndWrites, { falsify: orNull, consistency: "sequential" }, oracles.programOrder),
   ...["causal", "pram"].map((consistency) =>
-    atomic("register", readsAndWrites, { consistency, accepts: valuesAreWritten }),
+    atomic("register", readsAndWrites, { consistency, accepts: valuesAreWritten, needsUniqueValues: true }),
   ),
   session("read-your-writes", ({ f }) => f === "write"),
   session("monotonic-reads", ({ f, answer }) => f === "read" && answer !== null),
   atomic("cas-register", objects.register(["read", "write", "cas"]), { falsify: orNull }),
   atomic("kv", objects.keyValue, { falsify: orNull }),
   atomic("set", objects.set, { falsify: sortedAnswer }),
+  atomic("set", objects.answeringSet, { falsify: sortedAnswer, variant: "additions that answer" }),
+  atomic("set", objects.answeringSet, {
+    falsify: sortedAnswer,
+    consistency: "interval",
+    accepts: oracles.fitsMembership,
+  }),
+  atomic("kv", objects.keyValue, { falsify: orNull, consistency: "sequential" }, oracles.programOrder),
+  atomic("set", objects.set, { falsify: sortedAnswer, consistency: "sequential" }, oracles.programOrder),
   queue("linearizable", oracles.realTime),
   queue("sequential", oracles.programOrder),
   atomic("unordered-queue", objects.unorderedQueue, { falsify: sortedAnswer }),
@@ -276,41 +305,82 @@ const falsifiedHistory = (workload: Workload, history: readonly Call[], draw: Dr
 };
 
 const hasSessions = ({ model, consistency = "" }: Workload): boolean =>
-  model === "kafka" || ["sequential", "read-your-writes", "monotonic-reads"].includes(consistency);
+  model === "kafka" || /sequential|session|your|monotonic|follow/.test(consistency);
 
-const seeds = runsOf(4, 100);
+const padded = (history: readonly Call[], padding: objects.Request): readonly Call[] => [
+  ...Array.from(
+    { length: 20 },
+    (_, at): Call => ({ ...padding, process: 0, outcome: "info", answer: undefined, start: 2 * at, end: 2 * at + 1 }),
+  ),
+  ...history.map((call) => ({ ...call, start: call.start + 40, end: call.end + 40 })),
+];
 
-it.each(workloads.map((one) => [[one.model, one.consistency, one.variant].filter(Boolean).join(", "), one] as const))(
-  "%s: in every spelling, a correct history is never violated and a falsified one never holds",
-  async (_name, workload) => {
-    const verdicts = { correct: [] as string[], falsified: [] as string[] };
-    for (let seed = 1; seed <= seeds * (workload.isRarelyDecided === true ? 3 : 1); seed++) {
-      const draw = drawing(seed);
-      const correct = workload.generate(draw);
-      expect(workload.accepts(correct), `seed ${seed}: the oracle rejects ${json(correct)}`).toBe(true);
-      const histories = [
-        ["correct", correct, "violated"],
-        ["falsified", falsifiedHistory(workload, correct, draw), "holds"],
-      ] as const;
-      for (const [kind, history, wrong] of histories) {
-        for (const [name, spell] of Object.entries(spellings)) {
-          const spelled = history && spell(history, draw, !hasSessions(workload));
-          if (spelled === undefined) continue;
-          const verdict = await verdictOf(workload, spelled).catch((thrown: Error) => thrown.message);
-          verdicts[kind].push(verdict);
-          if (verdict === wrong || !["holds", "violated", "unknown"].includes(verdict))
-            expect.fail(
-              `seed ${seed}, ${kind}, ${name}: ${verdict}\n${spelled.files.map(({ text }) => text).join("\n")}`,
-            );
-        }
+interface Trial {
+  readonly seeds: number;
+  conditionsOf(seed: number): oracles.Conditions;
+  /** Whether a history is padded, and written in one spelling instead of all. */
+  readonly isHard: boolean;
+}
+
+/** Fails on a wrong verdict. Returns the smaller share of decided histories, among correct and falsified ones. */
+const decidedShare = async (workload: Workload, { seeds, conditionsOf, isHard }: Trial): Promise<number> => {
+  const decided = { correct: [] as boolean[], falsified: [] as boolean[] };
+  for (let seed = 1; seed <= seeds; seed++) {
+    const draw = drawing(seed);
+    const correct = workload.generate(draw, conditionsOf(seed));
+    expect(workload.accepts(correct), `seed ${seed}: the oracle rejects ${json(correct)}`).toBe(true);
+    const histories = [
+      ["correct", correct, "violated"],
+      ["falsified", falsifiedHistory(workload, correct, draw), "holds"],
+    ] as const;
+    for (const [kind, plain, wrong] of histories) {
+      const history = plain && isHard && workload.padding ? padded(plain, workload.padding) : plain;
+      const all = Object.entries(spellings);
+      for (const [name, spell] of isHard ? [pick(draw, all)] : all) {
+        const spelled = history && spell(history, draw, !hasSessions(workload));
+        if (spelled === undefined) continue;
+        const verdict = await verdictOf(workload, spelled).catch((thrown: Error) => thrown.message);
+        decided[kind].push(verdict !== "unknown");
+        if (verdict === wrong || !["holds", "violated", "unknown"].includes(verdict))
+          expect.fail(
+            `seed ${seed}, ${kind}, ${name}: ${verdict}\n${spelled.files.map(({ text }) => text).join("\n")}`,
+          );
       }
     }
-    // A checker that never decides would pass the rest of this test.
-    const shareMin = workload.isRarelyDecided === true ? 0.1 : 0.45;
-    const share = (all: readonly string[], verdict: string): number =>
-      all.filter((one) => one === verdict).length / all.length;
-    expect(share(verdicts.correct, "holds")).toBeGreaterThan(shareMin);
-    expect(share(verdicts.falsified, "violated")).toBeGreaterThan(shareMin);
-  },
-  runsOf(30_000, 600_000),
-);
+  }
+  return Math.min(...Object.values(decided).map((all) => all.filter(Boolean).length / all.length));
+};
+
+describe.each(
+  workloads.map((one) => [[one.model, one.consistency, one.variant].filter(Boolean).join(", "), one] as const),
+)("%s: a correct history is never violated and a falsified one never holds", (_name, workload) => {
+  const { isRarelyDecided = false, needsUniqueValues = false } = workload;
+  const timeoutMs = runsOf(30_000, 600_000);
+
+  it(
+    "in every spelling",
+    async () => {
+      const seeds = runsOf(4, 100) * (isRarelyDecided ? 3 : 1);
+      const conditionsOf = () => ({ repeats: false, timeouts: 1 });
+      // A checker that never decides would pass the rest of this test.
+      expect(await decidedShare(workload, { seeds, conditionsOf, isHard: false })).toBeGreaterThan(
+        isRarelyDecided ? 0.1 : 0.45,
+      );
+    },
+    timeoutMs,
+  );
+
+  it(
+    "with repeated values and many timeouts",
+    async () => {
+      const conditionsOf = (seed: number) => ({
+        repeats: seed % (needsUniqueValues ? 2 : 4) > 0,
+        timeouts: seed % 3 === 0 ? 1 : 3,
+      });
+      expect(await decidedShare(workload, { seeds: runsOf(30, 1_000), conditionsOf, isHard: true })).toBeGreaterThan(
+        isRarelyDecided ? 0 : 0.1,
+      );
+    },
+    timeoutMs,
+  );
+});

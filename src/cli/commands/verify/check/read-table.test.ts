@@ -55,3 +55,16 @@ it.each([
 ])("refuses a malformed table with its line: %j", (text, message) => {
   expect(() => read(text)).toThrow(message);
 });
+
+it("keeps the spaces of a value between tabs, and says that it removes them elsewhere", () => {
+  const rows = [header, "0,put,a,x ,,1,2"].join("\n");
+  expect(valuesOf(rows.replaceAll(",", "\t"))).toEqual([["x ", "x "]]);
+  expect(read(rows).notes).toEqual([expect.stringContaining("spaces around cells are removed")]);
+  expect(read(rows.replace("x ", '"x "')).notes).toEqual([]);
+});
+
+it("says so if different cells are read as the same value", () => {
+  const notesOf = (answer: string) => read(`${header}\n0,put,a,"1.10",,1,2\n0,get,a,,"${answer}",3,4`).notes;
+  expect(notesOf("1.1")).toEqual([expect.stringContaining("the cells 1.10 and 1.1 are read as the same value")]);
+  expect(notesOf("1.10")).toEqual([]);
+});

@@ -59,6 +59,8 @@ const rowsOf = (source: SourceText, { offset: start, delimiter }: Header): reado
     parse(bytes, {
       ...dialect,
       delimiter,
+      // No writer pads the cells between tabs, so their spaces are data.
+      trim: delimiter !== "\t",
       // Tab-separated files usually have no quoting, so a JSON cell has bare quotes.
       relax_quotes: delimiter === "\t",
       ...(tellsApart ? { cast: (cell, { quoting }) => (cell === "" && !quoting ? null : cell) } : {}),
@@ -71,6 +73,13 @@ const rowsOf = (source: SourceText, { offset: start, delimiter }: Header): reado
   }
   return rows;
 };
+
+/** Whether a cell begins or ends with a space outside quotes, which the parser removes. */
+const hasPadding = (text: string, { offset, delimiter }: Header): boolean =>
+  delimiter !== "\t" &&
+  new RegExp(`(?:^|[${delimiter}])[ \t]|[ \t](?:$|[${delimiter}])`, "m").test(
+    text.slice(offset).replace(/"[^"]*"/g, '""'),
+  );
 
 /**
  * Parses a file if it is a table, which is recognized by its header. Any other file is returned as it is, unless
@@ -95,9 +104,10 @@ export const withTable = (
   }
   const { records, notes } = recordsOfTable(source, rowsOf(source, header), functions);
   const above = header.skipped === 0 ? [] : [`${counted(header.skipped, "line")} above the header skipped`];
+  const padding = hasPadding(source.text, header) ? ["spaces around cells are removed: quote a cell to keep them"] : [];
   return {
     ...file,
     table: header.delimiter === "\t" ? "tsv" : "csv",
-    parsed: { records, notes: [...above, ...notes] },
+    parsed: { records, notes: [...above, ...padding, ...notes] },
   };
 };

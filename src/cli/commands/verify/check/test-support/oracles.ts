@@ -9,8 +9,26 @@ const textOf = (value: unknown): string =>
 
 const clients = 3;
 
+/** What makes a history harder to check. */
+export interface Conditions {
+  /** Whether updates use only two values. */
+  readonly repeats: boolean;
+  /** The number of calls in eight that time out. */
+  readonly timeouts: number;
+}
+
+const outcomeOf = (draw: Draw, { timeouts }: Conditions): Call["outcome"] => {
+  const lot = draw(8);
+  return lot < timeouts ? "info" : lot === timeouts ? "fail" : "ok";
+};
+
 /** Runs clients against an object. Some calls fail, and some time out with or without an effect, even a late one. */
-export const correctHistory = (object: ReferenceObject, draw: Draw, length: number): readonly Call[] => {
+export const correctHistory = (
+  object: ReferenceObject,
+  draw: Draw,
+  length: number,
+  conditions: Conditions,
+): readonly Call[] => {
   let [state] = object.starts;
   const calls: { -readonly [Field in keyof Call]: Call[Field] }[] = [];
   const pending = new Map<number, { readonly call: (typeof calls)[number]; hasRun: boolean }>();
@@ -27,10 +45,10 @@ export const correctHistory = (object: ReferenceObject, draw: Draw, length: numb
     if (late.length > 0 && draw(6) === 0) apply(late[0]!, late.shift()!.process);
     if (own === undefined) {
       if (calls.length === length) continue;
-      const outcome = pick(draw, ["info", "fail", "ok", "ok", "ok", "ok", "ok", "ok"] as const);
+      const outcome = outcomeOf(draw, conditions);
       calls.push({
         process,
-        ...object.request(draw, calls.length + 1),
+        ...object.request(draw, conditions.repeats ? 1 + draw(2) : calls.length + 1),
         outcome,
         answer: undefined,
         start: ++now,
@@ -96,7 +114,8 @@ export const hasOrder = (object: ReferenceObject, history: readonly Call[], befo
 /** What a replica returns after some updates: their sum, or their set. */
 export type Merge = (updates: readonly Call[]) => unknown;
 
-export const asSet: Merge = (updates) => updates.map(({ argument }) => argument as number).sort((a, b) => a - b);
+export const asSet: Merge = (updates) =>
+  [...new Set(updates.map(({ argument }) => argument as number))].sort((a, b) => a - b);
 export const asSum: Merge = (updates) =>
   updates.reduce((sum, { argument }) => sum + Math.round(10 * (argument as number)), 0) / 10;
 
@@ -105,6 +124,7 @@ export const convergingHistory = (
   merge: Merge,
   update: (draw: Draw, serial: number) => Request,
   draw: Draw,
+  { repeats, timeouts }: Conditions,
 ): readonly Call[] => {
   const calls: Call[] = [];
   const applied: Call[] = [];
@@ -118,8 +138,8 @@ export const convergingHistory = (
     }
     const call = {
       ...base,
-      ...update(draw, serial),
-      outcome: pick(draw, ["ok", "ok", "ok", "info", "info", "fail"] as const),
+      ...update(draw, repeats ? 1 + draw(2) : serial),
+      outcome: outcomeOf(draw, { repeats, timeouts: timeouts + 2 }),
     };
     calls.push(call);
     if (call.outcome === "ok" || (call.outcome === "info" && draw(2) === 0)) applied.push(call);
@@ -149,6 +169,22 @@ export const fitsIntervals = (merge: Merge, history: readonly Call[]): boolean =
       merge([...updates.filter(isCertain), ...some]),
     );
     return read.f !== "read" || views.some((view) => textOf(view) === textOf(read.answer));
+  });
+
+/** Whether each answer of a set says of its element what some call before it may have caused. */
+export const fitsMembership = (history: readonly Call[]): boolean =>
+  history.every((call) => {
+    if (typeof call.answer !== "boolean") return true;
+    const changes = history.filter(
+      (other) =>
+        other.argument === call.argument &&
+        other.outcome !== "fail" &&
+        other.answer !== false &&
+        other.start < call.end,
+    );
+    const [adds, removes] = ["add", "remove"].map((name) => changes.filter(({ f }) => f === name));
+    if (call.answer === (call.f !== "add")) return adds!.length > 0;
+    return removes!.length > 0 || !adds!.some((add) => add.outcome === "ok" && realTime(add, call));
   });
 
 /** A value that is near the true one: a neighbouring number, a list with an element more or less, and so on. */

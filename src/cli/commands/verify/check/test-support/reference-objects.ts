@@ -24,7 +24,7 @@ export type Request = Pick<Call, "f" | "argument" | "key">;
 export interface ReferenceObject<State = never> {
   /** The states in which it may begin. Histories are generated from the first. */
   readonly starts: readonly unknown[];
-  /** `serial` is unique within the history. */
+  /** `serial` is unique within the history, unless values are to repeat. */
   request(draw: Draw, serial: number): Request;
   /** Every next state and answer that the object allows. */
   run(state: State, request: Request, process: number): readonly (readonly [state: unknown, answer: unknown])[];
@@ -82,6 +82,20 @@ export const set: ReferenceObject<readonly number[]> = {
   },
 };
 
+/** A set whose `add` says whether the element is new. */
+export const answeringSet: ReferenceObject<readonly number[]> = {
+  ...set,
+  run: (state, request, process) =>
+    set
+      .run(state, request, process)
+      .map(([after, answer]) => [after, answer ?? (after as readonly number[]).length > state.length]),
+};
+
+const withOne = (items: readonly number[], item: unknown): number[] => [...items, item as number].sort((a, b) => a - b);
+
+const withoutOne = (items: readonly number[], item: number): number[] =>
+  items.filter((_other, at) => at !== items.indexOf(item));
+
 const queueRequest = (draw: Draw, serial: number): Request =>
   draw(2) === 0 ? query("dequeue") : { f: "enqueue", argument: serial };
 
@@ -103,9 +117,9 @@ export const queue: ReferenceObject<readonly number[]> = {
 export const unorderedQueue: ReferenceObject<readonly number[]> = {
   ...queue,
   run: (state, { f, argument }) => {
-    if (f === "enqueue") return [[sorted([...state, argument as number]), undefined]];
+    if (f === "enqueue") return [[withOne(state, argument), undefined]];
     if (f === "drain") return [[[], state]];
-    return state.length === 0 ? [[state, null]] : state.map((one) => [state.filter((other) => other !== one), one]);
+    return state.length === 0 ? [[state, null]] : state.map((one) => [withoutOne(state, one), one]);
   },
 };
 
@@ -117,11 +131,14 @@ export const totalQueue: ReferenceObject<readonly [due: readonly number[], ever:
   starts: [[[], []]],
   request: queueRequest,
   last: query("drain"),
-  run: (state, { f, argument }) => {
+  run: (state, { f, argument, answer }: Request & { readonly answer?: unknown }) => {
     const [due, ever] = state;
-    if (f === "enqueue") return [[state.map((some) => sorted([...some, argument as number])), undefined]];
-    if (f === "drain") return subsetsOf(ever).map((again) => [[[], ever], sorted([...due, ...again])]);
-    return [[state, null], ...ever.map((one) => [[due.filter((other) => other !== one), ever], one] as const)];
+    if (f === "enqueue") return [[[withOne(due, argument), sorted([...ever, argument as number])], undefined]];
+    // An element may come again any number of times, so the answer under test says which repeats to try.
+    const extra = Array.isArray(answer) ? due.reduce(withoutOne, answer) : undefined;
+    const repeats = extra === undefined ? subsetsOf(ever) : [extra.filter((one) => ever.includes(one))];
+    if (f === "drain") return repeats.map((again) => [[[], ever], again.reduce(withOne, due)]);
+    return [[state, null], ...ever.map((one) => [[withoutOne(due, one), ever], one] as const)];
   },
 };
 

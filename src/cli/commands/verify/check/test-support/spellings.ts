@@ -70,6 +70,9 @@ const errorFor = ({ f, answer }: Call, draw: Draw): string | undefined => {
   return f === "cas" && answer === false ? "precondition-failed" : undefined;
 };
 
+/** Errors that leave the outcome unknown, although some resemble an answer or a success. */
+const failures = ["timeout", "leader not found", "commit_unknown_result", "no result from leader: timed out", "210"];
+
 const codesOf = (
   calls: readonly Call[],
   draw: Draw,
@@ -98,7 +101,7 @@ const eventsOf = (calls: readonly Call[], draw: Draw, renumbers = false): readon
     const { argument, outcome, answer = argument } = call;
     const process = call.process + threads.size * (crashes.get(call.process) ?? 0);
     if (renumbers && isDense && outcome === "info") crashes.set(call.process, (crashes.get(call.process) ?? 0) + 1);
-    const error = outcome === "ok" ? errorFor(call, draw) : pick(draw, [undefined, "timeout", "leader not found"]);
+    const error = outcome === "ok" ? errorFor(call, draw) : pick(draw, [undefined, ...failures]);
     const type = outcome === "ok" && error !== undefined ? "fail" : outcome;
     return [
       { call, process, type: "invoke", value: argument, time: call.start },
@@ -152,7 +155,7 @@ const operationRecords =
     const records = calls.map((call) => {
       const error =
         call.outcome === "info"
-          ? pick(draw, [undefined, "timeout"])
+          ? pick(draw, [undefined, ...failures])
           : call.outcome === "ok"
             ? errorFor(call, draw)
             : undefined;
