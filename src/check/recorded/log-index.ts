@@ -20,6 +20,12 @@ export interface Position {
   readonly mayRewind: boolean;
 }
 
+/** A client's last acknowledged send. Its later ones must get higher offsets. */
+interface Floor {
+  readonly offset: bigint;
+  readonly operation: RecordedOperation;
+}
+
 const mayHaveHappened = ({ operation }: Observation): boolean => operation.outcome !== "fail";
 
 const ascending = (a: bigint, b: bigint): number => (a < b ? -1 : a > b ? 1 : 0);
@@ -76,21 +82,26 @@ export class LogIndex {
     return sends.length === 1 ? sends[0] : sends.find(({ record }) => record.offset === offset);
   }
 
-  /** Finds a client whose acknowledged sends are not in the log in their order. */
+  /**
+   * Finds a client whose sends are not in the log in their order. A send without an answer may arrive late, but not
+   * before those that were acknowledged earlier.
+   */
   reordered(): LogViolation | undefined {
-    const lastOf = new Map<number, { readonly offset: bigint; readonly operation: RecordedOperation }>();
+    const lastOf = new Map<number, Floor>();
+    const floors = new Map<Observation, Floor>();
     for (const send of this.#sends) {
       const { operation } = send;
       const offset = operation.outcome === "ok" ? this.#offsetOf(send) : undefined;
-      if (offset === undefined) continue;
       const last = lastOf.get(operation.process);
-      lastOf.set(operation.process, { offset, operation });
-      if (last === undefined || last.offset < offset) continue;
+      if (offset !== undefined) lastOf.set(operation.process, { offset, operation });
+      if (last === undefined) continue;
       if (last.operation !== operation && last.operation.returnEvent! > operation.invokeEvent) continue;
-      const what = `a send of process ${operation.process} got offset ${offset} after its last one got ${last.offset}`;
-      return this.violation(what, last.operation, operation);
+      if (offset === undefined) floors.set(send, last);
+      else if (last.offset >= offset) return this.#outOfOrder(operation, offset, last);
     }
-    return undefined;
+    let violation: LogViolation | undefined;
+    for (const value of this.#sendsOf.keys()) violation ??= this.#unexplained(value, floors);
+    return violation;
   }
 
   /** Finds a lost write: an acknowledged record that no poll returned, although a later offset was polled. */
@@ -138,6 +149,31 @@ export class LogIndex {
 
   violation(what: string, ...operations: readonly RecordedOperation[]): LogViolation {
     return { sentence: `in log ${this.#key} ${what}`, key: this.#key, operations: [...new Set(operations)] };
+  }
+
+  #outOfOrder(operation: RecordedOperation, offset: bigint, last: Floor): LogViolation {
+    const what = `a send of process ${operation.process} got offset ${offset} after its last one got ${last.offset}`;
+    return this.violation(what, last.operation, operation);
+  }
+
+  /** Each record whose offset no acknowledgement names needs a send of its own, early enough in time and in the log. */
+  #unexplained(value: string, floors: ReadonlyMap<Observation, Floor>): LogViolation | undefined {
+    const all = this.#sendsOf.get(value)!;
+    const sends = all.filter(({ record }) => record.offset === undefined);
+    if (sends.length === 0) return undefined;
+    const named = new Set(all.map(({ record }) => record.offset));
+    const polls = (this.#byValue.get(value) ?? []).filter(({ record }) => !named.has(record.offset));
+    polls.sort((a, b) => a.operation.returnEvent! - b.operation.returnEvent!);
+    for (const [at, { operation }] of polls.entries()) {
+      const sender = sends[at]!.operation;
+      if (sender.invokeEvent > operation.returnEvent!)
+        return this.violation(`a poll shows ${value} before it was sent`, operation, sender);
+    }
+    const floorOf = (send: Observation): bigint => floors.get(send)?.offset ?? -1n;
+    sends.sort((a, b) => ascending(floorOf(a), floorOf(b)));
+    const offsets = polls.map(({ record }) => record.offset!).sort(ascending);
+    const at = offsets.findIndex((offset, at) => floors.has(sends[at]!) && offset <= floorOf(sends[at]!));
+    return at < 0 ? undefined : this.#outOfOrder(sends[at]!.operation, offsets[at]!, floors.get(sends[at]!)!);
   }
 
   /** The offset of a send, from its acknowledgement or else from the polls. */
