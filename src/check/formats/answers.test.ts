@@ -57,6 +57,34 @@ describe("fields", () => {
     expect(verdictOf(lines)).toBe("holds");
   });
 
+  it("a misspelt end is not taken for a timeout", () => {
+    const lines = [put, { ...put, value: 2, start: 3, end: undefined, ende: 4 }, get({ output: 1 })];
+    expect(checked(lines).reason).toContain('may be in "ende"');
+  });
+
+  it("two different answers are refused", () => {
+    expect(() => verdictOf([put, get({ output: 1, result: 9 })])).toThrow(
+      /"output" and "result" hold different answers/,
+    );
+    expect(verdictOf([put, get({ output: 1, result: "ok" })])).toBe("holds");
+  });
+
+  it("a key that is both a number and a text is noted", () => {
+    expect(readHistory(textOf([{ ...put, key: 1 }, get({ key: "1", output: null })])).notes).toEqual([
+      'the number 1 and the text "1" are different keys',
+    ]);
+  });
+
+  it("a write with success: false is listed as an error with an unknown outcome", () => {
+    expect(errorCountsOf(readHistory(textOf([{ ...put, success: false }])))).toEqual([
+      { function: "put", text: "ok: false", outcome: "unknown", count: 1 },
+    ]);
+  });
+
+  it("one call of a lock shows nothing", () => {
+    expect(verdictOf(call(0, "acquire", null))).toBe("unknown");
+  });
+
   it("numeric functions need names", () => {
     const lines = [{ ...put, op: 1 }, get({ op: 0, output: 2 })];
     expect(() => verdictOf(lines)).toThrow(/found 1: name each code, such as --functions/);
@@ -236,6 +264,7 @@ describe("errors", () => {
     );
     expect(verdicts).toEqual(["violated", "violated", "holds"]);
     expect(verdictOf([call(0, "enqueue", 1), failed(0, "dequeue", null, "empty")])).toBe("violated");
+    expect(verdictOf([call(0, "enqueue", 1), call(0, "dequeue", null, "empty", { type: "fail" })])).toBe("violated");
   });
 
   it("are counted by function and text, with the outcomes", () => {

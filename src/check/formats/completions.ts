@@ -1,8 +1,9 @@
+import { equalContent } from "../content-equality.ts";
 import { type ErrorMeaning, errorTextOf, meaningOf } from "./error-texts.ts";
 import { flagOf } from "./flags.ts";
 import { isQuery, isRead, isTake, standardName } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
-import { isMap, type RecordFields } from "./record-fields.ts";
+import { type Fields, isMap, type RecordFields, type Vocabulary } from "./record-fields.ts";
 import type { SourceText } from "./source-text.ts";
 
 /** How a call ended, and with what value. */
@@ -76,6 +77,29 @@ export const withError = (name: string, stated: Stated | undefined, value: unkno
   return { type: stated ?? "info", value, error };
 };
 
+/** Some recorders put the error of a query in its value, as in `:fail :dequeue :empty`. */
+export const errorInValue = (name: string, type: string, value: unknown): string | undefined =>
+  (type === "fail" || type === "info") && isQuery(name) && typeof value === "string" && meaningOf(value) !== undefined
+    ? value
+    : undefined;
+
+/** Throws if two synonyms of `output` hold different answers. A word for an outcome is not an answer. */
+export const assertOneAnswer = (source: SourceText, vocabulary: Vocabulary, fields: Fields, offset: number): void => {
+  const [first, ...others] = Object.keys(fields).filter(
+    (name) =>
+      vocabulary.fieldOf(name) === "output" &&
+      !isZero(fields[name]) &&
+      !isMap(fields[name]) &&
+      !isOutcome(fields[name]),
+  );
+  const rival = others.find((name) => !equalContent(fields[name], fields[first!]));
+  if (rival !== undefined)
+    throw source.error(
+      `"${first}" and "${rival}" hold different answers: rename the one that is not the answer`,
+      offset,
+    );
+};
+
 interface Status {
   readonly stated?: Stated;
   readonly error?: string;
@@ -102,7 +126,7 @@ const withoutSuccess = (name: string, value: unknown): Completion => {
   if (isAttempt(name) || (lookups.has(standardName(name)) && value !== true)) {
     return { type: "refused", value: null, doubt: "ok: false may mean that it was refused, or that the call failed" };
   }
-  if (!isRead(name) && !isTake(name)) return { type: "info", value };
+  if (!isRead(name) && !isTake(name)) return { type: "info", value, error: "ok: false" };
   const doubt = "ok: false may mean that nothing was found, or that the call failed";
   return isZero(value) ? { type: "ok", value: null, isAbsent: true, doubt } : { type: "ok", value, doubt };
 };

@@ -1,5 +1,5 @@
 import { counted } from "../../model/text/numbers.ts";
-import { withError } from "./completions.ts";
+import { errorInValue, withError } from "./completions.ts";
 import { ednValues } from "./edn-reader.ts";
 import { errorTextOf } from "./error-texts.ts";
 import type { HistoryEvent } from "./history-event.ts";
@@ -63,7 +63,7 @@ export const readJepsenLog = (source: SourceText, reading: Reading): readonly Hi
       const type = word as "invoke" | "ok" | "fail" | "info";
       const name = reading.functionOf(source, recorded, offset);
       const { value, rest } = columnsOf(source, values, offset + found.index + whole.length, offset + line.length);
-      const error = errorTextOf(plainError(rest));
+      const error = errorTextOf(plainError(rest)) ?? errorInValue(name ?? "txn", type, value);
       if (type === "invoke" && error !== undefined) reading.countUnread(["the text after the value"]);
       events.push({
         client: /^\d+$/.test(process) ? Number(process) : process.replace(/^:|"/g, ""),

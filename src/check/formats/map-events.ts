@@ -1,5 +1,5 @@
 import { equalContent } from "../content-equality.ts";
-import { completionOf, isStatus, isZero, usesExistence } from "./completions.ts";
+import { assertOneAnswer, completionOf, errorInValue, isStatus, isZero, usesExistence } from "./completions.ts";
 import { flagOf } from "./flags.ts";
 import type { Form } from "./form-scanner.ts";
 import { isQuery } from "./function-names.ts";
@@ -103,6 +103,8 @@ class EventReader {
     if (output !== undefined && event.value === output) event.isOutput = true;
     if (output === undefined && value === undefined) event.hasNoValue = true;
     if (input !== undefined && input !== null) event.echo = input;
+    if (record.unread !== undefined) assertOneAnswer(this.#source, eventFields, fields, event.offset);
+    record.error ??= errorInValue(name, event.type, event.value);
     if (!hasDetails(record)) return;
     // The type has already said how the call ended, so a status in unknown words need not stop the check.
     for (const field of ["status", "success"] as const) {

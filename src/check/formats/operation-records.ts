@@ -1,5 +1,5 @@
 import { equalContent } from "../content-equality.ts";
-import { type Completion, completionOf, isOutcome, isZero, usesExistence } from "./completions.ts";
+import { assertOneAnswer, type Completion, completionOf, isOutcome, isZero, usesExistence } from "./completions.ts";
 import { etcdRequest } from "./etcd-requests.ts";
 import { flagOf } from "./flags.ts";
 import type { Form } from "./form-scanner.ts";
@@ -54,6 +54,7 @@ const assertOneUnit = (source: SourceText, fields: Fields, offset: number): void
 const recordOf = (source: SourceText, form: Form, reading: Reading): RecordFields => {
   const fields = fieldsOf(source, form);
   const record = etcdRequest(source, fields, form.offset) ?? operationFields.read(fields);
+  if (record.unread !== undefined) assertOneAnswer(source, operationFields, fields, form.offset);
   // Some recorders put the function in `type`.
   if (record.f === undefined && record.type !== undefined && !isOutcome(record.type)) {
     record.f = record.type;

@@ -20,6 +20,12 @@ export class CallNotes {
   }
 }
 
+const mixedKeysNote = (operations: readonly RecordedOperation[]): readonly string[] => {
+  const keys = new Set(operations.map(({ key }) => key));
+  const mixed = [...keys].find((key) => typeof key === "number" && keys.has(`${key}`));
+  return mixed === undefined ? [] : [`the number ${mixed} and the text "${mixed}" are different keys`];
+};
+
 /** Says where a value was assumed or left out, or where a record can be read in two ways. */
 export const readingNotes = (operations: readonly RecordedOperation[]): readonly string[] => {
   const notes = new CallNotes();
@@ -35,5 +41,5 @@ export const readingNotes = (operations: readonly RecordedOperation[]): readonly
       notes.add(operation, "the call did not succeed, so the values of its reads are not checked");
     }
   }
-  return notes.sentences;
+  return [...notes.sentences, ...mixedKeysNote(operations)];
 };

@@ -71,6 +71,10 @@ export const lockModel: HistoryModel<unknown, LockInput, boolean> = {
     acquire: (call) => ({ input: { kind: "acquire", owner: ownerOf(call) }, output: acquired(call) }),
     release: (call) => ({ input: { kind: "release", owner: ownerOf(call) }, output: succeeded(call) }),
   },
+  whyUndecided: (operations, initial) =>
+    initial === undefined && operations.filter(({ outcome }) => outcome === "ok" || outcome === "refused").length < 2
+      ? "there are no calls to compare: record at least two of one lock"
+      : undefined,
   specification: (initial = null) => {
     if (initial === null || typeof initial === "string" || typeof initial === "number") return lock(initial) as never;
     throw new InitialValueError("lock", "the owner that holds it, or null", initial);

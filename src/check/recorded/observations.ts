@@ -59,6 +59,21 @@ const misplacedAnswers = (
   return `the answers may be in ${listed(names)}, which was not read: record each answer as "value" or "output", also if it is null`;
 };
 
+/** Detects calls that were taken for timeouts, but whose end may be in a field that was not read. */
+const misplacedEnds = ({ format, operations }: RecordedHistory): string | undefined => {
+  const names = operations
+    .filter(({ outcome, error }) => format === "operations" && outcome === "info" && error === undefined)
+    .flatMap(({ unread = [] }) =>
+      unread.filter((name) => /^(?:t_?)?(?:end|finish|return|complet|stop|done)/i.test(name)),
+    );
+  const suspects = new Set(names);
+  for (const one of suspects.size === 0 ? [] : operations.filter(isAnswered))
+    for (const name of one.unread ?? []) suspects.delete(name);
+  return suspects.size === 0
+    ? undefined
+    : `the end of a call may be in ${listed(suspects)}, which was not read: record it as "end"`;
+};
+
 const isUncertain = ({ outcome, doubt }: RecordedOperation): boolean => outcome === "info" || doubt !== undefined;
 
 /** Whether no update was answered, and no answer depends on an indeterminate one. */
@@ -89,6 +104,8 @@ export const ifObserved = (
   const misplaced = misplacedAnswers(history, roles, verdict.verdict === "violated");
   if (misplaced !== undefined) return undecided(misplaced);
   if (verdict.verdict === "violated") return verdict;
+  const unended = misplacedEnds(history);
+  if (unended !== undefined) return undecided(unended);
   if (!roles.isObserved) return undecided("never exercised: no call that shows the state has a definite answer");
   return hasNoEffect(history, roles, check)
     ? undecided("never exercised: no update is known to have taken effect")

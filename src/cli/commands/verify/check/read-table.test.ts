@@ -68,3 +68,9 @@ it("says so if different cells are read as the same value", () => {
   expect(notesOf("1.1")).toEqual([expect.stringContaining("the cells 1.10 and 1.1 are read as the same value")]);
   expect(notesOf("1.10")).toEqual([]);
 });
+
+it("does not let two stray quotes hide a row", () => {
+  const text = `${header},note\n0,get,a,,1,1,2,"a\n0,get,a,,9,3,4,b"`;
+  expect(() => read(text.replaceAll(",", "\t"))).toThrow(/line 2.*a cell that contains other rows/);
+  expect(read(text).notes).toEqual(["quotes join several lines into one cell in 1 row, first in history.csv, line 2"]);
+});

@@ -81,6 +81,21 @@ const hasPadding = (text: string, { offset, delimiter }: Header): boolean =>
     text.slice(offset).replace(/"[^"]*"/g, '""'),
   );
 
+/** Two stray quotes turn the rows between them into one cell. Between tabs, that is far more likely than real quoting. */
+const spanningNotes = (source: SourceText, rows: readonly TableRow[], delimiter: string): readonly string[] => {
+  const spanning = rows.filter(({ cells }) => cells.some((cell) => cell?.includes(delimiter) && /[\r\n]/.test(cell)));
+  const [first] = spanning;
+  if (first === undefined) return [];
+  if (delimiter === "\t")
+    throw source.error(
+      "a quote begins a cell that contains other rows: remove it, or quote the cell and double it",
+      first.offset,
+    );
+  return [
+    `quotes join several lines into one cell in ${counted(spanning.length, "row")}, first in ${source.place(first.offset)}`,
+  ];
+};
+
 /**
  * Parses a file if it is a table, which is recognized by its header. Any other file is returned as it is, unless
  * `format` says that it must be a table.
@@ -102,12 +117,14 @@ export const withTable = (
     if (format === undefined && !/\.[ct]sv(?:\.gz)?$/i.test(file.name)) return file;
     throw source.expected("a header such as client,op,key,value,start,end or process,type,f,value", 0);
   }
-  const { records, notes } = recordsOfTable(source, rowsOf(source, header), functions);
+  const rows = rowsOf(source, header);
+  const spanning = spanningNotes(source, rows, header.delimiter);
+  const { records, notes } = recordsOfTable(source, rows, functions);
   const above = header.skipped === 0 ? [] : [`${counted(header.skipped, "line")} above the header skipped`];
   const padding = hasPadding(source.text, header) ? ["spaces around cells are removed: quote a cell to keep them"] : [];
   return {
     ...file,
     table: header.delimiter === "\t" ? "tsv" : "csv",
-    parsed: { records, notes: [...above, ...padding, ...notes] },
+    parsed: { records, notes: [...above, ...padding, ...spanning, ...notes] },
   };
 };
