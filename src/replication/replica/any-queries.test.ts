@@ -73,6 +73,8 @@ class Run {
   readonly pending = new Map<number, Pending>();
   readonly slow = new Set<number>();
   readonly writes: string[] = [];
+  /** For each answer or part, whether the state machine saw its query for the first time. */
+  readonly served: ("new" | "open")[] = [];
   readonly #hasLeft = new Set<number>();
   #work = 0;
   #last = 0;
@@ -88,6 +90,7 @@ class Run {
   #onResult(id: number, number: number, result: Result, isLast: boolean): void {
     const one = this.pending.get(id)!;
     const { query, heldAtMs } = one;
+    this.served.push(number === 0 && heldAtMs === null ? "new" : "open");
     if (number === 0) one.result = query.kind === "read" || hasNews(this.writes, query) ? this.writes.length : null;
     const parts = query.kind === "read" ? query.parts : 1;
     ensureEqual([number, result, isLast], [one.parts++, one.result, one.parts === parts], "a part");
@@ -116,6 +119,7 @@ class Run {
     this.#work = 0;
     act();
     this.log.node.machine.settle();
+    ensureEqual(this.log.reads, [], "requests for a read index without a query");
     ensure(this.#work <= stepWorkMax + 2 * sliceWork, "a step does bounded work");
     for (const [client, reply] of this.log.take<[number, ToClient<unknown, Result>]>("reply"))
       this.#onReply(client, reply);
@@ -242,6 +246,27 @@ it("a client has eight answers in parts at a time, and its further queries wait 
   const started = [...run.pending.values()].map(({ parts }) => parts);
   expect(started).toEqual([...new Array(streamsMax).fill(1), 0, 0, 0, 0, 1]);
   run.pass(0);
+});
+
+it("a client's new and open queries alternate, so neither kind starves the other", () => {
+  forSeeds(20, (draw) => {
+    const run = new Run();
+    const [open, fresh] = [draw.between("open", 1, streamsMax - 1), draw.between("new", 1, 12)];
+    for (let count = 0; count < open; count++)
+      run.ask(1, [draw.pick<Query>("query", [read(2), { kind: "watch", key: "a", after: 0 }])]);
+    run.keepUp(1, false);
+    run.write("a");
+    run.pass(0);
+    for (let count = 0; count < fresh; count++) run.ask(1, [read(1)]);
+    run.served.length = 0;
+    run.keepUp(1, true);
+    const contested = run.served.slice(0, 2 * Math.min(open, fresh));
+    ensureEqual(run.served.length, open + fresh, "the number of answers");
+    ensure(
+      contested.every((kind, at) => kind !== contested[at - 1]),
+      "the kinds alternate while both wait",
+    );
+  });
 });
 
 it("a replica yields after a mebibyte of work, and goes on with the next step", () => {

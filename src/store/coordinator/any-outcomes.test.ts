@@ -109,6 +109,9 @@ class Run {
         callers.filter((caller) => caller === id).length <= 2,
         "a claim has one call for its lease and one for its lock",
       );
+    // Otherwise enough held leases would block every further claim.
+    for (const id of [...this.s.joining, ...this.s.backlog])
+      ensure(this.claims.get(id)?.isAcquired === false, "only a pending claim counts against the limit of joining");
     ensure(!revoked.includes(0), "only a granted lease is revoked");
     for (const claim of before)
       ensure(

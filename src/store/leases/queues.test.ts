@@ -47,10 +47,23 @@ const drawWrite = (draw: Draw): KeyValueOperation => {
   return all([...new Set(Array.from({ length: draw.pick("puts", [1, 1, 4, 12]) }, key))].map((one) => put(one)));
 };
 
+/** A read that the index serves, or one that differs from such a read in a single field. */
 const drawRead = (draw: Draw, revision: number): RangeRequest => {
-  const bound = () => draw.pick("bound", [0, draw.between("revision", 1, revision)]);
+  const past = () => draw.between("revision", 1, revision);
+  const bound = () => draw.pick("bound", [0, past()]);
   const sort = { by: "create", descending: draw.chance("descending", 0.5) } as const;
-  return { ...prefixKeys(draw.pick("queue", queues)), sort, createRevisionMin: bound(), createRevisionMax: bound() };
+  const queue = prefixKeys(draw.pick("queue", queues));
+  const served = { ...queue, sort, createRevisionMin: bound(), createRevisionMax: bound() };
+  if (draw.chance("served", 0.4)) return served;
+  const difference = draw.pick<Partial<RangeRequest>>("difference", [
+    { sort: { ...sort, by: draw.pick("order", ["key", "version", "mod", "value"] as const) } },
+    prefixKeys(draw.pick("prefix", ["_locks/", `${queue.key}4`])),
+    { end: draw.pick("end", [`${queue.key}3`, "\0"]) },
+    { revision: past() },
+    { modRevisionMin: past() },
+    { modRevisionMax: past() },
+  ]);
+  return { ...served, ...difference };
 };
 
 it("the index has exactly the keys of the queues, and a read through it equals one that sorts the queue", () => {
@@ -63,9 +76,11 @@ it("the index has exactly the keys of the queues, and a read through it equals o
         return queue === undefined ? [] : queue + sortable(createRevision) + name;
       });
       ensureEqual(keysIn(state.queues, "", null), rows.sort(), "the index");
-      const [request, limit] = [drawRead(draw, state.revision), draw.between("limit", 1, 3)];
-      const [sorted, first] = [read(request).entries, read({ ...request, limit })];
-      ensureEqual([first.entries, first.more], [sorted.slice(0, limit), sorted.length > limit], "a read");
+      for (let reads = 0; reads < 3; reads++) {
+        const [request, limit] = [drawRead(draw, state.revision), draw.between("limit", 1, 3)];
+        const [sorted, first] = [read(request).entries, read({ ...request, limit })];
+        ensureEqual([first.entries, first.more], [sorted.slice(0, limit), sorted.length > limit], "a read");
+      }
     }
   });
 });

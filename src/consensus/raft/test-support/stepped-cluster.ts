@@ -2,6 +2,7 @@ import { ensure, ensureEqual } from "../../../../test/support/for-seeds.ts";
 import { SteppedNode, stubPort } from "../../../../test/support/stepped-node.ts";
 import { type DiskImage, stack } from "../../../model/index.ts";
 import type { Draw } from "../../../simulate/index.ts";
+import { isJoint } from "../configuration.ts";
 import { raft } from "../raft.ts";
 import { type RaftOptions, type Settings, settingsOf } from "../raft-options.ts";
 import type { RaftIO, RaftState } from "../raft-state.ts";
@@ -84,7 +85,13 @@ export class SteppedCluster {
       },
       appended: (id: number) => answer(id, "appended"),
       readReady: (id: number) => answer(id, "readReady"),
-      membersChanged: (id: number) => answer(id, "membersChanged"),
+      membersChanged: (id: number, index: number) => {
+        const { commitIndex, configurations } = this.servers[self]!.s;
+        const latest = configurations.at(-1)!;
+        ensure(index >= latest.index && !isJoint(latest.configuration), "a reported change has reached its last step");
+        ensure(index <= commitIndex, "a reported change is committed");
+        answer(id, "membersChanged");
+      },
       refused: (id: number, reason: string, leader: number | null) => answer(id, `${reason}, ${leader}`),
       committed: (index: number, _term: number, command: string | null) => {
         this.#sizes.set(index, command?.length ?? 1);
