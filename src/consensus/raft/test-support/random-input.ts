@@ -146,6 +146,18 @@ const disturbNetwork = (cluster: SteppedCluster, draw: Draw, late: SteppedCluste
     cluster.deliver(late.at(-1 - draw.below("late message", Math.min(draw.pick("age", [6, 1_000]), late.length)))!);
 };
 
+/** A follower that is restoring a snapshot gets a read index so late that it has applied that index before. */
+const answerReadLate = (cluster: SteppedCluster): void => {
+  const server = cluster.servers.find(({ s }) => s.handover !== null && s.leader !== null);
+  if (server === undefined) return;
+  const { s, io } = server;
+  cluster.request(io.self, "read");
+  const asked = s.asked[0];
+  if (asked === undefined) return;
+  const reply = { term: s.currentTerm, incarnation: io.incarnation, serial: asked.serial, readIndex: s.lastApplied };
+  cluster.deliver({ from: asked.leader, to: io.self, message: { kind: "ReadIndexReply", ...reply } });
+};
+
 /** Feeds a cluster with random input. */
 export const disturb = (cluster: SteppedCluster, draw: Draw, steps: number): void => {
   const { inFlight, isolated, clock } = cluster;
@@ -174,6 +186,7 @@ export const disturb = (cluster: SteppedCluster, draw: Draw, steps: number): voi
     [14, () => cluster.fireNext(inFlight.length > 8 ? clock.nowMs : Number.MAX_VALUE)],
     [16, () => request(cluster, draw, mostlyLeader(), "propose")],
     [8, () => request(cluster, draw, any(), "read")],
+    [3, () => answerReadLate(cluster)],
     [draw.pick("transfers", [0, 1, 4]), () => request(cluster, draw, mostlyLeader(), "transferLeadership")],
     [draw.pick("changes", [0, 4]), () => request(cluster, draw, mostlyLeader(), "changeMembers")],
     [24, () => saveChunk(cluster, draw, mostlyLeader())],

@@ -72,6 +72,7 @@ export class SteppedCluster {
 
   #userOf(self: number) {
     let restored: string[] = [];
+    let isRestoring = false;
     this.#leaderships[self] = null;
     const answer = (id: number, text: string): void => {
       ensure(!this.answers.has(id) || text.startsWith("disk full"), "a request has one answer");
@@ -84,7 +85,10 @@ export class SteppedCluster {
         this.#leaderships[self] = `${role} ${leader} ${term}`;
       },
       appended: (id: number) => answer(id, "appended"),
-      readReady: (id: number) => answer(id, "readReady"),
+      readReady: (id: number) => {
+        ensure(!isRestoring, "no read is answered while a snapshot is restored");
+        answer(id, "readReady");
+      },
       membersChanged: (id: number, index: number) => {
         const { commitIndex, configurations } = this.servers[self]!.s;
         const latest = configurations.at(-1)!;
@@ -94,10 +98,12 @@ export class SteppedCluster {
       },
       refused: (id: number, reason: string, leader: number | null) => answer(id, `${reason}, ${leader}`),
       committed: (index: number, _term: number, command: string | null) => {
+        ensure(!isRestoring, "no entry is indicated while a snapshot is restored");
         this.#sizes.set(index, command?.length ?? 1);
         this.#applied.push(command?.length ?? 0);
       },
       restored: (index: number, number: number, chunk: string, isLast: boolean) => {
+        isRestoring = !isLast;
         restored = [...restored.slice(0, number), chunk];
         ensure(!isLast || this.snapshots.has(`${index}: ${restored}`), `server ${self} restores a saved snapshot`);
         this.exercised.add("restored");
