@@ -17,3 +17,9 @@ it("the estimate decides if it is more than four times off the limit, and the en
   expect([isTooLarge(estimated(3.99)), isTooLarge(estimated(4.01))]).toEqual([false, true]);
   expect(isAnswerTooLarge(estimated(4.01), answerBytesMax / 4)).toBe(false);
 });
+
+it("an estimate of exactly four times the limit still leaves the verdict to the encoding", () => {
+  const records = new Array(4_000).fill({ ["x".repeat(answerBytesMax / 1_024)]: null });
+  const missing = 4 * answerBytesMax - plainBytes([records, ""]);
+  expect([0, 1].map((more) => isTooLarge([records, "x".repeat(missing + more)]))).toEqual([false, true]);
+});

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { ensureEqual, forSeeds } from "../../../test/support/for-seeds.ts";
 import { runsOf } from "../../../test/support/scale.ts";
 import { seeded } from "../../model/index.ts";
 import { commandWorkMax, newMeter } from "../../replication/apply/work.ts";
@@ -76,4 +77,20 @@ it("the store answers all commands and queries like its reference model, also af
     "revoked",
     "too many leases",
   ]);
+});
+
+// Replicas of all releases must refuse the same commands, so the limit is exact.
+it("a command whose work equals its budget gets the same answer as without a limit", () => {
+  forSeeds(10, (draw) => {
+    const seen: Seen = { revision: 1, leases: [] };
+    const state = machine.init();
+    machine.enable!(state, coordinationFeature);
+    for (let index = 1; index <= 40; index++) {
+      const command = resolved(drawCommand(draw, `${index}`, ttlMs), seen);
+      const [copy, meter, turn] = [throughSnapshot(state), newMeter(), { index, place: 0, timeMs: 0 }];
+      const unlimited = machine.apply(copy, command, { ...turn, meter });
+      ensureEqual(machine.apply(state, command, { ...turn, meter: newMeter(meter.spent) }), unlimited, "the answer");
+      see(seen, unlimited);
+    }
+  });
 });

@@ -1,4 +1,4 @@
-// What no run can show: strangers, every way in which a message can be malformed, and the limits.
+// What no run can show: strangers, every way in which a message can be malformed, the limits and the options.
 import { expect, it } from "vitest";
 import { type ManualHost, manualHost } from "../../../../test/support/manual-host.ts";
 import { expectBoundedPending } from "../../../../test/support/pending-commands.ts";
@@ -58,4 +58,21 @@ it.each(messages)("a replica writes nothing when a $kind message arrives again",
 it("a replica that is cut off keeps each command once, up to the limit", () => {
   const host = replica();
   expectBoundedPending(host, () => (host.machine.at("")!.state as HotStuffSpec<number>["state"]).pending);
+});
+
+it.each([
+  ["a command arrives", "a"],
+  ["`idleMs` has passed", null],
+])("a leader without commands proposes nothing until %s", (_event, command) => {
+  const host = manualHost(hotStuffLog({ idleMs: 7 }), { self: 1, nodes: [0, 1, 2, 3] });
+  const proposed = (): readonly (string | null)[] => {
+    host.gate.advance(host.frames.at(-1)?.position ?? 0);
+    const sent = host.messages.map(({ body }) => body as HotStuffMessage<string>);
+    return sent.flatMap((m) => (m.kind === "proposal" ? [m.block.command] : []));
+  };
+  host.machine.boot();
+  expect(proposed()).toEqual([]);
+  if (command === null) host.machine.fire(host.armed.find(({ due }) => due === 7)!);
+  else host.machine.request("propose", [command]);
+  expect(proposed()).toEqual([command, command, command]);
 });
