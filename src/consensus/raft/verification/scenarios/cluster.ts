@@ -10,6 +10,7 @@ import type { RaftOptions } from "../../raft-options.ts";
 import { matchIndexIsTrue } from "../invariants/acknowledgements.ts";
 import { oneVote, raftProperties } from "../invariants/figure-3.ts";
 import { raftInvariants } from "../invariants/log-safety.ts";
+import { confirmationsAreTrue } from "../invariants/read-confirmations.ts";
 import type { RaftChanges } from "../known-bugs.ts";
 import { bareSessions } from "./bare-sessions.ts";
 import {
@@ -55,6 +56,7 @@ export const raftSafety = (): readonly AnyProperty[] => [
   ...raftProperties("log"),
   ...raftInvariants("log"),
   matchIndexIsTrue("log"),
+  confirmationsAreTrue("log"),
   oneVote("log"),
   linearizableRegister("LIN"),
 ];
