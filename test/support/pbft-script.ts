@@ -2,6 +2,7 @@ import type {
   Order,
   PreparedCertificate,
   ReplicaMessage,
+  Reply,
   Request,
   ViewChange,
 } from "../../src/consensus/pbft/messages.ts";
@@ -62,9 +63,11 @@ export class PbftScript {
   readonly disks: readonly DiskImage[] = correct.map(() => new Map());
   readonly #hosts: ManualHost[] = [];
   readonly #checkpointEvery: number;
+  readonly #clientsMax: number;
 
-  constructor(checkpointEvery = 100) {
+  constructor(checkpointEvery = 100, clientsMax = 10_000) {
     this.#checkpointEvery = checkpointEvery;
+    this.#clientsMax = clientsMax;
     for (const self of correct) this.restart(self);
   }
 
@@ -77,6 +80,7 @@ export class PbftScript {
       replicas,
       digestOf,
       checkpointEvery: this.#checkpointEvery,
+      clientsMax: this.#clientsMax,
       isTransferable: ({ proof }) => proof !== codes,
     });
     this.#hosts[self] = manualHost(stack(replica, { replicas: network("pbft") }), {
@@ -141,6 +145,17 @@ export class PbftScript {
     return this.inFlight
       .flatMap(({ to, body }) => (to === liar ? [body] : []))
       .filter((body): body is Extract<Body, { kind: Kind }> => body.kind === kind);
+  }
+
+  /** Removes the replies that each replica has sent so far, and returns them as "client:outcome". */
+  takeReplies(): string[][] {
+    return this.#hosts.map(({ answers }) =>
+      answers.splice(0).flatMap(({ name, args }) => {
+        if (name !== "reply") return [];
+        const { client, outcome } = (args[0] as Signed<Reply<unknown>>).body;
+        return `${client}:${outcome.kind}`;
+      }),
+    );
   }
 
   #step(node: number, action: (host: ManualHost) => unknown): void {

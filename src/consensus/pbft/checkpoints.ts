@@ -112,6 +112,23 @@ export const sendState = (s: PbftState, io: PbftIO, to: NodeId, sequence: number
   if (snapshot !== undefined) io.replicas.send(to, { kind: "state", sequence, snapshot: snapshot.content });
 };
 
+/**
+ * Updates the waiting requests after a state transfer, which skips the batches whose execution would have removed them.
+ * Drops those that may have been executed: a client that still needs a reply retries. The others need a new sequence
+ * number, unless a later batch has them.
+ */
+const releaseSkipped = ({ waiting, slots, replicated: { replies, forgotten } }: PbftState): void => {
+  const later = [...slots.values()].flatMap(({ order, batches }) =>
+    order === null ? [] : (batches.get(order.body.digest)?.batch ?? []),
+  );
+  const ordered = new Set(later.map(({ body }) => `${body.client}:${body.timestamp}`));
+  for (const [client, one] of waiting) {
+    const { timestamp } = one.request.body;
+    if (timestamp <= (replies.get(client)?.timestamp ?? forgotten)) waiting.delete(client);
+    else one.isProposed &&= ordered.has(`${client}:${timestamp}`);
+  }
+};
+
 /** Installs the state of the stable checkpoint. Its digest proves that it is correct, whichever replica sent it. */
 export const receiveState = (
   s: PbftState,
@@ -128,7 +145,6 @@ export const receiveState = (
   s.snapshots = [{ sequence, content }];
   forgetSlots(s);
   storeCheckpoint(s, io);
-  for (const [client, { request }] of s.waiting)
-    if ((s.replicated.replies.get(client)?.timestamp ?? -1) >= request.body.timestamp) s.waiting.delete(client);
+  releaseSkipped(s);
   io.note("takes over the state of checkpoint", sequence);
 };

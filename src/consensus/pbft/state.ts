@@ -108,7 +108,7 @@ export interface Waiting {
   readonly request: Signed<Request<unknown>>;
   /** In this view, f + 1 replicas have passed it on. */
   readonly isVouchedFor?: true;
-  /** The request has a sequence number in this view. */
+  /** The request has a sequence number in this view that this replica has yet to execute. */
   isProposed: boolean;
 }
 
@@ -143,7 +143,7 @@ export interface PbftState {
   idleReports: number;
   /** Whether the `newView` timer is running. */
   isTimingView: boolean;
-  /** By client, its latest request that is not executed. */
+  /** By client, its latest request that is not executed, or whose retry the reply cache can't answer. */
   waiting: Map<NodeId, Waiting>;
   /** By replica, the digests of requests that it passed on in this view and whose proof alone does not suffice. */
   vouched?: Map<NodeId, Set<string>>;

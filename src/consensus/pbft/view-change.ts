@@ -207,7 +207,8 @@ const orderAgain = (s: PbftState, io: PbftIO, settings: Settings, order: Signed<
   else {
     // Correct replicas have verified the requests: there is a certificate.
     known.isGenuine = true;
-    for (const { body } of known.batch) {
+    // An executed batch sends no further replies. A retry that the reply cache can't answer needs a new number.
+    for (const { body } of sequence > s.executed ? known.batch : []) {
       const waiting = s.waiting.get(body.client);
       if (waiting?.request.body.timestamp === body.timestamp) waiting.isProposed = true;
     }

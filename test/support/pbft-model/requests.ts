@@ -1,4 +1,5 @@
 // Which requests wait at a replica, and in which order a primary serves them.
+import type { Batch } from "../../../src/consensus/pbft/messages.ts";
 import { equal } from "../../../src/model/index.ts";
 import { simulatedDigest } from "../../../src/textbook/byzantine/simulated-digest.ts";
 import { type Context, executedIn, hasFired, hasInstalledState, isPrimary, isSentToAll, sentIn } from "./rule.ts";
@@ -11,6 +12,12 @@ export interface Queued {
   /** `again`: the start of this view may have ordered it. */
   ordered: "no" | "again" | "yes";
 }
+
+/** The requests that the current view orders above a sequence number. */
+const orderedAbove = ({ s }: Step, sequence: number): Batch<unknown> =>
+  [...s.slots.values()].flatMap((slot) =>
+    slot.order === null || slot.sequence <= sequence ? [] : (slot.batches.get(slot.order.body.digest)?.batch ?? []),
+  );
 
 export class Requests {
   /** Oldest first. */
@@ -38,6 +45,7 @@ export class Requests {
     if (input.kind === "restart") this.queue = [];
     if (input.kind === "restart" || hasEnteredView) this.#vouched.clear();
     if (hasEnteredView) this.#enterView(step);
+    if (hasInstalledState(step)) this.#installState(step);
     this.#checkProposals(step);
     this.#dropExecuted(step);
     const actual = [...s.waiting.values()].map(({ request }) => request);
@@ -98,9 +106,7 @@ export class Requests {
   #enterView(step: Step): void {
     const { s, after } = step;
     const { config, must } = this.#context;
-    const again = s.newView!.body.orders.flatMap(
-      ({ body }) => s.slots.get(body.sequence)?.batches.get(body.digest)?.batch ?? [],
-    );
+    const again = orderedAbove(step, after.executed);
     const isAgain = ({ body }: SignedRequest): boolean =>
       executedIn(step).length > 0 || again.some((one) => equal(one.body, body));
     this.queue = this.queue
@@ -113,13 +119,27 @@ export class Requests {
       );
   }
 
+  /** A request that the checkpoint does not cover is due again, unless a later batch has it. */
+  #installState(step: Step): void {
+    const { replies, forgotten } = this.#context.environment.history[step.before.stable]!.content;
+    const later = orderedAbove(step, step.before.stable);
+    const proposed = sentIn(step, "pre-prepare").flatMap(({ batch }) => batch);
+    this.queue = this.queue.filter(
+      ({ request: { body } }) => body.timestamp > (replies.get(body.client)?.timestamp ?? forgotten),
+    );
+    for (const queued of this.queue) {
+      const { client, timestamp } = queued.request.body;
+      const isIn = (batch: Batch<unknown>): boolean =>
+        batch.some(({ body }) => body.client === client && body.timestamp === timestamp);
+      if (queued.ordered === "no") continue;
+      if (!isIn(later)) queued.ordered = executedIn(step).length > 0 ? "again" : "no";
+      else if (isIn(proposed)) queued.ordered = "again";
+    }
+  }
+
   #dropExecuted(step: Step): void {
     const { history } = this.#context.environment;
-    const installed = hasInstalledState(step) ? [...history[step.before.stable]!.content.replies] : [];
-    const done = [
-      ...installed.map(([client, { timestamp }]) => ({ client, timestamp })),
-      ...executedIn(step).flatMap((sequence) => history[sequence]!.batch.map(({ body }) => body)),
-    ];
+    const done = executedIn(step).flatMap((sequence) => history[sequence]!.batch.map(({ body }) => body));
     this.queue = this.queue.filter(
       ({ request: { body } }) =>
         !done.some(({ client, timestamp }) => client === body.client && timestamp >= body.timestamp),
