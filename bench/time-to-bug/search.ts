@@ -36,7 +36,8 @@ const withDefaults = (lab: Lab, { id, scenario: name, rules, model = {}, paramet
 /** The properties that a bug's settings violate even without it. They count only if the bug is listed for them. */
 const violatedAnyway = (lab: Lab, bug: Bug): ReadonlySet<string> => {
   if (bug.model === undefined && bug.parameters === undefined) return new Set();
-  const options = { ...labRunOptions, runs: 40, shrinkRunsMax: 0 };
+  const untilMs = processorMs() + 2_000;
+  const options = { ...labRunOptions, runs: 40, shrinkRunsMax: 0, expired: () => processorMs() > untilMs };
   const { verdicts } = lab.runCampaign(withDefaults(lab, { ...bug, rules: {} }), options);
   const violated = verdicts.filter(({ verdict }) => verdict === "violated").map(({ property }) => property);
   return new Set(violated.filter((property) => !bug.violates.includes(property)));
