@@ -24,6 +24,11 @@ export class Dice {
     return from[this.below(from.length)]!;
   }
 
+  shuffled<T>(items: readonly T[]): readonly T[] {
+    const left = [...items];
+    return items.map(() => left.splice(this.below(left.length), 1)[0]!);
+  }
+
   /** Picks from a list that is sorted by age, and prefers its last items. Undefined if it is empty. */
   recent<T>(from: readonly T[]): T | undefined {
     const span = this.chance(0.5) ? Math.min(3, from.length) : from.length;

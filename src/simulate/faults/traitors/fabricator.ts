@@ -6,6 +6,7 @@ import { consistentWith, forge, type Substitution } from "./forgery.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { placesOf } from "./message-parts.ts";
 import type { Means } from "./mutations.ts";
+import { nearMisses, type Sweep } from "./near-misses.ts";
 
 /** A message and its receiver. */
 export interface Addressed extends Word {
@@ -31,9 +32,14 @@ const stances: readonly Stance[] = [
   "habit",
 ];
 
+/** What it does first with a message of a new shape, whatever its stance. */
+const sweeps: readonly (Sweep | null)[] = [null, null, "lists", "lists", "lists", "values"];
+
 /** Limits of one traitor in one run. They keep its lies from multiplying with the answers that they provoke. */
 const liesOfKindMax = 120;
 const liesMax = 500;
+const nearMissesMax = 400;
+const nearMissesOfMessageMax = 24;
 const heldMax = 32;
 const substitutionsMax = 8;
 const variantsMax = 16;
@@ -73,7 +79,9 @@ export class Fabricator {
   readonly #tactics = new Map<string, number>();
   readonly #occasions = new Map<string, number>();
   readonly #lies = new Map<number, number>();
+  readonly #swept = new Set<string>();
   #liesLeft = liesMax;
+  #nearMissesLeft = nearMissesMax;
   #held: readonly Held[] = [];
   #steps = 0;
 
@@ -92,7 +100,7 @@ export class Fabricator {
       const said = this.#distort(broadcast).map((message) => this.#keepUpLies(message));
       // One sender's repetitions must not add up to a quorum.
       const repeats = this.#tactic(`repeat ${kindOf(broadcast[0]!)}`, 6) === 5;
-      return repeats ? [...said, ...this.#spend(broadcast[0]!, [...said, ...said])] : said;
+      return this.#sweep(broadcast, repeats ? [...said, ...this.#spend(broadcast[0]!, [...said, ...said])] : said);
     });
   }
 
@@ -114,6 +122,32 @@ export class Fabricator {
     const silentAfter =
       silentAfterSteps[this.#tactic("silence", 5 * silentAfterSteps.length) - 4 * silentAfterSteps.length];
     return silentAfter !== undefined && this.#steps >= silentAfter;
+  }
+
+  /** For the first broadcast of each shape, sends near misses ahead of `said`, which its stance has made of it. */
+  #sweep(broadcast: readonly Addressed[], said: readonly Addressed[]): readonly Addressed[] {
+    const word = broadcast[0]!;
+    const sweep = sweeps[this.#tactic("sweep", sweeps.length)];
+    if (sweep == null || this.#nearMissesLeft <= 0) return said;
+    // A list that is no longer empty adds places, and with them checks that no earlier message has reached.
+    const shape = `sweep ${kindOf(word)} ${placesOf(word.body).length}`;
+    if (this.#swept.has(shape)) return said;
+    this.#swept.add(shape);
+    const dice = this.#occasion(shape, 0.9, true);
+    if (dice === null) return said;
+    const bodies = nearMisses(word.body, sweep, this.#meansOf(dice));
+    // The first lie that a receiver accepts may hide the others, so each receiver gets them in another order.
+    const lies = broadcast
+      .flatMap((message) =>
+        dice
+          .shuffled(bodies)
+          .slice(0, nearMissesOfMessageMax)
+          .map((body) => ({ ...message, body })),
+      )
+      .slice(0, this.#nearMissesLeft);
+    if (lies.length === 0) return said;
+    this.#nearMissesLeft -= lies.length;
+    return [...lies, ...(dice.chance(0.7) && this.#hold(said, 1 << dice.below(4)) ? [] : said)];
   }
 
   #distort(broadcast: readonly Addressed[]): readonly Addressed[] {

@@ -72,16 +72,15 @@ const drawPart = (message: unknown, { dice }: Means): Part => {
   return part;
 };
 
-const forgeOnce = (message: unknown, means: Means): Forgery => {
+/** The message of `place` with another value there. At most `levelsMax` enclosing values are made to fit. */
+export const forgeAt = (place: Part, other: unknown, means: Means, levelsMax = Infinity): Forgery => {
   const { dice } = means;
-  let part = drawPart(message, means);
-  let value = mutated(part, means);
-  if (value === part.value) return { body: message, substitutions: [] };
+  let [part, value] = [place, other];
   const substitutions = [...differences(part.name, part.value, value)];
   const fallback = dice.pick<Fallback>(["claim", "fake"]);
   const fallbackElsewhere = dice.pick<Fallback>(["keep", "keep", fallback]);
   // How far up the rest is made to fit. A lie that fits only in part tests the checks that compare two fields.
-  let levels = dice.pick([0, 1, 2, 3, Infinity, Infinity, Infinity]);
+  let levels = Math.min(levelsMax, dice.pick([0, 1, 2, 3, Infinity, Infinity, Infinity]));
   for (let parent = part.parent; parent !== null; part = parent, parent = part.parent) {
     if (typeof value === "object") substitutions.push({ name: "", from: digestOf(part.value), to: digestOf(value) });
     const [{ index }, replacement, fits] = [part, value, levels-- > 0];
@@ -92,6 +91,12 @@ const forgeOnce = (message: unknown, means: Means): Forgery => {
     value = sealed(parent.value, changed, fallback, means);
   }
   return { body: value, substitutions };
+};
+
+const forgeOnce = (message: unknown, means: Means): Forgery => {
+  const part = drawPart(message, means);
+  const value = mutated(part, means);
+  return value === part.value ? { body: message, substitutions: [] } : forgeAt(part, value, means);
 };
 
 const attemptsMax = 6;
