@@ -2,6 +2,7 @@ import type { IO, Module } from "../../../model/index.ts";
 import type { Coordinator } from "../../coordinator/coordinator-port.ts";
 import type { StoreService } from "../../coordinator/coordinator-state.ts";
 import { fenceOf } from "../../coordinator/locks.ts";
+import { oldestIn, requestsAround } from "./boundaries.ts";
 import type { Asked, Followed, Journal } from "./journal.ts";
 import { resolved, type Seen, see } from "./requests.ts";
 
@@ -17,7 +18,13 @@ type Spec = {
     };
   };
   uses: { coordinator: Coordinator; store: StoreService };
-  state: { lastId: number; readonly seen: Seen; readonly journal: Journal };
+  state: {
+    lastId: number;
+    /** The latest edge of the history that it has probed. */
+    probed: number;
+    readonly seen: Seen;
+    readonly journal: Journal;
+  };
   timers: { release: [id: number] };
 };
 
@@ -34,17 +41,34 @@ const ask = (s: Spec["state"], io: IO<Spec>, asked: Asked): number => {
   return id;
 };
 
+/** How long the watches at the edge of the history last. Only their first events are of interest. */
+const probeMs = 150;
+
+const probeEdge = (s: Spec["state"], io: IO<Spec>, oldest: number): void => {
+  if (oldest <= s.probed) return;
+  s.probed = oldest;
+  for (const asked of requestsAround(oldest)) {
+    const id = ask(s, io, asked);
+    if (asked.kind === "watch") io.timers.release.set(probeMs, id);
+  }
+};
+
 const receive = (s: Spec["state"], io: IO<Spec>, id: number, record: Followed): void => {
   s.journal.push([id, record]);
   see(s.seen, record);
   io.up.receives(id, record);
+  const [, asked] = s.journal.find(([other]) => other === id)!;
+  probeEdge(s, io, oldestIn(asked as Asked, record));
 };
 
-/** A client that makes requests of every kind, several at a time, and keeps a journal of them. */
+/**
+ * A client that makes requests of every kind, several at a time, and keeps a journal of them. When it learns of a
+ * compaction, it also reads and watches around the compacted revision.
+ */
 export const anyRequestClient: Module<Spec> = {
   name: "client that makes any request",
   source: "the contract",
-  init: () => ({ lastId: 0, seen: { revision: 1, leases: [] }, journal: [] }),
+  init: () => ({ lastId: 0, probed: 1, seen: { revision: 1, leases: [] }, journal: [] }),
   upon: {
     request: {
       ask(s, io, drawn, keepMs) {

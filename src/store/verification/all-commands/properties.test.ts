@@ -1,6 +1,9 @@
 import { expect, it } from "vitest";
+import { wrappedMachine } from "../../../replication/wrapped-machine.ts";
 import { prepare, runOnce, searchedSource } from "../../../simulate/index.ts";
+import type { KeyValueState } from "../../kv/key-value-state.ts";
 import type { KeyValueOperation } from "../../kv/key-value-types.ts";
+import type { StoreResult } from "../../leases/coordination-types.ts";
 import type { CoordinationRules } from "../coordination/cluster.ts";
 import { mistaking } from "../known-bugs.ts";
 import { storeScenario } from "./store.scenario.ts";
@@ -20,9 +23,22 @@ const withoutInnerLeases = (command: KeyValueOperation): KeyValueOperation =>
     ? { ...command, success: command.success.map((each) => (each.kind === "put" ? { ...each, lease: 0 } : each)) }
     : command;
 
+/** Loses the deletions at the oldest revision that a compaction has left, as etcd-io/etcd#18089 did. */
+const losesCompactedDeletion: NonNullable<CoordinationRules["machine"]> = (machine) =>
+  wrappedMachine(machine, {
+    query(state, query) {
+      const result = machine.query(state, query) as StoreResult;
+      if (result.kind !== "changes") return result as never;
+      const compacted = (state as KeyValueState).coordination?.compacted;
+      const events = result.events.filter(({ entry, revision }) => entry !== null || revision !== compacted);
+      return { ...result, events } as never;
+    },
+  });
+
 it.each<[string, Partial<CoordinationRules>, string]>([
   ["a transaction that ignores the lease of a put", { machine: mistaking(withoutInnerLeases) }, "STORE1"],
   ["a watch that skips a revision", { resumesAfter: (until) => until + 1 }, "STORE3"],
+  ["a watch that misses a deletion at the compacted revision", { machine: losesCompactedDeletion }, "STORE3"],
   ["a waiter that does not reread the queue", { rereadsQueue: () => false }, "STORE4"],
   ["a holder that counts its lease from the answer", { renewedAt: (_sentMs, answeredMs) => answeredMs }, "STORE5"],
 ])("the scenario of the whole store finds %s", (_fault, rules, property) => {

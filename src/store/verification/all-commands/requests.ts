@@ -131,6 +131,13 @@ const drawOperation = (draw: Draw, value: string, depth: number): KeyValueOperat
   };
 };
 
+/** A put, a deletion or a recent compaction. With so few keys, each kind of event often lies at a compacted revision. */
+export const drawChurn = (draw: Draw, value: string): StoreCommand => {
+  const kind = draw.pick("churn", ["put", "delete", "compact"] as const);
+  if (kind === "compact") return { kind, revision: draw.pick("revision", [2, 2, 2, 3]) };
+  return kind === "put" ? { kind, key: draw.pick("key", ["a", "a/1"]), value } : { kind, ...prefixKeys("a") };
+};
+
 /** A command of any kind. Its puts write `value`. Leases last from `ttlMs` to `ttlUnitsMax` times that. */
 export const drawCommand = (draw: Draw, value: string, ttlMs: number): StoreCommand => {
   if (!draw.chance("on leases or the history", 0.35)) return drawOperation(draw, value, 0);

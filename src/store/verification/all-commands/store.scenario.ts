@@ -9,21 +9,27 @@ import { clientsFollowModel, replicasFollowModel, watchesFollowModel } from "./a
 import { clientsCatchUp, leasesOutlastClaims, locksFollowQueue } from "./claim-properties.ts";
 import { anyRequestClient } from "./client.ts";
 import type { Asked } from "./journal.ts";
-import { drawCommand, drawQuery, drawWatch, limitsFor, queues } from "./requests.ts";
+import { drawChurn, drawCommand, drawQuery, drawWatch, limitsFor, queues } from "./requests.ts";
+
+type Kind = Asked["kind"] | "churn";
 
 /** The kinds of requests that a client draws from. Each client has its own mix, so some runs are mostly about locks. */
-const mixes: readonly (readonly Asked["kind"][])[] = [
+const mixes: readonly (readonly Kind[])[] = [
   ["execute", "execute", "execute", "query", "query", "watch", "acquire"],
   ["acquire", "acquire", "execute"],
   ["execute", "execute", "execute", "watch"],
   ["execute", "query"],
   ["acquire", "query", "query"],
+  ["churn", "churn", "churn", "execute"],
+  ["churn"],
 ];
 
-const drawAsked = (draw: Draw, kind: Asked["kind"], value: string, ttlMs: number): Asked => {
+const drawAsked = (draw: Draw, kind: Kind, value: string, ttlMs: number): Asked => {
   switch (kind) {
     case "execute":
       return { kind, command: drawCommand(draw, value, ttlMs) };
+    case "churn":
+      return { kind: "execute", command: drawChurn(draw, value) };
     case "query":
       return { kind, query: drawQuery(draw), consistency: draw.chance("stale", 0.2) ? "serializable" : "linearizable" };
     case "watch":
