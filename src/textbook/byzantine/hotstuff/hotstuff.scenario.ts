@@ -1,6 +1,7 @@
 import { network, stack } from "../../../model/index.ts";
 import { type AnyScenario, choice, integer, type Setup, scenario, UsageError } from "../../../simulate/index.ts";
 import { logModel, logSetup } from "../../consensus/log/log.setup.ts";
+import { noObstruction } from "./duties.properties.ts";
 import { hotStuffLog } from "./hotstuff.setup.ts";
 import { threeChain } from "./hotstuff.story.ts";
 import { type LeaderLie, lyingLeader } from "./lying-leader.ts";
@@ -57,6 +58,7 @@ export const hotStuffScenario: AnyScenario = scenario({
         commitRule(rules.bug === "two-chain" ? 2 : 3),
         noForcedView(),
         backoff(),
+        noObstruction(),
       ],
       faults: { ...plain.faults, outsider: true, ...(lies === "random" ? restarts : { traitors: 0, crashes: 0 }) },
       plan: lies === "random" ? [] : [{ kind: "byzantine", at: 0, node: liar, behaviour: "replay" }],

@@ -1,8 +1,9 @@
 import type { Inspection } from "../../../check/properties/property.ts";
-import type { NodeId } from "../../../model/index.ts";
+import type { NodeId, Signed } from "../../../model/index.ts";
+import { verifySymbolically } from "../../../simulate/faults/adversary.ts";
 import { simulatedDigest } from "../simulated-digest.ts";
 import type { VotesIn } from "../vote-ledger.properties.ts";
-import { type BlockVote, isBlock, isVote } from "./blocks.ts";
+import { type BlockVote, genesisQC, isBlock, isVote, type QuorumCertificate } from "./blocks.ts";
 import type { HotStuffMessage, HotStuffSpec } from "./hotstuff-types.ts";
 
 /* How the properties read replicas at the port `log`. */
@@ -18,6 +19,14 @@ export const changedNodes = (nodes: readonly NodeId[], { node }: Inspection): re
 
 /** The largest f with n > 3f. The properties derive it themselves, so that a wrong quorum in the protocol shows. */
 export const liarsMax = (n: number): number => Math.ceil(n / 3) - 1;
+
+export const isVoteFor = (n: number, { view, block }: BlockVote, vote: Signed<BlockVote>): boolean =>
+  verifySymbolically(vote) && vote.signer < n && vote.body.view === view && vote.body.block === block;
+
+export const highQCOf = (look: Inspection, node: NodeId): QuorumCertificate =>
+  (look.record(node, "log", "highQC") ?? genesisQC) as QuorumCertificate;
+export const numberOf = (look: Inspection, node: NodeId, name: string): number =>
+  (look.record(node, "log", name) ?? 0) as number;
 
 const voteIn = (m: HotStuffMessage<unknown> | null | undefined): BlockVote | null => {
   if (m?.kind === "vote" && isVote(m.vote)) return m.vote.body;

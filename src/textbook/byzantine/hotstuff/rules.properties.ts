@@ -1,21 +1,26 @@
 import { type AnyProperty, type Inspection, type PropertyEvent, property } from "../../../check/properties/property.ts";
-import { type NodeId, perNode, type Signed } from "../../../model/index.ts";
-import { verifySymbolically } from "../../../simulate/faults/adversary.ts";
+import { type NodeId, perNode } from "../../../model/index.ts";
 import { timeoutsGrow } from "../backoff.properties.ts";
 import { simulatedDigest } from "../simulated-digest.ts";
 import { bindingVotes, type Cast, recordVotes, type VoteLedger } from "../vote-ledger.properties.ts";
 import { type BlockVote, genesisQC, type QuorumCertificate } from "./blocks.ts";
 import { type HotStuffMessage, isHotStuffMessage } from "./hotstuff-types.ts";
 import type { PacemakerSpec, ViewWish } from "./pacemaker.ts";
-import { changedNodes, liarsMax, type Replica, replicaAt, votesIn } from "./replica-view.properties.ts";
+import {
+  changedNodes,
+  highQCOf,
+  isVoteFor,
+  liarsMax,
+  numberOf,
+  type Replica,
+  replicaAt,
+  votesIn,
+} from "./replica-view.properties.ts";
 
 /*
  * The rules from which the paper derives safety, for replicas at the port `log`. They check certificates themselves: an
  * invariant that called the protocol's checks would share their bugs.
  */
-
-const isVoteFor = (n: number, { view, block }: BlockVote, vote: Signed<BlockVote>): boolean =>
-  verifySymbolically(vote) && vote.signer < n && vote.body.view === view && vote.body.block === block;
 
 /** A repeated vote does no harm, as long as it does not count. */
 const isValid = (n: number, qc: QuorumCertificate): boolean => {
@@ -31,10 +36,6 @@ const certifiedIn = ({
   isHotStuffMessage(m) && "qc" in (m as object)
     ? (m as Exclude<HotStuffMessage<unknown>, { kind: "vote" }>)
     : undefined;
-
-const highQCOf = (look: Inspection, node: NodeId) =>
-  (look.record(node, "log", "highQC") ?? genesisQC) as QuorumCertificate;
-const numberOf = (look: Inspection, node: NodeId, name: string) => (look.record(node, "log", name) ?? 0) as number;
 
 /** HS4. */
 export const validCertificates = (): AnyProperty =>

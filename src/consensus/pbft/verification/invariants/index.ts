@@ -1,4 +1,5 @@
 import type { AnyProperty } from "../../../../check/properties/property.ts";
+import { noObstruction } from "./duties.ts";
 import { catchUp, executedOnce } from "./execution.ts";
 import type { Group } from "./group.ts";
 import { boundedMemory } from "./memory.ts";
@@ -23,4 +24,5 @@ export const pbftInvariants = (group: Group): readonly AnyProperty[] =>
     catchUp,
     backoff,
     boundedMemory,
+    noObstruction,
   ].map((invariant) => invariant(group));
