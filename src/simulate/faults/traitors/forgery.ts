@@ -73,7 +73,7 @@ const drawPart = (message: unknown, { dice }: Means): Part => {
 };
 
 /** The message of `place` with another value there. At most `levelsMax` enclosing values are made to fit. */
-export const forgeAt = (place: Part, other: unknown, means: Means, levelsMax = Infinity): Forgery => {
+export const forgeAt = (place: Part, other: unknown, means: Means, levelsMax: number = Infinity): Forgery => {
   const { dice } = means;
   let [part, value] = [place, other];
   const substitutions = [...differences(part.name, part.value, value)];

@@ -18,7 +18,16 @@ const resized = ({ value }: Part): readonly unknown[] => {
   if (items.length === 0) return [];
   const shorter = items.length === 1 ? [[]] : [items.slice(0, -1), items.slice(1), []];
   const repeated = items.length === 1 ? [...items, ...items] : [...items.slice(0, -1), items[0]];
-  return [...shorter, repeated].map((changed) => withItems(value, changed));
+  return [...shorter, repeated].map((other) => withItems(value, other));
+};
+
+const attemptsMax = 4;
+
+/** A mutation returns the same value if it knows no other, and the place would then go untested. */
+const changed = (part: Part, means: Means): unknown => {
+  let { value } = part;
+  for (let attempt = 0; attempt < attemptsMax && value === part.value; attempt++) value = mutated(part, means);
+  return value;
 };
 
 /** Lies that each differ from `message` in one place. */
@@ -27,6 +36,6 @@ export const nearMisses = (message: unknown, sweep: Sweep, means: Means): readon
     .flatMap((parts) => {
       const part = means.dice.pick(parts);
       if (sweep === "lists") return resized(part).map((value) => forgeAt(part, value, means, 0).body);
-      return part.parent === null ? [] : [forgeAt(part, mutated(part, means), means).body];
+      return part.parent === null ? [] : [forgeAt(part, changed(part, means), means).body];
     })
     .filter((lie) => !equal(lie, message));

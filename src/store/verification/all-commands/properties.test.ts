@@ -26,12 +26,16 @@ const withoutInnerLeases = (command: KeyValueOperation): KeyValueOperation =>
 /** Loses the deletions at the oldest revision that a compaction has left, as etcd-io/etcd#18089 did. */
 const losesCompactedDeletion: NonNullable<CoordinationRules["machine"]> = (machine) =>
   wrappedMachine(machine, {
-    query(state, query) {
-      const result = machine.query(state, query) as StoreResult;
-      if (result.kind !== "changes") return result as never;
-      const compacted = (state as KeyValueState).coordination?.compacted;
-      const events = result.events.filter(({ entry, revision }) => entry !== null || revision !== compacted);
-      return { ...result, events } as never;
+    parts: {
+      ...machine.parts!,
+      part(state, query, cursor) {
+        const part = machine.parts!.part(state, query, cursor);
+        const result = part.result as StoreResult;
+        if (result.kind !== "changes") return part;
+        const compacted = (state as KeyValueState).coordination?.compacted;
+        const events = result.events.filter(({ entry, revision }) => entry !== null || revision !== compacted);
+        return { ...part, result: { ...result, events } as typeof part.result };
+      },
     },
   });
 
