@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { findScenario } from "../lab/index.ts";
-import { prepare } from "../simulate/index.ts";
-import { searchAndReport } from "./campaign-report.ts";
-import { effortOf } from "./text/report-text.ts";
-import { painter } from "./text/terminal-text.ts";
+import { type CampaignResult, prepare } from "../simulate/index.ts";
+import { ordered, searchAndReport } from "./campaign-report.ts";
+import { effortOf, reportText, violationText } from "./text/report-text.ts";
+import { painter, plainTerminal } from "./text/terminal-text.ts";
 
 const drawing = { width: 80, ascii: false, colour: false };
 
@@ -28,4 +28,43 @@ it("a report names the processes that never fail", () => {
 it("a single server gets a verdict, although the network can't lose its messages to itself", () => {
   const { verdicts } = reportOn("consensus/raft-figure-2", { n: 1, f: 0 });
   expect(verdicts.find(({ property }) => property === "CommittedOnQuorum")?.verdict).toBe("holds");
+});
+
+it("long counterexamples are drawn last: safety before liveness, the shortest first", () => {
+  const found = [
+    ["long liveness", "liveness", 100],
+    ["longest", "safety", 10_000],
+    ["long", "safety", 109],
+    ["short", "safety", 20],
+    ["shortest", "liveness", 5],
+  ] as const;
+  const result = {
+    verdicts: found.map(([property, kind]) => ({ property, kind })),
+    counterexamples: new Map(found.map(([property, , events]) => [property, { events }])),
+  } as unknown as CampaignResult;
+  expect(ordered(result, undefined).map(({ property }) => property)).toEqual([
+    "short",
+    "shortest",
+    "long",
+    "longest",
+    "long liveness",
+  ]);
+});
+
+it("a very long replay string gives way to that of the unshrunk run", () => {
+  const textOf = (replay: string) =>
+    violationText({ property: "P1", clause: "wrong", diagram: "", replay, unshrunkReplay: "q1:seed" }, plainTerminal);
+  expect(textOf("x".repeat(4_000))).toContain(`replay ${"x".repeat(4_000)}\n`);
+  expect(textOf("x".repeat(4_001))).toMatch(/4,001 characters[^x]*before\sshrinking[^x]*npx quorate replay q1:seed\n/);
+});
+
+it("the list of further violations fits the terminal", () => {
+  const violations = Array.from({ length: 20 }, (_, at) => ({
+    property: `Property${at}`,
+    clause: "wrong",
+    diagram: "",
+  }));
+  const [, list] = reportText({ ...reportOn("links/perfect"), violations }, plainTerminal).split("\n\nAlso violated");
+  expect(list).toContain("Property19");
+  expect(`Also violated${list}`.split("\n").filter(({ length }) => length > 80)).toEqual([]);
 });

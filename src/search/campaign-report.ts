@@ -9,7 +9,7 @@ import {
   withAdversary,
 } from "./adversary-search.ts";
 import type { Drawing, DrawnViolation } from "./draw-violation.ts";
-import { drawViolation, rowsShownOfMany } from "./draw-violation.ts";
+import { drawViolation, isOfUpgrade, rowsShownOfMany } from "./draw-violation.ts";
 import { drawnOptions } from "./drawn-options.ts";
 import { neverFaultyIn } from "./never-faulty.ts";
 import { type RandomSearchOptions, randomSearch } from "./random-search.ts";
@@ -32,12 +32,24 @@ export interface ReportedSearch {
 /** A hash as eight hexadecimal digits. */
 export const hashText = (hash: number): string => (hash >>> 0).toString(16).padStart(8, "0");
 
-/** Sorts the violations that the known bug is expected to cause first, the shortest before the others. */
-export const ordered = (
-  { verdicts, counterexamples }: CampaignResult,
-  bug: KnownBug | undefined,
-): readonly Verdict[] => {
-  if (bug === undefined) return verdicts;
+/**
+ * Counterexamples that fit a page keep the scenario's order. Longer ones follow: safety before liveness, then the
+ * shortest first.
+ */
+const readableFirst = ({ verdicts, counterexamples }: CampaignResult): readonly Verdict[] => {
+  const rank = ({ property, kind }: Verdict): number => {
+    const events = counterexamples.get(property)?.events ?? Number.MAX_SAFE_INTEGER;
+    // A wrong upgrade is the cause of the other violations, however long its run is.
+    if (events <= rowsShownOfMany || isOfUpgrade(property)) return 0;
+    return events + (kind === "safety" ? 0 : 1e9);
+  };
+  return verdicts.toSorted((a, b) => rank(a) - rank(b));
+};
+
+/** The order of the diagrams. With a known bug, its expected violations come first, the shortest before the others. */
+export const ordered = (result: CampaignResult, bug: KnownBug | undefined): readonly Verdict[] => {
+  if (bug === undefined) return readableFirst(result);
+  const { verdicts, counterexamples } = result;
   const rank = ({ property }: Verdict): number =>
     (counterexamples.get(property)?.events ?? 0) + (bug.violates.includes(property) ? 0 : 1e9);
   return verdicts.toSorted((a, b) => rank(a) - rank(b));
@@ -70,6 +82,38 @@ const againstAdversary = (prepared: Prepared, task: Task, beat: () => void): Adv
   return searchAdversary(prepared, { drawing: task.drawing, code: task.code, beat });
 };
 
+/** What a report says about the runs of a campaign. */
+const runsReport = (
+  prepared: Prepared,
+  result: CampaignResult,
+  { exhaustive }: Task,
+): Omit<ReportedSearch["report"], "verdicts" | "violations"> => ({
+  model: result.model,
+  parameters: result.parameters,
+  seed: result.seed,
+  runs: result.runs,
+  exhaustive,
+  hash: hashText(result.hash),
+  struck: [...result.struck],
+  neverFaulty: neverFaultyIn(prepared),
+  windowMs: exhaustive ? undefined : result.windowMs,
+});
+
+/** The report on a campaign that still shrinks its violations. It has no diagrams, because they take time. */
+export const interimReport = (
+  prepared: Prepared,
+  result: CampaignResult,
+  task: Task,
+  bug: KnownBug | undefined,
+): ReportedSearch["report"] => ({
+  ...runsReport(prepared, result, task),
+  verdicts: result.verdicts,
+  violations: ordered(result, bug)
+    .filter(({ verdict, replay }) => verdict === "violated" && replay !== undefined)
+    .map(({ property, name, clause = "", replay }) => ({ property, name, clause, diagram: "", replay })),
+  wasShrinkingCut: true,
+});
+
 /** The verdicts of a campaign, with a diagram of each violation. */
 const campaignReport = (
   prepared: Prepared,
@@ -80,21 +124,13 @@ const campaignReport = (
 ): ReportedSearch["report"] => {
   const violates = prepared.setup.adversary?.violates ?? "";
   return {
-    model: result.model,
-    parameters: result.parameters,
-    seed: result.seed,
-    runs: result.runs,
-    exhaustive: task.exhaustive,
-    hash: hashText(result.hash),
+    ...runsReport(prepared, result, task),
     verdicts: withAdversary(result.verdicts, adversary, violates),
     violations: [
       ...drawn(prepared, result, task, bug),
       ...(adversary?.wins === true ? [violationBy(adversary, violates)] : []),
     ],
     ...(adversary?.wins === false ? { adversary } : {}),
-    struck: [...result.struck],
-    neverFaulty: neverFaultyIn(prepared),
-    windowMs: task.exhaustive ? undefined : result.windowMs,
   };
 };
 

@@ -35,6 +35,9 @@ export const drawViolation = (
   });
 };
 
+/** Whether a property compares two versions of a state machine. */
+export const isOfUpgrade = (property: string): boolean => property.startsWith("UPG");
+
 /** How to draw a counterexample. */
 export interface Drawing {
   readonly width: number;
@@ -50,6 +53,8 @@ export interface DrawnViolation {
   readonly clause: string;
   readonly diagram: string;
   readonly replay?: string | undefined;
+  /** Replays the first run that violated the property, before shrinking. */
+  readonly unshrunkReplay?: string | undefined;
   /** Of the events of this run alone, where the report is on more: the replay prints the same. */
   readonly hash?: string | undefined;
   /** The options that the run drew, if the scenario draws some per run. */

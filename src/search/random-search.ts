@@ -8,10 +8,15 @@ import { afterThrowing } from "./after-throwing.ts";
 
 export interface RandomSearchOptions extends CampaignOptions {
   readonly until?: StopRule;
+  /** Receives the result so far while violations are shrunk. */
+  readonly onInterim?: (result: CampaignResult) => void;
 }
 
+const judged = (result: CampaignResult): CampaignResult => ({ ...result, verdicts: afterThrowing(result.verdicts) });
+
 /** Runs a scenario many times, shrinks the violations, and gives a verdict on each property. */
-export const randomSearch = (prepared: Prepared, { until, ...options }: RandomSearchOptions): CampaignResult => {
-  const result = runCampaignUntil(prepared, options, until);
-  return { ...result, verdicts: afterThrowing(result.verdicts) };
-};
+export const randomSearch = (
+  prepared: Prepared,
+  { until, onInterim, ...options }: RandomSearchOptions,
+): CampaignResult =>
+  judged(runCampaignUntil(prepared, options, until, onInterim && ((result) => onInterim(judged(result)))));

@@ -6,6 +6,9 @@ import type { DrawnViolation } from "./draw-violation.ts";
 import type { BugReport } from "./find-bug.ts";
 import type { Story } from "./story.ts";
 
+/** The hash in the report on a search that was lost before its runs had ended. */
+export const hashUnknown = "00000000";
+
 /** The result of a run, a campaign or a replay. */
 export interface RunReport {
   readonly scenario: string;
@@ -16,7 +19,7 @@ export interface RunReport {
   readonly runs: number;
   /** Every choice was tried instead of random seeds. */
   readonly exhaustive: boolean;
-  /** Eight hexadecimal digits. */
+  /** Eight hexadecimal digits, or `hashUnknown`. */
   readonly hash: string;
   readonly verdicts: readonly Verdict[];
   readonly violations: readonly DrawnViolation[];
@@ -29,6 +32,8 @@ export interface RunReport {
   readonly seconds: number;
   /** The time limit or a signal ended the shrinking, so shorter counterexamples may be within reach. */
   readonly wasShrinkingCut?: true;
+  /** A signal ended the search. */
+  readonly wasInterrupted?: true;
   /** The trace file, if requested. */
   readonly trace?: string | undefined;
   /** The first violation as a saved run, if requested. */

@@ -2,6 +2,7 @@ import { isIP } from "node:net";
 import { InvalidArgumentError } from "commander";
 import type { Settings } from "../../search/reference-models.ts";
 import { type Shard, shardsMax } from "../../search/shards/shard.ts";
+import { complain } from "../terminal/terminal.ts";
 
 /** Parses a whole number within a range. */
 export const wholeNumber =
@@ -37,11 +38,14 @@ export const hostOption = (text: string): string => {
   return text;
 };
 
-/** Parses `NAME=VALUE`, once for each parameter. */
+/** Parses `NAME=VALUE`, once for each parameter. If a name has two values, it warns and takes the last. */
 export const setting = (text: string, before: Settings = {}): Settings => {
   const at = text.indexOf("=");
   if (at <= 0 || at === text.length - 1) throw new InvalidArgumentError("Give NAME=VALUE, such as n=5.");
-  return { ...before, [text.slice(0, at)]: text.slice(at + 1) };
+  const [name, value] = [text.slice(0, at), text.slice(at + 1)];
+  if (Object.hasOwn(before, name) && before[name] !== value)
+    complain(`quorate: --set ${text} overrides --set ${name}=${before[name]}.`);
+  return { ...before, [name]: value };
 };
 
 /** Parses JSON. Anything else is taken as a string. */

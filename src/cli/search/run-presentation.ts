@@ -20,7 +20,11 @@ const casesOf = ({ scenario, verdicts, violations }: RunReport, file: FileArgume
       name: propertyTitle(verdict),
       outcome: verdict.verdict,
       message: verdict.clause ?? line,
-      details: violation === undefined ? line : violationText(violation, plainTerminal, quoted(file)),
+      // A file has room for the replay string of the shrunk run, however long it is.
+      details:
+        violation === undefined
+          ? line
+          : violationText({ ...violation, unshrunkReplay: undefined }, plainTerminal, quoted(file)),
     };
   });
 

@@ -1,6 +1,7 @@
+import { counted } from "../../model/text/numbers.ts";
 import { CliError } from "../../runners/cli-error.ts";
 import { exitInterrupted } from "../../runners/exit-code.ts";
-import { withFoundViolations } from "../../runners/workers/found-before-loss.ts";
+import { withFoundViolations, withTrace } from "../../runners/workers/found-before-loss.ts";
 import { lossError, lostReport, undecidedReport } from "../../runners/workers/lost-report.ts";
 import { addWorkers } from "../../runners/workers/more-workers.ts";
 import { searchPool } from "../../runners/workers/search-pool.ts";
@@ -87,7 +88,7 @@ const afterLoss = (
 ): RunReport => {
   const hasFound = note?.found !== undefined;
   if (interrupted) {
-    const when = `interrupted after ${Atomics.load(pulse, pulseRuns)} runs, in a step that does not end`;
+    const when = `interrupted after ${counted(Atomics.load(pulse, pulseRuns), "run")}, in a run that did not end in time`;
     if (!hasFound) throw new CliError(exitInterrupted, `${when}.`);
     return undecidedReport(task, note, pulse, `undecided: ${when}`, stepSeconds);
   }
@@ -98,25 +99,41 @@ const afterLoss = (
   return undecidedReport(task, note, pulse, `undecided: ${failure.message}`, stepSeconds);
 };
 
+/** Replays a violation after its search was lost; undefined if that fails. */
+const replayed = async (replay: ReplayTask, stepSeconds: number): Promise<RunReport | undefined> => {
+  try {
+    const again = await attempt(replay, stepSeconds);
+    return again.kind === "report" ? again.report : undefined;
+  } catch (thrown) {
+    if (thrown instanceof CliError) return undefined;
+    throw thrown;
+  }
+};
+
+/** The report on a lost search, from what it had sent. */
+const recovered = async (
+  ended: Extract<Ended, { kind: "lost" }>,
+  task: RunTask | ReplayTask,
+  stepSeconds: number,
+): Promise<RunReport> => {
+  const { note, interrupted } = ended;
+  const run = (replay: ReplayTask): Promise<RunReport | undefined> => replayed(replay, stepSeconds);
+  // Its runs were too long to stop in time, so a replay for each diagram would take as long again.
+  if (interrupted && note?.interim !== undefined) return withTrace(note.interim, task, run);
+  const report = afterLoss(ended, task, stepSeconds);
+  return note?.found === undefined ? report : withFoundViolations(report, task, note, run);
+};
+
 /** Runs one task. If its worker is lost, the report still has the violations that were found before. */
 export const search = async (
   task: RunTask | ReplayTask,
   stepSeconds: number,
   file?: FileArguments,
 ): Promise<Searched> => {
+  const startedAt = performance.now();
   const ended = await attempt(task, stepSeconds, file);
-  if (ended.kind === "report") return ended;
-  const { note, interrupted } = ended;
-  const report = afterLoss(ended, task, stepSeconds);
-  if (note?.found === undefined) return { report, interrupted };
-  const run = async (replay: ReplayTask): Promise<RunReport | undefined> => {
-    try {
-      const again = await attempt(replay, stepSeconds);
-      return again.kind === "report" ? again.report : undefined;
-    } catch (thrown) {
-      if (thrown instanceof CliError) return undefined;
-      throw thrown;
-    }
-  };
-  return { report: await withFoundViolations(report, task, note, run), interrupted };
+  const seconds = (performance.now() - startedAt) / 1_000;
+  const { interrupted } = ended;
+  const report = ended.kind === "report" ? ended.report : { ...(await recovered(ended, task, stepSeconds)), seconds };
+  return { report: interrupted ? { ...report, wasInterrupted: true } : report, interrupted };
 };

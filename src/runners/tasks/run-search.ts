@@ -1,5 +1,5 @@
 import type { KnownBug } from "../../lab/catalog/bugs.ts";
-import { ordered, searchAndReport } from "../../search/campaign-report.ts";
+import { interimReport, ordered, searchAndReport } from "../../search/campaign-report.ts";
 import { exampleRun } from "../../search/example-run.ts";
 import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
 import type { RandomSearchOptions } from "../../search/random-search.ts";
@@ -30,7 +30,12 @@ export const noteOf = ({ scenario, replayId }: Loaded, { model, parameters, setu
   title: scenario.title,
   model,
   parameters,
-  properties: statedProperties(scenario, setup).map(({ id, kind, text }) => ({ property: id, kind, text })),
+  properties: statedProperties(scenario, setup).map(({ id, name, kind, text }) => ({
+    property: id,
+    ...(name === undefined ? {} : { name }),
+    kind,
+    text,
+  })),
 });
 
 const prepareTask = (loaded: Loaded, { set, change }: RunTask, bug: KnownBug | undefined): Prepared => {
@@ -60,12 +65,11 @@ const traceText = (
 };
 
 /** The first violated safety property as a saved run. */
-const savedRunOf = (
-  { scenario }: Loaded,
-  prepared: Prepared,
-  { counterexamples, verdicts }: CampaignResult,
-): string | undefined => {
-  const broken = verdicts.find(({ kind, property }) => kind === "safety" && counterexamples.has(property));
+const savedRunOf = ({ scenario }: Loaded, prepared: Prepared, result: CampaignResult): string | undefined => {
+  const { counterexamples } = result;
+  const broken = ordered(result, undefined).find(
+    ({ kind, property }) => kind === "safety" && counterexamples.has(property),
+  );
   if (broken === undefined) return undefined;
   const { source } = counterexamples.get(broken.property)!;
   try {
@@ -127,6 +131,17 @@ export const searchAhead = (loaded: Loaded, task: AheadTask): void => {
   sendRuns(prepareTask(loaded, task.run, bug), campaignOf(loaded, task.run, bug), task);
 };
 
+const withUnshrunkReplays = <Report extends Pick<RunReport, "violations">>(
+  report: Report,
+  { found = [] }: SearchNote,
+): Report => ({
+  ...report,
+  violations: report.violations.map((violation) => ({
+    ...violation,
+    unshrunkReplay: found.find(({ property }) => property === violation.property)?.replay,
+  })),
+});
+
 /** Runs a scenario as often as requested and reports the results. */
 export const searchRuns = (
   loaded: Loaded,
@@ -136,16 +151,29 @@ export const searchRuns = (
 ): RunReport => {
   const bug = bugOf(loaded, task);
   const prepared = prepareTask(loaded, task, bug);
-  const known = noteOf(loaded, prepared);
+  let known = noteOf(loaded, prepared);
+  const remember = (next: SearchNote): void => {
+    known = next;
+    note(next);
+  };
   note(known);
+  const head = {
+    scenario: loaded.scenario.id,
+    title: loaded.scenario.title,
+    ...(bug === undefined ? {} : { bug: bugReportOf(bug) }),
+  };
   const clock = clockOf(pulse, task);
   const options: RandomSearchOptions = {
     ...clock.options(),
     ...(bug === undefined ? {} : untilFound(bug)),
     ...campaignOf(loaded, task, bug),
     ...(task.team === undefined ? {} : { computed: receiveRuns(task.team) }),
+    onInterim: (result) => {
+      const report = withUnshrunkReplays(interimReport(prepared, result, task, bug), known);
+      note({ ...known, interim: { ...head, ...report, seconds: clock.seconds } });
+    },
   };
-  const noted = { ...options, ...notingViolations(options, prepared, known, note) };
+  const noted = { ...options, ...notingViolations(options, prepared, known, remember) };
   const {
     result,
     report,
@@ -158,13 +186,11 @@ export const searchRuns = (
   const { seconds } = clock;
   const story = tells ? tellStory(loaded.scenario, task.drawing, task.code, storyName) : undefined;
   return {
-    scenario: loaded.scenario.id,
-    title: loaded.scenario.title,
-    ...report,
+    ...head,
+    ...withUnshrunkReplays(report, known),
     seconds,
     ...(clock.wasShrinkingCut ? { wasShrinkingCut: true } : {}),
     trace: task.trace && adversary?.wins === true ? writeTrace(found!.trace) : traceText(prepared, result, task, bug),
-    ...(bug === undefined ? {} : { bug: bugReportOf(bug) }),
     story,
     example: tells && story === undefined && adversary === undefined ? drawExample(prepared, task, clock) : undefined,
     savedRun: task.savesTest === true ? savedRunOf(loaded, prepared, result) : undefined,

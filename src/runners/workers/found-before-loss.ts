@@ -18,6 +18,16 @@ const verdictOf = ({ properties }: SearchNote, found: FoundViolation, replayed: 
   return verdict ?? { property, kind, text, verdict: "violated", strength, exercised: 1, replay };
 };
 
+/** Adds the trace of the first violation to a report that has none, if the task asks for one. */
+export const withTrace = async (
+  report: RunReport,
+  task: RunTask | ReplayTask,
+  run: (task: ReplayTask) => Promise<RunReport | undefined>,
+): Promise<RunReport> => {
+  const replay = report.violations[0]?.replay;
+  return task.trace && replay !== undefined ? { ...report, trace: (await run(taskFor(task, replay)))?.trace } : report;
+};
+
 /**
  * Adds the violations that a search had found before it was lost. `run` replays their runs, which had come to their end, so
  * that they can be drawn; it gives undefined where that fails.
@@ -43,6 +53,7 @@ export const withFoundViolations = async (
     ...report,
     verdicts,
     violations: [...drawn, ...report.violations],
+    wasShrinkingCut: true,
     ...(trace === undefined ? {} : { trace }),
   };
 };

@@ -1,7 +1,7 @@
 import type { Verdict } from "../../check/index.ts";
 import { thrownId } from "../../check/properties/thrown-id.ts";
 import { activities } from "../../model/index.ts";
-import type { CellReport, RunReport } from "../../search/reports.ts";
+import { type CellReport, hashUnknown, type RunReport } from "../../search/reports.ts";
 import { replayString, searchedSource } from "../../simulate/index.ts";
 import { CliError } from "../cli-error.ts";
 import { exitFault, exitUsage } from "../exit-code.ts";
@@ -90,7 +90,7 @@ export const undecidedReport = (
     seed: task.kind === "run" ? task.seed : 0,
     runs,
     exhaustive: task.kind === "run" && task.exhaustive,
-    hash: "00000000",
+    hash: hashUnknown,
     verdicts: note.properties.map((property) => ({
       ...property,
       verdict: "unknown",

@@ -2,10 +2,10 @@ import type { Parameters, Verdict } from "../../check/index.ts";
 import type { ExploreOptions } from "../../explore/index.ts";
 import type { SystemModel } from "../../model/index.ts";
 import type { Drawing } from "../../search/draw-violation.ts";
+/* The messages between the command and its search workers: plain data. */
+import type { RunReport } from "../../search/reports.ts";
 import type { Replay } from "../../simulate/index.ts";
 import type { Failure } from "../cli-error.ts";
-
-/* The messages between the command and its search workers: plain data. */
 
 /** Indexes into the shared memory, after those of the worker pool. */
 export const pulseRuns = 2;
@@ -197,8 +197,10 @@ export interface SearchNote {
   readonly title: string;
   readonly model: SystemModel;
   readonly parameters: Parameters;
-  readonly properties: readonly Pick<Verdict, "property" | "kind" | "text">[];
+  readonly properties: readonly Pick<Verdict, "property" | "name" | "kind" | "text">[];
   readonly found?: readonly FoundViolation[];
+  /** The report so far, once the runs have ended and shrinking has begun. */
+  readonly interim?: RunReport;
   /** The violations of a state-space search. They have no replay string. */
   readonly violated?: readonly Pick<FoundViolation, "property" | "clause">[];
 }

@@ -1,8 +1,8 @@
 import { describe } from "../../model/index.ts";
 import { counted, grouped } from "../../model/text/numbers.ts";
 import { sentenceOf } from "../../trace/index.ts";
-import type { DrawnViolation } from "../draw-violation.ts";
-import type { RunReport } from "../reports.ts";
+import { type DrawnViolation, isOfUpgrade } from "../draw-violation.ts";
+import { hashUnknown, type RunReport } from "../reports.ts";
 import { bugText } from "./bug-text.ts";
 import { propertyTitle } from "./property-title.ts";
 import { headOf } from "./report-head.ts";
@@ -38,7 +38,8 @@ const windowText = ({ windowMs }: RunReport): string => {
 export const effortOf = (report: RunReport, { paint, width, ascii }: Terminal): string => {
   const { runs, seed, seconds, hash, exhaustive, neverFaulty = [] } = report;
   const which = exhaustive ? "by enumeration" : runs === 1 ? `with seed ${seed}` : `with seeds from ${seed}`;
-  const effort = `${counted(runs, exhaustive ? "run" : "random run")} ${which} in ${seconds.toFixed(1)} s, hash ${hash}`;
+  const hashed = hash === hashUnknown ? "" : `, hash ${hash}`;
+  const effort = `${counted(runs, exhaustive ? "run" : "random run")} ${which} in ${seconds.toFixed(1)} s${hashed}`;
   const faults = faultsOf(report);
   const injected =
     faults === "" ? "" : `Injected faults: ${ascii ? faults.replaceAll("·", ",").replaceAll("×", "x") : faults}`;
@@ -69,9 +70,12 @@ const adversaryText = (
   return [head, diagram.trimEnd(), replayText(replay, paint, file, hash)].join("\n\n");
 };
 
+/** A longer replay string fills more than a page of a terminal. */
+const replayLengthMax = 4_000;
+
 /** The sentence, the diagram, and the string that replays the run. */
 export const violationText = (
-  { property, name, clause, diagram, replay, hash, drawn }: DrawnViolation,
+  { property, name, clause, diagram, replay, unshrunkReplay, hash, drawn }: DrawnViolation,
   { paint, width }: Terminal,
   file: QuotedWords = [],
 ): string => {
@@ -86,13 +90,21 @@ export const violationText = (
     parts.push(wrapText(`This run drew: ${options}`, width));
   }
   if (diagram !== "") parts.push(diagram.trimEnd());
-  if (replay !== undefined) parts.push(replayText(replay, paint, file, hash));
+  if (replay === undefined) return parts.join("\n\n");
+  if (replay.length > replayLengthMax && unshrunkReplay !== undefined && unshrunkReplay.length < replay.length) {
+    const why = `The replay string of the shrunk run has ${grouped(replay.length)} characters; --json prints it. These commands replay the first violating run, before shrinking.`;
+    parts.push(paint(wrapText(why, width), "dim"), replayText(unshrunkReplay, paint, file));
+  } else parts.push(replayText(replay, paint, file, hash));
   return parts.join("\n\n");
 };
 
 const violationsShownMax = 3;
 
-const shrinkingCutText = "Shrinking was cut short. --shrink-seconds gives it more time.";
+const shrinkingCutText = ({ wasInterrupted, violations }: RunReport): string => {
+  if (wasInterrupted !== true) return "Shrinking was cut short. --shrink-seconds gives it more time.";
+  const undrawn = violations.some(({ diagram }) => diagram === "") ? " The replay command draws the run." : "";
+  return `Shrinking was interrupted, so shorter counterexamples may exist.${undrawn}`;
+};
 
 /** A search for a known bug ends once the bug is found, which says little about the other properties. */
 const verdictsShown = ({ bug, verdicts }: RunReport): RunReport["verdicts"] => {
@@ -105,7 +117,7 @@ export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWo
   const { violations } = report;
   const shown: Paint = terminal.paint;
   // A known bug or a wrong upgrade needs one diagram: its other violations have the same cause.
-  const shownMax = report.bug !== undefined || violations[0]?.property.startsWith("UPG") ? 1 : violationsShownMax;
+  const shownMax = report.bug !== undefined || isOfUpgrade(violations[0]?.property ?? "") ? 1 : violationsShownMax;
   const parts = [
     `${headOf(report, terminal)}\n${effortOf(report, terminal)}`,
     ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
@@ -115,9 +127,11 @@ export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWo
   const more = violations.slice(shownMax);
   if (more.length > 0) {
     const ids = more.map(({ property }) => property).join(", ");
-    parts.push(shown(`Also violated: ${ids}. --json prints the strings that replay them.`, "dim"));
+    parts.push(
+      shown(wrapText(`Also violated: ${ids}. --json prints the strings that replay them.`, terminal.width), "dim"),
+    );
   }
-  if (report.wasShrinkingCut === true) parts.push(shown(wrapText(shrinkingCutText, terminal.width), "dim"));
+  if (report.wasShrinkingCut === true) parts.push(shown(wrapText(shrinkingCutText(report), terminal.width), "dim"));
   if (report.adversary !== undefined) parts.push(adversaryText(report.adversary, terminal, file));
   if (report.story !== undefined) parts.push(storyText(report.story, terminal));
   if (report.example !== undefined) parts.push(`${shown("A short run:", "bold")}\n\n${report.example.trimEnd()}`);

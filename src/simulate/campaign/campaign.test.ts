@@ -6,7 +6,7 @@ import { runOnce } from "../engine/run.ts";
 import { parseReplay, replayString } from "../replay/replay-string.ts";
 import { prepare } from "../scenario/prepare.ts";
 import { UsageError } from "../scenario/usage-error.ts";
-import { runCampaign } from "./campaign.ts";
+import { runCampaign, runCampaignUntil } from "./campaign.ts";
 
 const fairLoss: SystemModel = { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" };
 
@@ -47,6 +47,38 @@ const noisy = talking(
   { n: 3, f: 1 },
   [aBeforeB, neverExercised],
 );
+
+describe("shrinking in a campaign", () => {
+  it("sends the verdicts before it starts, and again with each better counterexample", () => {
+    const interim: (typeof result.verdicts)[] = [];
+    const result: ReturnType<typeof runCampaign> = runCampaignUntil(
+      prepare(noisy),
+      { runs: 50 },
+      undefined,
+      ({ verdicts }) => interim.push(verdicts),
+    );
+    const [unshrunk, other] = interim[0]!;
+    expect([unshrunk!.clause, unshrunk!.strength]).toEqual(["b is heard before a", { by: "counterexample" }]);
+    expect(other).toEqual(result.verdicts[1]);
+    expect(interim.at(-1)).toEqual(result.verdicts);
+  });
+
+  it("takes safety before liveness, although liveness is violated first", () => {
+    const never = property<object>({
+      id: "NEVER",
+      kind: "liveness",
+      text: "It ends.",
+      init: () => ({}),
+      on: (_s, _event, report) => report.premise(),
+      pending: () => "it goes on",
+    });
+    const both = talking(fairLoss, [calls(0, ["tell", 1, "a"], ["tell", 1, "b"])], { n: 2, f: 0 }, [never, aBeforeB]);
+    const shrunk = new Set<string>();
+    const { counterexamples } = runCampaign(prepare(both), { runs: 100, shrinkProgress: (id) => shrunk.add(id) });
+    expect([...counterexamples.keys()]).toEqual(["NEVER", "A-BEFORE-B"]);
+    expect([...shrunk]).toEqual(["A-BEFORE-B", "NEVER"]);
+  });
+});
 
 describe("a campaign", () => {
   const result = runCampaign(prepare(noisy), { runs: 200 });

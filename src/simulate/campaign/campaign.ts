@@ -8,7 +8,7 @@ import type { Prepared } from "../scenario/prepare.ts";
 import { type CampaignOptions, knownOptions } from "./campaign-options.ts";
 import { CampaignTotals } from "./campaign-totals.ts";
 import { implicitProperties, verdictOn } from "./campaign-verdict.ts";
-import { runExhaustively } from "./exhaustive-runs.ts";
+import { type Enumeration, runExhaustively } from "./exhaustive-runs.ts";
 import { coveringEdits, runsToCover } from "./fault-coverage.ts";
 import { withKnownCounterexample } from "./known-counterexample.ts";
 import type { Counterexample } from "./shrink.ts";
@@ -86,11 +86,21 @@ const runSeeds = (
 export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): Required<CampaignResult> =>
   runCampaignUntil(prepared, options, undefined);
 
-/** A campaign that also ends by a rule of the caller. */
+/** Until a violation is shrunk, its verdict has the clause of its first run, and no length. */
+const asUnshrunk = (verdict: Verdict, { violatingRuns }: CampaignTotals): Verdict => {
+  const first = violatingRuns.get(verdict.property)?.[0];
+  return first === undefined ? verdict : { ...verdict, strength: { by: "counterexample" }, clause: first.clause };
+};
+
+/**
+ * A campaign that also ends by a rule of the caller. If a property is violated, `onInterim` receives the result before
+ * shrinking, and again with each better counterexample.
+ */
 export const runCampaignUntil = (
   prepared: Prepared,
   options: CampaignOptions,
   until: StopRule | undefined,
+  onInterim?: (result: CampaignResult) => void,
 ): Required<CampaignResult> => {
   warnOfUnknownOptions("runCampaign", options, knownOptions);
   const totals = new CampaignTotals(
@@ -107,7 +117,25 @@ export const runCampaignUntil = (
   const isDone = (): boolean => canStop(prepared, options.first, until, totals);
   const enumeration = exhaustive ? runExhaustively(prepared, runOptions, totals, isDone) : null;
   const complete = enumeration === null ? runSeeds(prepared, runOptions, totals, isDone) : enumeration.level !== null;
-  const counterexamples = shrinkViolations(prepared, totals.violatingRuns, options);
+  const ending = { enumeration, complete };
+  const sendInterim = (shrunk: CampaignResult["counterexamples"]): void => {
+    if (onInterim === undefined || totals.violatingRuns.size === 0) return;
+    const result = resultOf(prepared, options, totals, ending, shrunk);
+    const verdicts = result.verdicts.map((one) => (shrunk.has(one.property) ? one : asUnshrunk(one, totals)));
+    onInterim({ ...result, verdicts });
+  };
+  sendInterim(new Map());
+  const counterexamples = shrinkViolations(prepared, totals.violatingRuns, options, sendInterim);
+  return resultOf(prepared, options, totals, ending, counterexamples);
+};
+
+const resultOf = (
+  prepared: Prepared,
+  options: CampaignOptions,
+  totals: CampaignTotals,
+  { enumeration, complete }: { readonly enumeration: Enumeration | null; readonly complete: boolean },
+  counterexamples: CampaignResult["counterexamples"],
+): Required<CampaignResult> => {
   const all: readonly { readonly id: string; readonly kind: AnyProperty["kind"]; readonly text: string }[] = [
     ...prepared.setup.properties,
     ...implicitProperties(totals),

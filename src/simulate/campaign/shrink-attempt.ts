@@ -77,11 +77,16 @@ export const attempt = (
 
 type Identity = Pick<Decision, "name" | "which" | "count">;
 
-export const isSameDecision = (a: Identity, b: Identity): boolean =>
-  a.name === b.name && a.which === b.which && a.count === b.count;
+/** Returns a test for whether a decision is among these. A long run has too many to compare them in pairs. */
+export const isAmong = (decisions: readonly Identity[]): ((decision: Identity) => boolean) => {
+  const keyOf = ({ name, which, count }: Identity): string => `${which} ${count} ${name}`;
+  const keys = new Set(decisions.map(keyOf));
+  return (decision) => keys.has(keyOf(decision));
+};
 
 /** Drops the edits of decisions that the shrunk run never makes, which shortens the replay string. */
 export const withoutUnusedEdits = (source: RunSource, decisions: readonly Decision[]): RunSource => {
-  const isUsed = (edit: Edit): boolean => isScheduleEdit(edit) || decisions.some((one) => isSameDecision(edit, one));
+  const isMade = isAmong(decisions);
+  const isUsed = (edit: Edit): boolean => isScheduleEdit(edit) || isMade(edit);
   return source.kind === "seed" ? { ...source, edits: source.edits.filter(isUsed) } : source;
 };

@@ -10,7 +10,7 @@ import {
   type Attempt,
   attempt,
   type Counterexample,
-  isSameDecision,
+  isAmong,
   kindOf,
   type ShrinkBudget,
   withoutUnusedEdits,
@@ -86,6 +86,8 @@ export const shrinkChoices = (
   // Confirming a liveness violation needs a long extended run. Skip it for the candidates and confirm only the result.
   // If that fails, shrink again and confirm every candidate.
   const unconfirmed = new Shrinker(prepared, first, property, budget, options, "broken").shrink();
+  // If no candidate was accepted, the result is the first run, which is confirmed already.
+  if (unconfirmed.result === first.counterexample.result) return unconfirmed;
   const confirmed = attempt(prepared, unconfirmed.source, property, options) !== undefined;
   return confirmed ? unconfirmed : new Shrinker(prepared, first, property, budget, options).shrink();
 };
@@ -293,10 +295,10 @@ class Shrinker {
   }
 }
 
-const merge = (edits: readonly Edit[], more: readonly Edit[]): Edit[] => [
-  ...edits.filter((edit) => !more.some((other) => isSameDecision(edit, other))),
-  ...more,
-];
+const merge = (edits: readonly Edit[], more: readonly Edit[]): Edit[] => {
+  const isReplaced = isAmong(more);
+  return [...edits.filter((edit) => !isReplaced(edit)), ...more];
+};
 
 const withEdits = (source: RunSource, edits: readonly Edit[]): RunSource =>
   source.kind === "seed" ? { ...source, edits: merge(source.edits, edits) } : source;

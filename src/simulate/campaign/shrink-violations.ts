@@ -4,20 +4,21 @@ import type { Prepared } from "../scenario/prepare.ts";
 import type { CampaignOptions } from "./campaign-options.ts";
 import type { ViolatingRun } from "./campaign-totals.ts";
 import { type Counterexample, shrink } from "./shrink.ts";
+import { kindOf } from "./shrink-attempt.ts";
 
 const shrinkRunsDefault = 2_000;
 
 /**
- * Shrinks several runs that violate a property, and returns the shortest result. Half of the property's budget goes to
+ * Shrinks several runs that violate a property, and yields each better result. Half of the property's budget goes to
  * all starting runs, and the other half to the best result.
  */
-const shrinkBest = (
+function* shrinkBest(
   prepared: Prepared,
   property: string,
   starts: readonly ViolatingRun[],
   options: CampaignOptions,
   isPast: (share: number) => boolean,
-): Counterexample | undefined => {
+): Generator<Counterexample> {
   const { shrinkRunsMax = shrinkRunsDefault, shrinkProgress } = options;
   let shortest = Number.POSITIVE_INFINITY;
   const progress = (events: number): void => {
@@ -28,28 +29,54 @@ const shrinkBest = (
     const budget = { runsMax: Math.ceil(shrinkRunsMax * runsShare), expired: () => isPast(timeShare), progress };
     return shrink(prepared, source, property, budget, options);
   };
-  let best: Counterexample | undefined;
-  for (const start of starts) {
+  // Of the runs that violate a liveness property, only the first is confirmed, so it stays first.
+  const inOrder = kindOf(prepared, property) === "safety" ? starts.toSorted((a, b) => a.events - b.events) : starts;
+  let best: { readonly reached: Counterexample; readonly at: number } | undefined;
+  for (const start of inOrder) {
     // Even without a budget, a start costs a traced run.
     if (best !== undefined && isPast(0.5)) break;
     const reached = attempt(start, 0.5 / starts.length, 0.5);
-    if (reached !== undefined && (best === undefined || reached.events < best.events)) best = reached;
+    if (reached === undefined) continue;
+    const at = starts.indexOf(start);
+    if (best !== undefined && (reached.events - best.reached.events || at - best.at) > 0) continue;
+    best = { reached, at };
+    yield reached;
   }
-  return best === undefined || isPast(1) ? best : (attempt(best, 0.5, 1) ?? best);
+  const last = best === undefined || isPast(1) ? undefined : attempt(best.reached, 0.5, 1);
+  if (last !== undefined) yield last;
+}
+
+/** Safety before liveness, then the shortest run first: those are most likely to become short enough to read. */
+const mostPromisingFirst = (
+  prepared: Prepared,
+  violatingRuns: ReadonlyMap<string, readonly ViolatingRun[]>,
+): readonly (readonly [string, readonly ViolatingRun[]])[] => {
+  const rankOf = (property: string): number => (kindOf(prepared, property) === "safety" ? 0 : 1);
+  const lengthOf = (starts: readonly ViolatingRun[]): number => Math.min(...starts.map(({ events }) => events));
+  return [...violatingRuns].sort(
+    ([one, ones], [other, others]) => rankOf(one) - rankOf(other) || lengthOf(ones) - lengthOf(others),
+  );
 };
 
-/** The shortest counterexample of each violated property. Time that one property leaves goes to the next. */
+/**
+ * The shortest counterexample of each violated property. Time that one property leaves goes to the next. `onBetter`
+ * receives all counterexamples whenever one of them is replaced.
+ */
 export const shrinkViolations = (
   prepared: Prepared,
   violatingRuns: ReadonlyMap<string, readonly ViolatingRun[]>,
   options: CampaignOptions,
+  onBetter?: (counterexamples: ReadonlyMap<string, Counterexample>) => void,
 ): ReadonlyMap<string, Counterexample> => {
   const expired = options.shrinkExpired ?? options.expired;
-  const counterexamples = new Map<string, Counterexample>();
-  for (const [at, [property, starts]] of [...violatingRuns].entries()) {
+  const shortest = new Map<string, Counterexample>();
+  for (const [at, [property, starts]] of mostPromisingFirst(prepared, violatingRuns).entries()) {
     const isPast = (share: number): boolean => expired?.((at + share) / violatingRuns.size) === true;
-    const best = shrinkBest(prepared, property, starts, options, isPast);
-    if (best !== undefined) counterexamples.set(property, best);
+    for (const better of shrinkBest(prepared, property, starts, options, isPast)) {
+      shortest.set(property, better);
+      onBetter?.(shortest);
+    }
   }
-  return counterexamples;
+  const found = [...violatingRuns.keys()];
+  return new Map([...shortest].sort(([one], [other]) => found.indexOf(one) - found.indexOf(other)));
 };

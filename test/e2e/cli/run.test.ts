@@ -147,6 +147,22 @@ describe("quorate run", () => {
     );
   });
 
+  it("warns if --set gives a name two values, and takes the last", async () => {
+    const { stdout, stderr } = await quorateHere([
+      "run",
+      "links/perfect",
+      "--runs",
+      "1",
+      "--json",
+      "--set",
+      "loss=0.1",
+      "--set",
+      "loss=0.2",
+    ]);
+    expect(stderr).toBe("quorate: --set loss=0.2 overrides --set loss=0.1.\n");
+    expect((JSON.parse(stdout) as Report).parameters).toMatchObject({ loss: 0.2 });
+  });
+
   it("starts no further run after --seconds has elapsed", () => {
     // The first run always happens, and takes longer than a microsecond.
     expect(report("run", "links/perfect", "--seconds", "0.000001").runs).toBe(1);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseReplay, replayString } from "../../../src/simulate/index.ts";
-import { type Finished, isOneSentence, quorate, quorateHere, scratchFolder } from "./command.ts";
+import { type Finished, isOneSentence, quorate, quorateHere, scratchFolder, startQuorate } from "./command.ts";
 
 // The scenario files are written outside the repository, with no package.json above them.
 const folder = scratchFolder();
@@ -250,6 +250,24 @@ const list: Module<{
     expect(stdout).toMatch(/✘ .*PING\): violated/);
     expect(stdout).toMatch(/PING is violated\.\nIt says bye\.[\s\S]* p2\n[\s\S]*replay q1:/);
     expect(stdout).toMatch(/A step does not end[\s\S]*: a handler loops forever at protocol-\d+\.ts:\d+/);
+  });
+
+  it("keeps the verdicts and the hash if Ctrl-C comes in a long run of shrinking", async () => {
+    // The only run of the campaign delivers one message, so the second delivery belongs to shrinking.
+    const body = 'text = "bye"; if (++seen.deliveries === 2) { console.log("stuck"); for (;;); }';
+    const path = save(source(body, "const seen = { deliveries: 0 };"));
+    const { child, finished } = startQuorate(["run", path, "--runs", "1", "--workers", "1", "--step-seconds", "600"]);
+    child.stderr!.on("data", (chunk: Buffer) => {
+      if (!child.killed && chunk.includes("stuck")) child.kill("SIGINT");
+    });
+    const { status, stdout } = await finished;
+    expect(status).toBe(1);
+    const { hash } = JSON.parse((await run(save(source('text = "bye"')), "--runs", "1", "--json")).stdout) as {
+      hash: string;
+    };
+    expect(stdout).toContain(`hash ${hash}`);
+    expect(stdout).toMatch(/PING\): violated\n[\s\S]*It says bye\.[\s\S]*replay q1:[\s\S]*Shrinking was interrupted/);
+    expect(stdout).not.toMatch(/minimal|undecided|600\.0 s/);
   });
 
   it("sends the protocol's console output to stderr", () => {

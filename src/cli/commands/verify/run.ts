@@ -206,7 +206,10 @@ export const declareRun = (command: Command, finish: Finish): void => {
       "every order of events instead of seeds, with an increasing number of faults; for small scenarios",
     )
     .option("--trace <FILE>", "write the minimal counterexample, else the first run, to a trace file")
-    .option("--save-test <FILE>", "save the violation as named steps, for a test that calls runSaved")
+    .option(
+      "--save-test <FILE>",
+      "save a violation of a safety property as named steps, for a test that calls runSaved",
+    )
     .addOption(workersOption())
     .addOption(shardOption().conflicts("exhaustive"))
     .addOption(junitOption())
