@@ -1,12 +1,30 @@
 import type { EventId, Trace } from "../model/index.ts";
+import { grouped } from "../model/text/numbers.ts";
 import { drawDiagram, focusOn, type ViolationToDraw } from "../trace/index.ts";
 
 import type { DrawnOptions } from "./drawn-options.ts";
+import { wrapText } from "./text/terminal-text.ts";
 
 /** Rows of a diagram if it is one result of a search: more than a page is hard to read. */
 export const rowsShownOfMany = 60;
 /** Rows of a diagram if the user asked for this run. */
 export const rowsShownOfOne = 400;
+
+/** Says how many requests and indications are missing before the violation: a property may have seen them. */
+const omittedText = (
+  { events }: Trace,
+  slice: ReadonlySet<EventId>,
+  atFault: readonly EventId[],
+  width: number,
+): string => {
+  const last = Math.max(-1, ...atFault);
+  const { length } = events.filter(
+    ({ id, kind }) => id < last && (kind === "call" || kind === "answer") && !slice.has(id),
+  );
+  if (length === 0) return "";
+  const what = length === 1 ? "1 earlier request or indication" : `${grouped(length)} earlier requests or indications`;
+  return `${wrapText(`not shown: ${what} outside the causal past of the marked events; --trace writes the whole run`, width, "  ")}\n`;
+};
 
 /**
  * Draws the events that led to a violation as a space-time diagram and marks those that violate the property.
@@ -22,7 +40,7 @@ export const drawViolation = (
   rowsLast: number = Math.floor(rowsMax / 2),
 ): string => {
   const focus = focusOn(trace, { clause: "", ...more, events: atFault });
-  return drawDiagram(focus.trace, {
+  const diagram = drawDiagram(focus.trace, {
     width,
     colour,
     ascii,
@@ -33,6 +51,7 @@ export const drawViolation = (
     rowsMax,
     rowsLast,
   });
+  return diagram + omittedText(trace, slice, atFault, width);
 };
 
 /** Whether a property compares two versions of a state machine. */

@@ -48,6 +48,18 @@ describe("a condensed run", () => {
     expect(trace.events.map(({ node, peer }) => node === peer)).toEqual(new Array(16).fill(false));
   });
 
+  it("shows a late message among repetitions of its kind", () => {
+    const build = new TraceBuilder(["a", "b"]);
+    const late = build.send(0, 1, { kind: "ask", n: 1 });
+    for (let retry = 0; retry < 40; retry++) {
+      build.deliver(build.send(0, 1, { kind: "ask", n: 2 }));
+      if (retry === 20) build.deliver(late);
+    }
+    expect(drawDiagram(build.trace(), { brief: true })).toMatch(
+      /repeated: 20 × ask\n.*● +ask\(1\)\n.*repeated: 19 × ask\n/,
+    );
+  });
+
   it("leaves a short run unchanged", () => {
     const trace = beating(5).trace();
     expect(condense(trace).trace.events).toEqual(trace.events);

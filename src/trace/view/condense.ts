@@ -1,8 +1,8 @@
 /*
  * Shortens a trace for display. It omits messages from a process to itself and timeouts without effect, and collapses
  * repetitions such as heartbeats. Two events count as the same if they have the same kind, nodes and text, ignoring
- * numbers. A long enough stretch of repeated events becomes one note that counts them. The result is again a trace, so
- * every renderer can draw it.
+ * numbers; a late message does not repeat one that came in order. A long enough stretch of repeated events becomes one
+ * note that counts them. The result is again a trace, so every renderer can draw it.
  */
 import type { EventId, Trace, TraceEvent } from "../../model/index.ts";
 import { countedAs } from "./counted-events.ts";
@@ -70,13 +70,30 @@ const repetitionText = (stretch: readonly TraceEvent[], view: TraceView): string
   return `repeated: ${[...parts, ...(others > 0 ? [`${others} others`] : [])].join(", ")}`;
 };
 
+/** The deliveries that come after that of a different message which was sent later on the same link. */
+const lateIn = (steps: readonly TraceEvent[], view: TraceView): ReadonlySet<TraceEvent> => {
+  const newest = new Map<string, { readonly sent: EventId; readonly text: string }>();
+  const late = new Set<TraceEvent>();
+  for (const event of steps) {
+    const send = event.kind === "deliver" ? view.sendOf(event) : undefined;
+    if (send === undefined) continue;
+    const link = `${send.node} ${event.node}`;
+    const text = eventText(event, view, TEXT_COMPARED);
+    const before = newest.get(link);
+    if (before === undefined || send.id > before.sent) newest.set(link, { sent: send.id, text });
+    else if (text !== before.text) late.add(event);
+  }
+  return late;
+};
+
 /** For each event, whether it is a repetition that may be collapsed. */
 const repetitionsIn = (
   steps: readonly TraceEvent[],
   marked: ReadonlySet<EventId>,
   view: TraceView,
 ): readonly boolean[] => {
-  const patterns = steps.map((event) => patternOf(event, view));
+  const late = lateIn(steps, view);
+  const patterns = steps.map((event) => `${late.has(event) ? "late " : ""}${patternOf(event, view)}`);
   const times = new Map<string, number>();
   for (const pattern of patterns) times.set(pattern, (times.get(pattern) ?? 0) + 1);
   const seen = new Set<string>();
