@@ -1,7 +1,7 @@
 import { type AnyProperty, property, type RunSite } from "../../../../check/properties/property.ts";
 import type { NodeId } from "../../../../model/index.ts";
 import { steppedOf } from "../../../../textbook/consensus/invariants/stepped.setup.ts";
-import type { Message } from "../../messages.ts";
+import type { RaftMessage } from "../../messages.ts";
 import type { RaftState } from "../../raft-state.ts";
 
 interface Heard {
@@ -26,7 +26,7 @@ export const confirmationsAreTrue = (path: string): AnyProperty =>
     init: ({ nodes }: RunSite) => ({ nodes, rounds: nodes.map(() => new Map()), handedOver: nodes.map(() => -1) }),
     on(s, { name, node, args }) {
       if (name !== "send" && name !== "deliver") return;
-      const message = args[1] as Message<unknown, unknown>;
+      const message = args[1] as RaftMessage<unknown, unknown>;
       if (name === "send" && message.kind === "TimeoutNow") s.handedOver[node] = message.term;
       if (name !== "deliver" || message.kind !== "AppendEntries") return;
       const rounds = s.rounds[node]!;
