@@ -37,6 +37,7 @@ export const replicationMutants: readonly Mutant[] = [
     scenario: "replication/primary-backup",
     change: "A former backup still confirms the requests of its old primary.",
     rules: { bug: "backup-ignores-view" },
+    seedsMax: 8_000,
     parameters: { n: 2 },
     violates: ["LIN"],
   },

@@ -259,6 +259,7 @@ const members: readonly Mutant[] = [
     { mayChangeMembers: () => true },
     ["ElectableIsComplete", "ElectionSafety", "LeaderCompleteness"],
     "consensus/raft-one-at-a-time",
+    { seedsMax: 8_000 },
   ),
   mutant(
     "membership/M2",
