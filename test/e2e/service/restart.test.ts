@@ -18,6 +18,7 @@ describe("restarted replicas", () => {
     for (const id of [1, 2]) await replicas.startOne(id, { raft });
     await client.put("key", "third");
     const leader = replicas.servers.get(1)!;
+    await eventually("the status shows the election", () => leader.status().role === "leader");
     const { term } = leader.status();
 
     const late = await replicas.startOne(0, { raft });
