@@ -51,10 +51,13 @@ export const receiveRequest = (
     countVoucher(s, io, settings, request, io.self);
     return;
   }
+  const before = s.waiting.get(client);
   keepWaiting(s, io, settings, { request });
-  if (isPrimary || !s.isInView || from !== null) return;
-  io.replicas.send(primaryOf(settings, s.view), { kind: "request", request });
-  timeRequests(s, io, settings);
+  if (isPrimary || !s.isInView) return;
+  // A faulty replica may show a request to this backup alone, which would later suspect the primary for not ordering it.
+  if (from === null || s.waiting.get(client) !== before)
+    io.replicas.send(primaryOf(settings, s.view), { kind: "request", request });
+  if (from === null) timeRequests(s, io, settings);
 };
 
 /**

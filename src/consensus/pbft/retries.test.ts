@@ -97,3 +97,10 @@ describe("a request whose batch a state transfer skips", () => {
     expect(script.takeReplies()).toEqual(everywhere("6:ahead"));
   });
 });
+
+it("a request that a liar shows to one backup alone reaches the primary", () => {
+  const script = afterExecuting([]);
+  script.lie(1, { kind: "request", request: x });
+  script.passAll();
+  expect(script.executed).toEqual(everywhere("1:x"));
+});

@@ -66,8 +66,11 @@ export class Requests {
     const leads = before.isInView && isPrimary(config, before);
     const [isDirect, isSigned] = [from === null, isTransferable(request)];
     const passedOn = sentIn(step, "request");
-    if (!isNew || !isDirect || !isVerified || leads)
-      must("only a backup passes on a request, and only a new one from its client", passedOn.length === 0);
+    const queued = this.queue;
+    const isKept = isNew && isVerified && (isSigned || (isDirect && leads));
+    if (isKept) this.#enqueue(request, isSigned);
+    if (!isNew || !isVerified || leads || (!isDirect && this.queue === queued))
+      must("only a backup passes on a request, and one from a replica only once", passedOn.length === 0);
     else if (!isSigned)
       must(
         "a backup vouches for a request with codes",
@@ -75,11 +78,8 @@ export class Requests {
       );
     else if (before.isInView)
       must("a backup passes a request to its primary", sentIn(step, "request", before.view % config.n).length === 1);
-    if (!isNew) return;
-    if (isVerified && (isSigned || (isDirect && leads))) {
-      this.#enqueue(request, isSigned);
-      this.isUrged = isDirect && !leads;
-    } else if (!isDirect || isVerified) this.#vouch(step, request, from ?? config.self);
+    if (isKept) this.isUrged = isDirect && !leads;
+    else if (isNew && (!isDirect || isVerified)) this.#vouch(step, request, from ?? config.self);
   }
 
   #vouch({ before }: Step, request: SignedRequest, voucher: number): void {
