@@ -25,6 +25,20 @@ it("a report names the processes that never fail", () => {
   expect(textOf("consensus/viewstamped")).not.toContain("Never faulty");
 });
 
+it("a process that fails only in a rare variant of the swarm is not called never faulty", () => {
+  const prepared = prepare(findScenario("consensus/paxos")!);
+  const faults = { candidates: [0] };
+  const neverFaultyWith = (share: number) => {
+    const swarm = (draw) => (draw.chance("rare", share) ? { faults: { candidates: [1] } } : {});
+    const task = { drawing, code: "test", exhaustive: false };
+    return searchAndReport({ ...prepared, setup: { ...prepared.setup, faults, swarm } }, { runs: 300 }, task).report
+      .neverFaulty;
+  };
+  const names = prepared.setup.processes.map(({ name }) => name);
+  expect(neverFaultyWith(0)).toEqual(names.slice(1));
+  expect(neverFaultyWith(0.02)).toEqual(names.slice(2));
+});
+
 it("a single server gets a verdict, although the network can't lose its messages to itself", () => {
   const { verdicts } = reportOn("consensus/raft-figure-2", { n: 1, f: 0 });
   expect(verdicts.find(({ property }) => property === "CommittedOnQuorum")?.verdict).toBe("holds");

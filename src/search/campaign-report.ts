@@ -95,7 +95,7 @@ const runsReport = (
   exhaustive,
   hash: hashText(result.hash),
   struck: [...result.struck],
-  neverFaulty: neverFaultyIn(prepared),
+  neverFaulty: neverFaultyIn(prepared, result),
   windowMs: exhaustive ? undefined : result.windowMs,
 });
 

@@ -5,6 +5,7 @@ import { thrownId } from "../check/properties/thrown-id.ts";
 import { type Refutation, refutationOf } from "../lab/catalog/refutations.ts";
 import type { Expectation } from "../lab/catalog/theory.ts";
 import type { AnyScenario, Prepared } from "../simulate/index.ts";
+import { neverFaultyIn } from "./never-faulty.ts";
 import { type RandomSearchOptions, randomSearch } from "./random-search.ts";
 
 export interface CellResult {
@@ -13,6 +14,7 @@ export interface CellResult {
   readonly verdicts: readonly Verdict[];
   /** The verdict that explains the outcome. */
   readonly deciding: Verdict | undefined;
+  readonly neverFaulty: readonly string[];
   /** The settings of the violating run, if it is a stored one that needs any. */
   readonly settings?: Parameters;
 }
@@ -30,9 +32,16 @@ export const decidingVerdict = (verdicts: readonly Verdict[], outcome: Outcome):
  */
 export const decideCell = (prepared: Prepared, options: RandomSearchOptions, runsAfter: number): CellResult => {
   const until = { isWanted: (property: string) => property !== thrownId, runsAfter };
-  const { runs, verdicts } = randomSearch(prepared, { ...options, until });
+  const result = randomSearch(prepared, { ...options, until });
+  const { runs, verdicts } = result;
   const outcome = worst(verdicts.map(({ verdict }) => verdict));
-  return { outcome, runs, verdicts, deciding: decidingVerdict(verdicts, outcome) };
+  return {
+    outcome,
+    runs,
+    verdicts,
+    deciding: decidingVerdict(verdicts, outcome),
+    neverFaulty: neverFaultyIn(prepared, result),
+  };
 };
 
 const replayStored = (

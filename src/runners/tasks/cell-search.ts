@@ -1,6 +1,5 @@
 import { keepUndecided } from "../../explore/index.ts";
 import { decideCell, decideLabCell } from "../../search/cell.ts";
-import { neverFaultyIn } from "../../search/never-faulty.ts";
 import type { CellReport } from "../../search/reports.ts";
 import { type CampaignOptions, type Prepared, prepare } from "../../simulate/index.ts";
 import type { CellTask, SearchNote } from "../workers/search-task.ts";
@@ -56,7 +55,7 @@ export const searchCell = (
   };
   const noted = { ...options, ...notingViolations(options, prepared, known, note) };
   const decide = task.usesStoredRun === true ? decideLabCell : decideCell;
-  const { outcome, runs, verdicts, deciding, settings } = decide(prepared, noted, runsAfterFirst);
+  const { outcome, runs, verdicts, deciding, settings, neverFaulty } = decide(prepared, noted, runsAfterFirst);
   return {
     scenario: loaded.scenario.id,
     model: prepared.model,
@@ -66,7 +65,7 @@ export const searchCell = (
     clause: deciding?.clause,
     replay: deciding?.replay,
     settings,
-    neverFaulty: neverFaultyIn(prepared),
+    neverFaulty,
     adversaryIn: verdicts.find(({ adversaryIn }) => adversaryIn !== undefined)?.adversaryIn,
   };
 };

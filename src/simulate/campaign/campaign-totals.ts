@@ -1,5 +1,6 @@
-import { hashWord } from "../../model/index.ts";
+import { hashWord, type NodeId } from "../../model/index.ts";
 import type { RunResult, RunSource } from "../engine/run-input.ts";
+import type { Fault } from "../faults/fault.ts";
 
 /** A run that violated a property, before shrinking. */
 export interface ViolatingRun {
@@ -11,6 +12,9 @@ export interface ViolatingRun {
   readonly clause: string;
 }
 
+const nodesOf = (fault: Fault): readonly NodeId[] =>
+  "node" in fault ? [fault.node] : fault.kind === "set-back" ? fault.nodes : [];
+
 /** Accumulates the results of a campaign's runs. */
 export class CampaignTotals {
   /** By property: the first violating run, followed by the shortest others. */
@@ -19,6 +23,8 @@ export class CampaignTotals {
   readonly overdue: Map<string, { readonly runs: number; readonly clause: string }> = new Map();
   readonly exercised: Map<string, number> = new Map();
   readonly faultCounts: Map<string, number> = new Map();
+  /** The nodes that some run planned a fault for. */
+  readonly faulty: Set<NodeId> = new Set();
   readonly marks: Map<string, number> = new Map();
   runs = 0;
   /** Number of runs that were cut short by the event limit. */
@@ -62,6 +68,7 @@ export class CampaignTotals {
     }
     for (const [mark, count] of result.marks) this.marks.set(mark, (this.marks.get(mark) ?? 0) + count);
     for (const [fault, count] of result.struck) this.faultCounts.set(fault, (this.faultCounts.get(fault) ?? 0) + count);
+    for (const node of result.plan.flatMap(nodesOf)) this.faulty.add(node);
     for (const { property, clause } of result.violations)
       this.#addViolation(property, { source, events: result.events, run: this.runs, clause });
     for (const { property, clause } of result.overdue) {

@@ -1,6 +1,6 @@
 import type { AnyProperty, Parameters, Verdict } from "../../check/index.ts";
 import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
-import type { SystemModel } from "../../model/index.ts";
+import type { NodeId, SystemModel } from "../../model/index.ts";
 import { runOnce } from "../engine/run.ts";
 import type { RunResult, RunSource } from "../engine/run-input.ts";
 import { searchedSource } from "../harsh/harsh-source.ts";
@@ -29,6 +29,8 @@ export interface CampaignResult {
   readonly counterexamples: ReadonlyMap<string, Counterexample>;
   /** How often each fault occurred. */
   readonly struck: ReadonlyMap<string, number>;
+  /** The nodes that some run planned a fault for. */
+  readonly faulty?: ReadonlySet<NodeId>;
   /** How often each marked path was taken. */
   readonly marks: ReadonlyMap<string, number>;
   /** The source of the first run, from which its trace can be reproduced. */
@@ -158,6 +160,7 @@ const resultOf = (
       .map((verdict) => withKnownCounterexample(prepared, verdict)),
     counterexamples,
     struck: totals.faultCounts,
+    faulty: totals.faulty,
     marks: totals.marks,
     firstSource: totals.firstSource ?? { kind: "seed", seed: options.seed ?? 1, edits: [] },
     windowMs: totals.windowMs,

@@ -1,7 +1,6 @@
 import { expectationOf, theoryText } from "../../lab/catalog/theory.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { decideLabCell, type Finding, findingOf } from "../../search/cell.ts";
-import { neverFaultyIn } from "../../search/never-faulty.ts";
 import type { AnyScenario, Prepared } from "../../simulate/index.ts";
 import { titleOf } from "./property-title.ts";
 
@@ -29,11 +28,10 @@ const shrinkRunsMax = 100;
 /** Searches a few random runs for a violation, and then the stored one. */
 export const cellFor = (prepared: Prepared, code: string, isOver: () => boolean): ModelCell => {
   const options = { runs: runsMax, shrinkRunsMax, code, expired: isOver };
-  const { outcome, runs, deciding } = decideLabCell(prepared, options, 0);
+  const { outcome, runs, deciding, neverFaulty } = decideLabCell(prepared, options, 0);
   if (outcome === "violated")
     return { finding: outcome, runs, violates: titleOf(deciding!), replay: deciding!.replay!, remark: "" };
   const expectation = expectationOf(prepared.scenario as unknown as AnyScenario, prepared.model);
-  const neverFaulty = neverFaultyIn(prepared);
   const remark = [theoryText(expectation), neverFaulty.length === 0 ? "" : `Never faulty: ${neverFaulty.join(", ")}.`];
   const finding = findingOf(deciding === undefined ? "unknown" : outcome, expectation);
   return { finding, runs, violates: "", replay: "", remark: remark.join(" ").trim() };
