@@ -32,6 +32,8 @@ export interface RunReport {
   readonly seconds: number;
   /** The time limit or a signal ended the shrinking, so shorter counterexamples may be within reach. */
   readonly wasShrinkingCut?: true;
+  /** The run of a replay string, which may never have been shrunk. */
+  readonly isReplay?: true;
   /** A signal ended the search. */
   readonly wasInterrupted?: true;
   /** The trace file, if requested. */

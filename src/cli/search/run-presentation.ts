@@ -2,7 +2,7 @@ import { shellWord } from "../../host/shell-word.ts";
 import { outcomeOf } from "../../search/outcome.ts";
 import type { RunReport } from "../../search/reports.ts";
 import { propertyTitle } from "../../search/text/property-title.ts";
-import { reportJson, reportText, violationText } from "../../search/text/report-text.ts";
+import { reportJson, reportText, violationText, wasShrunk } from "../../search/text/report-text.ts";
 import { plainTerminal } from "../../search/text/terminal-text.ts";
 import { verdictLines } from "../../search/text/verdict-text.ts";
 import type { TestCase } from "../terminal/junit.ts";
@@ -11,12 +11,12 @@ import { terminalOf } from "../terminal/terminal.ts";
 
 export const quoted = (file: FileArguments = []): readonly string[] => [file].flat().map((word) => shellWord(word));
 
-const casesOf = ({ scenario, verdicts, violations }: RunReport, file: FileArguments | undefined): readonly TestCase[] =>
-  verdicts.map((verdict) => {
-    const line = verdictLines([verdict], plainTerminal).trim();
-    const violation = violations.find(({ property }) => property === verdict.property);
+const casesOf = (report: RunReport, file: FileArguments | undefined): readonly TestCase[] =>
+  report.verdicts.map((verdict) => {
+    const line = verdictLines([verdict], plainTerminal, wasShrunk(report)).trim();
+    const violation = report.violations.find(({ property }) => property === verdict.property);
     return {
-      suite: scenario,
+      suite: report.scenario,
       name: propertyTitle(verdict),
       outcome: verdict.verdict,
       message: verdict.clause ?? line,

@@ -195,6 +195,7 @@ export const searchReplay = (
               ),
             },
           ],
+    isReplay: true,
     struck: [...result.struck],
     seconds: clock.seconds,
     ...(replay.mutant === undefined ? {} : { bug: bugReportOf(bugNamed(loaded.scenario, replay.mutant)) }),

@@ -112,6 +112,10 @@ const verdictsShown = ({ bug, verdicts }: RunReport): RunReport["verdicts"] => {
   return broken.length > 0 ? broken : verdicts;
 };
 
+/** Whether its counterexamples may be called minimal. */
+export const wasShrunk = ({ wasShrinkingCut, isReplay }: RunReport): boolean =>
+  wasShrinkingCut !== true && isReplay !== true;
+
 /** The report as text. */
 export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWords = []): string => {
   const { violations } = report;
@@ -121,7 +125,7 @@ export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWo
   const parts = [
     `${headOf(report, terminal)}\n${effortOf(report, terminal)}`,
     ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
-    verdictLines(verdictsShown(report), terminal, report.wasShrinkingCut !== true),
+    verdictLines(verdictsShown(report), terminal, wasShrunk(report)),
     ...violations.slice(0, shownMax).map((violation) => violationText(violation, terminal, file)),
   ];
   const more = violations.slice(shownMax);

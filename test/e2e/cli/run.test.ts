@@ -82,6 +82,8 @@ describe("quorate run", () => {
     const [, string] = /PL2\) is violated[\s\S]*?npx quorate replay (q1:\S+)/.exec(stdout) ?? [];
     const again = await quorateHere(["replay", string!]);
     expect(again.status).toBe(1);
+    // A string doesn't say whether its run was shrunk.
+    expect(again.stdout).toMatch(/violated, counterexample with \d+ events/);
     const diagram = (text: string): string | undefined =>
       /PL2\) is violated[\s\S]*?\n\n( +#[\s\S]*?)\n\n/.exec(text)?.[1];
     expect(diagram(again.stdout)).toBeDefined();
