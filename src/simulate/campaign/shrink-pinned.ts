@@ -3,7 +3,7 @@ import { type RunOptions, runInputOf } from "../engine/run.ts";
 import type { RunSource } from "../engine/run-input.ts";
 import { Simulation } from "../engine/simulation.ts";
 import { microseconds } from "../engine/virtual-time.ts";
-import { harshDecision } from "../harsh/harsh-source.ts";
+import { isHarshEdit } from "../harsh/harsh-source.ts";
 import { kindOf } from "../harsh/message-kind.ts";
 import { pinRun } from "../pinned/pin-run.ts";
 import { pinnedInput } from "../pinned/pinned-input.ts";
@@ -104,7 +104,7 @@ const stepsInSlice = ({ steps, counterexample: { result, slice } }: Shrunk): rea
 };
 
 const isReplacedBySchedule = (edit: Edit): boolean =>
-  edit.name === harshDecision || edit.name.endsWith("never") || isScheduleEdit(edit);
+  isHarshEdit(edit) || edit.name.endsWith("never") || isScheduleEdit(edit);
 
 /** One run writes the steps down, one follows them, and one replays the result. */
 const pinningRuns = 3;

@@ -1,6 +1,6 @@
 import type { RunOptions } from "../engine/run.ts";
 import type { RunSource } from "../engine/run-input.ts";
-import { harshDecision } from "../harsh/harsh-source.ts";
+import { isHarshEdit } from "../harsh/harsh-source.ts";
 import { scheduleOf } from "../pinned/pinned-schedule.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import { type Attempt, attempt, type Counterexample, kindOf, type ShrinkBudget } from "./shrink-attempt.ts";
@@ -44,10 +44,7 @@ export const shrink = (
     const start = { ...first.counterexample, runs: 1 };
     return shorterOf(start, shrinkPinned(prepared, start, budget, options));
   }
-  const isHarsh =
-    prepared.dials.knobs === "harsh" &&
-    source.kind === "seed" &&
-    source.edits.some(({ name }) => name === harshDecision);
+  const isHarsh = prepared.dials.knobs === "harsh" && source.kind === "seed" && source.edits.some(isHarshEdit);
   const mayPostpone = prepared.model.timing !== "synchronous" && kindOf(prepared, property) === "safety";
   return (isHarsh && mayPostpone ? shrinkHarsh : shrinkChoices)(prepared, first, budget, options);
 };

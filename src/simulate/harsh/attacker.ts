@@ -9,6 +9,13 @@ import type { Moment } from "./moments.ts";
 import type { Attack, Tactics } from "./tactics.ts";
 import type { Traffic } from "./traffic.ts";
 
+/** Where an attack strikes, and from when until when, in milliseconds. */
+interface Span {
+  readonly node: NodeId;
+  readonly at: number;
+  readonly until: number;
+}
+
 const drawClockStep = (draw: Draw, at: number, node: NodeId, { faults }: Setup): Fault => {
   const byMs = 1 + draw.below("step", faults?.clockStepMsMax ?? clockStepMsMaxDefault);
   return { kind: "clock-step", at, node, byMs: draw.chance("backwards", 0.5) ? -byMs : byMs };
@@ -47,11 +54,11 @@ export class Attacker {
     const span = { at: fromUs / microseconds, until: untilUs / microseconds, node };
     switch (attack) {
       case "crash":
-        return this.#crash(draw, span.at, span.until, node);
+        return this.#crash(draw, span, "may recover");
       case "kill":
-        return this.#crash(draw, span.at, Number.POSITIVE_INFINITY, node);
+        return this.#crash(draw, span, "stays down");
       case "power failure":
-        for (const { id } of nodes) this.#crash(draw, span.at, span.until, id);
+        for (const { id } of nodes) this.#crash(draw, { ...span, node: id }, "may recover");
         return;
       case "pause":
         return this.#isCandidate(node) ? this.#inject({ kind: "pause", ...span }) : undefined;
@@ -87,7 +94,7 @@ export class Attacker {
     return nodes[node]!.behaviour === null && (input.setup.faults?.candidates?.includes(node) ?? true);
   }
 
-  #crash(draw: Draw, at: number, until: number, node: NodeId): void {
+  #crash(draw: Draw, { at, until, node }: Span, fate: "may recover" | "stays down"): void {
     const { input, nodes } = this.#world;
     const { recovers, windowMs } = this.#tactics;
     if (this.#crashesLeft === 0 || !this.#isCandidate(node) || !nodes[node]!.up || this.#crashed.has(node)) return;
@@ -95,7 +102,7 @@ export class Attacker {
     const outputs = draw.chance("mid-step", recovers ? 0.25 : 0.5)
       ? { outputs: draw.below("outputs", nodes.length + 1) }
       : {};
-    if (!recovers || until === Number.POSITIVE_INFINITY) {
+    if (!recovers || fate === "stays down") {
       this.#crashed.add(node);
       return this.#inject({ kind: "crash", at, node, ...outputs });
     }

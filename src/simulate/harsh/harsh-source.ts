@@ -1,7 +1,10 @@
+import type { Edit } from "../../model/index.ts";
 import type { RunSource } from "../engine/run-input.ts";
 
 /** The decision that makes a run harsh. Replay strings contain its name. */
 export const harshDecision = "harsh";
+
+export const isHarshEdit = ({ name }: Edit): boolean => name === harshDecision;
 
 /** One seed in so many keeps the scenario's own settings. */
 const plainEvery = 4;

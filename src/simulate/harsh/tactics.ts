@@ -7,8 +7,8 @@ import { type BlockShape, blockShapesOf } from "./message-blocks.ts";
 import type { Aim } from "./moments.ts";
 
 /**
- * What can happen at a moment. A killed node is down when the faults end, and a power failure crashes every node. With `stale answers`, the messages that a node got
- * when it took the same action earlier arrive again.
+ * What can happen at a moment. A killed node is down when the faults end, and a power failure crashes every node.
+ * With `stale answers`, the messages that a node got when it took the same action earlier arrive again.
  */
 export type Attack =
   | BlockShape

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { thrownId } from "../../check/properties/thrown-id.ts";
-import type { Edit } from "../../model/index.ts";
-import { harshDecision, searchedSource } from "../../simulate/harsh/harsh-source.ts";
+import { isHarshEdit, searchedSource } from "../../simulate/harsh/harsh-source.ts";
 import { isScheduleEdit } from "../../simulate/pinned/pinned-schedule.ts";
 import { titleOf } from "../engine/property-title.ts";
 import { type RunRequest, withSource } from "../engine/run-request.ts";
@@ -17,8 +16,6 @@ const compare = (store: RunStore): Promise<void> =>
     await store.layOut({ isFocused: false });
     store.nearest.value = nearest;
   }, "Searching for a run that holds");
-
-const isHarshEdit = ({ name }: Edit): boolean => name === harshDecision;
 
 /** The run before it was minimized, which may have replaced the edit that made it harsh. */
 const originalOf = (request: RunRequest, wasSearched: boolean): RunRequest =>

@@ -6,6 +6,7 @@ import { grouped } from "../../../model/text/numbers.ts";
 import { usage } from "../../../runners/cli-error.ts";
 import { codeVersion } from "../../../runners/code-version.ts";
 import { scenarioOf } from "../../../runners/tasks/load-scenario.ts";
+import { shrinkTimeDefault } from "../../../runners/tasks/search-clock.ts";
 import { watchLoadedCode } from "../../../runners/user-files/late-code.ts";
 import { defaultWorkers } from "../../../runners/workers/default-workers.ts";
 import type { RunTask, ScenarioReference } from "../../../runners/workers/search-task.ts";
@@ -65,7 +66,6 @@ export interface RunFlags {
 
 const runsDefault = 1_000;
 const secondsDefault = 10;
-const shrinkSecondsDefault = 20;
 const secondsExhaustiveDefault = 60;
 /** A search for a known bug ends soon after the bug is found, and some take long. */
 const runsForBug = 10_000;
@@ -111,7 +111,7 @@ const taskOf = (scenario: ScenarioReference, flags: RunFlags): RunTask => ({
   seed: flags.seed,
   ...boundsOf(flags),
   ...shardOf(flags),
-  shrinkSeconds: flags.shrinkSeconds ?? (flags.seconds === undefined ? shrinkSecondsDefault : undefined),
+  shrinkSeconds: flags.shrinkSeconds ?? (flags.seconds === undefined ? shrinkTimeDefault.secondsMax : undefined),
   team: teamOf(flags),
   exhaustive: flags.exhaustive ?? false,
   drawing: drawingOf(),
