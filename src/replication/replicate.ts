@@ -66,7 +66,10 @@ export interface ServiceScenario<Command, Query, Answer = unknown, Result = unkn
    * synchronous.
    */
   readonly model?: SystemModel;
-  /** The clients' timeout for a call. By default they keep retrying, and every call must be answered. */
+  /**
+   * The clients' timeout for a call. By default they keep retrying, and every call must be answered.
+   * With `callsEach` 0, some runs shorten it.
+   */
   readonly timeoutMs?: number;
   /**
    * Whether clients start calls before the earlier ones have ended. Linearizability is then not checked, because the
@@ -145,14 +148,18 @@ const guarantees = <State, Command, Answer, Query, Result>(
 
 /** Default options in scenarios. They are small, so that short runs reach snapshots, hashes and expiry. */
 const simulated = (
-  timeoutMs: number,
-  { snapshotEvery, spreadsQueries }: Variant,
+  timeoutMs: number | undefined,
+  { snapshotEvery, spreadsQueries, timeoutShare }: Variant,
   slowdown: number,
 ): ServiceOptions => ({
   limits: { expiryMs: 2_000 * slowdown, sessionsMax: 100, commandsMax: 16 },
   hashEvery: 4,
   replica: { tells: true, snapshotEvery },
-  client: { timeoutMs, retryMs: { from: 60 * slowdown, to: 90 * slowdown }, spreadsQueries },
+  client: {
+    timeoutMs: timeoutMs === undefined ? 600_000 : Math.ceil(timeoutMs * timeoutShare),
+    retryMs: { from: 60 * slowdown, to: 90 * slowdown },
+    spreadsQueries,
+  },
 });
 
 const merged = (options: ServiceOptions, own: ServiceOptions, rules: Partial<ServiceRules>): ServiceOptions => ({
@@ -220,7 +227,7 @@ const setupOf = <State, Command, Answer, Query, Result>(
   const { windowMs = values.calls === 0 ? 800 : 400 } = about;
   const { replicas, clients, f, rules, slowdown } = values;
   const candidates = Array.from({ length: replicas }, (_, node) => node);
-  const settingsOf = (variant: Variant) => merged(simulated(timeoutMs ?? 600_000, variant, slowdown), options, rules);
+  const settingsOf = (variant: Variant) => merged(simulated(timeoutMs, variant, slowdown), options, rules);
   const partsOf = (variant: Variant) => ({
     processes: processesOf(machine, settingsOf(variant), about, values, variant.attemptsMax),
     workload: clientsOf(

@@ -12,6 +12,8 @@ export interface Variant {
   readonly chaosDelayMsMax: number;
   /** How often the links of clients and of forwarded requests send a message before their session ends. */
   readonly attemptsMax: number;
+  /** The share of the scenario's `timeoutMs` that clients wait. With all of it, few calls time out during the faults. */
+  readonly timeoutShare: number;
 }
 
 export const usual: Variant = {
@@ -23,6 +25,7 @@ export const usual: Variant = {
   syncMsMax: 10,
   chaosDelayMsMax: 400,
   attemptsMax: 2,
+  timeoutShare: 1,
 };
 
 export const drawVariant = (draw: Draw): Variant => ({
@@ -34,4 +37,5 @@ export const drawVariant = (draw: Draw): Variant => ({
   syncMsMax: draw.pick("longest sync", [usual.syncMsMax, 40]),
   chaosDelayMsMax: draw.pick("longest early delay", [usual.chaosDelayMsMax, 30, 30, 60]),
   attemptsMax: draw.pick("attempts of a link", [usual.attemptsMax, 12]),
+  timeoutShare: draw.pick("share of the timeout", [usual.timeoutShare, usual.timeoutShare, 1 / 8]),
 });
