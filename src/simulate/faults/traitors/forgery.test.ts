@@ -4,7 +4,7 @@ import { signSymbolically, verifySymbolically } from "../adversary.ts";
 import { Dice } from "./dice.ts";
 import { forge } from "./forgery.ts";
 import { Knowledge } from "./knowledge.ts";
-import { isSigned, placesOf } from "./message-parts.ts";
+import { isSigned, mapChildren, placesOf, rootOf } from "./message-parts.ts";
 import { digestOf } from "./mutations.ts";
 
 const traitor = 3;
@@ -89,4 +89,9 @@ it("the traitors' memory is bounded, and keeps the first and the latest values",
   expect([views[0], views.at(-1)]).toEqual([0, 1_999]);
   expect(knowledge.sign(0, { view: 1_999, block: "b" })).toBeDefined();
   expect(knowledge.sign(0, { view: 500, block: "b" })).toBeUndefined();
+});
+
+it("a copy of a part is no change, so that a lie doesn't depend on which values are one object", () => {
+  const vote = voteOf(0, 1, "a");
+  expect(mapChildren(rootOf(vote), ({ value }) => structuredClone(value))).toBe(vote);
 });

@@ -96,7 +96,7 @@ export const forgeAt = (place: Part, other: unknown, means: Means, levelsMax: nu
 const forgeOnce = (message: unknown, means: Means): Forgery => {
   const part = drawPart(message, means);
   const value = mutated(part, means);
-  return value === part.value ? { body: message, substitutions: [] } : forgeAt(part, value, means);
+  return equal(value, part.value) ? { body: message, substitutions: [] } : forgeAt(part, value, means);
 };
 
 const attemptsMax = 6;

@@ -1,5 +1,5 @@
 import { isObject } from "../../../model/arguments/check-argument.ts";
-import type { Signed } from "../../../model/index.ts";
+import { equal, type Signed } from "../../../model/index.ts";
 import { isMap, isSet, isUint8Array } from "../../../model/plain/realm.ts";
 
 /* A message as a tree. Arrays, sets and maps are all lists here; the items of a map are its entries. */
@@ -48,7 +48,8 @@ export const mapChildren = (parent: Part, replace: (child: Part) => unknown): un
   const children = childrenOf(parent);
   const values = children.map(replace);
   const { value } = parent;
-  if (children.every((child, at) => child.value === values[at])) return value;
+  // Equal parts may or may not be one object, and a run must not depend on that.
+  if (children.every((child, at) => equal(child.value, values[at]))) return value;
   if (isList(value)) return withItems(value, values);
   return { ...(value as Fields), ...Object.fromEntries(children.map(({ name }, at) => [name, values[at]])) };
 };

@@ -26,7 +26,7 @@ const attemptsMax = 4;
 /** A mutation returns the same value if it knows no other, and the place would then go untested. */
 const changed = (part: Part, means: Means): unknown => {
   let { value } = part;
-  for (let attempt = 0; attempt < attemptsMax && value === part.value; attempt++) value = mutated(part, means);
+  for (let attempt = 0; attempt < attemptsMax && equal(value, part.value); attempt++) value = mutated(part, means);
   return value;
 };
 
