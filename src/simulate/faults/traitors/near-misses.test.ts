@@ -15,7 +15,9 @@ const liesOf = (message: unknown, sweep: Sweep, seed: number): readonly unknown[
   nearMisses(message, sweep, { dice: new Dice(seed), knowledge: new Knowledge([traitor]), n: 4, spares: () => false });
 
 it.each([1, 2, 3])("a sweep of lists drops and repeats items, and signs the message again (seed %i)", (seed) => {
-  expect(liesOf(startOf([1, 2, 3]), "lists", seed)).toEqual([[1, 2], [2, 3], [], [1, 2, 1]].map((one) => startOf(one)));
+  expect(liesOf(startOf([1, 2, 3]), "lists", seed)).toEqual(
+    [[1, 2], [2, 3], [1, 2, 1], [], [1, 2, 3, 1]].map((one) => startOf(one)),
+  );
   expect(liesOf(startOf([1]), "lists", seed)).toEqual([startOf([]), startOf([1, 1])]);
   expect(liesOf(startOf([]), "lists", seed)).toEqual([]);
 });

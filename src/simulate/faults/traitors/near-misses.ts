@@ -16,9 +16,8 @@ const resized = ({ value }: Part): readonly unknown[] => {
   if (!isList(value)) return [];
   const items = [...value];
   if (items.length === 0) return [];
-  const shorter = items.length === 1 ? [[]] : [items.slice(0, -1), items.slice(1), []];
-  const repeated = items.length === 1 ? [...items, ...items] : [...items.slice(0, -1), items[0]];
-  return [...shorter, repeated].map((other) => withItems(value, other));
+  const ofSeveral = items.length === 1 ? [] : [items.slice(0, -1), items.slice(1), [...items.slice(0, -1), items[0]]];
+  return [...ofSeveral, [], [...items, items[0]]].map((other) => withItems(value, other));
 };
 
 const attemptsMax = 4;
