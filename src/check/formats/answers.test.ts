@@ -119,7 +119,7 @@ describe("errors", () => {
     "NoSuchKey",
     "NOT_FOUND",
     "KeyNotFoundException",
-    "rpc error: code = NotFound desc = a",
+    "rpc error: code = NotFound desc = key not found",
     "sql: no rows in result set",
     "redis: nil",
     "KeeperErrorCode = NoNode for /a",

@@ -1,13 +1,24 @@
-import { equalContent } from "../content-equality.ts";
+import { answerAndError, doubtOf } from "./doubts.ts";
 import { type ErrorMeaning, errorTextOf, meaningOf } from "./error-texts.ts";
 import { flagOf } from "./flags.ts";
 import { isQuery, isRead, isTake, standardName } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
-import { type Fields, isMap, type RecordFields, type Vocabulary } from "./record-fields.ts";
+import { isMap, type RecordFields } from "./record-fields.ts";
 import type { SourceText } from "./source-text.ts";
 
 /** How a call ended, and with what value. */
-export type Completion = Pick<HistoryEvent, "type" | "value" | "error" | "isAbsent" | "isPresent" | "doubt">;
+export type Completion = Pick<HistoryEvent, "type" | "value" | "error" | "isAbsent" | "isPresent" | "doubt" | "rival">;
+
+/** What the rest of a record says about a call. `value` is its answer. */
+interface Call {
+  readonly name: string;
+  readonly key: unknown;
+  readonly value: unknown;
+}
+
+/** The key of a call: its field, or else the first part of a pair. */
+export const keyOf = (key: unknown, argument: unknown): unknown =>
+  key ?? (Array.isArray(argument) && argument.length === 2 ? argument[0] : undefined);
 
 type Stated = "ok" | "fail" | "info";
 
@@ -27,7 +38,7 @@ export const isZero = (value: unknown): boolean =>
 const isNullPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value[1] === null;
 
 /** Whether a query's value holds an answer. A pair of a key and null does not. */
-const isFilled = (value: unknown): boolean => !isZero(value) && !isNullPair(value);
+export const isFilled = (value: unknown): boolean => !isZero(value) && !isNullPair(value);
 
 /** The reads of a transaction, each a list of a function, a key and a value. */
 export const readsIn = (value: unknown): readonly (readonly unknown[])[] =>
@@ -55,12 +66,15 @@ const resemblances: { readonly [Kind in ErrorMeaning["kind"]]: string } = {
   mismatch: "the comparison failed",
 };
 
+const errorDoubt = (kind: ErrorMeaning["kind"]) =>
+  doubtOf(`the error may mean that ${resemblances[kind]}, or that the call failed`);
+
 /**
  * Interprets a completion that has an error. `stated` is the outcome that the record gives, if it gives one. If the
  * record can be read in two ways, the result is the definite reading, with a `doubt`.
  */
-export const withError = (name: string, stated: Stated | undefined, value: unknown, error: string): Completion => {
-  const meaning = meaningOf(error);
+export const withError = ({ name, key, value }: Call, stated: Stated | undefined, error: string): Completion => {
+  const meaning = meaningOf(error, key);
   const answer = meaning && answerOf(name, meaning);
   const hasValue = isQuery(name) && isFilled(value) && stated !== "fail" && stated !== "info";
   if (meaning !== undefined && answer !== undefined && !hasValue) {
@@ -68,12 +82,12 @@ export const withError = (name: string, stated: Stated | undefined, value: unkno
     return {
       ...answer,
       error,
-      doubt: `the error may mean that ${resemblances[meaning.kind]}, or that the call failed`,
+      doubt: errorDoubt(meaning.kind),
     };
   }
   if (meaning?.kind === "absent" && name === "txn" && readsIn(value).length === 1 && (value as unknown[]).length === 1)
-    return { type: "ok", value, error, doubt: "the error may mean that the key is missing, or that the call failed" };
-  if (stated === "ok" || hasValue) return { type: "ok", value, error, doubt: "it has both an answer and an error" };
+    return { type: "ok", value, error, doubt: errorDoubt("absent") };
+  if (stated === "ok" || hasValue) return { type: "ok", value, error, doubt: answerAndError };
   return { type: stated ?? "info", value, error };
 };
 
@@ -82,23 +96,6 @@ export const errorInValue = (name: string, type: string, value: unknown): string
   (type === "fail" || type === "info") && isQuery(name) && typeof value === "string" && meaningOf(value) !== undefined
     ? value
     : undefined;
-
-/** Throws if two synonyms of `output` hold different answers. A word for an outcome is not an answer. */
-export const assertOneAnswer = (source: SourceText, vocabulary: Vocabulary, fields: Fields, offset: number): void => {
-  const [first, ...others] = Object.keys(fields).filter(
-    (name) =>
-      vocabulary.fieldOf(name) === "output" &&
-      !isZero(fields[name]) &&
-      !isMap(fields[name]) &&
-      !isOutcome(fields[name]),
-  );
-  const rival = others.find((name) => !equalContent(fields[name], fields[first!]));
-  if (rival !== undefined)
-    throw source.error(
-      `"${first}" and "${rival}" hold different answers: rename the one that is not the answer`,
-      offset,
-    );
-};
 
 interface Status {
   readonly stated?: Stated;
@@ -121,13 +118,17 @@ const statusOf = (status: unknown): Status | undefined => {
 /** Whether `completionOf` understands a status. */
 export const isStatus = (value: unknown): boolean => statusOf(value) !== undefined;
 
+/** The outcome that a status names, if it names one. */
+export const statedBy = (status: unknown): Stated | undefined => statusOf(status)?.stated;
+
 /** Interprets `ok: false` without an error. */
 const withoutSuccess = (name: string, value: unknown): Completion => {
   if (isAttempt(name) || (lookups.has(standardName(name)) && value !== true)) {
-    return { type: "refused", value: null, doubt: "ok: false may mean that it was refused, or that the call failed" };
+    const doubt = doubtOf("ok: false may mean that it was refused, or that the call failed");
+    return { type: "refused", value: null, doubt };
   }
   if (!isRead(name) && !isTake(name)) return { type: "info", value, error: "ok: false" };
-  const doubt = "ok: false may mean that nothing was found, or that the call failed";
+  const doubt = doubtOf("ok: false may mean that nothing was found, or that the call failed");
   return isZero(value) ? { type: "ok", value: null, isAbsent: true, doubt } : { type: "ok", value, doubt };
 };
 
@@ -143,12 +144,33 @@ const withExistence = (name: string, value: unknown, exists: boolean, refuse: (w
   return refuse("found a value, but has none: null stands for a missing one, so record the value that was found");
 };
 
-/** Combines all fields of a record that say how the call ended. `value` is its answer. */
+/** Statuses that explain why a call has no answer. Like an error, they leave the other fields at their zero values. */
+const unanswered = /^(?:timeout|pending|unknown)$/i;
+
+/** Interprets a call that is said to have failed or timed out, but has no error. */
+const withoutError = ({ name, value }: Call, stated: Stated, { exists, status }: RecordFields): Completion => {
+  if (flagOf(exists) !== false || !usesExistence(name) || unanswered.test(`${status}`)) return { type: stated, value };
+  const doubt = doubtOf(
+    "found: false may mean that nothing was found, or that the call failed",
+    'record a missing key as "ok", and a failure with its error',
+  );
+  return { type: "ok", ...(isQuery(name) ? { value: null, isAbsent: true } : { value: false }), doubt };
+};
+
+/** An error that says that nothing was found is doubtful if another field says that something was. */
+const unlessFound = (completion: Completion, name: string, { exists, output }: RecordFields): Completion => {
+  const hasOutput = isQuery(name) && isFilled(output) && !isMap(output) && output !== completion.error;
+  const isFound = usesExistence(name) && (flagOf(exists) === true || (hasOutput && !isOutcome(output)));
+  return completion.isAbsent === true && isFound ? { doubt: answerAndError, ...completion } : completion;
+};
+
+/** Combines all fields of a record that say how the call ended. */
 export const completionOf = (
   source: SourceText,
   record: RecordFields,
-  { name, value, offset }: { readonly name: string; readonly value: unknown; readonly offset: number },
+  call: Call & { readonly offset: number },
 ): Completion => {
+  const { name, value, offset } = call;
   const success = flagOf(record.success) ?? record.success;
   const words = [record.type, record.status, success].filter((word) => word !== false);
   const said = words.map((word) => {
@@ -165,22 +187,31 @@ export const completionOf = (
   // Only the type of an event settles that its value is not an answer.
   const isWithheld = record.type === "info" || record.type === "fail";
   if ((isUnknown || stated === "info") && !isWithheld && isQuery(name) && isFilled(value))
-    return { type: "ok", value, ...errors, doubt: "it has both an answer and an error" };
+    return { type: "ok", value, ...errors, doubt: answerAndError };
   if (isUnknown) return { type: "info", value, ...errors };
-  if (error !== undefined) return withError(name, isDenied && stated === "ok" ? undefined : stated, value, error);
-  if (stated === "info" || stated === "fail") return { type: stated, value };
+  if (error !== undefined)
+    return unlessFound(withError(call, isDenied && stated === "ok" ? undefined : stated, error), name, record);
+  if (stated === "info" || stated === "fail") return withoutError(call, stated, record);
   const exists = flagOf(record.exists);
   if (isDenied && !(exists === false && isQuery(name))) return withoutSuccess(name, value);
   const refuse = (what: string): never => {
     throw source.error(`this ${name} ${what}`, offset);
   };
-  if (standardName(name) === "contains" && value === !exists && exists !== undefined)
+  const isDisputed = value === !exists || (!exists && flagOf(record.output) === true);
+  if (standardName(name) === "contains" && isDisputed && exists !== undefined)
     refuse(`has the answer ${value}, but its flag says ${exists}`);
   const completion = exists === undefined ? { type: "ok" as const, value } : withExistence(name, value, exists, refuse);
   const isErrorEmpty = isMap(record.error) && isZero(record.error) && !(isQuery(name) && isFilled(value));
-  const doubt = isErrorEmpty ? "the error {} may be none, or an exception that lost its text in JSON" : record.doubt;
-  return doubt === undefined ? completion : { ...completion, doubt };
+  const { rival } = record;
+  const doubt = isErrorEmpty ? emptyError : record.doubt;
+  return { ...completion, ...(doubt && { doubt }), ...(rival && { rival }) };
 };
+
+const emptyError = doubtOf("the error {} may be none, or an exception that lost its text in JSON");
+
+/** Whether a record's `found` flag takes no part in its completion. Beside a failure, false is only the default. */
+export const ignoresExistence = (name: string, { exists }: RecordFields, { type }: Completion): boolean =>
+  flagOf(exists) !== undefined && (!usesExistence(name) || (type !== "ok" && flagOf(exists) === true));
 
 /** Whether `completionOf` reads the `found` flag of a function. */
 export const usesExistence = (name: string): boolean =>

@@ -24,7 +24,7 @@ const infrastructure =
 
 interface Phrases {
   readonly kind: ErrorMeaning["kind"];
-  /** Phrases that name their subject. Details may follow them. */
+  /** Phrases that name their subject. The key or the compared values may follow them. */
   readonly specific: string;
   /** Phrases that are certain only if they stand alone. */
   readonly bare: string;
@@ -57,7 +57,7 @@ const patterns = phrases.map(({ kind, specific, bare, vague }) => ({
   kind,
   specific: new RegExp(`^(?:${specific})$`),
   whole: new RegExp(`^(?:${specific}|${bare})$`),
-  named: new RegExp(`\\b(?:${specific})\\b|^unknown key$`),
+  named: new RegExp(`\\b(?:${specific})\\b|^unknown key$${kind === "absent" ? `|\\bkey .+ ${missing}` : ""}`),
   hinted: new RegExp(`\\b(?:${bare}|${vague})\\b`),
 }));
 
@@ -92,28 +92,41 @@ const wordsOf = (text: string): string =>
     .toLowerCase();
 
 /** The parts of an error between its colons, without labels and without the name of the key. */
-const partsOf = (error: string): readonly string[] =>
+const partsOf = (error: string, key: string): readonly string[] =>
   error
     .replace(/^rpc error: code = NotFound desc =/, "key not found:")
-    .replace(/\b(key) (?:"[^"]*"|'[^']*'|\S+) (?=not found|does not exist)/i, (text, key) =>
-      /^key (?:is|was) /i.test(text) ? text : `${key} `,
+    .replace(/\b(key) ("[^"]*"|'[^']*'|\S+) (?=not found|does not exist)/gi, (text, word, name) =>
+      /^["']/.test(name) || wordsOf(name) === key ? `${word} ` : text,
     )
     .split(/(?<!^redis):/)
     .map((part) => wordsOf(part).replace(labels, ""))
     .filter((part) => part !== "");
 
-/** Undefined if the error does not look like an answer. */
-export const meaningOf = (error: string): ErrorMeaning | undefined => {
+/** The ways in which an error shows the values of a failed comparison. */
+const comparison =
+  /^(?:(?:expected|wanted|want) \S+ (?:but )?(?:had|has|got|found|was|actual) \S+|current value \S+ is not \S+)$/;
+
+/**
+ * Undefined if the error does not look like an answer. `key` is the key of the call. Any other detail may say that the
+ * call failed, so it makes the meaning uncertain.
+ */
+export const meaningOf = (error: string, key: unknown = ""): ErrorMeaning | undefined => {
   const examined = error.slice(0, examinedMax);
-  const [head = "", ...details] = partsOf(examined);
+  const keyWords = wordsOf(textOf(key));
+  const [head = "", ...details] = partsOf(examined, keyWords);
   const words = wordsOf(examined);
+  const namesKey = (part: string): boolean => part === keyWords || part === `key ${keyWords}`;
   for (const { kind, specific, whole } of patterns) {
-    const isAbout = (part: string): boolean => whole.test(part) || (specific.test(head) && !infrastructure.test(part));
-    if (whole.test(head) && details.every(isAbout)) return { kind, isCertain: examined === error };
+    const isDetail = (part: string): boolean =>
+      namesKey(part) || (kind === "mismatch" && comparison.test(part) && !infrastructure.test(part));
+    const isAbout = (part: string): boolean => whole.test(part) || (specific.test(head) && isDetail(part));
+    // A key may contain colons.
+    const isOfKey = specific.test(head) && namesKey(details.join(" "));
+    if (whole.test(head) && (isOfKey || details.every(isAbout))) return { kind, isCertain: examined === error };
   }
   const isOfData = !infrastructure.test(words);
   const resembled =
-    patterns.find(({ named }) => named.test(words)) ??
+    patterns.find(({ named }) => named.test(words) || named.test(head)) ??
     patterns.findLast(({ hinted }) => isOfData && hinted.test(words));
   return resembled && { kind: resembled.kind, isCertain: false };
 };

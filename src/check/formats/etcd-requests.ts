@@ -28,15 +28,16 @@ interface EtcdRequest {
   } | null;
 }
 
+interface EtcdResult {
+  readonly KVs?: readonly { readonly Key?: string; readonly Value: EtcdValue }[] | null;
+  readonly Count?: number;
+  readonly Deleted?: number;
+}
+
 interface EtcdResponse {
   readonly Error?: string;
-  readonly Range?: { readonly KVs?: readonly { readonly Value: EtcdValue }[] | null } | null;
-  readonly Txn?: {
-    readonly Results?: readonly {
-      readonly KVs?: readonly { readonly Value: EtcdValue }[] | null;
-      readonly Deleted?: number;
-    }[];
-  } | null;
+  readonly Range?: EtcdResult | null;
+  readonly Txn?: { readonly Results?: readonly EtcdResult[] | null } | null;
 }
 
 /** etcd's tests record a long value as its hash. */
@@ -47,14 +48,27 @@ const textOf = (value: EtcdValue | undefined): string | null => {
 
 const isOfOneKey = ({ End = "", Revision = 0 }: EtcdRange): boolean => End === "" && Revision === 0;
 
+type Refuse = (what: string) => never;
+
+/** A response without a result says nothing about the key, even if it has no error. */
+const noResult = { status: "unknown" } as const;
+
+const getOf = (key: string, result: EtcdResult | null | undefined, refuse: Refuse): RecordFields => {
+  const call = { f: "get", key, value: null };
+  if (!result) return { ...call, ...noResult };
+  const found = result.KVs ?? [];
+  if (found.length > 1 || found.some(({ Key = key }) => Key !== key) || (result.Count ?? 0) > found.length)
+    refuse(`the KVs or the Count of this response do not fit a get of ${JSON.stringify(key)}`);
+  return { ...call, output: textOf(found[0]?.Value), exists: found.length > 0 };
+};
+
 /** Converts a single-key get, put or delete. Returns `undefined` for any other request. */
 const functionOf = (
   { Type, Range, Txn }: EtcdRequest,
   response: EtcdResponse,
-): { readonly f: string; readonly key: string; readonly value: unknown; readonly output: unknown } | undefined => {
-  if (Type === "range" && Range && isOfOneKey(Range)) {
-    return { f: "get", key: Range.Start, value: null, output: textOf(response.Range?.KVs?.[0]?.Value) };
-  }
+  refuse: Refuse,
+): RecordFields | undefined => {
+  if (Type === "range" && Range && isOfOneKey(Range)) return getOf(Range.Start, response.Range, refuse);
   const operations = Txn?.OperationsOnSuccess ?? [];
   const [operation] = operations;
   if (operation === undefined || operations.length > 1 || (Txn?.Conditions ?? []).length > 0) return undefined;
@@ -64,11 +78,12 @@ const functionOf = (
     return { f: "put", key: operation.Put.Key, value, output: value };
   }
   if (operation.Type === "delete-operation" && operation.Delete !== undefined) {
-    return { f: "delete", key: operation.Delete.Key, value: null, output: (result?.Deleted ?? 0) > 0 };
+    const answer = result ? { output: (result.Deleted ?? 0) > 0 } : noResult;
+    return { f: "delete", key: operation.Delete.Key, value: null, ...answer };
   }
   if (operation.Type !== "range-operation" || operation.Range === undefined || !isOfOneKey(operation.Range))
     return undefined;
-  return { f: "get", key: operation.Range.Start, value: null, output: textOf(result?.KVs?.[0]?.Value) };
+  return getOf(operation.Range.Start, result, refuse);
 };
 
 /**
@@ -80,7 +95,9 @@ export const etcdRequest = (source: SourceText, fields: Fields, offset: number):
   const { ClientId, Input, Output, Call, Return, ...rest } = fields;
   if (typeof Input !== "object" || Input === null || !("Type" in Input && "Txn" in Input)) return undefined;
   const response = (Output ?? {}) as EtcdResponse;
-  const operation = functionOf(Input as EtcdRequest, response);
+  const operation = functionOf(Input as EtcdRequest, response, (what) => {
+    throw source.error(`${what}: check how the response was recorded`, offset);
+  });
   if (operation === undefined) {
     throw source.error(
       `this etcd request is not a get, put or delete of one key: exclude the clients that make such requests, found ${JSON.stringify((Input as EtcdRequest).Type)}`,

@@ -1,3 +1,5 @@
+import type { Doubt, Rival } from "./doubts.ts";
+
 /** What a history may say about an operation besides its values. */
 export interface RecordDetails {
   /** Whether the history marks it as a final read, taken after the replicas converged. */
@@ -12,8 +14,10 @@ export interface RecordDetails {
   readonly isPresent?: boolean;
   /** Whether the answer is in a field for answers, such as `output`, and not in one that may repeat the argument. */
   readonly isOutput?: boolean;
-  /** Set if the record may also mean that the outcome is unknown. It says why. */
-  readonly doubt?: string;
+  /** Set if the record may also mean that the outcome is unknown. */
+  readonly doubt?: Doubt;
+  /** Set if the record may also mean another answer. */
+  readonly rival?: Rival;
   /** The fields that were not read, and that might hold its answer. */
   readonly unread?: readonly string[];
 }

@@ -1,5 +1,5 @@
 import { counted } from "../../model/text/numbers.ts";
-import { errorInValue, withError } from "./completions.ts";
+import { errorInValue, keyOf, withError } from "./completions.ts";
 import { ednValues } from "./edn-reader.ts";
 import { errorTextOf } from "./error-texts.ts";
 import type { HistoryEvent } from "./history-event.ts";
@@ -65,6 +65,7 @@ export const readJepsenLog = (source: SourceText, reading: Reading): readonly Hi
       const { value, rest } = columnsOf(source, values, offset + found.index + whole.length, offset + line.length);
       const error = errorTextOf(plainError(rest)) ?? errorInValue(name ?? "txn", type, value);
       if (type === "invoke" && error !== undefined) reading.countUnread(["the text after the value"]);
+      const call = { name: name ?? "txn", key: keyOf(undefined, value), value: value ?? null };
       events.push({
         client: /^\d+$/.test(process) ? Number(process) : process.replace(/^:|"/g, ""),
         type,
@@ -74,7 +75,7 @@ export const readJepsenLog = (source: SourceText, reading: Reading): readonly Hi
         atMs: undefined,
         offset: offset + found.index,
         ...(value === undefined ? { hasNoValue: true } : {}),
-        ...(type === "invoke" || error === undefined ? {} : withError(name ?? "txn", type, value ?? null, error)),
+        ...(type === "invoke" || error === undefined ? {} : withError(call, type, error)),
       });
     } else if (line.trim() !== "") {
       if (!isLog || eventWords.test(line)) throw source.expected("an operation such as `0 :invoke :write 3`", offset);

@@ -1,9 +1,10 @@
 import { equalContent } from "../content-equality.ts";
-import { assertOneAnswer, completionOf, errorInValue, isStatus, isZero, usesExistence } from "./completions.ts";
+import { completionOf, errorInValue, ignoresExistence, isStatus, isZero, keyOf } from "./completions.ts";
 import { flagOf } from "./flags.ts";
 import type { Form } from "./form-scanner.ts";
 import { isQuery } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
+import { withStatusField } from "./outcome-words.ts";
 import type { Reading } from "./reading.ts";
 import {
   eventFields,
@@ -14,6 +15,7 @@ import {
   leaveUnread,
   type RecordFields,
 } from "./record-fields.ts";
+import { assertOneAnswer, contradicts, rivalsError } from "./rival-answers.ts";
 import type { SourceText } from "./source-text.ts";
 
 type Draft = { -readonly [Name in keyof HistoryEvent]: HistoryEvent[Name] };
@@ -54,6 +56,7 @@ class EventReader {
     const { offset } = form;
     const fields = fieldsOf(this.#source, form);
     const record = eventFields.read(fields);
+    assertOneAnswer(this.#source, eventFields, form, record);
     const event: Draft = {
       client: record.client ?? undefined,
       type: typeOf(this.#source, fields, record, offset),
@@ -99,11 +102,14 @@ class EventReader {
     // the output is the client library's raw response.
     const isEcho = (): boolean => equalContent(value, call?.value) && (isQuery(name) || !isMap(output));
     event.value = output === undefined ? (value ?? null) : (value ?? null) === null || isEcho() ? output : value;
+    if (event.type === "ok" && contradicts(output, event.value)) {
+      const [first, second] = (["value", "output"] as const).map((field) => eventFields.nameOf(fields, field)!);
+      throw rivalsError(this.#source, first!, second!, event.offset);
+    }
     if (output !== undefined && event.value !== output) leaveOut(fields, record, "output");
     if (output !== undefined && event.value === output) event.isOutput = true;
     if (output === undefined && value === undefined) event.hasNoValue = true;
     if (input !== undefined && input !== null) event.echo = input;
-    if (record.unread !== undefined) assertOneAnswer(this.#source, eventFields, fields, event.offset);
     record.error ??= errorInValue(name, event.type, event.value);
     if (!hasDetails(record)) return;
     // The type has already said how the call ended, so a status in unknown words need not stop the check.
@@ -112,15 +118,16 @@ class EventReader {
       leaveOut(fields, record, field);
       record[field] = undefined;
     }
-    if (!usesExistence(name) && flagOf(record.exists) !== undefined)
-      leaveUnread(record, eventFields.nameOf(fields, "exists")!);
-    const details = { name, value: event.value, offset: event.offset };
-    Object.assign(event, completionOf(this.#source, { ...record, type: event.type }, details));
+    const key = keyOf(event.key ?? call?.key, call?.value);
+    const details = { name, key, value: event.value, offset: event.offset };
+    const completion = completionOf(this.#source, { ...record, type: event.type }, details);
+    if (ignoresExistence(name, record, completion)) leaveUnread(record, eventFields.nameOf(fields, "exists")!);
+    Object.assign(event, completion);
   }
 }
 
 /** Reads a history with one map per event, as in Jepsen, Knossos, Elle and our JSON Lines format. */
 export const mapEvents = (source: SourceText, forms: readonly Form[], reading: Reading): readonly HistoryEvent[] => {
   const reader = new EventReader(source, reading);
-  return forms.map((form) => reader.read(form));
+  return withStatusField(source, forms, eventFields, reading).map((form) => reader.read(form));
 };

@@ -3,13 +3,17 @@
  * Every struct has all fields, and those that the function does not use hold zero values.
  */
 
+import { equalContent } from "../content-equality.ts";
 import { isAttempt, isZero, usesExistence } from "./completions.ts";
+import { doubtOf, type Rival } from "./doubts.ts";
 import { errorTextOf } from "./error-texts.ts";
-import { standardName } from "./function-names.ts";
+import { flagOf } from "./flags.ts";
+import { isQuery, standardName } from "./function-names.ts";
 import { answerFields, callFields, isMap, leaveUnread, type RecordFields } from "./record-fields.ts";
+import type { SourceText } from "./source-text.ts";
 
 /** Moves the function, key and value of a nested input into the record. */
-export const unpackInput = (record: RecordFields): void => {
+export const unpackInput = (source: SourceText, record: RecordFields, offset: number): void => {
   const field = isMap(record.input) ? "input" : "value";
   const nested = record[field];
   if (!isMap(nested)) return;
@@ -17,9 +21,14 @@ export const unpackInput = (record: RecordFields): void => {
   // If the record names its function, only an input with the key is a struct. Any other map is the argument.
   const hasKey = field === "input" && record.key === undefined && call.key !== undefined && call.unread === undefined;
   if (record.f !== undefined && !hasKey) return;
+  if (!isZero(call.key) && !equalContent(record.key ?? call.key, call.key))
+    throw source.error(`"key" and "${field}.key" differ: rename the one that is not the key`, offset);
   record.f ??= call.f ?? call.type;
+  for (const [name, held] of Object.entries({ op: call.f, type: call.type }))
+    if (!isZero(held) && held !== record.f) leaveUnread(record, `${field}.${name}`);
   record.key ??= call.key;
   if (field === "input" && record.output === undefined) record.output = record.value;
+  else if (field === "input" && !isZero(record.value) && record.value !== call.value) leaveUnread(record, "value");
   record.input = undefined;
   record.value = call.value;
   leaveUnread(record, ...(call.unread ?? []));
@@ -32,45 +41,127 @@ const structOf = ({ output }: RecordFields): RecordFields | undefined => {
   return answer.unread === undefined || (answer.value !== undefined && hasOutcome) ? answer : undefined;
 };
 
-const counts: ReadonlySet<string> = new Set(["add", "fetchadd"]);
-const updates: ReadonlySet<string> = new Set(["put", "write", "append", "delete", "enqueue", ...counts]);
+/** Updates that may answer with a sum or a flag, or not at all. */
+const mayAnswer: ReadonlySet<string> = new Set(["add", "remove", "broadcast"]);
+const updates: ReadonlySet<string> = new Set(["put", "write", "append", "delete", "enqueue"]);
 
 const structFields = ["value", "success", "exists", "error", "status", "unknown"] as const;
 
 type StructField = (typeof structFields)[number];
 
-/** Whether any call of a function sets a field. If none does, the field's zero value means nothing. */
-type IsSet = (field: "success" | "value" | "exists") => boolean;
+const labelOf = (field: StructField): string => `output.${field === "success" ? "ok" : field}`;
 
-/** The field of a struct that holds the answer of a function, if it has one. */
-const answerFieldOf = (name: string, struct: RecordFields, isSet: IsSet): StructField | undefined => {
-  const firstOf = (...fields: readonly StructField[]) => fields.find((field) => (struct[field] ?? null) !== null);
-  if (isAttempt(name)) return firstOf("success", "value");
-  if (name === "contains") return isSet("exists") ? "exists" : firstOf("value", "success", "exists");
-  return !updates.has(name) || (counts.has(name) && isSet("value")) ? "value" : undefined;
+/** What all records together show about the fields of one function's struct. */
+interface Usage {
+  /** The fields that some call sets. The zero value of any other may mean nothing. */
+  readonly set: Set<StructField>;
+  /** Whether some call has `Ok: false` without an error. */
+  isDenied: boolean;
+}
+
+/** What a history shows about all of its structs. */
+interface Context {
+  /** A struct that serves a compare-and-set has `Ok` for that purpose. */
+  readonly hasAttempts: boolean;
+  /** The zero values that clients write. */
+  readonly writtenZeros: ReadonlySet<unknown>;
+}
+
+/** The field that is read as the answer, if there is one, and another answer that the struct may stand for. */
+interface Answer {
+  readonly field?: StructField | undefined;
+  readonly rival?: Rival;
+}
+
+const unusedRemedy = "leave out the fields that a function does not use";
+
+const rivalOf = (cause: string, result: unknown): Rival => ({ cause, remedy: unusedRemedy, result });
+
+/** The answer of a function that returns true or false. Up to three fields can hold it. */
+const flagAnswerOf = (name: string, struct: RecordFields, { set, isDenied }: Usage): Answer => {
+  const isFlag = (field: StructField): boolean =>
+    // A number from a compare-and-set is the value that it saw.
+    field === "value" && isAttempt(name) ? typeof struct.value === "boolean" : flagOf(struct[field]) !== undefined;
+  const order = isAttempt(name) ? (["success", "value"] as const) : (["exists", "value", "success"] as const);
+  const flags = order.filter(isFlag);
+  const field = flags.find((one) => set.has(one)) ?? flags.find((one) => one !== "exists") ?? flags[0];
+  if (field === undefined) return { field: (struct.value ?? null) === null ? undefined : "value" };
+  // An `Ok` that is always true, or that has a boolean beside it, may only say that the call returned.
+  const mayAnswerToo = (one: StructField): boolean =>
+    set.has(one) || (field === "success" && (!isDenied || typeof struct[one] === "boolean"));
+  const other = flags.find(
+    (one) => one !== "success" && flagOf(struct[one]) !== flagOf(struct[field]) && mayAnswerToo(one),
+  );
+  if (other === undefined) return { field };
+  const cause = `its answer may be in ${labelOf(field)} or in ${labelOf(other)}`;
+  return { field, rival: rivalOf(cause, flagOf(struct[other])) };
 };
 
-/** Moves the fields of a struct into its record. Any field that holds something and is not moved counts as unread. */
-const unpackOutput = (record: RecordFields, struct: RecordFields, isSet: IsSet, hasAttempts: boolean): void => {
+const answerOf = (name: string, struct: RecordFields, usage: Usage): Answer => {
+  if (isAttempt(name) || name === "contains") return flagAnswerOf(name, struct, usage);
+  if (updates.has(name)) return {};
+  if (usage.set.has("value")) return { field: "value" };
+  // These zeros are likely answers. Those of other updates are not: all of them would have changed nothing.
+  const isLikely =
+    name === "fetchadd" ? struct.value === 0 : mayAnswer.has(name) && name !== "add" && struct.value === false;
+  if (isLikely) return { field: "value", rival: rivalOf("output.value is never set, and may be unused", null) };
+  return mayAnswer.has(name) || name === "fetchadd" ? {} : { field: "value" };
+};
+
+/** Interprets an `Ok` or an `Exists` that is false in every call of the function, and so may be unused. */
+const readUnsetFlag = (record: RecordFields, field: "success" | "exists", context: Context): void => {
   const name = standardName(record.f as string);
-  const answer = answerFieldOf(name, struct, isSet);
+  if (field === "success") {
+    if (isZero(record.output) && !context.hasAttempts)
+      record.doubt = doubtOf(
+        "ok is never true, which may mean that it is unused, or that the calls failed",
+        unusedRemedy,
+      );
+    else leaveUnread(record, labelOf(field));
+  } else if (isQuery(name) && usesExistence(name) && isZero(record.output)) {
+    // Whether or not the flag is used, a zero that no client writes can only stand for a missing key.
+    record.exists ??= false;
+    if (context.writtenZeros.has(record.output))
+      record.doubt ??= doubtOf("exists is never true, so it may be unused and the zero may be a value", unusedRemedy);
+  } else if (usesExistence(name)) leaveUnread(record, labelOf(field));
+};
+
+/** Moves the fields of a struct into its record. Any field that could say something and is not moved counts as unread. */
+const unpackOutput = (record: RecordFields, struct: RecordFields, usage: Usage, context: Context): void => {
+  const name = standardName(record.f as string);
+  const { field: answer, rival } = answerOf(name, struct, usage);
   record.output = answer && (struct[answer] ?? null);
+  if (rival !== undefined) record.rival = rival;
   leaveUnread(record, ...(struct.unread ?? []));
   for (const field of structFields) {
     const held = struct[field] ?? null;
     if (field === answer || held === null) continue;
-    const isMeant =
-      field === "success" || field === "exists"
-        ? isSet(field) || (field === "exists" && usesExistence(name) && isZero(struct.value))
-        : !isZero(held);
+    const isFlag = field === "success" || field === "exists";
+    const isMeant = isFlag ? usage.set.has(field) : !isZero(held);
     const isFree = field === "error" ? errorTextOf(record.error) === undefined : (record[field] ?? held) === held;
     const applies = field !== "value" && (field !== "exists" || usesExistence(name));
     if (isMeant && applies && isFree) record[field] = held;
-    else if (isMeant) leaveUnread(record, `output.${field === "success" ? "ok" : field}`);
-    else if (field === "success" && isZero(record.output) && !hasAttempts)
-      record.doubt = "ok is never true, which may mean that it is unused, or that the calls failed";
-    else if (field === "success" && answer === undefined) leaveUnread(record, "output.ok");
+    else if (isMeant || (field === "value" && (name === "contains" || mayAnswer.has(name)) && flagOf(held) === false))
+      leaveUnread(record, labelOf(field));
+    else if (isFlag) readUnsetFlag(record, field, context);
   }
+};
+
+const usagesOf = (
+  records: readonly RecordFields[],
+  structs: readonly (RecordFields | undefined)[],
+): ReadonlyMap<unknown, Usage> => {
+  const usages = new Map<unknown, Usage>();
+  for (const [at, struct] of structs.entries()) {
+    if (struct === undefined) continue;
+    const { f, error, end } = records[at]!;
+    const usage = usages.get(f) ?? { set: new Set(), isDenied: false };
+    usages.set(f, usage);
+    for (const field of structFields) if (!isZero(struct[field])) usage.set.add(field);
+    const hasFailed = isZero(end) || !isZero(struct.unknown) || errorTextOf([error, struct.error]) !== undefined;
+    usage.isDenied ||= struct.success === false && !hasFailed;
+  }
+  return usages;
 };
 
 /** Moves the fields of nested outputs into their records. Each record's `f` must be a name. */
@@ -78,13 +169,15 @@ export const unpackOutputs = (records: readonly RecordFields[]): void => {
   // If clients write maps as values, a map in a result is such a value.
   if (records.some(({ value }) => isMap(value))) return;
   const structs = records.map(structOf);
-  const usersOf = (field: StructField): ReadonlySet<unknown> =>
-    new Set(records.filter((_record, at) => !isZero(structs[at]?.[field])).map(({ f }) => f));
-  const users = { success: usersOf("success"), value: usersOf("value"), exists: usersOf("exists") };
-  // A struct that serves a compare-and-set has `Ok` for that purpose.
-  const hasAttempts = records.some(({ f }) => isAttempt(f as string));
+  const usages = usagesOf(records, structs);
+  if (usages.size === 0) return;
+  const writers = records.filter(({ f }) => !isQuery(f as string) && standardName(f as string) !== "delete");
+  const context = {
+    hasAttempts: records.some(({ f }) => isAttempt(f as string)),
+    writtenZeros: new Set(writers.flatMap(({ value }) => [value].flat().filter((part) => part !== null && !part))),
+  };
   for (const [at, record] of records.entries()) {
     const struct = structs[at];
-    if (struct !== undefined) unpackOutput(record, struct, (field) => users[field].has(record.f), hasAttempts);
+    if (struct !== undefined) unpackOutput(record, struct, usages.get(record.f)!, context);
   }
 };

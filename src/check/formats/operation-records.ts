@@ -1,13 +1,33 @@
 import { equalContent } from "../content-equality.ts";
-import { assertOneAnswer, type Completion, completionOf, isOutcome, isZero, usesExistence } from "./completions.ts";
+import {
+  type Completion,
+  completionOf,
+  ignoresExistence,
+  isFilled,
+  isOutcome,
+  isZero,
+  keyOf,
+  usesExistence,
+} from "./completions.ts";
+import { answerAndError, doubtOf } from "./doubts.ts";
 import { etcdRequest } from "./etcd-requests.ts";
 import { flagOf } from "./flags.ts";
 import type { Form } from "./form-scanner.ts";
 import { isQuery, standardName } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import { unpackInput, unpackOutputs } from "./nested-fields.ts";
+import { withStatusField } from "./outcome-words.ts";
 import type { Reading } from "./reading.ts";
-import { type Fields, fieldsOf, leaveUnread, operationFields, plainName, type RecordFields } from "./record-fields.ts";
+import {
+  type Fields,
+  fieldsOf,
+  isMap,
+  leaveUnread,
+  operationFields,
+  plainName,
+  type RecordFields,
+} from "./record-fields.ts";
+import { assertOneAnswer, rivalsError } from "./rival-answers.ts";
 import type { SourceText } from "./source-text.ts";
 
 /** Whether the first map of a text has keywords as keys. */
@@ -50,31 +70,38 @@ const assertOneUnit = (source: SourceText, fields: Fields, offset: number): void
   throw source.error(`expected ${names.join(" and ")} in the same unit`, offset);
 };
 
+/** Whether a query has an answer both in its value and in its output. Its value may also repeat the key. */
+const hasTwoAnswers = ({ key, value, output = null }: RecordFields): boolean =>
+  isFilled(value) && output !== null && !isMap(output) && !equalContent(value, output) && !equalContent(value, key);
+
 /** Normalizes a record, so that its function is in `f`, its argument in `value` and its answer in `output`. */
 const recordOf = (source: SourceText, form: Form, reading: Reading): RecordFields => {
   const fields = fieldsOf(source, form);
   const record = etcdRequest(source, fields, form.offset) ?? operationFields.read(fields);
-  if (record.unread !== undefined) assertOneAnswer(source, operationFields, fields, form.offset);
+  assertOneAnswer(source, operationFields, form, record);
   // Some recorders put the function in `type`.
   if (record.f === undefined && record.type !== undefined && !isOutcome(record.type)) {
     record.f = record.type;
     record.type = undefined;
   }
-  unpackInput(record);
+  const { value: recorded } = record;
+  unpackInput(source, record, form.offset);
   const name = reading.functionOf(source, record.f, form.offset);
   if (name === undefined) {
     throw source.error('expected this operation to name its function, as "op", found none', form.offset);
   }
   record.f = name;
   const { input, value, output } = record;
+  if (isQuery(name) && value === recorded && value !== input && hasTwoAnswers(record)) {
+    const [first, second] = (["value", "output"] as const).map((field) => operationFields.nameOf(fields, field)!);
+    throw rivalsError(source, first!, second!, form.offset);
+  }
   if (input !== undefined && input !== null) {
     if (output === undefined) record.output = value;
     else if (!isZero(value) && value !== input) leaveUnread(record, operationFields.nameOf(fields, "value")!);
     record.value = input;
   } else if (isQuery(name) && (output === undefined || (output === null && !isZero(value)))) record.output = value;
   else if (value === undefined) record.value = input;
-  if (!usesExistence(name) && flagOf(record.exists) !== undefined)
-    leaveUnread(record, operationFields.nameOf(fields, "exists") ?? "exists");
   return record;
 };
 
@@ -91,15 +118,11 @@ const withAnswerOfUpdate = ({ f, type, value, output }: RecordFields, completion
   const isAnswer =
     (output === true || isSum || Array.isArray(output)) && !isZero(output) && !equalContent(output, value);
   if (completion.type !== "info" || type === "info" || isQuery(f as string) || !isAnswer) return completion;
-  return { ...completion, type: "ok", doubt: "it has both an answer and an error" };
+  return { ...completion, type: "ok", doubt: answerAndError };
 };
 
-const eventsOf = (
-  source: SourceText,
-  reading: Reading,
-  record: RecordFields,
-  offset: number,
-): readonly HistoryEvent[] => {
+const eventsOf = (source: SourceText, reading: Reading, record: RecordFields, form: Form): readonly HistoryEvent[] => {
+  const { offset } = form;
   const { client, key, value = null, output, start, end } = record;
   const name = record.f as string;
   const timeOf = (time: unknown, what: string): number => {
@@ -116,13 +139,15 @@ const eventsOf = (
     atMs: timeOf(start, "start"),
     isWhole: true,
   };
-  const unread = reading.countUnread(record.unread);
-  if (unread !== undefined) call.unread = unread;
   if (record.value === undefined) call.hasNoValue = true;
   if (flagOf(record.final) === true) call.isFinal = true;
   if (flagOf(record.rewinds) === true) call.rewinds = true;
-  const stated = completionOf(source, record, { name, value: output === undefined ? value : output, offset });
-  const completion = withAnswerOfUpdate(record, stated);
+  const details = { name, key: keyOf(key, value), value: output === undefined ? value : output, offset };
+  const completion = withAnswerOfUpdate(record, completionOf(source, record, details));
+  if (ignoresExistence(name, record, completion))
+    leaveUnread(record, operationFields.nameOf(fieldsOf(source, form), "exists") ?? "output.exists");
+  const unread = reading.countUnread(record.unread);
+  if (unread !== undefined) call.unread = unread;
   const event = {
     ...shared,
     ...completion,
@@ -133,7 +158,7 @@ const eventsOf = (
     if (completion.type === "fail") return [call, { ...event, atMs: call.atMs }];
     // The answer was given at some time, so the operation stays pending until the history ends.
     if (hasAnswer(record, completion))
-      return [call, { ...event, atMs: Number.POSITIVE_INFINITY, doubt: "it has an answer without an end" }];
+      return [call, { ...event, atMs: Number.POSITIVE_INFINITY, doubt: doubtOf("it has an answer without an end") }];
     const { error } = completion;
     return [call, { ...shared, type: "info", value: event.value, atMs: call.atMs, call, ...(error && { error }) }];
   }
@@ -150,7 +175,9 @@ export const operationEvents = (
 ): readonly HistoryEvent[] => {
   const [first] = forms;
   if (first !== undefined) assertOneUnit(source, fieldsOf(source, first), first.offset);
-  const records = forms.map((form) => recordOf(source, form, reading));
+  const records = withStatusField(source, forms, operationFields, reading).map((form) =>
+    recordOf(source, form, reading),
+  );
   unpackOutputs(records);
-  return records.flatMap((record, at) => eventsOf(source, reading, record, forms[at]!.offset));
+  return records.flatMap((record, at) => eventsOf(source, reading, record, forms[at]!));
 };

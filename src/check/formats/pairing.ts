@@ -18,7 +18,7 @@ export interface PairingRules {
 }
 
 const takeDetails = (operation: Draft, event: HistoryEvent): void => {
-  const { isFinal, rewinds, error, isAbsent, isPresent, isOutput, doubt, unread } = event;
+  const { isFinal, rewinds, error, isAbsent, isPresent, isOutput, doubt, rival, unread } = event;
   if (isFinal === true) operation.isFinal = true;
   if (rewinds === true) operation.rewinds = true;
   if (isAbsent === true) operation.isAbsent = true;
@@ -26,6 +26,7 @@ const takeDetails = (operation: Draft, event: HistoryEvent): void => {
   if (isOutput === true) operation.isOutput = true;
   if (error !== undefined) operation.error = error;
   if (doubt !== undefined) operation.doubt = doubt;
+  if (rival !== undefined) operation.rival = rival;
   if (unread !== undefined) operation.unread = [...(operation.unread ?? []), ...unread];
 };
 

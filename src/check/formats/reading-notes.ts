@@ -30,8 +30,9 @@ const mixedKeysNote = (operations: readonly RecordedOperation[]): readonly strin
 export const readingNotes = (operations: readonly RecordedOperation[]): readonly string[] => {
   const notes = new CallNotes();
   for (const operation of operations) {
-    const { name = "txn", outcome, argument, result, doubt, hasNoResult, isAbsent } = operation;
-    if (doubt !== undefined) notes.add(operation, doubt);
+    const { name = "txn", outcome, argument, result, doubt, rival, hasNoResult, isAbsent } = operation;
+    if (rival !== undefined) notes.add(operation, rival.cause);
+    if (doubt !== undefined) notes.add(operation, doubt.cause);
     else if (outcome === "ok") {
       if (hasNoResult === true && isAbsent !== true && isQuery(name))
         notes.add(operation, "the answer has no value, and is read as null");

@@ -1,3 +1,4 @@
+import type { Doubt, Rival } from "./doubts.ts";
 import { flagOf } from "./flags.ts";
 import type { Form } from "./form-scanner.ts";
 import type { SourceText } from "./source-text.ts";
@@ -86,8 +87,10 @@ export type Field =
 export type RecordFields = { [Name in Field]?: unknown } & {
   /** The recorded names of the other fields. */
   unread?: string[];
-  /** Set if its outcome may also be unknown. It says why. */
-  doubt?: string;
+  /** Set if its outcome may also be unknown. */
+  doubt?: Doubt;
+  /** Set if another field may hold its answer. */
+  rival?: Rival;
 };
 
 interface Meaning {

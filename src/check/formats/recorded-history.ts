@@ -9,6 +9,7 @@ import { threadsOf } from "./jepsen-threads.ts";
 import { readJson } from "./json-reader.ts";
 import { mapEvents } from "./map-events.ts";
 import { isEdnRecords, isOperationRecords, operationEvents } from "./operation-records.ts";
+import { doubtOutcomeWords } from "./outcome-words.ts";
 import { pairedOperations } from "./pairing.ts";
 import { readPorcupineEtcd } from "./porcupine-etcd.ts";
 import { Reading, type UnreadField } from "./reading.ts";
@@ -110,6 +111,7 @@ const historyOf = (
     reading.notes.add("records with a start are ordered by time, not by line");
   const rules = { mayLackCalls: !format.startsWith("porcupine") };
   const { operations, callsMissing } = pairedOperations(source, ordered, names, rules);
+  doubtOutcomeWords(operations);
   if (format !== "jsonl" && format !== "operations")
     markThreads(operations, threadsOf(ordered.events, ordered.processes));
   return {

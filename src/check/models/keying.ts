@@ -130,6 +130,10 @@ export const historiesByKey = (
     if (key === undefined || key === null)
       throw history.source.expected("a key, as other operations have", invokeOffset);
     const name = nameOf(key);
+    if (keying === "pairs" && operation.outcome === "ok" && isPair(result) && nameOf(result[0]) !== name) {
+      const message = `expected the key ${name} of the call, found ${contentText(result[0])}`;
+      throw history.source.error(message, operation.returnOffset ?? invokeOffset);
+    }
     const part = parts.get(name) ?? [];
     if (part.length === 0) parts.set(name, part);
     part.push({ ...operation, key: undefined, argument: withoutKey(argument), result: withoutKey(result) });

@@ -1,6 +1,7 @@
 /*
  * Some histories can be read in two ways. The check takes the stricter reading first. A violation that disappears under
- * the other reading is reported as undecided, with the assumption on which it depends.
+ * the other reading is reported as undecided, with the assumption on which it depends. If neither reading is the
+ * stricter one, both must give the same verdict.
  */
 
 import { standardName } from "../formats/function-names.ts";
@@ -39,7 +40,7 @@ type OtherReading = (
   history: RecordedHistory,
 ) => { readonly operations: readonly RecordedOperation[]; readonly reason: string } | undefined;
 
-const unanswered = ({ isAbsent, isPresent, doubt, ...operation }: RecordedOperation): RecordedOperation => ({
+const unanswered = ({ isAbsent, isPresent, doubt, rival, ...operation }: RecordedOperation): RecordedOperation => ({
   ...operation,
   outcome: "info",
   result: null,
@@ -47,14 +48,17 @@ const unanswered = ({ isAbsent, isPresent, doubt, ...operation }: RecordedOperat
   returnEvent: undefined,
 });
 
-export const doubtsAsTimeouts: OtherReading = ({ operations, source }) => {
+const placeOf = ({ source }: RecordedHistory, [first, ...others]: readonly RecordedOperation[]): string =>
+  `the ${first!.name ?? "call"} in ${source.place(first!.returnOffset ?? first!.invokeOffset)}${others.length > 0 ? ` and ${others.length} more` : ""}`;
+
+export const doubtsAsTimeouts: OtherReading = (history) => {
+  const { operations } = history;
   const doubtful = operations.filter(({ doubt }) => doubt !== undefined);
-  const [first] = doubtful;
-  if (first === undefined) return undefined;
-  const where = `${source.place(first.returnOffset ?? first.invokeOffset)}${doubtful.length > 1 ? ` and ${doubtful.length - 1} more` : ""}`;
+  const doubt = doubtful[0]?.doubt;
+  if (doubt === undefined) return undefined;
   return {
     operations: operations.map((operation) => (operation.doubt === undefined ? operation : unanswered(operation))),
-    reason: `the history is violated if the ${first.name ?? "call"} in ${where} was answered, but ${first.doubt}: record an answer without an error, or a timeout`,
+    reason: `the history is violated if ${placeOf(history, doubtful)} was answered, but ${doubt.cause}: ${doubt.remedy}`,
   };
 };
 
@@ -106,11 +110,10 @@ export const readingsOfSums = (functions: object): readonly OtherReading[] => {
   return "transfer" in functions ? [sumsAsFloats] : [];
 };
 
-/** Checks a history under each way to read it. */
-export const underAllReadings = (
+const underLenientReadings = (
   history: RecordedHistory,
   check: Check,
-  more: readonly OtherReading[] = [],
+  more: readonly OtherReading[],
 ): RecordedVerdict => {
   let verdict = withMissingCalls(history, check);
   let certain = history;
@@ -122,6 +125,36 @@ export const underAllReadings = (
     if (lenient.verdict !== "violated") return { verdict: "unknown", reason: other.reason };
     // A counterexample should not rest on a doubtful answer.
     if (reading === doubtsAsTimeouts || reading === sumsAsEchoes) [verdict, certain] = [lenient, changed];
+  }
+  return verdict;
+};
+
+/** Every choice of some of the items, except the empty one. */
+const choicesOf = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
+  items.flatMap((item, at) => [[item], ...choicesOf(items.slice(at + 1)).map((rest) => [item, ...rest])]);
+
+/** Checks a history under each way to read it. */
+export const underAllReadings = (
+  history: RecordedHistory,
+  check: Check,
+  more: readonly OtherReading[] = [],
+): RecordedVerdict => {
+  const verdict = underLenientReadings(history, check, more);
+  const disputed = history.operations.filter(({ rival }) => rival !== undefined);
+  if (verdict.verdict === "unknown") return verdict;
+  // A recorder treats all calls of a function alike. Only a few built-in functions can have rival answers.
+  const functionOf = ({ name = "" }: RecordedOperation): string => standardName(name);
+  for (const names of choicesOf([...new Set(disputed.map(functionOf))])) {
+    const changed = new Set(disputed.filter((one) => names.includes(functionOf(one))));
+    const operations = history.operations.map((one) =>
+      changed.has(one) ? { ...one, result: one.rival!.result } : one,
+    );
+    if (underLenientReadings({ ...history, operations }, check, more).verdict === verdict.verdict) continue;
+    const { cause, remedy } = [...changed][0]!.rival!;
+    return {
+      verdict: "unknown",
+      reason: `the verdict depends on ${placeOf(history, [...changed])}, but ${cause}: ${remedy}`,
+    };
   }
   return verdict;
 };

@@ -31,6 +31,19 @@ it("keeps digits as text if they are appended to, and the empty text if the tabl
   ]);
 });
 
+it.each([
+  ["in the last column", 'process,type,f,value\n0,invoke,read,\n0,ok,read,""', ""],
+  ["in the first column", 'value,process,type,f\n,0,invoke,read\n"",0,ok,read', ""],
+  [
+    "only in a blank line or past the last column",
+    '"process","type","f","value",\n"0","invoke","read","",\n\n"0","ok","read","",',
+    null,
+  ],
+  ["only inside a quoted cell", 'process,type,f,value,note\n0,invoke,read,"",",,"\n0,ok,read,"",x', null],
+])("tells the empty text from null by an unquoted empty cell: %s", (_where, text, answer) => {
+  expect(valuesOf(text)).toEqual([[null, answer]]);
+});
+
 it("finds the header below a title, and counts lines across quoted line breaks and multibyte text", () => {
   const history = read(
     '\ufeffRun 7\r\nClient ID;Op;Value;Start Time;End Time;Région\r\n0;write;"é\r\né";1;2;eu\r\n;;;;;\r\n0;read;x;3;4;eu\r\n',

@@ -43,14 +43,22 @@ const headerOf = (text: string, candidates: readonly string[]): Header | undefin
   return undefined;
 };
 
+/**
+ * PostgreSQL writes null as nothing, and the empty text as "". Programs that quote every cell write "" for both. A blank
+ * line or a separator at the end of each row does not tell which kind a table is.
+ */
+const hasBareEmptyCell = ([header, ...rows]: readonly TableRow[]): boolean =>
+  rows.some(
+    ({ cells }) => cells.some(Boolean) && cells.some((cell, at) => cell === null && Boolean(header!.cells[at])),
+  );
+
 const rowsOf = (source: SourceText, { offset: start, delimiter }: Header): readonly TableRow[] => {
   const bytes = Buffer.from(source.text.slice(start));
   const rows: TableRow[] = [];
   let [offset, bytesRead] = [start, 0];
-  // PostgreSQL writes null as nothing, and the empty text as "". Programs that quote every cell write "" for both.
-  const tellsApart = [`${delimiter}""`, `${delimiter}${delimiter}`].every((mark) => bytes.includes(mark));
+  const hasEmptyQuotes = bytes.includes('""');
   const add = (cells: (string | null)[], { bytes: end }: Info): null => {
-    rows.push({ cells: tellsApart ? cells : cells.map((cell) => cell || null), offset });
+    rows.push({ cells, offset });
     offset += bytes.toString("utf8", bytesRead, end).length;
     bytesRead = end;
     return null;
@@ -63,7 +71,7 @@ const rowsOf = (source: SourceText, { offset: start, delimiter }: Header): reado
       trim: delimiter !== "\t",
       // Tab-separated files usually have no quoting, so a JSON cell has bare quotes.
       relax_quotes: delimiter === "\t",
-      ...(tellsApart ? { cast: (cell, { quoting }) => (cell === "" && !quoting ? null : cell) } : {}),
+      ...(hasEmptyQuotes ? { cast: (cell, { quoting }) => (cell === "" && !quoting ? null : cell) } : {}),
       on_record: add,
     });
   } catch (thrown) {
@@ -71,7 +79,8 @@ const rowsOf = (source: SourceText, { offset: start, delimiter }: Header): reado
     const what = thrown.code === "CSV_QUOTE_NOT_CLOSED" ? "a quote is not closed" : "a quote is inside a cell";
     throw source.error(`${what}: put the whole cell in quotes, and double each quote in it`, offset);
   }
-  return rows;
+  if (hasEmptyQuotes && hasBareEmptyCell(rows)) return rows;
+  return rows.map((row) => ({ ...row, cells: row.cells.map((cell) => cell || null) }));
 };
 
 /** Whether a cell begins or ends with a space outside quotes, which the parser removes. */

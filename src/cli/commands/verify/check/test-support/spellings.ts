@@ -49,10 +49,15 @@ const linesOf = (records: readonly Fields[], write: (record: Fields) => string):
 const table = (records: readonly Fields[], draw: Draw): string => {
   const delimiter = pick(draw, [",", ";", "\t"]);
   const quotesAll = draw(3) === 0;
-  const columns = [...new Set(records.flatMap((record) => defined(record).map(([name]) => name)))];
+  const nullCell = pick(draw, ["", "", "NULL"]);
+  const named = [...new Set(records.flatMap((record) => defined(record).map(([name]) => name)))];
+  // Any column may come first or last, where an empty cell has only one separator beside it.
+  const shift = draw(named.length);
+  const columns = [...named.slice(shift), ...named.slice(0, shift)];
   const cellOf = (value: unknown): string => {
     const text = value === undefined || value === null ? "" : typeof value === "string" ? value : json(value);
-    return quotesAll || /[",;]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+    if (value === null && !quotesAll) return nullCell;
+    return quotesAll || value === "" || /[",;]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   };
   const rows = [columns, ...records.map((record) => columns.map((name) => record[name]))];
   return (
@@ -61,10 +66,17 @@ const table = (records: readonly Fields[], draw: Draw): string => {
 };
 
 /** The error with which a client may report an answer, in place of the answer. */
-const errorFor = ({ f, answer }: Call, draw: Draw): string | undefined => {
+const errorFor = ({ f, key, answer }: Call, draw: Draw): string | undefined => {
   if (draw(2) === 0) return undefined;
   if ((f === "read" || f === "get") && answer === null)
-    return pick(draw, ["key not found", "key-does-not-exist", "ErrNoKey", "NotFound", "redis: nil"]);
+    return pick(draw, [
+      "key not found",
+      "key-does-not-exist",
+      "ErrNoKey",
+      "NotFound",
+      "redis: nil",
+      `no such key: ${key ?? ""}`,
+    ]);
   if (f === "delete" && answer === false) return "no such key";
   if (f === "dequeue" && answer === null) return "empty";
   return f === "cas" && answer === false ? "precondition-failed" : undefined;
@@ -72,6 +84,20 @@ const errorFor = ({ f, answer }: Call, draw: Draw): string | undefined => {
 
 /** Errors that leave the outcome unknown, although some resemble an answer or a success. */
 const failures = ["timeout", "leader not found", "commit_unknown_result", "no result from leader: timed out", "210"];
+
+/** Errors of calls that timed out, which begin with the phrase for an answer. */
+const misleading = ["object not found: backend is restarting", "compare failed: context canceled", "queue empty: EOF"];
+
+/** A doubtful answer leaves many histories undecided, so it is rare. */
+const failureOf = (draw: Draw): string | undefined => pick(draw, draw(8) === 0 ? misleading : [undefined, ...failures]);
+
+const isLookup = ({ f }: Call): boolean => f === "read" || f === "get";
+
+/** The flag that says whether a read found a value. A recorder may write its default into a read without an answer. */
+const foundOf = (call: Call, draw: Draw): boolean | undefined => {
+  if (!isLookup(call)) return undefined;
+  return call.outcome === "ok" ? call.answer !== null : pick(draw, [undefined, false]);
+};
 
 const codesOf = (
   calls: readonly Call[],
@@ -101,7 +127,7 @@ const eventsOf = (calls: readonly Call[], draw: Draw, renumbers = false): readon
     const { argument, outcome, answer = argument } = call;
     const process = call.process + threads.size * (crashes.get(call.process) ?? 0);
     if (renumbers && isDense && outcome === "info") crashes.set(call.process, (crashes.get(call.process) ?? 0) + 1);
-    const error = outcome === "ok" ? errorFor(call, draw) : pick(draw, [undefined, ...failures]);
+    const error = outcome === "ok" ? errorFor(call, draw) : failureOf(draw);
     const type = outcome === "ok" && error !== undefined ? "fail" : outcome;
     return [
       { call, process, type: "invoke", value: argument, time: call.start },
@@ -122,6 +148,7 @@ const eventRecords =
     ] as const);
     const [client, f, prefix] = [pick(draw, ["process", "client"]), pick(draw, ["f", "op"]), pick(draw, ["", "web-"])];
     const { nameOf, functions } = codesOf(calls, draw);
+    const found = pick(draw, [undefined, "found", "exists"]);
     const records = eventsOf(calls, draw).map(({ call, process, type, value, error, time }) => ({
       [client]: prefix === "" ? process : prefix + process,
       type,
@@ -129,7 +156,9 @@ const eventRecords =
       key: call.key,
       [type === "invoke" ? argument : answer]:
         type === "invoke" || type === "ok" || argument === answer ? value : undefined,
-      error,
+      ...(found && type !== "invoke" && { [found]: foundOf(call, draw) }),
+      // The flag may also take the place of the error for a missing key.
+      error: found && isLookup(call) && call.outcome === "ok" ? undefined : error,
       time: 1_700_000_000_000_000_000n + BigInt(time),
       final: call.isFinal === true || undefined,
     }));
@@ -154,11 +183,7 @@ const operationRecords =
     const { nameOf, functions } = codesOf(calls, draw);
     const records = calls.map((call) => {
       const error =
-        call.outcome === "info"
-          ? pick(draw, [undefined, ...failures])
-          : call.outcome === "ok"
-            ? errorFor(call, draw)
-            : undefined;
+        call.outcome === "info" ? failureOf(draw) : call.outcome === "ok" ? errorFor(call, draw) : undefined;
       return {
         start: timeOf(call.start),
         end: call.outcome === "info" && error === undefined ? undefined : timeOf(call.end),
@@ -178,6 +203,48 @@ const operationRecords =
     };
   };
 
+/** One field has the argument or the answer, and `result` has a word for the outcome. */
+const resultWords =
+  (write: (records: readonly Fields[], draw: Draw) => string): Spelling =>
+  (calls, draw) => {
+    if (!usesOnly(calls, "read", "write", "get", "put", "append", "enqueue", "dequeue")) return undefined;
+    const words = { ok: pick(draw, ["ok", "OK", "success"]), fail: "failed", info: pick(draw, ["timeout", "error"]) };
+    // Without an answer in `value`, nothing shows that `result` is not the answer, and a write's word is invalid input.
+    if (!calls.some(({ answer = null }) => answer !== null)) return undefined;
+    const records = calls.map(({ process, f, key, argument, answer, outcome, start, end }) => ({
+      client: process,
+      op: f,
+      key,
+      value: answer ?? argument,
+      result: words[outcome],
+      start,
+      end,
+    }));
+    return { files: file(write(records, draw)) };
+  };
+
+/** The structs of a set. One field has the answers of `contains`, and the others keep their zero values. */
+const setStructs: Spelling = (calls, draw) => {
+  const kept = calls.filter(({ outcome }) => outcome !== "fail");
+  const answersUpdate = ({ f, answer }: Call): boolean => (f === "add" || f === "remove") && answer !== undefined;
+  if (!kept.some(({ f }) => f === "contains") || kept.some(answersUpdate)) return undefined;
+  const [field, zero] = [pick(draw, ["Value", "Ok", "Exists"]), pick(draw, [0, false, ""])];
+  const records = kept.map(({ process, f, argument, outcome, answer, start, end }) => ({
+    ClientId: process,
+    Input: { Op: f, Value: argument ?? 0 },
+    Call: start,
+    Output: {
+      Value: f === "read" ? (answer ?? zero) : zero,
+      Ok: outcome === "ok",
+      Exists: false,
+      Err: outcome === "ok" ? "" : "ErrMaybe",
+      ...(f === "contains" && outcome === "ok" && { [field]: answer }),
+    },
+    Return: end,
+  }));
+  return { files: file(json(records)) };
+};
+
 const usesOnly = (calls: readonly Call[], ...names: readonly string[]): boolean =>
   calls.every(({ f }) => names.includes(f));
 
@@ -185,6 +252,8 @@ const goStructs: Spelling = (calls, draw) => {
   if (!usesOnly(calls, "read", "write", "cas", "get", "put", "append")) return undefined;
   const { nameOf, functions } = codesOf(calls, draw);
   const style = pick(draw, ["Exists", "Err", "Ok"]);
+  // A struct has its fields even if the program never sets them.
+  const unused = pick(draw, [{}, { Exists: false }, { Exists: false, Unknown: false }]);
   const records = calls
     .filter(({ outcome }) => outcome !== "fail")
     .map(({ process, f, key, argument, outcome, answer, start, end }) => {
@@ -195,7 +264,7 @@ const goStructs: Spelling = (calls, draw) => {
           : style === "Err"
             ? {}
             : { [style === "Ok" ? "Found" : style]: answer !== null && answer !== undefined };
-      const Output = { Value: f === "cas" ? 0 : (answer ?? 0), Err, ...flags };
+      const Output = { Value: f === "cas" ? 0 : (answer ?? 0), Err, ...(style === "Err" && unused), ...flags };
       return {
         ClientId: process,
         Input: { Op: nameOf(f), Key: key ?? "r", Value: argument ?? 0 },
@@ -269,4 +338,7 @@ export const spellings: { readonly [name: string]: Spelling } = {
   "EDN operations": operationRecords((records) => linesOf(records, edn)),
   "a table of operations": operationRecords(table),
   "Go structs": goStructs,
+  "Go structs of a set": setStructs,
+  "JSON with words for outcomes": resultWords((records) => linesOf(records, json)),
+  "a table with words for outcomes": resultWords(table),
 };

@@ -1,0 +1,81 @@
+/*
+ * Some recorders put a word such as "ok" or "timeout" where others put the answer, most often in `result`.
+ */
+
+import { isFilled, isOutcome } from "./completions.ts";
+import { type Doubt, doubtOf } from "./doubts.ts";
+import { meaningOf } from "./error-texts.ts";
+import type { Form } from "./form-scanner.ts";
+import { isQuery } from "./function-names.ts";
+import type { Reading } from "./reading.ts";
+import { type Fields, isMap, type Vocabulary } from "./record-fields.ts";
+import type { RecordedOperation } from "./recorded-operation.ts";
+import type { SourceText } from "./source-text.ts";
+
+const isOutcomeWord = (value: unknown): value is string =>
+  typeof value === "string" &&
+  /^[a-z][a-z _:-]{1,40}$/i.test(value) &&
+  !/^(?:true|false)$/i.test(value) &&
+  (isOutcome(value) || meaningOf(value)?.isCertain === true);
+
+const textsIn = (value: unknown): readonly unknown[] => [value].flat(2).filter((part) => typeof part === "string");
+
+/** The synonym of `output` that has a word for an outcome, if another field of the record has the answer. */
+const wordBesideAnswer = (fields: Fields, vocabulary: Vocabulary): string | undefined => {
+  for (const name in fields) {
+    if (vocabulary.fieldOf(name) !== "output" || typeof fields[name] !== "string") continue;
+    const isAnswer = (other: string): boolean =>
+      ["value", "output"].includes(vocabulary.fieldOf(other) ?? "") &&
+      isFilled(fields[other]) &&
+      fields[other] !== fields[name];
+    if (Object.keys(fields).some(isAnswer) && isOutcomeWord(fields[name])) return name;
+  }
+  return undefined;
+};
+
+/**
+ * Renames a synonym of `output` to a status in all records, if it is one: some query has its answer in another field,
+ * and every query has a word for an outcome in this one, which no client writes.
+ */
+export const withStatusField = (
+  source: SourceText,
+  forms: readonly Form[],
+  vocabulary: Vocabulary,
+  reading: Reading,
+): readonly Form[] => {
+  const isOfQuery = ({ value, offset }: Form): boolean => {
+    const { f, type } = vocabulary.read(value as Fields);
+    return isQuery(reading.functionOf(source, f ?? type, offset) ?? "");
+  };
+  const wordIn = ({ value }: Form) => (isMap(value) ? wordBesideAnswer(value, vocabulary) : undefined);
+  const witness = forms.find((form) => wordIn(form) !== undefined && isOfQuery(form));
+  if (witness === undefined || !forms.every(({ value }) => isMap(value))) return forms;
+  const name = wordIn(witness)!;
+  const words = new Set(forms.filter(isOfQuery).map(({ value }) => (value as Fields)[name] ?? ""));
+  words.delete("");
+  const writesWord = (form: Form): boolean => {
+    const { input, value } = vocabulary.read(form.value as Fields);
+    return !isOfQuery(form) && textsIn(input ?? value).some((text) => words.has(text as string));
+  };
+  if (![...words].every(isOutcomeWord) || forms.some(writesWord)) return forms;
+  reading.notes.add(`"${name}" is read as the outcome of a call, not as its answer`);
+  return forms.map((form) => {
+    const { [name]: word, ...rest } = form.value as Fields;
+    const free = ["status", "outcome"].find((one) => !Object.hasOwn(rest, one));
+    return typeof word === "string" && free !== undefined ? { ...form, value: { ...rest, [free]: word } } : form;
+  });
+};
+
+/** Marks the queries whose answer is a word for an outcome that no client has written. */
+export const doubtOutcomeWords = (operations: readonly RecordedOperation[]): void => {
+  const suspects = operations.filter(
+    ({ name = "", outcome, result }) => outcome === "ok" && typeof result === "string" && isQuery(name),
+  );
+  if (suspects.length === 0) return;
+  const written = new Set(operations.flatMap(({ name = "", argument }) => (isQuery(name) ? [] : textsIn(argument))));
+  for (const operation of suspects.filter(({ result }) => !written.has(result) && isOutcomeWord(result)))
+    (operation as { doubt?: Doubt }).doubt ??= doubtOf(
+      `${JSON.stringify(operation.result)} may be its outcome, and not its answer`,
+      'record an outcome as "status"',
+    );
+};
