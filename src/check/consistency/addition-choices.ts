@@ -1,7 +1,13 @@
-import { type Decimal, placesMaxOf, unitsOf } from "../decimals.ts";
+/** Equal amounts, of which a choice takes between 0 and `count`. */
+export interface Stock {
+  readonly amount: bigint;
+  readonly count: number;
+}
 
-/** Subset sum is NP-complete, so the search gives up after this many steps. */
-const stepsMax = 1_000_000;
+/** The steps that a search has left. Subset sum is NP-complete, so it may have to give up. */
+export interface Budget {
+  steps: number;
+}
 
 /** The least and the greatest sum of any subset. */
 type Bounds = readonly [least: bigint, most: bigint];
@@ -9,48 +15,30 @@ type Bounds = readonly [least: bigint, most: bigint];
 const widened = ([least, most]: Bounds, amount: bigint): Bounds =>
   amount < 0n ? [least + amount, most] : [least, most + amount];
 
-const magnitude = (amount: bigint): bigint => (amount < 0n ? -amount : amount);
-
 /**
- * Yields the subsets of `amounts`, as indices, that may add up to `sum` together with some of `optional`. Of equal
- * amounts it takes the first ones, since an earlier addition can explain every read that a later one can. It yields
- * `undefined` if it gives up before the end.
+ * Yields how many to take of each stock so that the amounts add up to `sum`. It prefers the first stocks, and is fastest
+ * if they have the largest amounts. It ends early if the budget runs out.
  */
-export function* choicesOf(
-  amounts: readonly Decimal[],
-  sum: Decimal,
-  optional: readonly Decimal[],
-): Generator<readonly number[] | undefined> {
-  const places = placesMaxOf([sum, ...amounts, ...optional]);
-  const byAmount = new Map<bigint, number[]>();
-  for (const [at, amount] of amounts.entries()) {
-    const units = unitsOf(amount, places);
-    if (byAmount.get(units)?.push(at) === undefined) byAmount.set(units, [at]);
-  }
-  const groups = [...byAmount]
-    .filter(([amount]) => amount !== 0n)
-    .sort(([a], [b]) => Number(magnitude(b) - magnitude(a)));
-  // What the groups from each one on can add.
-  const bounds: Bounds[] = [];
-  bounds[groups.length] = optional.map((amount) => unitsOf(amount, places)).reduce(widened, [0n, 0n]);
-  for (const [at, [amount, members]] of [...groups.entries()].reverse())
-    bounds[at] = widened(bounds[at + 1]!, amount * BigInt(members.length));
+export function* choicesOf(stocks: readonly Stock[], sum: bigint, budget: Budget): Generator<readonly number[]> {
+  // What the stocks from each one on can add.
+  const bounds: Bounds[] = [[0n, 0n]];
+  for (const { amount, count } of stocks.toReversed()) bounds.push(widened(bounds.at(-1)!, amount * BigInt(count)));
+  bounds.reverse();
   const counts: number[] = [];
-  let rest = unitsOf(sum, places);
-  for (let steps = 0; steps < stepsMax; steps++) {
+  let rest = sum;
+  while (--budget.steps >= 0) {
     const [least, most] = bounds[counts.length]!;
     const isWithin = least <= rest && rest <= most;
-    if (isWithin && counts.length < groups.length) {
-      const [amount, members] = groups[counts.length]!;
-      counts.push(members.length);
-      rest -= amount * BigInt(members.length);
+    if (isWithin && counts.length < stocks.length) {
+      const { amount, count } = stocks[counts.length]!;
+      counts.push(count);
+      rest -= amount * BigInt(count);
       continue;
     }
-    if (isWithin) yield counts.flatMap((count, at) => groups[at]![1].slice(0, count));
+    if (isWithin) yield [...counts];
     while (counts.at(-1) === 0) counts.pop();
     if (counts.length === 0) return;
     counts[counts.length - 1]!--;
-    rest += groups[counts.length - 1]![0];
+    rest += stocks[counts.length - 1]!.amount;
   }
-  yield undefined;
 }

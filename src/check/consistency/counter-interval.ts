@@ -15,6 +15,11 @@ export type CounterOperation = Operation<ExactCounterInput, Decimal>;
 
 const greatestDivisor = (a: bigint, b: bigint): bigint => (b === 0n ? (a < 0n ? -a : a) : greatestDivisor(b, a % b));
 
+/** If the sums are too many to list, a stale read is compared with those that lack some of the latest additions. */
+const lagsTried = [4, 8, 12, 16];
+/** Limits the subsets that these comparisons list in one history. */
+const lagWorkMax = 20_000_000;
+
 /** The totals of some additions' increments and of their decrements. */
 class Totals {
   up = 0n;
@@ -39,9 +44,16 @@ class Additions {
   readonly #pending: (readonly number[])[] = [];
   readonly #invoked = new Totals();
   readonly #indeterminateSums = new SubsetSums();
-  readonly #allSums = new SubsetSums();
+  /** The sums of the indeterminate and the completed additions, without those in `#unsummed`. */
+  readonly #staleSums = new SubsetSums();
+  readonly #unsummed: bigint[] = [];
+  /** The acknowledged additions that have been invoked, and their total after each one. */
+  readonly #definite: number[] = [];
+  readonly #runningTotals = new Set([0n]);
+  #definiteTotal = 0n;
   #invokedCount = 0;
-  #summedCount = 0;
+  #returnedCount = 0;
+  #lagWork = 0;
 
   constructor(order: EndpointOrder<ExactCounterInput, Decimal>, initial: Decimal) {
     const { operations, invoked, returned } = order;
@@ -70,11 +82,8 @@ class Additions {
    * decide. Operations must be passed in the order of their responses.
    */
   objection(at: number, isSettled: boolean): string | false | undefined {
-    const { operations, invoked, returned } = this.#order;
-    for (; (invoked[this.#invokedCount] ?? never) < returned[at]!; this.#invokedCount++) {
-      this.#invoked.add(this.#deltas[this.#invokedCount]!);
-      if (returned[this.#invokedCount] === never) this.#indeterminateSums.add(this.#deltas[this.#invokedCount]!);
-    }
+    const { operations } = this.#order;
+    this.#advance(at);
     const own = this.#deltas[at]!;
     const { up, down } = isSettled ? this.#acknowledged[at]! : { up: 0n, down: 0n };
     const least = this.#unitsOf(up + this.#invoked.down + (own > 0n ? own : 0n));
@@ -87,7 +96,9 @@ class Additions {
     const rest = (sum - this.#initial) / this.#unit;
     const isReached =
       this.#unitsOf(rest) === sum &&
-      (isSettled ? this.#indeterminateSums.reaches(rest - up - down - own, this.#concurrent(at)) : this.#reaches(rest));
+      (isSettled
+        ? this.#indeterminateSums.reaches(rest - up - down - own, this.#amountsOf(this.#concurrent(at)))
+        : this.#isStaleSum(at, rest));
     if (isReached !== false) return isReached && false;
     return `is not a sum of ${isSettled ? "the acknowledged additions and any of the others" : "any of the additions"}`;
   }
@@ -96,51 +107,87 @@ class Additions {
     return this.#initial + multiple * this.#unit;
   }
 
-  /** The amounts of the acknowledged additions that overlap an operation. */
-  #concurrent(at: number): readonly bigint[] {
-    const others = [...this.#pending[at]!];
-    for (let other = at + 1; other < this.#invokedCount; other++)
-      if (this.#order.returned[other] !== never) others.push(other);
-    return others.map((other) => this.#deltas[other]!);
+  /** Takes in what happened before the response of an operation. */
+  #advance(at: number): void {
+    const { invoked, returned, byReturn } = this.#order;
+    for (; (invoked[this.#invokedCount] ?? never) < returned[at]!; this.#invokedCount++) {
+      const delta = this.#deltas[this.#invokedCount]!;
+      if (delta === 0n) continue;
+      this.#invoked.add(delta);
+      if (returned[this.#invokedCount] === never) {
+        this.#indeterminateSums.add(delta);
+        this.#unsummed.push(delta);
+        continue;
+      }
+      this.#definite.push(this.#invokedCount);
+      this.#definiteTotal += delta;
+      this.#runningTotals.add(this.#definiteTotal);
+    }
+    for (; byReturn[this.#returnedCount] !== at; this.#returnedCount++)
+      this.#unsummed.push(this.#deltas[byReturn[this.#returnedCount]!]!);
   }
 
-  #reaches(sum: bigint): boolean | undefined {
-    for (; this.#summedCount < this.#invokedCount; this.#summedCount++)
-      this.#allSums.add(this.#deltas[this.#summedCount]!);
-    return this.#allSums.reaches(sum);
+  #amountsOf(additions: readonly number[]): readonly bigint[] {
+    return additions.map((at) => this.#deltas[at]!);
+  }
+
+  /** The acknowledged additions that overlap an operation. */
+  #concurrent(at: number): readonly number[] {
+    const others = [...this.#pending[at]!];
+    for (let other = at + 1; other < this.#invokedCount; other++)
+      if (this.#order.returned[other] !== never && this.#deltas[other] !== 0n) others.push(other);
+    return others;
+  }
+
+  /** Whether any of the invoked additions add up to `sum`. The answer of an addition includes that addition. */
+  #isStaleSum(at: number, sum: bigint): boolean | undefined {
+    const { returned } = this.#order;
+    for (const delta of this.#unsummed.splice(0)) this.#staleSums.add(delta);
+    const pending = this.#concurrent(at).filter((other) => returned[other]! > returned[at]!);
+    const isReached = this.#staleSums.reaches(sum - this.#deltas[at]!, this.#amountsOf(pending));
+    return isReached ?? (this.#lagsBehind(at, sum) || undefined);
+  }
+
+  #lagsBehind(at: number, sum: bigint): boolean {
+    if (this.#deltas[at] === 0n && this.#runningTotals.has(sum)) return true;
+    for (const lag of lagsTried) {
+      if (this.#lagWork > lagWorkMax) return false;
+      this.#lagWork += 1 << lag;
+      const latest = this.#amountsOf(this.#definite.slice(-lag).filter((other) => other !== at));
+      const missing = latest.map((delta) => -delta).reverse();
+      if (this.#indeterminateSums.reaches(sum - this.#definiteTotal, missing) === true) return true;
+    }
+    return false;
   }
 }
 
-/** `checkCounterInterval` for exact decimals. `boundedOnly` counts the stale reads of which only the bounds were checked. */
+/** `checkCounterInterval` for exact decimals. */
 export const checkCounterSums = (
   history: History<ExactCounterInput, Decimal>,
   initial: Decimal,
   isSettled: (read: CounterOperation) => boolean,
-): { readonly verdict: IntervalVerdict<ExactCounterInput, Decimal>; readonly boundedOnly: number } => {
+): IntervalVerdict<ExactCounterInput, Decimal> => {
   const order = endpointOrder(history);
   const additions = new Additions(order, initial);
   let exercised = 0;
-  let boundedOnly = 0;
   let reason: string | undefined;
   for (const at of order.byReturn) {
     const operation = order.operations[at]!;
     const { input, output, process } = operation;
     if (output === undefined) continue;
     exercised++;
-    const subject = `${input.kind === "read" ? "read" : `add(${input.delta})`} → ${output} of process ${process}`;
     const objection = additions.objection(at, isSettled(operation));
-    if (typeof objection === "string") {
-      const culprit = { operations: [operation], sentence: `${subject} ${objection}` };
-      return { verdict: { verdict: "violated", exercised, culprit }, boundedOnly };
-    }
     if (objection === false) continue;
-    if (isSettled(operation)) reason ??= `${subject} is within its bounds, but the possible sums are too many to list`;
-    else boundedOnly++;
+    const subject = `${input.kind === "read" ? "read" : `add(${input.delta})`} → ${output} of process ${process}`;
+    if (objection !== undefined)
+      return {
+        verdict: "violated",
+        exercised,
+        culprit: { operations: [operation], sentence: `${subject} ${objection}` },
+      };
+    reason ??= `${subject} is within its bounds, but the possible sums are too many to list`;
   }
-  return {
-    verdict: reason === undefined ? noViolation(exercised) : { verdict: "unknown", exercised, reason },
-    boundedOnly,
-  };
+  return reason === undefined ? noViolation(exercised) : { verdict: "unknown", exercised, reason };
 };
 
 /**
@@ -151,10 +198,9 @@ export const checkCounterSums = (
 export const checkCounterInterval = (
   history: History<CounterInput, number>,
   { initial = 0, isSettled = () => true }: CounterIntervalOptions = {},
-): IntervalVerdict<CounterInput, number> => {
+): IntervalVerdict<CounterInput, number> =>
   // The casts are safe, because the check returns the operations that it was given.
-  const { verdict, boundedOnly } = checkCounterSums(history, initial, isSettled as (read: CounterOperation) => boolean);
-  if (verdict.verdict !== "holds" || boundedOnly === 0) return verdict as IntervalVerdict<CounterInput, number>;
-  const reason = "the stale reads are within their bounds, but the possible sums are too many to list";
-  return { verdict: "unknown", exercised: verdict.exercised, reason };
-};
+  checkCounterSums(history, initial, isSettled as (read: CounterOperation) => boolean) as IntervalVerdict<
+    CounterInput,
+    number
+  >;

@@ -1,7 +1,14 @@
+/*
+ * A read sees some of the changes that were invoked before its response. Of an element, it shows the effect of one of
+ * them that no other one follows in real time. So it is enough to know the latest invoked change that a read must see:
+ * the element's floor. Any change that had not completed before the floor was invoked can explain the answer.
+ */
+
 import { describe } from "../../model/plain/plain.ts";
-import { endpointOrder } from "../endpoint-order.ts";
+import { type EndpointOrder, endpointOrder } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
 import type { SetInput, SetOutput } from "../specifications/collection-operations.ts";
+import { firstWhere } from "./first-where.ts";
 import { type IntervalCulprit, type IntervalOptions, type IntervalVerdict, noViolation } from "./interval-verdict.ts";
 
 /** Options of `checkSetInterval`. */
@@ -10,112 +17,158 @@ export interface SetIntervalOptions<V> extends IntervalOptions<SetInput<V>, SetO
   readonly initial?: readonly V[];
 }
 
-/** An add or remove of an element, with the ranks of its invocation and response. */
+type Culprit<V> = IntervalCulprit<SetInput<V>, SetOutput<V>>;
+
+/** An add or remove of an element. Changes are identified by their index in the order of invocations. */
 interface Change {
-  readonly operation: number;
-  readonly isAdd: boolean;
-  readonly invoked: number;
-  readonly returned: number;
+  readonly at: number;
+  /** The rank of the latest response among this change and the earlier ones of its kind. */
+  readonly returnedMax: number;
 }
 
-/**
- * Finds an add or remove whose effect a read must show. The read runs from `from` to `to`. A change qualifies if it
- * completed before `from`, and no opposite change can have undone it before `to`.
- */
-const decisiveChange = (changes: readonly Change[], from: number, to: number): Change | undefined =>
-  changes.find(
-    (change) =>
-      change.returned < from &&
-      changes.every((other) => other.isAdd === change.isAdd || other.invoked > to || other.returned < change.invoked),
-  );
+/** Stands for the initial state, which precedes every change. */
+const start = -1;
+
+interface Element<V> {
+  readonly value: V;
+  readonly isInitial: boolean;
+  readonly adds: Change[];
+  readonly removes: Change[];
+  floor: number;
+  /** The read that showed the floor, unless the floor's own response raised it. */
+  shownBy: number | undefined;
+}
 
 class SetReads<V extends string | number> {
-  readonly #operations: readonly Operation<SetInput<V>, SetOutput<V>>[];
-  readonly #initial: ReadonlySet<V>;
-  readonly #changes = new Map<V, Change[]>();
+  readonly #order: EndpointOrder<SetInput<V>, SetOutput<V>>;
+  readonly #keepsShown: boolean;
+  readonly #elements = new Map<V, Element<V>>();
+  /** The elements whose absence from a settled or a stale read may be wrong or show a change. The others are skipped. */
+  readonly #expected = { settled: new Set<Element<V>>(), stale: new Set<Element<V>>() };
+  /** For each pending read, the changes that it will have shown. */
+  readonly #shown = new Map<number, (readonly [Element<V>, number])[]>();
 
-  constructor(
-    operations: readonly Operation<SetInput<V>, SetOutput<V>>[],
-    invoked: Int32Array,
-    returned: Int32Array,
-    initial: readonly V[],
-  ) {
-    this.#operations = operations;
-    this.#initial = new Set(initial);
-    for (const value of initial) this.#changes.set(value, []);
-    for (const [operation, { input }] of operations.entries()) {
+  constructor(order: EndpointOrder<SetInput<V>, SetOutput<V>>, initial: readonly V[], keepsShown: boolean) {
+    this.#order = order;
+    this.#keepsShown = keepsShown;
+    for (const element of initial.map((value) => this.#elementOf(value, true))) {
+      this.#expected.settled.add(element);
+      this.#expected.stale.add(element);
+    }
+    for (const [at, { input }] of order.operations.entries()) {
       if (input.kind !== "add" && input.kind !== "remove") continue;
-      const ofValue = this.#changes.get(input.value) ?? [];
-      this.#changes.set(input.value, ofValue);
-      const isAdd = input.kind === "add";
-      ofValue.push({ operation, isAdd, invoked: invoked[operation]!, returned: returned[operation]! });
+      const changes = this.#elementOf(input.value)[input.kind === "add" ? "adds" : "removes"];
+      changes.push({ at, returnedMax: Math.max(order.returned[at]!, changes.at(-1)?.returnedMax ?? 0) });
     }
   }
 
-  /**
-   * Checks that every element in a read's result may be in the set. If `isSettled` is true, it also checks that the
-   * result lacks no element.
-   */
-  check(
-    read: number,
-    from: number,
-    to: number,
-    isSettled: boolean,
-  ): IntervalCulprit<SetInput<V>, SetOutput<V>> | undefined {
-    const { input, output } = this.#operations[read]!;
-    if (input.kind === "contains") return this.#checkValue(read, input.value, output === true, from, to, isSettled);
-    const members = output as readonly V[];
+  /** Raises the floors that the response of an operation raises. */
+  complete(at: number): void {
+    const { input } = this.#order.operations[at]!;
+    if (input.kind === "add" || input.kind === "remove") this.#raise(this.#elementOf(input.value), at, undefined);
+    for (const [element, change] of this.#shown.get(at) ?? []) this.#raise(element, change, at);
+    this.#shown.delete(at);
+  }
+
+  /** Checks a read. Exactly the operations that returned before its invocation must have been completed. */
+  check(read: number, isSettled: boolean): Culprit<V> | undefined {
+    const { input, output } = this.#order.operations[read]!;
+    const members = input.kind === "contains" ? (output === true ? [input.value] : []) : (output as readonly V[]);
     const shown = new Set(members);
-    if (shown.size < members.length) return this.#culprit(read, undefined, "names a member twice");
+    if (shown.size < members.length) return this.#culprit(read, "names a member twice");
     for (const value of members) {
-      const culprit = this.#checkValue(read, value, true, from, to, isSettled);
-      if (culprit !== undefined) return culprit;
+      const element = this.#elementOf(value);
+      if (this.#explain(read, element, true, isSettled) === undefined) return this.#blame(read, element, true);
     }
-    for (const value of isSettled ? this.#changes.keys() : []) {
-      const culprit = shown.has(value) ? undefined : this.#checkValue(read, value, false, from, to, isSettled);
-      if (culprit !== undefined) return culprit;
+    const expected = this.#expected[isSettled ? "settled" : "stale"];
+    for (const element of input.kind === "contains" ? [this.#elementOf(input.value)] : expected) {
+      if (shown.has(element.value)) continue;
+      const change = this.#explain(read, element, false, isSettled);
+      if (change === undefined) return this.#blame(read, element, false);
+      // This change also explains the absence from all later reads, until the floor rises.
+      if (change <= (this.#keepsShown ? element.floor : read)) expected.delete(element);
     }
     return undefined;
   }
 
-  #checkValue(
-    read: number,
-    value: V,
-    isShown: boolean,
-    from: number,
-    to: number,
-    isSettled: boolean,
-  ): IntervalCulprit<SetInput<V>, SetOutput<V>> | undefined {
-    const changes = this.#changes.get(value) ?? [];
-    const isInitial = this.#initial.has(value);
-    const named = describe(value);
-    if (isShown && !isInitial && !changes.some(({ isAdd, invoked }) => isAdd && invoked < to)) {
-      return this.#culprit(read, undefined, `shows ${named}, which no client had tried to add`);
+  #elementOf(value: V, isInitial = false): Element<V> {
+    let element = this.#elements.get(value);
+    if (element === undefined) {
+      element = { value, isInitial, adds: [], removes: [], floor: start, shownBy: undefined };
+      this.#elements.set(value, element);
     }
-    if (!isSettled) return undefined;
-    const decisive = decisiveChange(changes, from, to);
-    if (decisive !== undefined) {
-      if (decisive.isAdd === isShown) return undefined;
-      return this.#culprit(
-        read,
-        decisive,
-        isShown ? `shows ${named}, which was removed` : `misses ${named}, which was added`,
-      );
-    }
-    // No add or remove determines the result. An initial member must still be present unless a remove was invoked.
-    const isUntouched = !changes.some(({ isAdd, invoked }) => isAdd !== isInitial && invoked < to);
-    if (!isInitial || !isUntouched || isShown) return undefined;
-    return this.#culprit(read, undefined, `misses ${named}, which is an initial member`);
+    return element;
   }
 
-  #culprit(read: number, change: Change | undefined, what: string): IntervalCulprit<SetInput<V>, SetOutput<V>> {
-    const operation = this.#operations[read]!;
-    const cause = change === undefined ? [] : [this.#operations[change.operation]!];
-    const by = cause.map(({ process }) => ` by process ${process} before`).join("");
-    const sentence = `${operation.input.kind} of process ${operation.process} ${what}${by}`;
-    return { operations: [...cause, operation], sentence };
+  #raise(element: Element<V>, floor: number, shownBy: number | undefined): void {
+    if (floor < element.floor || (floor === element.floor && shownBy !== undefined)) return;
+    element.floor = floor;
+    element.shownBy = shownBy;
+    this.#expected.settled.add(element);
+  }
+
+  /** The earliest change that explains an answer. The earliest one demands the least of later reads. */
+  #explain(read: number, element: Element<V>, isShown: boolean, isSettled: boolean): number | undefined {
+    const { invoked, returned } = this.#order;
+    const floor = isSettled ? element.floor : start;
+    if (floor === start && isShown === element.isInitial) return start;
+    const changes = isShown ? element.adds : element.removes;
+    const change = changes[floor === start ? 0 : firstWhere(changes, (one) => one.returnedMax > invoked[floor]!)]?.at;
+    if (change === undefined || invoked[change]! > returned[read]!) return undefined;
+    if (this.#keepsShown && change > element.floor && this.#shown.get(read)?.push([element, change]) === undefined)
+      this.#shown.set(read, [[element, change]]);
+    return change;
+  }
+
+  #blame(read: number, { value, isInitial, adds, floor, shownBy }: Element<V>, isShown: boolean): Culprit<V> {
+    const { operations, invoked, returned } = this.#order;
+    const what = `${isShown ? "shows" : "misses"} ${describe(value)}`;
+    if (isShown && !isInitial && !adds.some(({ at }) => invoked[at]! < returned[read]!))
+      return this.#culprit(read, `${what}, which no client had tried to add`);
+    if (floor === start) return this.#culprit(read, `${what}, which is an initial member`);
+    if (shownBy === undefined) {
+      const cause = `which was ${isShown ? "removed" : "added"} by process ${operations[floor]!.process} before`;
+      return this.#culprit(read, `${what}, ${cause}`, floor);
+    }
+    const cause = `${isShown ? "whose removal" : "which"} process ${operations[shownBy]!.process} had seen before`;
+    const culprit = this.#culprit(read, `${what}, ${cause}`, shownBy);
+    return { ...culprit, sentence: `the final ${culprit.sentence}` };
+  }
+
+  #culprit(read: number, what: string, ...causes: readonly number[]): Culprit<V> {
+    const { operations } = this.#order;
+    const { input, process } = operations[read]!;
+    const sentence = `${input.kind} of process ${process} ${what}`;
+    return { operations: [...causes, read].map((at) => operations[at]!), sentence };
   }
 }
+
+/**
+ * `checkSetInterval`. With `keepsShown`, a settled read must also see each change that an earlier read showed, even if
+ * the change has no answer. Jepsen's set-full checker calls an element lost if it does not.
+ */
+export const checkSetReads = <V extends string | number>(
+  history: History<SetInput<V>, SetOutput<V>>,
+  initial: readonly V[],
+  isSettled: (read: Operation<SetInput<V>, SetOutput<V>>) => boolean,
+  keepsShown: boolean,
+): IntervalVerdict<SetInput<V>, SetOutput<V>> => {
+  const order = endpointOrder(history);
+  const { operations, invoked, returned, byReturn } = order;
+  const reads = new SetReads(order, initial, keepsShown);
+  let exercised = 0;
+  let next = 0;
+  for (const [at, operation] of operations.entries()) {
+    const { input, output, returnedAt } = operation;
+    const isRead = input.kind === "read" || input.kind === "contains";
+    if (!isRead || output === undefined || returnedAt === undefined) continue;
+    for (; returned[byReturn[next]!]! < invoked[at]!; next++) reads.complete(byReturn[next]!);
+    exercised++;
+    const culprit = reads.check(at, isSettled(operation));
+    if (culprit !== undefined) return { verdict: "violated", exercised, culprit };
+  }
+  return noViolation(exercised);
+};
 
 /**
  * Checks each read of a set against the adds and removes, like Jepsen's set checker. A read must include an element
@@ -127,17 +180,4 @@ class SetReads<V extends string | number> {
 export const checkSetInterval = <V extends string | number>(
   history: History<SetInput<V>, SetOutput<V>>,
   { initial = [], isSettled = () => true }: SetIntervalOptions<V> = {},
-): IntervalVerdict<SetInput<V>, SetOutput<V>> => {
-  const { operations, invoked, returned } = endpointOrder(history);
-  const reads = new SetReads(operations, invoked, returned, initial);
-  let exercised = 0;
-  for (const [at, operation] of operations.entries()) {
-    const { input, output, returnedAt } = operation;
-    const isRead = input.kind === "read" || input.kind === "contains";
-    if (!isRead || output === undefined || returnedAt === undefined) continue;
-    exercised++;
-    const culprit = reads.check(at, invoked[at]!, returned[at]!, isSettled(operation));
-    if (culprit !== undefined) return { verdict: "violated", exercised, culprit };
-  }
-  return noViolation(exercised);
-};
+): IntervalVerdict<SetInput<V>, SetOutput<V>> => checkSetReads(history, initial, isSettled, false);

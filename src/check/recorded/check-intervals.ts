@@ -1,10 +1,11 @@
 import { describe } from "../../model/plain/plain.ts";
 import { counted } from "../../model/text/numbers.ts";
 import { checkCounterSums } from "../consistency/counter-interval.ts";
-import { findLostAddition, findLostElement } from "../consistency/final-reads.ts";
+import { findLostAddition } from "../consistency/final-reads.ts";
 import type { IntervalCulprit } from "../consistency/interval-verdict.ts";
-import { checkSetInterval } from "../consistency/set-interval.ts";
+import { checkSetReads } from "../consistency/set-interval.ts";
 import type { Decimal } from "../decimals.ts";
+import { standardName } from "../formats/function-names.ts";
 import { contentText } from "../formats/key-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
@@ -22,7 +23,7 @@ const clientOf = ({ thread, process }: RecordedOperation): number => thread ?? p
 
 /** What a read asks. A later `contains(1)` supersedes `contains(1)`, but not `contains(2)`. */
 const questionOf = ({ name = "", argument }: RecordedOperation): string =>
-  name.toLowerCase() === "contains" ? contentText(argument) : "";
+  standardName(name) === "contains" ? contentText(argument) : "";
 
 /** The final reads of a history. `last` has each client's last one of each question, with or without an answer. */
 interface Finals {
@@ -44,6 +45,26 @@ const finalsOf = ({ operations }: RecordedHistory): Finals => {
   return { all: new Set(marked.length > 0 ? marked : last), last };
 };
 
+/** Finds two reads that give different answers to one question. A read of a whole set answers every `contains`. */
+const findDisagreement = (reads: readonly SourcedOperation[]): readonly SourcedOperation[] | undefined => {
+  const answers = new Map<string, { readonly text: string; readonly read: SourcedOperation }>();
+  for (const read of reads) {
+    const { record, output } = read;
+    const text = contentText(Array.isArray(output) ? output.map(contentText).sort() : output);
+    const first = answers.get(questionOf(record)) ?? { text, read };
+    answers.set(questionOf(record), first);
+    if (first.text !== text) return [first.read, read];
+  }
+  const whole = answers.get("")?.read;
+  if (!Array.isArray(whole?.output)) return undefined;
+  const members = new Set<Element>(whole.output);
+  const other = reads.find((read) => {
+    const { input, output } = read as SetOperation;
+    return input.kind === "contains" && output !== members.has(input.value);
+  });
+  return other && [whole, other];
+};
+
 /** Why the final reads do not show that the replicas converged. */
 const whyNotConverged = (
   { last }: Finals,
@@ -58,22 +79,14 @@ const whyNotConverged = (
     return `the final read of ${placeOf(missing[0]!)}${missing.length > 1 ? ` and ${missing.length - 1} more` : ""} has no answer, so a replica may lack updates`;
   }
   const finals = new Set(last);
-  const answers = new Map<string, { readonly text: string; readonly read: SourcedOperation }>();
-  for (const read of operations.filter(({ record }) => finals.has(record))) {
-    const { record, output } = read;
-    const text = contentText(Array.isArray(output) ? output.map(contentText).sort() : output);
-    const first = answers.get(questionOf(record)) ?? { text, read };
-    answers.set(questionOf(record), first);
-    if (first.text === text) continue;
-    return `the final reads differ, so the replicas had not converged: ${placeOf(first.read.record)} read ${describe(first.read.output)}, and ${placeOf(record)} read ${describe(output)}`;
-  }
-  return undefined;
+  const pair = findDisagreement(operations.filter(({ record }) => finals.has(record)));
+  const answers = pair?.map(({ record, output }) => `${placeOf(record)} read ${describe(output)}`);
+  return answers && `the final reads differ, so the replicas had not converged: ${answers.join(", and ")}`;
 };
 
 interface Outcome {
   readonly culprit?: IntervalCulprit<unknown, unknown> | undefined;
   readonly reason?: string | undefined;
-  readonly notes?: readonly string[];
 }
 
 const checkCounter = (
@@ -81,15 +94,10 @@ const checkCounter = (
   initial: Decimal,
   isFinal: IsSettled | undefined,
 ): Outcome => {
-  const { verdict, boundedOnly } = checkCounterSums(history, initial, isFinal ?? (() => true));
-  if (verdict.verdict !== "holds") return verdict;
-  const notes =
-    boundedOnly === 0
-      ? []
-      : [
-          `the possible sums are too many to list, so ${counted(boundedOnly, "early read")} had only their bounds checked`,
-        ];
-  return { ...(isFinal && findLostAddition(history, initial, isFinal)), notes };
+  const verdict = checkCounterSums(history, initial, isFinal ?? (() => true));
+  if (verdict.verdict === "violated") return verdict;
+  const lost = isFinal === undefined ? {} : findLostAddition(history, initial, isFinal);
+  return verdict.verdict === "unknown" ? { ...lost, reason: verdict.reason } : lost;
 };
 
 type SetOperation = Operation<SetInput<Element>, SetOutput<Element>>;
@@ -118,10 +126,9 @@ const checkSet = (
     // An update that returns false has changed nothing.
     return operation.output === false ? implied : [implied, operation];
   });
-  const verdict = checkSetInterval(history, { initial: [...initial], isSettled: isFinal ?? (() => true) });
-  if (verdict.verdict === "unknown") return verdict;
-  const culprit = verdict.verdict === "violated" ? verdict.culprit : isFinal && findLostElement(history, isFinal);
-  if (culprit === undefined) return {};
+  const verdict = checkSetReads(history, [...initial], isFinal ?? (() => true), isFinal !== undefined);
+  if (verdict.verdict !== "violated") return verdict.verdict === "unknown" ? verdict : {};
+  const { culprit } = verdict;
   const update = updates.get(culprit.operations.at(-1)!);
   const sentence = culprit.sentence.replace(/^contains/, update ? `${update.input.kind} → ${update.output}` : "$&");
   return { culprit: { sentence, operations: culprit.operations.map((one) => updates.get(one) ?? one) } };
@@ -145,16 +152,13 @@ export const checkIntervals = (
 ): RecordedVerdict => {
   const finals = isFinalOnly ? finalsOf(history) : undefined;
   const isFinal: IsSettled | undefined = finals && ((read) => finals.all.has(recordOf(read)));
-  const {
-    culprit,
-    reason,
-    notes = [],
-  } = typeof initial === "object"
-    ? checkSet(operations as History<SetInput<Element>, SetOutput<Element>>, initial as Iterable<Element>, isFinal)
-    : checkCounter(operations as History<ExactCounterInput, Decimal>, initial as Decimal, isFinal);
+  const { culprit, reason } =
+    typeof initial === "object"
+      ? checkSet(operations as History<SetInput<Element>, SetOutput<Element>>, initial as Iterable<Element>, isFinal)
+      : checkCounter(operations as History<ExactCounterInput, Decimal>, initial as Decimal, isFinal);
   if (culprit !== undefined) return reporter.violated(culprit);
   const why = reason ?? (finals && whyNotConverged(finals, operations, history));
   if (why !== undefined) return { verdict: "unknown", reason: why };
-  const all = [...notes, ...(finals === undefined ? [] : silentNote(history, finals))];
-  return all.length === 0 ? { verdict: "holds" } : { verdict: "holds", notes: all };
+  const notes = finals === undefined ? [] : silentNote(history, finals);
+  return notes.length === 0 ? { verdict: "holds" } : { verdict: "holds", notes };
 };
