@@ -4,6 +4,7 @@ import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { type LogAccess, logAccessesOf, logKeyOf } from "../models/log-records.ts";
 import { cycleAmong } from "../transactions/cycle-among.ts";
 import { LogIndex, type LogViolation, type Position } from "./log-index.ts";
+import { matchingCountOf, matchingsOf, precedes, type Senders } from "./log-senders.ts";
 
 /** The result of checking logs. Without a violation or a reason, the history holds. */
 export interface LogResult {
@@ -110,10 +111,13 @@ interface Flow {
   readonly key: string;
 }
 
-const flowsOf = (accesses: readonly LogAccess[], logs: Logs): readonly Flow[] =>
+/** For each log, the senders of the records whose sender is not certain. */
+type Guesses = ReadonlyMap<string, Senders>;
+
+const flowsOf = (accesses: readonly LogAccess[], logs: Logs, guesses?: Guesses): readonly Flow[] =>
   accesses.flatMap(({ operation: to, polled }) =>
     polled.flatMap((record) => {
-      const from = logs.of(record.key).senderOf(record)?.operation;
+      const from = (logs.of(record.key).senderOf(record) ?? guesses?.get(record.key)?.get(record.offset!))?.operation;
       // Other flows cannot be part of a cycle, and tell nothing new about their sender.
       const isTelling = from !== undefined && from !== to && (from.argument as readonly unknown[]).length > 1;
       return isTelling ? { from, to, key: record.key } : [];
@@ -126,6 +130,59 @@ const findCycle = (flows: readonly Flow[], logs: Logs): LogViolation | undefined
   if (cycle === undefined) return undefined;
   const what = `process ${cycle[0]!.to.process} polls a record that was not committed: ${cycle.length} transactions each poll what another of them sent`;
   return logs.of(cycle[0]!.key).violation(what, ...cycle.map(({ from }) => from));
+};
+
+/** The result if the senders are as guessed, or undefined if they cannot be. The guesses must keep the order of sends. */
+const resultWith = (accesses: readonly LogAccess[], logs: Logs, guesses: Guesses): LogResult | undefined => {
+  const isEarlyEnough = accesses.every(({ operation, polled }) =>
+    polled.every((record) => {
+      const send = guesses.get(record.key)?.get(record.offset!);
+      return send === undefined || precedes(send, { record, operation });
+    }),
+  );
+  const flows = flowsOf(accesses, logs, guesses);
+  if (!isEarlyEnough || cycleAmong(flows) !== undefined) return undefined;
+  // A transaction without an answer has committed if a poll shows one of its records.
+  const seen = new Set(flows.map(({ from }) => from));
+  const isCommitted = (operation: RecordedOperation): boolean => operation.outcome === "ok" || seen.has(operation);
+  const unseen = [...logs]
+    .map(([key, log]) => ({ key, count: log.unseen(isCommitted, guesses.get(key) ?? new Map()) }))
+    .filter(({ count }) => count > 0);
+  if (unseen.length === 0) return {};
+  const total = counted(
+    unseen.reduce((sum, { count }) => sum + count, 0),
+    "committed record",
+  );
+  const where = `log ${unseen[0]!.key}${unseen.length > 1 ? ` and ${unseen.length - 1} more` : ""}`;
+  return { reason: `no poll shows ${total} of ${where}, which may be lost: poll each log to its end` };
+};
+
+/** Each choice of senders costs a pass over the history. This limits choices times operations and records. */
+const workMax = 200_000;
+
+/** Looks for senders under which the history holds: first by a guess, then by trying all if they are few. */
+const searchSenders = (accesses: readonly LogAccess[], logs: Logs): LogResult => {
+  const guessed = [...logs].map(([key, log]) => [key, log.guessSenders()] as const);
+  const misfit = guessed.find(([, senders]) => senders === undefined)?.[0];
+  let result = misfit === undefined ? resultWith(accesses, logs, new Map(guessed) as Guesses) : undefined;
+  const ambiguous = [...logs.values()].flatMap((log) => log.ambiguous());
+  if (result !== undefined && (result.reason === undefined || ambiguous.length === 0)) return result;
+  const { key, value } = (misfit === undefined ? ambiguous : logs.of(misfit).ambiguous())[0]!.sends[0]!.record;
+  const size = accesses.reduce((sum, { sent, polled }) => sum + 1 + sent.length + polled.length, 0);
+  if (matchingCountOf(ambiguous) * size > workMax) {
+    const what = `${value} was sent to log ${key} more than once without a known offset`;
+    return result ?? { reason: `${what}, and the possible senders are too many to try: send each value once` };
+  }
+  for (const matching of matchingsOf(ambiguous)) {
+    const guesses = new Map(ambiguous.map(({ sends }) => [sends[0]!.record.key, new Map()]));
+    for (const [{ record }, send] of matching) guesses.get(record.key)!.set(record.offset, send);
+    if ([...guesses].every(([name, senders]) => logs.of(name).keepsOrder(senders)))
+      result = resultWith(accesses, logs, guesses) ?? result;
+    if (result !== undefined && result.reason === undefined) break;
+  }
+  const what = `${value} was sent more than once, and no choice of the senders fits the order of the sends and polls`;
+  const involved = ambiguous.flatMap(({ sends, records }) => [...sends, ...records].map(({ operation }) => operation));
+  return result ?? { violation: logs.of(key).violation(what, ...involved) };
 };
 
 /**
@@ -141,22 +198,9 @@ export const checkLog = (history: RecordedHistory): LogResult => {
   let violation = addSends(accesses, logs) ?? addPolls(accesses, logs, newConsumer);
   addGaps(accesses, logs);
   for (const log of logs.values()) violation ??= log.reordered() ?? log.lost() ?? log.skipped();
-  const flows = flowsOf(accesses, logs);
-  violation ??= findCycle(flows, logs);
+  violation ??= findCycle(flowsOf(accesses, logs), logs);
   if (violation !== undefined) return { violation };
   if (accesses.every(({ polled }) => polled.length === 0)) return { reason: "never exercised: no poll shows a record" };
-  // A transaction without an answer has committed if a poll shows one of its records.
-  const seen = new Set(flows.map(({ from }) => from));
-  const isCommitted = (operation: RecordedOperation): boolean => operation.outcome === "ok" || seen.has(operation);
-  const unseen = [...logs]
-    .map(([key, log]) => ({ key, count: log.unseen(isCommitted) }))
-    .filter(({ count }) => count > 0);
   const notes = isShared ? ["after subscribe, a client may skip or repeat records between two polls"] : [];
-  if (unseen.length === 0) return { notes };
-  const total = counted(
-    unseen.reduce((sum, { count }) => sum + count, 0),
-    "committed record",
-  );
-  const where = `log ${unseen[0]!.key}${unseen.length > 1 ? ` and ${unseen.length - 1} more` : ""}`;
-  return { notes, reason: `no poll shows ${total} of ${where}, which may be lost: poll each log to its end` };
+  return { ...searchSenders(accesses, logs), notes };
 };

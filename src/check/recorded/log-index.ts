@@ -1,16 +1,23 @@
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { LogRecord } from "../models/log-records.ts";
+import {
+  ascending,
+  type Candidates,
+  type Floor,
+  findReordered,
+  floorsOf,
+  matchByFloor,
+  matchInTurn,
+  type Observation,
+  precedes,
+  type Senders,
+} from "./log-senders.ts";
 
 /** A violation in a Kafka-style log, and the operations involved. */
 export interface LogViolation {
   readonly sentence: string;
   readonly key: string;
   readonly operations: readonly RecordedOperation[];
-}
-
-export interface Observation {
-  readonly record: LogRecord;
-  readonly operation: RecordedOperation;
 }
 
 /** The last record that a consumer received from a log, and what may have moved the consumer since. */
@@ -20,15 +27,7 @@ export interface Position {
   readonly mayRewind: boolean;
 }
 
-/** A client's last acknowledged send. Its later ones must get higher offsets. */
-interface Floor {
-  readonly offset: bigint;
-  readonly operation: RecordedOperation;
-}
-
 const mayHaveHappened = ({ operation }: Observation): boolean => operation.outcome !== "fail";
-
-const ascending = (a: bigint, b: bigint): number => (a < b ? -1 : a > b ? 1 : 0);
 
 const listAt = (lists: Map<string, Observation[]>, value: string): Observation[] => {
   const list = lists.get(value) ?? [];
@@ -42,11 +41,15 @@ export class LogIndex {
   /** The sends that did not fail, in invocation order, and the same by value. */
   readonly #sends: Observation[] = [];
   readonly #sendsOf = new Map<string, Observation[]>();
+  /** The sends by the offset that their acknowledgement names, and the other sends by value. */
+  readonly #named = new Map<bigint, Observation>();
+  readonly #unnamedOf = new Map<string, Observation[]>();
   readonly #failed = new Map<string, Observation>();
   readonly #byOffset = new Map<bigint, Observation>();
   /** For each value, one observation per offset at which it appeared. */
   readonly #byValue = new Map<string, Observation[]>();
-  readonly #polled = new Set<bigint>();
+  /** For each polled offset, the poll that returned first. */
+  readonly #polled = new Map<bigint, Observation>();
   /** Pairs of records that a client received one after the other, although their offsets are not adjacent. */
   readonly #neighbours: (readonly [Observation, Observation])[] = [];
   /** Offset ranges whose records an indeterminate poll may have consumed. */
@@ -60,6 +63,9 @@ export class LogIndex {
     if (!mayHaveHappened(observation)) return void this.#failed.set(observation.record.value, observation);
     this.#sends.push(observation);
     listAt(this.#sendsOf, observation.record.value).push(observation);
+    const { offset, value } = observation.record;
+    if (offset === undefined) listAt(this.#unnamedOf, value).push(observation);
+    else this.#named.set(offset, observation);
     return this.#place(observation);
   }
 
@@ -67,7 +73,9 @@ export class LogIndex {
   addPolled(observation: Observation, position: Position | undefined): LogViolation | undefined {
     const { record, operation } = observation;
     const violation = this.#origin(observation) ?? this.#place(observation);
-    this.#polled.add(record.offset!);
+    const first = this.#polled.get(record.offset!)?.operation;
+    if (first === undefined || operation.returnEvent! < first.returnEvent!)
+      this.#polled.set(record.offset!, observation);
     if (violation !== undefined || position === undefined) return violation;
     const { last, mayRewind } = position;
     if (record.offset! > last.record.offset! + 1n) this.#neighbours.push([last, observation]);
@@ -78,36 +86,65 @@ export class LogIndex {
 
   /** The send that produced a polled record, if that is certain. */
   senderOf({ value, offset }: LogRecord): Observation | undefined {
-    const sends = this.#sendsOf.get(value) ?? [];
-    return sends.length === 1 ? sends[0] : sends.find(({ record }) => record.offset === offset);
+    const named = this.#named.get(offset!);
+    const sends = this.#unnamedOf.get(value);
+    return named?.record.value === value ? named : sends?.length === 1 ? sends[0] : undefined;
+  }
+
+  /** Finds a client whose sends are not in the log in their order, or a record that no send can have produced. */
+  reordered(): LogViolation | undefined {
+    const offsets = this.#offsetsOf(new Map());
+    const floors = floorsOf(this.#sends, offsets);
+    const send = findReordered(offsets, floors);
+    if (send !== undefined) return this.#outOfOrder(send.operation, offsets.get(send)!, floors.get(send)!);
+    for (const { sends, records } of this.ambiguous()) {
+      const { unmatched, spare } = matchByFloor(sends, records, floors);
+      if (unmatched === undefined) continue;
+      const { record, operation } = unmatched;
+      if (spare !== undefined) return this.#outOfOrder(spare.operation, record.offset!, floors.get(spare)!, operation);
+      const late = sends.find((one) => one.operation.invokeEvent > operation.returnEvent!)!;
+      return this.violation(`a poll shows ${record.value} before it was sent`, operation, late.operation);
+    }
+    return undefined;
+  }
+
+  /** The values of which it is not certain which send produced which polled record. */
+  ambiguous(): readonly Candidates[] {
+    return [...this.#unnamedOf]
+      .filter(([, sends]) => sends.length > 1)
+      .map(([value, sends]) => ({ sends, records: this.#unnamedRecords(value) }))
+      .filter(({ records }) => records.length > 0);
+  }
+
+  /** Whether each client's sends keep their order if the senders are as guessed. */
+  keepsOrder(guessed: Senders): boolean {
+    const offsets = this.#offsetsOf(guessed);
+    return findReordered(offsets, floorsOf(this.#sends, offsets)) === undefined;
   }
 
   /**
-   * Finds a client whose sends are not in the log in their order. A send without an answer may arrive late, but not
-   * before those that were acknowledged earlier.
+   * Guesses the senders that are not certain, so that each client's sends keep their order. If these sends all timed
+   * out and are no transactions, the first guess is right. Call it after `reordered` has found nothing.
    */
-  reordered(): LogViolation | undefined {
-    const lastOf = new Map<number, Floor>();
-    const floors = new Map<Observation, Floor>();
-    for (const send of this.#sends) {
-      const { operation } = send;
-      const offset = operation.outcome === "ok" ? this.#offsetOf(send) : undefined;
-      const last = lastOf.get(operation.process);
-      if (offset !== undefined) lastOf.set(operation.process, { offset, operation });
-      if (last === undefined) continue;
-      if (last.operation !== operation && last.operation.returnEvent! > operation.invokeEvent) continue;
-      if (offset === undefined) floors.set(send, last);
-      else if (last.offset >= offset) return this.#outOfOrder(operation, offset, last);
-    }
-    let violation: LogViolation | undefined;
-    for (const value of this.#sendsOf.keys()) violation ??= this.#unexplained(value, floors);
-    return violation;
+  guessSenders(): Senders | undefined {
+    const ambiguous = this.ambiguous();
+    if (ambiguous.length === 0) return new Map();
+    const offsets = this.#offsetsOf(new Map());
+    const floors = floorsOf(this.#sends, offsets);
+    const byFloor = new Map(
+      ambiguous.flatMap(({ sends, records }) => [...matchByFloor(sends, records, floors).senders]),
+    );
+    const ordered = [byFloor, matchInTurn(this.#sends, ambiguous, offsets) ?? byFloor].filter((senders) =>
+      this.keepsOrder(senders),
+    );
+    const unseen = (senders: Senders): number => this.unseen(({ outcome }) => outcome === "ok", senders);
+    return ordered.sort((a, b) => unseen(a) - unseen(b))[0];
   }
 
   /** Finds a lost write: an acknowledged record that no poll returned, although a later offset was polled. */
   lost(): LogViolation | undefined {
     let highest = -1n;
-    for (const offset of this.#polled) if (offset > highest) highest = offset;
+    for (const offset of this.#polled.keys()) if (offset > highest) highest = offset;
     const unseen = [...this.#byOffset].filter(([offset]) => offset < highest && !this.#polled.has(offset));
     const gaps = this.gaps.toSorted(([a], [b]) => ascending(b, a));
     let gapEnd = -1n;
@@ -137,50 +174,39 @@ export class LogIndex {
   }
 
   /** The number of records of committed operations that no poll returned. */
-  unseen(isCommitted: (operation: RecordedOperation) => boolean): number {
-    let count = 0;
-    for (const [value, sends] of this.#sendsOf) {
-      const places = (this.#byValue.get(value) ?? []).map(({ record }) => record.offset!);
-      const committed = sends.filter(({ operation }) => isCommitted(operation)).length;
-      count += Math.max(committed, places.length) - places.filter((offset) => this.#polled.has(offset)).length;
-    }
-    return count;
+  unseen(isCommitted: (operation: RecordedOperation) => boolean, guessed: Senders): number {
+    const offsets = this.#offsetsOf(guessed);
+    return this.#sends.filter((send) => isCommitted(send.operation) && !this.#polled.has(offsets.get(send)!)).length;
   }
 
   violation(what: string, ...operations: readonly RecordedOperation[]): LogViolation {
     return { sentence: `in log ${this.#key} ${what}`, key: this.#key, operations: [...new Set(operations)] };
   }
 
-  #outOfOrder(operation: RecordedOperation, offset: bigint, last: Floor): LogViolation {
+  #outOfOrder(
+    operation: RecordedOperation,
+    offset: bigint,
+    last: Floor,
+    ...polls: readonly RecordedOperation[]
+  ): LogViolation {
     const what = `a send of process ${operation.process} got offset ${offset} after its last one got ${last.offset}`;
-    return this.violation(what, last.operation, operation);
+    return this.violation(what, last.operation, operation, ...polls);
   }
 
-  /** Each record whose offset no acknowledgement names needs a send of its own, early enough in time and in the log. */
-  #unexplained(value: string, floors: ReadonlyMap<Observation, Floor>): LogViolation | undefined {
-    const all = this.#sendsOf.get(value)!;
-    const sends = all.filter(({ record }) => record.offset === undefined);
-    if (sends.length === 0) return undefined;
-    const named = new Set(all.map(({ record }) => record.offset));
-    const polls = (this.#byValue.get(value) ?? []).filter(({ record }) => !named.has(record.offset));
-    polls.sort((a, b) => a.operation.returnEvent! - b.operation.returnEvent!);
-    for (const [at, { operation }] of polls.entries()) {
-      const sender = sends[at]!.operation;
-      if (sender.invokeEvent > operation.returnEvent!)
-        return this.violation(`a poll shows ${value} before it was sent`, operation, sender);
-    }
-    const floorOf = (send: Observation): bigint => floors.get(send)?.offset ?? -1n;
-    sends.sort((a, b) => ascending(floorOf(a), floorOf(b)));
-    const offsets = polls.map(({ record }) => record.offset!).sort(ascending);
-    const at = offsets.findIndex((offset, at) => floors.has(sends[at]!) && offset <= floorOf(sends[at]!));
-    return at < 0 ? undefined : this.#outOfOrder(sends[at]!.operation, offsets[at]!, floors.get(sends[at]!)!);
+  /** The first poll of each record of a value whose offset no acknowledgement names. */
+  #unnamedRecords(value: string): readonly Observation[] {
+    const offsets = (this.#byValue.get(value) ?? []).map(({ record }) => record.offset!);
+    return offsets.filter((offset) => !this.#named.has(offset)).map((offset) => this.#polled.get(offset)!);
   }
 
-  /** The offset of a send, from its acknowledgement or else from the polls. */
-  #offsetOf({ record: { offset, value } }: Observation): bigint | undefined {
-    return (
-      offset ?? (this.#sendsOf.get(value)!.length === 1 ? this.#byValue.get(value)?.[0]?.record.offset : undefined)
-    );
+  /** The offsets of the sends: from their acknowledgements, from the polls if that is certain, or as guessed. */
+  #offsetsOf(guessed: Senders): ReadonlyMap<Observation, bigint> {
+    const offsets = new Map<Observation, bigint>();
+    for (const senders of [this.#named, guessed]) for (const [offset, send] of senders) offsets.set(send, offset);
+    for (const [value, sends] of this.#unnamedOf)
+      for (const { record } of sends.length === 1 ? this.#unnamedRecords(value) : [])
+        offsets.set(sends[0]!, record.offset!);
+    return offsets;
   }
 
   /** Checks that a polled value has a send that did not fail and was invoked before the poll completed. */
@@ -192,11 +218,9 @@ export class LogIndex {
       if (failed === undefined) return this.violation(`a poll shows ${value}, which no client sent`, operation);
       return this.violation(`a poll shows ${value}, whose send failed`, failed.operation, operation);
     }
-    const isEarlier =
-      send.operation === operation
-        ? send.record.part < record.part
-        : send.operation.invokeEvent <= operation.returnEvent!;
-    return isEarlier
+    // Of several possible senders, `reordered` finds one that is early enough.
+    const isAmbiguous = this.senderOf(record) === undefined;
+    return isAmbiguous || precedes(send, { record, operation })
       ? undefined
       : this.violation(`a poll shows ${value} before it was sent`, operation, send.operation);
   }

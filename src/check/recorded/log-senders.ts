@@ -1,0 +1,173 @@
+/*
+ * Which send produced which record of one log. That is open if a value was sent more than once without a known offset.
+ */
+
+import { firstWhere } from "../consistency/first-where.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
+import type { LogRecord } from "../models/log-records.ts";
+
+/** A record that an operation sent or polled. */
+export interface Observation {
+  readonly record: LogRecord;
+  readonly operation: RecordedOperation;
+}
+
+/** The highest offset among the sends that a send must follow in the log. */
+export interface Floor {
+  readonly offset: bigint;
+  readonly operation: RecordedOperation;
+}
+
+/** The sends of one value without a known offset, in invocation order, and the first polls of its unclaimed records. */
+export interface Candidates {
+  readonly sends: readonly Observation[];
+  readonly records: readonly Observation[];
+}
+
+/** The send of the record at each offset. */
+export type Senders = ReadonlyMap<bigint, Observation>;
+type Offsets = ReadonlyMap<Observation, bigint>;
+type Floors = ReadonlyMap<Observation, Floor>;
+
+export const ascending = (a: bigint, b: bigint): number => (a < b ? -1 : a > b ? 1 : 0);
+
+const byOffset = (a: Observation, b: Observation): number => ascending(a.record.offset!, b.record.offset!);
+
+/** Whether a send is early enough for a poll to show it. */
+export const precedes = (send: Observation, { record, operation }: Observation): boolean =>
+  send.operation === operation ? send.record.part < record.part : send.operation.invokeEvent <= operation.returnEvent!;
+
+const higher = (a: Floor | undefined, b: Floor | undefined): Floor | undefined =>
+  a === undefined || (b !== undefined && b.offset > a.offset) ? b : a;
+
+/**
+ * A send follows those that were acknowledged to its client before, and the earlier ones of its transaction. A send
+ * without an answer may arrive late, so other operations need not follow it.
+ */
+export const floorsOf = (sends: readonly Observation[], offsets: Offsets): Floors => {
+  const floors = new Map<Observation, Floor>();
+  const clients = new Map<number, { floor: Floor | undefined; pending: readonly Floor[] }>();
+  let previous: Floor | undefined;
+  for (const send of sends) {
+    const { operation } = send;
+    const client = clients.get(operation.process) ?? { floor: undefined, pending: [] };
+    clients.set(operation.process, client);
+    const isPending = (other: Floor): boolean => other.operation.returnEvent! > operation.invokeEvent;
+    for (const other of client.pending) if (!isPending(other)) client.floor = higher(client.floor, other);
+    const floor = higher(client.floor, previous?.operation === operation ? previous : undefined);
+    if (floor !== undefined) floors.set(send, floor);
+    const offset = offsets.get(send);
+    if (offset === undefined) continue;
+    previous = { offset, operation };
+    if (operation.outcome === "ok")
+      client.pending = [
+        ...client.pending.filter((other) => isPending(other) && other.operation !== operation),
+        previous,
+      ];
+  }
+  return floors;
+};
+
+/** Finds a send that is not above its floor. */
+export const findReordered = (offsets: Offsets, floors: Floors): Observation | undefined => {
+  for (const [send, floor] of floors) if (offsets.has(send) && offsets.get(send)! <= floor.offset) return send;
+  return undefined;
+};
+
+interface Matching {
+  readonly senders: Senders;
+  /** A record that is left without a send, and a send that is early enough for it, but must have a higher offset. */
+  readonly unmatched?: Observation;
+  readonly spare?: Observation | undefined;
+}
+
+/**
+ * Gives each record a send of its own that is both early enough and has a lower floor, if that is possible. Records
+ * choose in the order of their polls, so the sends that are early enough for one are so for the rest. Each takes the
+ * highest floor that fits, which is the least useful to the others.
+ */
+export const matchByFloor = (
+  sends: readonly Observation[],
+  records: readonly Observation[],
+  floors: Floors,
+): Matching => {
+  const senders = new Map<bigint, Observation>();
+  const free: Observation[] = [];
+  const countBelow = (offset: bigint): number =>
+    firstWhere(free, (send) => floors.has(send) && floors.get(send)!.offset >= offset);
+  let next = 0;
+  for (const poll of records.toSorted(
+    (a, b) => a.operation.returnEvent! - b.operation.returnEvent! || byOffset(a, b),
+  )) {
+    for (; next < sends.length && sends[next]!.operation.invokeEvent <= poll.operation.returnEvent!; next++) {
+      const floor = floors.get(sends[next]!);
+      free.splice(floor === undefined ? 0 : countBelow(floor.offset), 0, sends[next]!);
+    }
+    const count = countBelow(poll.record.offset!);
+    if (count === 0) return { senders, unmatched: poll, spare: free[0] };
+    senders.set(poll.record.offset!, free.splice(count - 1, 1)[0]!);
+  }
+  return { senders };
+};
+
+/** `matchInTurn` considers this many acknowledged sends for a record, and as many others. */
+const triesMax = 32;
+
+/**
+ * A guess for acknowledged sends, which also limit the offsets of their client's other sends. It goes through the log,
+ * and prefers the send that its client's next known offset makes most urgent, and then the earliest acknowledged one.
+ */
+export const matchInTurn = (
+  all: readonly Observation[],
+  ambiguous: readonly Candidates[],
+  known: Offsets,
+): Senders | undefined => {
+  const offsets = new Map(known);
+  const before = new Map<Observation, Observation | undefined>();
+  const last = new Map<number, Observation>();
+  for (const send of all) {
+    before.set(send, last.get(send.operation.process));
+    if (send.operation.outcome === "ok") last.set(send.operation.process, send);
+  }
+  const limits = new Map<Observation | undefined, bigint | undefined>();
+  for (const send of all.toReversed())
+    if (send.operation.outcome === "ok") limits.set(before.get(send), known.get(send) ?? limits.get(send));
+  const isAcknowledged = (send: Observation): boolean => send.operation.outcome === "ok";
+  const urgency = (a: Observation, b: Observation): number =>
+    Number(limits.get(b) !== undefined) - Number(limits.get(a) !== undefined) ||
+    ascending(limits.get(a) ?? 0n, limits.get(b) ?? 0n);
+  const stacksOf = (sends: readonly Observation[]): readonly Observation[][] =>
+    [true, false].map((is) => sends.filter((send) => isAcknowledged(send) === is).reverse());
+  const free = new Map(ambiguous.map(({ sends }) => [sends[0]!.record.value, stacksOf(sends)]));
+  const senders = new Map<bigint, Observation>();
+  for (const poll of ambiguous.flatMap(({ records }) => records).sort(byOffset)) {
+    const [offset, stacks] = [poll.record.offset!, free.get(poll.record.value)!];
+    const isDue = (send: Observation): boolean =>
+      precedes(send, poll) && (before.get(send) === undefined || (offsets.get(before.get(send)!) ?? offset) < offset);
+    const [send] = stacks.flatMap((sends) => sends.slice(-triesMax).filter(isDue).reverse()).sort(urgency);
+    if (send === undefined) return undefined;
+    const sends = stacks[isAcknowledged(send) ? 0 : 1]!;
+    sends.splice(sends.lastIndexOf(send), 1);
+    offsets.set(send, offset);
+    senders.set(offset, send);
+  }
+  return senders;
+};
+
+/** The number of ways to give each record a send of its own. */
+export const matchingCountOf = (ambiguous: readonly Candidates[]): number =>
+  ambiguous.reduce((all, { sends, records }) => records.reduce((count, _, at) => count * (sends.length - at), all), 1);
+
+/** Every way to give each record a send of its own, as pairs of record and send. */
+export const matchingsOf = (ambiguous: readonly Candidates[]): readonly ReadonlyMap<Observation, Observation>[] => {
+  let matchings = [new Map<Observation, Observation>()];
+  for (const { sends, records } of ambiguous) {
+    for (const poll of records) {
+      matchings = matchings.flatMap((matching) => {
+        const taken = new Set(matching.values());
+        return sends.filter((send) => !taken.has(send)).map((send) => new Map(matching).set(poll, send));
+      });
+    }
+  }
+  return matchings;
+};
