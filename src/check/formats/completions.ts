@@ -35,7 +35,7 @@ export const isOutcome = (word: unknown): boolean => outcomes.has(`${word}`.toLo
 export const isZero = (value: unknown): boolean =>
   !value || (Array.isArray(value) ? value.length === 0 : isMap(value) && Object.keys(value).length === 0);
 
-const isNullPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value[1] === null;
+export const isNullPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value[1] === null;
 
 /** Whether a query's value holds an answer. A pair of a key and null does not. */
 export const isFilled = (value: unknown): boolean => !isZero(value) && !isNullPair(value);

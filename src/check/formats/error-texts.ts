@@ -104,7 +104,7 @@ const partsOf = (error: string, key: string): readonly string[] =>
 
 /** The ways in which an error shows the values of a failed comparison. */
 const comparison =
-  /^(?:(?:expected|wanted|want) \S+ (?:but )?(?:had|has|got|found|was|actual) \S+|current value \S+ is not \S+)$/;
+  /^(?:(?:expected|wanted|want) \S+ (?:but )?(?:had|has|got|found|was|actual) \S+|current value \S+ is not \S+|(?:expected |current )?value does not match)$/;
 
 /**
  * Undefined if the error does not look like an answer. `key` is the key of the call. Any other detail may say that the

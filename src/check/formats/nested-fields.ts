@@ -109,7 +109,7 @@ const answerOf = (name: string, struct: RecordFields, usage: Usage): Answer => {
 };
 
 /** Interprets an `Ok` or an `Exists` that is false in every call of the function, and so may be unused. */
-const readUnsetFlag = (record: RecordFields, field: "success" | "exists", context: Context): void => {
+const readUnsetFlag = (record: RecordFields, field: "success" | "exists", usage: Usage, context: Context): void => {
   const name = standardName(record.f as string);
   if (field === "success") {
     if (isZero(record.output) && !context.hasAttempts)
@@ -119,10 +119,12 @@ const readUnsetFlag = (record: RecordFields, field: "success" | "exists", contex
       );
     else leaveUnread(record, labelOf(field));
   } else if (isQuery(name) && usesExistence(name) && isZero(record.output)) {
-    // Whether or not the flag is used, a zero that no client writes can only stand for a missing key.
+    const cause = "exists is never true, so it may be unused and the zero may be a value";
     record.exists ??= false;
-    if (context.writtenZeros.has(record.output))
-      record.doubt ??= doubtOf("exists is never true, so it may be unused and the zero may be a value", unusedRemedy);
+    // Some of these zeros may be values, and others missing keys.
+    if (context.writtenZeros.has(record.output)) record.doubt ??= doubtOf(cause, unusedRemedy);
+    // Other calls have a value beside the same flag. The zero may still be how the program records a missing key.
+    else if (usage.set.has("value")) record.rival = rivalOf(cause, record.output);
   } else if (usesExistence(name)) leaveUnread(record, labelOf(field));
 };
 
@@ -143,7 +145,7 @@ const unpackOutput = (record: RecordFields, struct: RecordFields, usage: Usage, 
     if (isMeant && applies && isFree) record[field] = held;
     else if (isMeant || (field === "value" && (name === "contains" || mayAnswer.has(name)) && flagOf(held) === false))
       leaveUnread(record, labelOf(field));
-    else if (isFlag) readUnsetFlag(record, field, context);
+    else if (isFlag) readUnsetFlag(record, field, usage, context);
   }
 };
 

@@ -2,7 +2,7 @@
  * Some recorders put a word such as "ok" or "timeout" where others put the answer, most often in `result`.
  */
 
-import { isFilled, isOutcome } from "./completions.ts";
+import { isNullPair, isOutcome } from "./completions.ts";
 import { type Doubt, doubtOf } from "./doubts.ts";
 import { meaningOf } from "./error-texts.ts";
 import type { Form } from "./form-scanner.ts";
@@ -26,7 +26,8 @@ const wordBesideAnswer = (fields: Fields, vocabulary: Vocabulary): string | unde
     if (vocabulary.fieldOf(name) !== "output" || typeof fields[name] !== "string") continue;
     const isAnswer = (other: string): boolean =>
       ["value", "output"].includes(vocabulary.fieldOf(other) ?? "") &&
-      isFilled(fields[other]) &&
+      fields[other] !== null &&
+      !isNullPair(fields[other]) &&
       fields[other] !== fields[name];
     if (Object.keys(fields).some(isAnswer) && isOutcomeWord(fields[name])) return name;
   }

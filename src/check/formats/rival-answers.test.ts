@@ -76,7 +76,9 @@ describe("a struct's field that is never set", () => {
   it("does not turn a zero that was written into a missing key", () => {
     const got = (Value: number) => get({ output: { Value, Exists: false } });
     expect(checked(inTurn(put(5), got(5), put(0), got(0)))).toMatchObject(undecided("exists is never true"));
-    expect(verdictOf(inTurn(got(0), put(5), got(5)))).toBe("holds");
+    expect(verdictOf(inTurn(got(0), put(5), got(5)))).toBe("unknown");
+    expect(verdictOf(inTurn(got(0), put(5), got(5)), { initial: 0 })).toBe("holds");
+    expect(verdictOf(inTurn(got(0), put(5)))).toBe("holds");
     expect(verdictOf(inTurn(put(5), got(5), got(0)))).toBe("violated");
     expect(unreadOf(inTurn(put(5), got(5)))).toEqual(["output.exists"]);
   });
@@ -93,6 +95,7 @@ describe("a word for an outcome", () => {
     expect(readHistory(textOf(lines(5))).notes).toContain(
       '"result" is read as the outcome of a call, not as its answer',
     );
+    expect(verdictOf(inTurn({ op: "read", value: 0, ...ok }), { model: "counter" })).toBe("holds");
     expect(verdictOf(inTurn(put(5), get({ response: 5, ...ok })))).toBe("holds");
     expect(verdictOf([call(1, "read", null, null, ok), call(0, "write", 1), call(1, "read", null, 1, ok)])).toBe(
       "holds",
@@ -136,7 +139,7 @@ describe("the details of an error", () => {
     for (const key of ["a", "user:7", "node-1"])
       for (const error of [`key not found: ${key}`, `key ${key} not found`, `rpc error: code = NotFound desc = ${key}`])
         expect(missing(error, key), error).toBe("violated");
-    for (const text of ["expected 1, but had 3", "current value 3 is not 1"])
+    for (const text of ["expected 1, but had 3", "current value 3 is not 1", "expected value does not match"])
       expect(mismatch(["precondition-failed", text])).toBe("violated");
   });
 

@@ -252,8 +252,9 @@ const goStructs: Spelling = (calls, draw) => {
   if (!usesOnly(calls, "read", "write", "cas", "get", "put", "append")) return undefined;
   const { nameOf, functions } = codesOf(calls, draw);
   const style = pick(draw, ["Exists", "Err", "Ok"]);
-  // A struct has its fields even if the program never sets them.
-  const unused = pick(draw, [{}, { Exists: false }, { Exists: false, Unknown: false }]);
+  // A struct has its fields even if the program never sets them. Only a value beside the flag can show that.
+  const hasValue = calls.some((call) => isLookup(call) && Boolean(call.answer));
+  const unused = hasValue ? pick(draw, [{}, { Exists: false }, { Exists: false, Unknown: false }]) : {};
   const records = calls
     .filter(({ outcome }) => outcome !== "fail")
     .map(({ process, f, key, argument, outcome, answer, start, end }) => {
