@@ -38,6 +38,8 @@ export const eventuallyPerfectDetectorScenario: AnyScenario = scenario({
     properties: properties(strongCompleteness("EPFD1"), eventualStrongAccuracy("EPFD2", calmMs * slowdownOf(settings))),
     f,
     ...timing,
+    // Harsh runs skew the delays, so the one that reveals a timeout just below the bound can come late.
+    patienceMs: 8_000,
   }),
   tellingRun: falseSuspicion,
   counterexamples: [

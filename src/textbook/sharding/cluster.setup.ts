@@ -3,6 +3,7 @@ import type { Process } from "../../simulate/index.ts";
 import type { CommandLog } from "../consensus/log/command-log.ts";
 import { multiPaxos } from "../consensus/log/multi-paxos.ts";
 import { idsFrom } from "../roles.setup.ts";
+import { slowed } from "../slow-network.setup.ts";
 import type { GroupCommand } from "./group-replica.ts";
 import { controller, type ShardingOptions } from "./shard-messages.ts";
 import { shardedStore } from "./sharded-store.ts";
@@ -35,10 +36,10 @@ const localLog: Module<{
 export const replicasOf = (groups: number, replicas: number): readonly (readonly NodeId[])[] =>
   idsFrom(0, groups + 1).map((group) => idsFrom(group * replicas, replicas));
 
-/** The replicas, such as `group 1b`, and then the clients with these names. */
-export const clusterOf = (options: ShardingOptions, clients: readonly string[]): readonly Process[] => {
+/** The replicas, such as `group 1b`, and then the clients with these names. `slowdown` multiplies the timeouts. */
+export const clusterOf = (options: ShardingOptions, clients: readonly string[], slowdown = 1): readonly Process[] => {
   const isReplicated = options.groups[controller]!.length > 1;
-  const paxos = multiPaxos<GroupCommand>({ electionTimeoutMs: 100, heartbeatMs: 45 });
+  const paxos = multiPaxos<GroupCommand>(slowed({ electionTimeoutMs: 100, heartbeatMs: 45 }, slowdown));
   const store = shardedStore(isReplicated ? stack(paxos, { links: network() }) : stack(localLog, {}), options);
   const replicas = options.groups.flatMap((members, group) =>
     members.map((_, at) => {

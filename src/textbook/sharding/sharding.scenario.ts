@@ -11,6 +11,7 @@ import {
   toggle,
 } from "../../simulate/index.ts";
 import { idsFrom } from "../roles.setup.ts";
+import { slowdownOf } from "../slow-network.setup.ts";
 import { isolation } from "../transactions/properties.ts";
 import { randomTransactions } from "../transactions/transaction-workload.setup.ts";
 import { clusterOf, replicasOf } from "./cluster.setup.ts";
@@ -53,17 +54,21 @@ const movesOf = (
   return all.map((args) => ({ request: "move", args, afterMs: draw.pause("pause", 100), until: ["moved"] }));
 };
 
-const setupOf = (values: Values, operations: number, { nodes }: SystemModel, { bug }: Bug): Setup => {
+const setupOf = (values: Values, operations: number, { nodes }: SystemModel, { bug }: Bug, slowdown: number): Setup => {
   const { replicas, shards, keysPerShard, transactions, joins } = values;
   const groups = replicasOf(values.groups, replicas);
   const owners = ownersOf(values.placement as Placement, shards, values.groups - (joins ? 1 : 0));
-  const options: ShardingOptions = { groups, owners, keysPerShard, retryMs: 100, costMs: 0, bug };
+  const options: ShardingOptions = { groups, owners, keysPerShard, retryMs: 100 * slowdown, costMs: 0, bug };
   const operator = groups.length * replicas;
   const keys = shards * keysPerShard;
   const load = randomTransactions(idsFrom(operator + 1, values.clients), { transactions, operations, keys }, 40);
   const f = values.losesMajority ? replicas : Math.floor((replicas - 1) / 2);
   return {
-    processes: clusterOf(options, ["operator", ...idsFrom(1, values.clients).map((number) => `client ${number}`)]),
+    processes: clusterOf(
+      options,
+      ["operator", ...idsFrom(1, values.clients).map((number) => `client ${number}`)],
+      slowdown,
+    ),
     workload: (draw) => [{ node: operator, calls: movesOf(values, owners, draw) }, ...load(draw)],
     properties: [
       operations === 1 ? linearizableKeys : isolation("strict-serializable"),
@@ -95,7 +100,7 @@ export const movingRangesScenario: AnyScenario = scenario({
     "Each group replicates its shards with Multi-Paxos, and a replicated controller keeps the shard map. A group stops serving a shard before it hands the shard over. So a client with an old map is refused, fetches the new map and retries. With replicas=1 the diagram shows the sharding alone.",
   model,
   parameters,
-  setup: (values, chosen, bug: Bug) => setupOf(values, 1, chosen, bug),
+  setup: (values, chosen, bug: Bug, settings) => setupOf(values, 1, chosen, bug, slowdownOf(settings)),
   tellingRun: movingShard,
   counterexamples: [
     groupFails,
@@ -122,7 +127,7 @@ export const shardedTransactionsScenario: AnyScenario = scenario({
     transactions: { ...parameters.transactions, default: 2 },
     operations: integer("operations in a transaction", 2, 2, 10),
   },
-  setup: (values, chosen, bug: Bug) => setupOf(values, values.operations, chosen, bug),
+  setup: (values, chosen, bug: Bug, settings) => setupOf(values, values.operations, chosen, bug, slowdownOf(settings)),
   tellingRun: acrossGroups,
   counterexamples: [groupFails],
 });
