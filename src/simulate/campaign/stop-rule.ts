@@ -13,7 +13,7 @@ export interface StopRule {
 /** The rule of the option `first`. */
 const untilViolated = (first: string): StopRule => ({
   isWanted: (property) => property === first,
-  runsAfter: 200,
+  runsAfter: 400,
   enoughViolations: violatingRunsMax,
 });
 
