@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { findScenario } from "../lab/index.ts";
-import { type CampaignResult, prepare } from "../simulate/index.ts";
+import { type CampaignResult, type Draw, prepare } from "../simulate/index.ts";
 import { ordered, searchAndReport } from "./campaign-report.ts";
 import { effortOf, reportText, violationText } from "./text/report-text.ts";
 import { painter, plainTerminal } from "./text/terminal-text.ts";
@@ -29,7 +29,7 @@ it("a process that fails only in a rare variant of the swarm is not called never
   const prepared = prepare(findScenario("consensus/paxos")!);
   const faults = { candidates: [0] };
   const neverFaultyWith = (share: number) => {
-    const swarm = (draw) => (draw.chance("rare", share) ? { faults: { candidates: [1] } } : {});
+    const swarm = (draw: Draw) => (draw.chance("rare", share) ? { faults: { candidates: [1] } } : {});
     const task = { drawing, code: "test", exhaustive: false };
     return searchAndReport({ ...prepared, setup: { ...prepared.setup, faults, swarm } }, { runs: 300 }, task).report
       .neverFaulty;

@@ -32,6 +32,8 @@ export interface RunReport {
   readonly seconds: number;
   /** The time limit or a signal ended the shrinking, so shorter counterexamples may be within reach. */
   readonly wasShrinkingCut?: true;
+  /** The number of runs that were wanted, if the time limit ended the search before. */
+  readonly runsWanted?: number;
   /** The run of a replay string, which may never have been shrunk. */
   readonly isReplay?: true;
   /** A signal ended the search. */
@@ -100,6 +102,7 @@ export interface CellReport {
   readonly strength: Strength;
   /** The property that decides, unless all hold. */
   readonly property?: string | undefined;
+  readonly propertyName?: string | undefined;
   readonly clause?: string | undefined;
   readonly replay?: string | undefined;
   /** The settings of the violating run, if it is a stored one that needs any. */

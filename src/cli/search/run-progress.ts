@@ -41,8 +41,8 @@ export const progressText = (task: RunTask | ReplayTask, pulse: Int32Array): (()
 };
 
 /** A violation before it is shrunk, with the command that replays its run. */
-export const findingText = ({ property, run, clause, replay }: FoundViolation, file?: FileArguments): string => {
-  const violated = `${propertyTitle({ property, text: "" })} is violated in run ${grouped(run)}.`;
+export const findingText = ({ property, name, run, clause, replay }: FoundViolation, file?: FileArguments): string => {
+  const violated = `${propertyTitle({ property, name, text: "" })} is violated in run ${grouped(run)}.`;
   const what = sentenceOf(clause.split("\n")[0]!);
   return `${violated} ${what} Replay it: npx quorate replay ${[replay, ...quoted(file)].join(" ")}`;
 };

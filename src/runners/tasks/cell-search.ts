@@ -62,6 +62,7 @@ export const searchCell = (
     verdict: outcome,
     strength: deciding?.strength ?? { by: "budget", runs },
     property: outcome === "holds" ? undefined : deciding?.property,
+    propertyName: outcome === "holds" ? undefined : deciding?.name,
     clause: deciding?.clause,
     replay: deciding?.replay,
     settings,

@@ -8,7 +8,7 @@ import type { FoundViolation, SearchNote } from "../workers/search-task.ts";
  */
 export const notingViolations = (
   options: CampaignOptions,
-  { scenario, model, parameters, mutant }: Prepared,
+  { scenario, model, parameters, mutant, setup }: Prepared,
   before: SearchNote,
   note: (note: SearchNote) => void,
 ): Pick<CampaignOptions, "progress"> => {
@@ -22,7 +22,8 @@ export const notingViolations = (
         const { code = "unknown" } = options;
         const { source, run, clause } = first;
         const replay = replayString({ scenario: scenario.id, code, model, parameters, source, property, mutant });
-        found.set(property, { property, replay, run, clause });
+        const name = setup.properties.find(({ id }) => id === property)?.name;
+        found.set(property, { property, name, replay, run, clause });
       }
       note({ ...before, found: [...found.values()] });
     },

@@ -189,6 +189,9 @@ export const searchRuns = (
     ...head,
     ...withUnshrunkReplays(report, known),
     seconds,
+    ...(result.complete || clock.stopped || task.exhaustive || task.runs === undefined
+      ? {}
+      : { runsWanted: task.runs }),
     ...(clock.wasShrinkingCut ? { wasShrinkingCut: true } : {}),
     trace: task.trace && adversary?.wins === true ? writeTrace(found!.trace) : traceText(prepared, result, task, bug),
     story,

@@ -183,6 +183,7 @@ export type SearchTask = RunTask | AheadTask | ReplayTask | CellTask | DescribeT
 /** A violation found while the search continues. */
 export interface FoundViolation {
   readonly property: string;
+  readonly name?: string | undefined;
   readonly replay: string;
   /** The number of its run, from 1. */
   readonly run: number;

@@ -112,6 +112,14 @@ const verdictsShown = ({ bug, verdicts }: RunReport): RunReport["verdicts"] => {
   return broken.length > 0 ? broken : verdicts;
 };
 
+/** A search that found nothing says so if it had no time for all its runs, because a rare bug needs many. */
+const timeLimitText = ({ runs, runsWanted, violations }: RunReport): readonly string[] =>
+  runsWanted === undefined || violations.length > 0
+    ? []
+    : [
+        `The time limit ended the search after ${grouped(runs)} of ${counted(runsWanted, "run")}. --runs ${runsWanted} alone makes them all.`,
+      ];
+
 /** Whether its counterexamples may be called minimal. */
 export const wasShrunk = ({ wasShrinkingCut, isReplay }: RunReport): boolean =>
   wasShrinkingCut !== true && isReplay !== true;
@@ -126,6 +134,7 @@ export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWo
     `${headOf(report, terminal)}\n${effortOf(report, terminal)}`,
     ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
     verdictLines(verdictsShown(report), terminal, wasShrunk(report)),
+    ...timeLimitText(report).map((text) => wrapText(text, terminal.width)),
     ...violations.slice(0, shownMax).map((violation) => violationText(violation, terminal, file)),
   ];
   const more = violations.slice(shownMax);

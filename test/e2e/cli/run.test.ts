@@ -90,6 +90,12 @@ describe("quorate run", () => {
     expect(diagram(again.stdout)).toBe(diagram(stdout));
   });
 
+  it("says when the time limit ends a search before all its runs", () => {
+    const { stdout } = quorate(["run", "links/perfect", "--runs", "100000000", "--seconds", "0.2"]);
+    expect(stdout).toMatch(/The time limit ended the search after [\d,]+ of 100,000,000 runs/);
+    expect(quorate(["run", "links/perfect", "--runs", "10"]).stdout).not.toContain("time limit");
+  });
+
   it("reports an unfinished exhaustive search as unknown", () => {
     const { verdicts } = report("run", "links/perfect", "--exhaustive", "--seconds", "0.5");
     for (const { verdict, strength } of verdicts) expect([verdict, strength.by]).toEqual(["unknown", "budget"]);

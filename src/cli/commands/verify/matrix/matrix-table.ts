@@ -70,8 +70,8 @@ const optionsOf = (subject: Claim, model: SystemModel): string => {
 
 /** The evidence with the name of the violated property. */
 const evidenceInWords = (cell: CellReport): string => {
-  const { property = "", verdict } = cell;
-  const title = propertyTitle({ property, text: "" });
+  const { property = "", propertyName: name, verdict } = cell;
+  const title = propertyTitle({ property, name, text: "" });
   return verdict === "violated" ? evidence(cell).replace(property, () => title) : evidence(cell);
 };
 
