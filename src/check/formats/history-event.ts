@@ -20,6 +20,10 @@ export interface RecordDetails {
   readonly rival?: Rival;
   /** The fields that were not read, and that might hold its answer. */
   readonly unread?: readonly string[];
+  /** The values of the unread fields of its invocation, except for metadata. */
+  readonly callExtras?: { readonly [name: string]: unknown };
+  /** The same for the fields that its completion adds or changes. A record of a whole operation has all in both. */
+  readonly answerExtras?: { readonly [name: string]: unknown };
 }
 
 /**

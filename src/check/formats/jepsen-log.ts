@@ -41,8 +41,12 @@ const columnsOf = (
 const plainError = (text: string): string =>
   text.replace(/^(\[:[^\s\]]+) /, "$1: ").replace(/[[\]"]|(?<![^\s[]):/g, "");
 
-/** Matches the part of an event that even a damaged line still has. */
-const eventWords = /(?:^|\s)\d+[ \t]+:(?:invoke|ok|fail|info)(?:\s|$)/;
+/** What a damaged event still has: two of its process, type and function. Maps in a log have keywords too. */
+const eventParts = [
+  /(?:^|\s)\d+[ \t]+:(?:invoke|ok|fail|info)(?:\s|$)/,
+  /^[^{]*(?:^|\s)\d+[ \t]+(?::[\w-]+|invoke|ok|fail|info)[ \t]+:[\w-]+(?:\s|$)/,
+  /^[^{]*(?:^|\s)(?:\d+\t[^\t]*|:(?:invoke|ok|fail|info))\t:[\w-]+(?:\s|$)/,
+];
 
 /**
  * Reads Jepsen's text output: `history.txt`, which contains only events, or `jepsen.log`, whose other lines are
@@ -78,7 +82,8 @@ export const readJepsenLog = (source: SourceText, reading: Reading): readonly Hi
         ...(type === "invoke" || error === undefined ? {} : withError(call, type, error)),
       });
     } else if (line.trim() !== "") {
-      if (!isLog || eventWords.test(line)) throw source.expected("an operation such as `0 :invoke :write 3`", offset);
+      if (!isLog || eventParts.some((parts) => parts.test(line)))
+        throw source.expected("an operation such as `0 :invoke :write 3`", offset);
       skipped++;
     }
     offset += line.length + 1;

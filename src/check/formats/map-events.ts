@@ -72,7 +72,19 @@ class EventReader {
     if (flagOf(record.rewinds) === true) event.rewinds = true;
     const unread = this.#reading.countUnread(record.unread);
     if (unread !== undefined) event.unread = unread;
+    const extras = this.#reading.extrasOf(fields, record.unread);
+    if (extras !== undefined) this.#keepExtras(event, extras);
     return event;
+  }
+
+  #keepExtras(event: Draft, extras: Fields): void {
+    if (event.type === "invoke") {
+      event.callExtras = extras;
+      return;
+    }
+    const asked = this.#calls.get(event.client)?.callExtras;
+    const added = Object.entries(extras).filter(([name, value]) => !equalContent(value, asked?.[name]));
+    if (added.length > 0) event.answerExtras = Object.fromEntries(added);
   }
 
   #timeOf(fields: Fields, record: RecordFields): number | undefined {

@@ -148,6 +148,8 @@ const eventsOf = (source: SourceText, reading: Reading, record: RecordFields, fo
     leaveUnread(record, operationFields.nameOf(fieldsOf(source, form), "exists") ?? "output.exists");
   const unread = reading.countUnread(record.unread);
   if (unread !== undefined) call.unread = unread;
+  const extras = reading.extrasOf(fieldsOf(source, form), record.unread);
+  if (extras !== undefined) call.callExtras = call.answerExtras = extras;
   const event = {
     ...shared,
     ...completion,

@@ -1,4 +1,5 @@
 import { EventClock } from "./event-time.ts";
+import { type Fields, isMap, plainName } from "./record-fields.ts";
 import type { SourceText } from "./source-text.ts";
 
 /** A field of a history that no check reads, and the number of records that have it. */
@@ -7,8 +8,25 @@ export interface UnreadField {
   readonly count: number;
 }
 
-/** Fields that describe a record, and so cannot hold a misplaced answer. */
-const metadata = /^(?:(?:op|request|trace)?[-_ ]?(?:index|id)|seq|node|host|server|replica|latency.*|duration.*)$/i;
+/** Names that say which call a record is, where it ran, how long it took, or what a person remarked. */
+const metadata = [
+  /^(?:op|req|request|trace|span|correlation|msg|message)?(?:index|id)$|^seq$/,
+  /^(?:node|host|server|replica|endpoint|region|zone)(?:id|name)?$/,
+  /^(?:latency|duration|elapsed)/,
+  /^(?:comments?|notes?|description|debug|rebalancelog)$/,
+];
+
+/** Whether a field describes its record, and so cannot hold a misplaced answer or outcome. */
+export const isMetadata = (name: string): boolean => metadata.some((pattern) => pattern.test(plainName(name)));
+
+/** The value of a field. The name of a nested field starts with the standard name of its struct, as in `input.Table`. */
+const fieldValueOf = (fields: Fields, name: string): unknown => {
+  if (Object.hasOwn(fields, name)) return fields[name];
+  const inner = name.slice(name.indexOf(".") + 1);
+  return Object.values(fields)
+    .filter(isMap)
+    .find((struct) => Object.hasOwn(struct, inner))?.[inner];
+};
 
 /** What the readers of one history share: its clock, the names of its functions, and what they left out. */
 export class Reading {
@@ -17,7 +35,11 @@ export class Reading {
   readonly #functions: ReadonlyMap<string, string>;
   readonly #unread = new Map<string, { count: number; readonly isMetadata: boolean }>();
 
-  constructor(functions: { readonly [recorded: string]: string } = {}) {
+  readonly #renamed = new Set<string>();
+  readonly #ignored: ReadonlySet<string>;
+
+  constructor(functions: { readonly [recorded: string]: string } = {}, ignoreFields: readonly string[] = []) {
+    this.#ignored = new Set(ignoreFields);
     this.#functions = new Map(Object.entries(functions));
   }
 
@@ -29,17 +51,40 @@ export class Reading {
   countUnread(names: readonly string[] = []): readonly string[] | undefined {
     let others: string[] | undefined;
     for (const name of names) {
-      const field = this.#unread.get(name) ?? { count: 0, isMetadata: metadata.test(name) };
+      const field = this.#unread.get(name) ?? { count: 0, isMetadata: isMetadata(name) || this.#ignored.has(name) };
       if (field.count++ === 0) this.#unread.set(name, field);
       if (!field.isMetadata) others = [...(others ?? []), name];
     }
     return others;
   }
 
+  /** The values of the unread fields that may affect a verdict, if there are any. Call `countUnread` first. */
+  extrasOf(fields: Fields, names: readonly string[] = []): Fields | undefined {
+    let extras: Fields | undefined;
+    for (const name of names) {
+      // A plain `id` may be that of the call or that of the object.
+      if (this.#ignored.has(name) || (this.#unread.get(name)?.isMetadata === true && !/^id$/i.test(name))) continue;
+      const value = fieldValueOf(fields, name) ?? "";
+      if (value !== "") extras = { ...extras, [name]: value };
+    }
+    return extras;
+  }
+
+  /** Notes on the entries of the options that matched nothing. They may be misspelled. */
+  get unusedOptions(): readonly string[] {
+    const functions = [...this.#functions].filter(([recorded]) => !this.#renamed.has(recorded));
+    const fields = [...this.#ignored].filter((name) => !this.#unread.has(name));
+    return [
+      ...functions.map(([old, name]) => `--functions ${old}=${name} has no effect: no record has the function ${old}`),
+      ...fields.map((name) => `--ignore-fields ${name} has no effect: there is no unread field of that name`),
+    ];
+  }
+
   /** The name of a recorded function. Throws for a numeric code that the user has not named. */
   functionOf(source: SourceText, recorded: unknown, offset: number): string | undefined {
     if (recorded === undefined || recorded === null) return undefined;
     const name = this.#functions.size === 0 ? recorded : (this.#functions.get(`${recorded}`) ?? recorded);
+    if (this.#functions.size > 0 && this.#functions.has(`${recorded}`)) this.#renamed.add(`${recorded}`);
     if (typeof name === "string") return name;
     const hint = typeof name === "number" ? ": name each code, such as --functions 0=get,1=put" : "";
     throw source.error(`expected the function to be a name, found ${JSON.stringify(name)}${hint}`, offset);

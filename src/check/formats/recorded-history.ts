@@ -44,6 +44,8 @@ export interface ReadHistoryOptions {
   readonly order?: EventOrder | undefined;
   /** Names for recorded functions or their numeric codes, such as `{ 0: "get", 1: "put" }`. */
   readonly functions?: { readonly [recorded: string]: string } | undefined;
+  /** Unread fields that are irrelevant, so that no verdict is undecided because of them. */
+  readonly ignoreFields?: readonly string[] | undefined;
 }
 
 /** A file whose records the caller has parsed, such as a table. Each record is a map. */
@@ -119,7 +121,14 @@ const historyOf = (
     source,
     operations,
     clients: names,
-    notes: [...reading.notes, ...notes, ...ordered.notes, ...callsNote(callsMissing), ...readingNotes(operations)],
+    notes: [
+      ...reading.notes,
+      ...reading.unusedOptions,
+      ...notes,
+      ...ordered.notes,
+      ...callsNote(callsMissing),
+      ...readingNotes(operations),
+    ],
     callsMissing,
     unreadFields: reading.unreadFields,
   };
@@ -128,10 +137,10 @@ const historyOf = (
 /** Reads the history in one file. */
 export const readHistoryFile = (
   { text, parsed }: Omit<ParsedFile, "name">,
-  { format, order, functions }: ReadHistoryOptions,
+  { format, order, functions, ignoreFields }: ReadHistoryOptions,
 ): RecordedHistory => {
   const source = new SourceText(text);
-  const reading = new Reading(functions);
+  const reading = new Reading(functions, ignoreFields);
   const { format: known, events } = readFile(source, parsed, format, reading);
   if (events.length === 0) throw source.expected("a history with at least one event", source.text.length);
   if (order === "time") assertMonotonicClients(source, events);
@@ -151,10 +160,10 @@ export const readHistory = (text: string, format?: HistoryFormat, options: ReadH
  */
 export const readHistoryFiles = (
   files: readonly SourceFile[],
-  { format, order = "time", functions }: ReadHistoryOptions = {},
+  { format, order = "time", functions, ignoreFields }: ReadHistoryOptions = {},
 ): RecordedHistory => {
   const source = new SourceFiles(files);
-  const reading = new Reading(functions);
+  const reading = new Reading(functions, ignoreFields);
   const formats = new Set<HistoryFormat>();
   const parts = source.parts.map((part, at) => {
     if (part.source.text.trim() === "") {

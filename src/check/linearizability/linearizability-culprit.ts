@@ -360,7 +360,7 @@ const sentenceOf = <State, Input, Output>(
   const subject = `${named(misfit)} of process ${misfit.process}`;
   if (best.order.length === 0) {
     const states = before.map((state) => describe(state)).join(" or ");
-    return `${subject} is impossible: the ${specification.name} holds ${states}, and no operation that was called before it returned explains it`;
+    return `${subject} is impossible: at the start of this counterexample the ${specification.name} holds ${states}, and no operation that was called before it returned explains it`;
   }
   const last = best.order.slice(-listedOperationsMax).map(named).join(", then ");
   const order = best.order.length > listedOperationsMax ? `…, ${last}` : last;

@@ -278,7 +278,7 @@ describe("culprits", () => {
     expect(culprit.longestPrefix).toHaveLength(1000);
     expect(culprit.sentence).toBe(
       "read → 498 of process 2 is impossible: " +
-        "the register holds 499, and no operation that was called before it returned explains it",
+        "at the start of this counterexample the register holds 499, and no operation that was called before it returned explains it",
     );
   });
 

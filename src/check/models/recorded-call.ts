@@ -92,7 +92,13 @@ export class RecordedCall {
   get pair(): readonly [unknown, unknown] {
     const { argument } = this;
     if (Array.isArray(argument) && argument.length === 2) return [argument[0], argument[1]];
-    throw new ModelMismatch(`expected two values, the old one and the new one, found ${formatValue(argument)}`, false);
+    const found = `${formatValue(argument)}${this.#unreadHint}`;
+    throw new ModelMismatch(`expected the value to be a pair [old, new], found the value ${found}`, false);
+  }
+
+  get #unreadHint(): string {
+    const { unread = [] } = this.#operation;
+    return unread.length === 0 ? "" : ` (not read: ${[...new Set(unread)].join(", ")})`;
   }
 
   /** The argument of a write. Throws unless the completion repeats it or is a plain acknowledgement. */
@@ -102,10 +108,8 @@ export class RecordedCall {
 
   /** The argument. Throws if the history has no field for it. */
   get required(): unknown {
-    const { hasNoArgument, unread = [] } = this.#operation;
-    if (hasNoArgument !== true) return this.argument;
-    const others = unread.length === 0 ? "" : ` (not read: ${[...new Set(unread)].join(", ")})`;
-    throw new ModelMismatch(`expected a value, as "value" or "input", found none${others}`, false);
+    if (this.#operation.hasNoArgument !== true) return this.argument;
+    throw new ModelMismatch(`expected a value, as "value" or "input", found none${this.#unreadHint}`, false);
   }
 
   /** Whether the completion only acknowledges the call or repeats its argument. */

@@ -1,6 +1,7 @@
-import { isRead } from "../formats/function-names.ts";
+import { isQuery, isRead, standardName } from "../formats/function-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
-import { keyingOf } from "../models/keying.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
+import { isTransaction, keyingOf } from "../models/keying.ts";
 
 /**
  * In Porcupine's key-value histories, every key starts as "". A Jepsen history can have the same format, and is
@@ -33,4 +34,54 @@ export const withAbsentAs = (history: RecordedHistory, initial: unknown): Record
     return { ...operation, result: hasPairs ? [(operation.argument as readonly unknown[])[0], initial] : initial };
   });
   return { ...history, operations };
+};
+
+/** How languages and tools print a missing value, with or without brackets. */
+const printedNull =
+  /^[<([]?(?:none|nil|null|nullptr|nullopt|undef|undefined|nothing|nan|nat|n\/?a|optional\.empty)[>)\]]?$/i;
+
+const isPrintedNull = (value: unknown): value is string => typeof value === "string" && printedNull.test(value);
+
+const isCas = ({ name = "", argument }: RecordedOperation): boolean =>
+  standardName(name) === "cas" && Array.isArray(argument);
+
+/** What an operation may store. A compare-and-set stores only the last part of its argument. */
+const storedBy = (operation: RecordedOperation): readonly unknown[] => {
+  const { name = "", argument } = operation;
+  if (isQuery(name)) return [];
+  if (isCas(operation)) return [argument].flat(2).slice(-1);
+  if (isTransaction(argument))
+    return (argument as unknown[][]).filter(([f]) => !isRead(`${f}`)).flatMap((part) => part.slice(2));
+  return [argument].flat(2);
+};
+
+/** Replaces by null each text that is read or compared, looks like a printed null, and is never written. */
+export const withPrintedNulls = (
+  recorded: readonly RecordedOperation[],
+): { readonly operations: readonly RecordedOperation[]; readonly texts: readonly string[] } => {
+  const written = new Set(recorded.flatMap((one) => storedBy(one).filter(isPrintedNull)));
+  const texts: string[] = [];
+  const replaced = (value: unknown): unknown => {
+    if (!isPrintedNull(value) || written.has(value)) return value;
+    texts.push(value);
+    return null;
+  };
+  const inLast = (parts: readonly unknown[]): unknown => [...parts.slice(0, -1), replaced(parts.at(-1))];
+  const inPair = (value: unknown): unknown => (Array.isArray(value) ? value.map(inPair) : replaced(value));
+  const changed = (one: RecordedOperation): RecordedOperation => {
+    const { name = "", argument, result } = one;
+    if (isCas(one)) return { ...one, argument: inPair(argument), result: inPair(result) };
+    if (isTransaction(argument) && isTransaction(result))
+      return { ...one, result: (result as unknown[][]).map((part) => (isRead(`${part[0]}`) ? inLast(part) : part)) };
+    if (!isQuery(name) || one.isPresent === true || standardName(name) === "generate") return one;
+    const isKeyed =
+      Array.isArray(argument) && Array.isArray(result) && result.length === 2 && argument[0] === result[0];
+    return { ...one, result: isKeyed ? inLast(result) : replaced(result), isAbsent: true };
+  };
+  const operations = recorded.map((one) => {
+    const before = texts.length;
+    const other = changed(one);
+    return texts.length === before ? one : other;
+  });
+  return { operations, texts };
 };

@@ -12,8 +12,9 @@ import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { History, Operation } from "../history.ts";
 import type { ExactCounterInput, SetInput, SetOutput } from "../specifications/collection-operations.ts";
 import { recordOf, type SourcedOperation } from "./object-history.ts";
-import { isAnswered, isQueryCall } from "./observations.ts";
+import { isQueryCall } from "./observations.ts";
 import type { OperationReporter } from "./operation-reporter.ts";
+import { isAnswered } from "./other-readings.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 
 type Element = string | number;

@@ -199,7 +199,7 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
   const known = withAbsentAs(history, options.initial);
   const first = new ObjectCheck(model, options);
   const run = (one: RecordedHistory): RecordedVerdict =>
-    (one === known ? first : new ObjectCheck(model, options)).run(one);
+    one === known ? first.run(one) : new ObjectCheck(model, options).run(withAbsentAs(one, options.initial));
   const found = underAllReadings(known, run, readingsOfSums(model.functions));
   const reason =
     found.verdict === "holds"

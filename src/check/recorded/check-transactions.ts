@@ -156,7 +156,7 @@ export const checkRecordedTransactions = (
   const keys = new TransactionKeys();
   const run = (one: RecordedHistory): RecordedVerdict =>
     worstOf(
-      [...databasesOf(one)].map(([key, part]) => {
+      [...databasesOf(one === known ? one : withAbsentAs(one, check.initial))].map(([key, part]) => {
         const transactions = transactionHistory(part, workload);
         if (one === known) keys.add(part.operations, transactions);
         const verdict = checkDatabase(part, workload, consistency, check, transactions);

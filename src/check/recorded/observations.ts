@@ -5,8 +5,9 @@
 import { isQuery, standardName } from "../formats/function-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
-import type { Check } from "./other-readings.ts";
+import { type Check, isAnswered } from "./other-readings.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
+import { misplaced, misplacedKeys, misplacedOutcomes, misplacedResults } from "./unread-fields.ts";
 
 /** What a model knows about the operations of a history. */
 export interface Roles {
@@ -17,14 +18,10 @@ export interface Roles {
   readsOnlyNull(operation: RecordedOperation): boolean | undefined;
 }
 
-export const isAnswered = ({ outcome }: RecordedOperation): boolean => outcome === "ok" || outcome === "refused";
-
 export const isQueryCall = ({ name = "" }: RecordedOperation): boolean =>
   isQuery(name) || standardName(name) === "contains";
 
 const undecided = (reason: string): RecordedVerdict => ({ verdict: "unknown", reason });
-
-const listed = (names: Iterable<string>): string => [...new Set(names)].map((name) => JSON.stringify(name)).join(", ");
 
 /** `Roles.readsOnlyNull` for single objects. */
 export const returnsNull = (operation: RecordedOperation): boolean | undefined => {
@@ -56,7 +53,7 @@ const misplacedAnswers = (
       ? reads.flatMap(({ unread = [] }) => unread)
       : [...suspects];
   if (names.length === 0) return undefined;
-  return `the answers may be in ${listed(names)}, which was not read: record each answer as "value" or "output", also if it is null`;
+  return misplaced("the answers", names, 'record each answer as "value" or "output", also if it is null');
 };
 
 /** Detects calls that were taken for timeouts, but whose end may be in a field that was not read. */
@@ -69,9 +66,7 @@ const misplacedEnds = ({ format, operations }: RecordedHistory): string | undefi
   const suspects = new Set(names);
   for (const one of suspects.size === 0 ? [] : operations.filter(isAnswered))
     for (const name of one.unread ?? []) suspects.delete(name);
-  return suspects.size === 0
-    ? undefined
-    : `the end of a call may be in ${listed(suspects)}, which was not read: record it as "end"`;
+  return suspects.size === 0 ? undefined : misplaced("the end of a call", suspects, 'record it as "end"');
 };
 
 const isUncertain = ({ outcome, doubt }: RecordedOperation): boolean => outcome === "info" || doubt !== undefined;
@@ -101,11 +96,14 @@ export const ifObserved = (
     );
   }
   if (verdict.verdict === "unknown") return verdict;
-  const misplaced = misplacedAnswers(history, roles, verdict.verdict === "violated");
-  if (misplaced !== undefined) return undecided(misplaced);
-  if (verdict.verdict === "violated") return verdict;
-  const unended = misplacedEnds(history);
-  if (unended !== undefined) return undecided(unended);
+  const isViolated = verdict.verdict === "violated";
+  const doubt =
+    misplacedAnswers(history, roles, isViolated) ??
+    misplacedKeys(history, verdict, check) ??
+    misplacedResults(history, isViolated) ??
+    (isViolated ? misplacedOutcomes(history, check) : misplacedEnds(history));
+  if (doubt !== undefined) return undecided(doubt);
+  if (isViolated) return verdict;
   if (!roles.isObserved) return undecided("never exercised: no call that shows the state has a definite answer");
   return hasNoEffect(history, roles, check)
     ? undecided("never exercised: no update is known to have taken effect")

@@ -7,7 +7,8 @@ import type { Key } from "../specifications/key-value.ts";
 import type { Specification } from "../specifications/specification.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import type { SourcedOperation } from "./object-history.ts";
-import { isAnswered, isQueryCall } from "./observations.ts";
+import { isQueryCall } from "./observations.ts";
+import { isAnswered } from "./other-readings.ts";
 import type { TransactionPart } from "./transaction-history.ts";
 
 export const unobservedNote = (keys: number, observed: number): readonly string[] =>

@@ -9,6 +9,7 @@ import { isMap } from "../formats/record-fields.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { echoesOf, isAddition, returnsSums, withoutAnswers } from "../models/counter-models.ts";
+import { withPrintedNulls } from "./absent-values.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 
 export type Check = (history: RecordedHistory) => RecordedVerdict;
@@ -40,7 +41,15 @@ type OtherReading = (
   history: RecordedHistory,
 ) => { readonly operations: readonly RecordedOperation[]; readonly reason: string } | undefined;
 
-const unanswered = ({ isAbsent, isPresent, doubt, rival, ...operation }: RecordedOperation): RecordedOperation => ({
+export const isAnswered = ({ outcome }: RecordedOperation): boolean => outcome === "ok" || outcome === "refused";
+
+export const unanswered = ({
+  isAbsent,
+  isPresent,
+  doubt,
+  rival,
+  ...operation
+}: RecordedOperation): RecordedOperation => ({
   ...operation,
   outcome: "info",
   result: null,
@@ -48,7 +57,7 @@ const unanswered = ({ isAbsent, isPresent, doubt, rival, ...operation }: Recorde
   returnEvent: undefined,
 });
 
-const placeOf = ({ source }: RecordedHistory, [first, ...others]: readonly RecordedOperation[]): string =>
+export const placeOf = ({ source }: RecordedHistory, [first, ...others]: readonly RecordedOperation[]): string =>
   `the ${first!.name ?? "call"} in ${source.place(first!.returnOffset ?? first!.invokeOffset)}${others.length > 0 ? ` and ${others.length} more` : ""}`;
 
 export const doubtsAsTimeouts: OtherReading = (history) => {
@@ -59,6 +68,16 @@ export const doubtsAsTimeouts: OtherReading = (history) => {
   return {
     operations: operations.map((operation) => (operation.doubt === undefined ? operation : unanswered(operation))),
     reason: `the history is violated if ${placeOf(history, doubtful)} was answered, but ${doubt.cause}: ${doubt.remedy}`,
+  };
+};
+
+const textsAsMissing: OtherReading = (history) => {
+  const { operations, texts } = withPrintedNulls(history.operations);
+  if (texts.length === 0) return undefined;
+  const changed = operations.filter((one, at) => one !== history.operations[at]);
+  return {
+    operations,
+    reason: `the history is violated if ${JSON.stringify(texts[0])} is a value in ${placeOf(history, changed)}, but no client writes it: if it stands for a missing value, record null or an empty cell`,
   };
 };
 
@@ -117,14 +136,15 @@ const underLenientReadings = (
 ): RecordedVerdict => {
   let verdict = withMissingCalls(history, check);
   let certain = history;
-  for (const reading of [doubtsAsTimeouts, ...more]) {
+  for (const reading of [doubtsAsTimeouts, textsAsMissing, ...more]) {
     const other = verdict.verdict === "violated" ? reading(certain) : undefined;
     if (other === undefined) continue;
     const changed = { ...history, operations: other.operations };
     const lenient = check(changed);
     if (lenient.verdict !== "violated") return { verdict: "unknown", reason: other.reason };
     // A counterexample should not rest on a doubtful answer.
-    if (reading === doubtsAsTimeouts || reading === sumsAsEchoes) [verdict, certain] = [lenient, changed];
+    if (reading === doubtsAsTimeouts || reading === textsAsMissing || reading === sumsAsEchoes)
+      [verdict, certain] = [lenient, changed];
   }
   return verdict;
 };

@@ -30,6 +30,13 @@ export const functionsOption = (text: string, before: { readonly [code: string]:
   return Object.fromEntries(names);
 };
 
+/** Parses the names of fields. The option may be repeated. */
+export const fieldsOption = (text: string, before: readonly string[] = []): readonly string[] => {
+  const names = text.split(",").map((name) => name.trim());
+  if (names.includes("")) throw new InvalidArgumentError("Give the names of fields, such as shard,attempt.");
+  return [...before, ...names];
+};
+
 /** Parses the ids of guarantees. `LOCK` stands for all guarantees of locks. */
 export const guaranteesOption = (text: string): readonly GuaranteeId[] =>
   list((name) => {

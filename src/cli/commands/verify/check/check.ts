@@ -27,7 +27,7 @@ import { writeJunit } from "../../../terminal/junit.ts";
 import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { errorSentences } from "./call-table.ts";
 import { checkCoordinationFiles } from "./check-coordination-files.ts";
-import { consistencyOption, functionsOption, guaranteesOption, initialOption } from "./check-options.ts";
+import { consistencyOption, fieldsOption, functionsOption, guaranteesOption, initialOption } from "./check-options.ts";
 import { type CheckReport, checkJson, checkText } from "./check-report.ts";
 import { checkTraceText, isTraceText, traceOutcome, traceText } from "./check-trace-file.ts";
 import { checkableConsistencies, checkableModels } from "./checkable.ts";
@@ -41,6 +41,7 @@ import { type TableFormat, tableFormats } from "./read-table.ts";
 export interface CheckFlags {
   readonly format?: HistoryFormat | TableFormat;
   readonly functions?: { readonly [code: string]: string };
+  readonly ignoreFields?: readonly string[];
   readonly guarantees?: readonly GuaranteeId[];
   readonly encoding?: string;
   readonly order?: EventOrder;
@@ -133,13 +134,15 @@ const checkHistory = async (files: readonly SourceFile[], flags: CheckFlags): Pr
 
 const checkRun = (
   { name, text }: SourceFile,
-  { consistency, port, json, html, junit, initial, functions }: CheckFlags,
+  { consistency, port, json, html, junit, initial, functions, ignoreFields }: CheckFlags,
 ): number => {
   if (html !== undefined) throw usage("a trace file is drawn by `quorate export`: --html is for recorded histories.");
   if (initial !== undefined)
     throw usage("a trace file has no object with a value: --initial is for recorded histories.");
   if (functions !== undefined)
     throw usage("a trace file has no functions to name: --functions is for recorded histories.");
+  if (ignoreFields !== undefined)
+    throw usage("a trace file has no unread fields: --ignore-fields is for recorded histories.");
   const verdicts = checkTraceText(text, consistency, port === undefined ? {} : { port });
   const verdict = traceOutcome(verdicts);
   if (json === true) printJson({ verdict, verdicts });
@@ -158,11 +161,13 @@ const checkRun = (
 };
 
 const checkRecords = (files: readonly SourceFile[], flags: CheckFlags): number => {
-  const unfit = (["model", "consistency", "initial", "html", "functions"] as const).find(
+  const unfit = (["model", "consistency", "initial", "html", "functions", "ignoreFields"] as const).find(
     (name) => flags[name] !== undefined,
   );
   if (unfit !== undefined)
-    throw usage(`--${unfit} does not apply to records of watches, leases and locks: leave it out.`);
+    throw usage(
+      `--${unfit.replace("ignoreFields", "ignore-fields")} does not apply to records of watches, leases and locks: leave it out.`,
+    );
   return checkCoordinationFiles(titleOf(files), files, flags);
 };
 
@@ -230,6 +235,7 @@ const withReadingOptions = (command: Command): Command =>
       "names for numeric or other function codes, such as 0=get,1=put",
       functionsOption,
     )
+    .option("--ignore-fields <NAME,…>", "unread fields that cannot affect the verdict", fieldsOption)
     .option("--encoding <NAME>", "the text encoding (default: UTF-8, or UTF-16 if detected)")
     .addOption(
       new Option("--order <BY>", "how events are ordered (default: by line in one file, by time in several)").choices([
