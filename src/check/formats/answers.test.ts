@@ -53,6 +53,7 @@ describe("fields", () => {
       { name: "index", count: 2 },
       { name: "op", count: 1 },
       { name: "time", count: 1 },
+      { name: "response", count: 1 },
     ]);
     expect(verdictOf(lines)).toBe("holds");
   });

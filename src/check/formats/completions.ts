@@ -3,7 +3,8 @@ import { type ErrorMeaning, errorTextOf, meaningOf } from "./error-texts.ts";
 import { flagOf } from "./flags.ts";
 import { isQuery, isRead, isTake, standardName } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
-import { isMap, type RecordFields } from "./record-fields.ts";
+import { ignoreOption } from "./ignored-fields.ts";
+import { type Fields, isMap, operationFields, type RecordFields } from "./record-fields.ts";
 import type { SourceText } from "./source-text.ts";
 
 /** How a call ended, and with what value. */
@@ -24,8 +25,8 @@ type Stated = "ok" | "fail" | "info";
 
 /** The words for outcomes. An operation that ended in an error may still have taken effect. */
 const outcomes: ReadonlyMap<string, Stated> = new Map([
-  ...["ok", "success", "succeeded", "true"].map((word) => [word, "ok"] as const),
-  ...["fail", "failed"].map((word) => [word, "fail"] as const),
+  ...["ok", "success", "succeeded", "committed", "true"].map((word) => [word, "ok"] as const),
+  ...["fail", "failed", "aborted"].map((word) => [word, "fail"] as const),
   ...["info", "unknown", "timeout", "error", "pending", "false"].map((word) => [word, "info"] as const),
 ]);
 
@@ -164,11 +165,21 @@ const unlessFound = (completion: Completion, name: string, { exists, output }: R
   return completion.isAbsent === true && isFound ? { doubt: answerAndError, ...completion } : completion;
 };
 
+const unknownOutcome = (word: unknown, fields: Fields): string => {
+  const nameIn = (struct: unknown): string | undefined =>
+    Object.entries(isMap(struct) ? struct : {}).find(
+      ([name, held]) => held === word && ["type", "status", "success"].includes(operationFields.fieldOf(name) ?? ""),
+    )?.[0];
+  const field = nameIn(fields) ?? `output.${Object.values(fields).map(nameIn).find(Boolean)}`;
+  const remedy = `replace it with one of these; if "${field}" never marks a failure or a timeout, give ${ignoreOption(field)}`;
+  return `expected the outcome to be ok, fail or info, found ${JSON.stringify(word)}: ${remedy}`;
+};
+
 /** Combines all fields of a record that say how the call ended. */
 export const completionOf = (
   source: SourceText,
   record: RecordFields,
-  call: Call & { readonly offset: number },
+  call: Call & { readonly offset: number; readonly fields: Fields },
 ): Completion => {
   const { name, value, offset } = call;
   const success = flagOf(record.success) ?? record.success;
@@ -176,7 +187,7 @@ export const completionOf = (
   const said = words.map((word) => {
     const status = statusOf(word);
     if (status !== undefined) return status;
-    throw source.error(`expected the outcome to be ok, fail or info, found ${JSON.stringify(word)}`, offset);
+    throw source.error(unknownOutcome(word, call.fields), offset);
   });
   const error = errorTextOf(record.error) ?? said.find((one) => one.error !== undefined)?.error;
   // If the fields disagree, a failure or a timeout says more than "ok", which may only mean that the call returned.

@@ -23,20 +23,28 @@ const daysOf = (year: number, month: number, day: number): number => {
  */
 export class EventClock {
   #firstNs: bigint | undefined;
+  #largestMs = 0;
+
+  /** The largest timestamp since the last call of this method. It is not relative to the first one. */
+  takeLargestMs(): number {
+    const largestMs = this.#largestMs;
+    this.#largestMs = 0;
+    return largestMs;
+  }
 
   /** Parses nanoseconds, given as a number or a string, or an ISO 8601 time. Returns `undefined` for anything else. */
   fromNanoseconds(value: unknown): number | undefined {
-    if (typeof value === "number") return Number.isFinite(value) ? value / nanosecondsPerMs : undefined;
+    if (typeof value === "number") return Number.isFinite(value) ? this.#track(value / nanosecondsPerMs) : undefined;
     if (typeof value !== "string") return undefined;
-    if (/^\d{1,15}(?:\.\d+)?$/.test(value)) return Number(value) / nanosecondsPerMs;
+    if (/^\d{1,15}(?:\.\d+)?$/.test(value)) return this.#track(Number(value) / nanosecondsPerMs);
     return /^\d{16,30}$/.test(value) ? this.#since(BigInt(value)) : this.#fromIso(value);
   }
 
   /** Parses milliseconds, given as a number or a string, or an ISO 8601 time. Returns `undefined` for anything else. */
   fromMilliseconds(value: unknown): number | undefined {
-    if (typeof value === "number") return Number.isFinite(value) ? value : undefined;
+    if (typeof value === "number") return Number.isFinite(value) ? this.#track(value) : undefined;
     if (typeof value !== "string") return undefined;
-    return /^\d+(?:\.\d+)?$/.test(value) ? Number(value) : this.#fromIso(value);
+    return /^\d+(?:\.\d+)?$/.test(value) ? this.#track(Number(value)) : this.#fromIso(value);
   }
 
   #fromIso(text: string): number | undefined {
@@ -56,7 +64,13 @@ export class EventClock {
     return this.#since(BigInt(seconds) * 1_000_000_000n + BigInt(fraction.padEnd(9, "0").slice(0, 9)));
   }
 
+  #track(atMs: number): number {
+    this.#largestMs = Math.max(this.#largestMs, atMs);
+    return atMs;
+  }
+
   #since(nanoseconds: bigint): number {
+    this.#track(Number(nanoseconds) / nanosecondsPerMs);
     this.#firstNs ??= nanoseconds;
     return Number(nanoseconds - this.#firstNs) / nanosecondsPerMs;
   }

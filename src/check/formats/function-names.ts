@@ -7,6 +7,8 @@ const synonyms: ReadonlyMap<string, string> = new Map([
   ["unlock", "release"],
   ["fetchandadd", "fetchadd"],
   ["getandadd", "fetchadd"],
+  ["incr", "add"],
+  ["increment", "add"],
 ]);
 
 /** Names are cached up to this number, since a history repeats a few of them millions of times. */
@@ -22,6 +24,9 @@ export const standardName = (name: string): string => {
   if (cached.size < cachedMax) cached.set(name, standard);
   return standard;
 };
+
+/** Whether a function is an addition whose amount is 1 by default. */
+export const isIncrement = (name: string = ""): boolean => /^incr(?:ement)?$/i.test(name);
 
 const reads: ReadonlySet<string> = new Set(["read", "get", "r"]);
 const takes: ReadonlySet<string> = new Set(["dequeue", "drain"]);

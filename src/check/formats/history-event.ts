@@ -18,6 +18,8 @@ export interface RecordDetails {
   readonly doubt?: Doubt;
   /** Set if the record may also mean another answer. */
   readonly rival?: Rival;
+  /** The name of the field that holds the argument, if that is a list and the field is `args` or a synonym. */
+  readonly listField?: string;
   /** The fields that were not read, and that might hold its answer. */
   readonly unread?: readonly string[];
   /** The values of the unread fields of its invocation, except for metadata. */

@@ -101,6 +101,7 @@ class EventReader {
     this.#calls.set(event.client, event);
     event.value = value ?? input ?? null;
     if (value === undefined && input === undefined) event.hasNoValue = true;
+    if (Array.isArray(input) && event.value === input) event.listField = eventFields.nameOf(fields, "input")!;
     if (input !== undefined && event.value !== input) leaveOut(fields, record, "input");
     if (output !== undefined || hasDetails(record))
       leaveOut(fields, record, "output", "error", "success", "exists", "unknown");
@@ -123,7 +124,13 @@ class EventReader {
     if (output === undefined && value === undefined) event.hasNoValue = true;
     if (input !== undefined && input !== null) event.echo = input;
     record.error ??= errorInValue(name, event.type, event.value);
-    if (!hasDetails(record)) return;
+    const answered = { event, name, argument: call?.value, answer: event.value };
+    if (hasDetails(record)) this.#readDetails(event, name, fields, record);
+    this.#reading.countBlanks(fields, eventFields, answered, record.unread);
+  }
+
+  #readDetails(event: Draft, name: string, fields: Fields, record: RecordFields): void {
+    const call = this.#calls.get(event.client);
     // The type has already said how the call ended, so a status in unknown words need not stop the check.
     for (const field of ["status", "success"] as const) {
       if (isStatus(record[field]) || (field === "success" && flagOf(record.success) !== undefined)) continue;
@@ -131,7 +138,7 @@ class EventReader {
       record[field] = undefined;
     }
     const key = keyOf(event.key ?? call?.key, call?.value);
-    const details = { name, key, value: event.value, offset: event.offset };
+    const details = { name, key, value: event.value, offset: event.offset, fields };
     const completion = completionOf(this.#source, { ...record, type: event.type }, details);
     if (ignoresExistence(name, record, completion)) leaveUnread(record, eventFields.nameOf(fields, "exists")!);
     Object.assign(event, completion);
@@ -141,5 +148,6 @@ class EventReader {
 /** Reads a history with one map per event, as in Jepsen, Knossos, Elle and our JSON Lines format. */
 export const mapEvents = (source: SourceText, forms: readonly Form[], reading: Reading): readonly HistoryEvent[] => {
   const reader = new EventReader(source, reading);
-  return withStatusField(source, forms, eventFields, reading).map((form) => reader.read(form));
+  const kept = reading.withoutIgnored(forms, eventFields);
+  return withStatusField(source, kept, eventFields, reading).map((form) => reader.read(form));
 };

@@ -121,15 +121,27 @@ const withAnswerOfUpdate = ({ f, type, value, output }: RecordFields, completion
   return { ...completion, type: "ok", doubt: answerAndError };
 };
 
+const invalidTime = (time: unknown, what: string): string => {
+  const expected = "a number, or a date and time such as 2026-01-05 10:00:00.25";
+  const remedy = /^\d+,\d+$/.test(`${time}`) ? ": write numbers with a decimal point, and without commas" : "";
+  return `expected the ${what} to be ${expected}, found ${JSON.stringify(time) ?? "none"}${remedy}`;
+};
+
+/** Without an output, a completion repeats the argument. A query's list of arguments must not pass for its answer. */
+const completionValueOf = ({ f, input, value = null, output }: RecordFields): unknown => {
+  if (output !== undefined) return output;
+  return isQuery(f as string) && Array.isArray(input) && input.length <= 1 ? null : value;
+};
+
 const eventsOf = (source: SourceText, reading: Reading, record: RecordFields, form: Form): readonly HistoryEvent[] => {
   const { offset } = form;
   const { client, key, value = null, output, start, end } = record;
   const name = record.f as string;
+  const fields = fieldsOf(source, form);
   const timeOf = (time: unknown, what: string): number => {
     const found = reading.clock.fromNanoseconds(time);
     if (found !== undefined) return found;
-    const expected = "a number, or a date and time such as 2026-01-05 10:00:00.25";
-    throw source.error(`expected the ${what} to be ${expected}, found ${JSON.stringify(time) ?? "none"}`, offset);
+    throw source.error(invalidTime(time, what), offset);
   };
   const shared = { client: client ?? undefined, name, key: key ?? undefined, offset };
   const call: { -readonly [Name in keyof HistoryEvent]: HistoryEvent[Name] } = {
@@ -142,13 +154,14 @@ const eventsOf = (source: SourceText, reading: Reading, record: RecordFields, fo
   if (record.value === undefined) call.hasNoValue = true;
   if (flagOf(record.final) === true) call.isFinal = true;
   if (flagOf(record.rewinds) === true) call.rewinds = true;
-  const details = { name, key: keyOf(key, value), value: output === undefined ? value : output, offset };
+  if (Array.isArray(record.input)) call.listField = operationFields.nameOf(fields, "input") ?? "input";
+  const details = { name, key: keyOf(key, value), value: completionValueOf(record), offset, fields };
   const completion = withAnswerOfUpdate(record, completionOf(source, record, details));
   if (ignoresExistence(name, record, completion))
-    leaveUnread(record, operationFields.nameOf(fieldsOf(source, form), "exists") ?? "output.exists");
+    leaveUnread(record, operationFields.nameOf(fields, "exists") ?? "output.exists");
   const unread = reading.countUnread(record.unread);
   if (unread !== undefined) call.unread = unread;
-  const extras = reading.extrasOf(fieldsOf(source, form), record.unread);
+  const extras = reading.extrasOf(fields, record.unread);
   if (extras !== undefined) call.callExtras = call.answerExtras = extras;
   const event = {
     ...shared,
@@ -166,15 +179,23 @@ const eventsOf = (source: SourceText, reading: Reading, record: RecordFields, fo
   }
   const atMs = timeOf(end, "end");
   if (atMs < call.atMs!) throw source.error("this operation ends before it starts", offset);
-  return [call, { ...event, atMs }];
+  const answered = { ...event, atMs };
+  reading.countBlanks(
+    fields,
+    operationFields,
+    { event: answered, name, argument: value, answer: output },
+    record.unread,
+  );
+  return [call, answered];
 };
 
 /** Reads a history with one record per operation, each with a start and an end time. */
 export const operationEvents = (
   source: SourceText,
-  forms: readonly Form[],
+  recorded: readonly Form[],
   reading: Reading,
 ): readonly HistoryEvent[] => {
+  const forms = reading.withoutIgnored(recorded, operationFields);
   const [first] = forms;
   if (first !== undefined) assertOneUnit(source, fieldsOf(source, first), first.offset);
   const records = withStatusField(source, forms, operationFields, reading).map((form) =>

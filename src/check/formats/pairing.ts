@@ -27,6 +27,7 @@ const takeDetails = (operation: Draft, event: HistoryEvent): void => {
   if (error !== undefined) operation.error = error;
   if (doubt !== undefined) operation.doubt = doubt;
   if (rival !== undefined) operation.rival = rival;
+  if (event.listField !== undefined) operation.listField = event.listField;
   if (event.callExtras !== undefined) operation.callExtras = event.callExtras;
   if (event.answerExtras !== undefined) operation.answerExtras = event.answerExtras;
   if (unread !== undefined) operation.unread = [...(operation.unread ?? []), ...unread];

@@ -31,6 +31,8 @@ export const readingNotes = (operations: readonly RecordedOperation[]): readonly
   const notes = new CallNotes();
   for (const operation of operations) {
     const { name = "txn", outcome, argument, result, doubt, rival, hasNoResult, isAbsent } = operation;
+    if (argument === null && operation.isIncrement === true)
+      notes.add(operation, "it has no argument, so a counter adds 1");
     if (rival !== undefined) notes.add(operation, rival.cause);
     if (doubt !== undefined) notes.add(operation, doubt.cause);
     else if (outcome === "ok") {

@@ -1,5 +1,9 @@
+import { type AnsweredCall, BlankAnswers } from "./blank-answers.ts";
 import { EventClock } from "./event-time.ts";
-import { type Fields, isMap, plainName } from "./record-fields.ts";
+import type { Form } from "./form-scanner.ts";
+import { isIncrement } from "./function-names.ts";
+import { withoutField } from "./ignored-fields.ts";
+import { type Fields, isMap, plainName, type Vocabulary } from "./record-fields.ts";
 import type { SourceText } from "./source-text.ts";
 
 /** A field of a history that no check reads, and the number of records that have it. */
@@ -32,6 +36,9 @@ const fieldValueOf = (fields: Fields, name: string): unknown => {
 export class Reading {
   readonly clock: EventClock = new EventClock();
   readonly notes: Set<string> = new Set();
+  readonly blankAnswers: BlankAnswers = new BlankAnswers();
+  /** The names that increments have after renaming. */
+  readonly increments: Set<string> = new Set();
   readonly #functions: ReadonlyMap<string, string>;
   readonly #unread = new Map<string, { count: number; readonly isMetadata: boolean }>();
 
@@ -56,6 +63,27 @@ export class Reading {
       if (!field.isMetadata) others = [...(others ?? []), name];
     }
     return others;
+  }
+
+  /** Removes the ignored fields that would otherwise be read, and counts them as unread. */
+  withoutIgnored(forms: readonly Form[], vocabulary: Vocabulary): readonly Form[] {
+    if (this.#ignored.size === 0) return forms;
+    return forms.map((form) => {
+      let { value } = form;
+      for (const name of this.#ignored) {
+        const rest = isMap(value) ? withoutField(value, name, vocabulary) : undefined;
+        if (rest === undefined) continue;
+        this.countUnread([name]);
+        value = rest;
+      }
+      return value === form.value ? form : { ...form, value };
+    });
+  }
+
+  /** Counts the blank fields beside an answer as unread, unless they are among the `counted` ones. */
+  countBlanks(fields: Fields, vocabulary: Vocabulary, call: AnsweredCall, counted: readonly string[] = []): void {
+    const blanks = this.blankAnswers.add(fields, vocabulary, call);
+    if (blanks.length > 0) this.countUnread(blanks.filter((name) => !counted.includes(name)));
   }
 
   /** The values of the unread fields that may affect a verdict, if there are any. Call `countUnread` first. */
@@ -83,8 +111,12 @@ export class Reading {
   /** The name of a recorded function. Throws for a numeric code that the user has not named. */
   functionOf(source: SourceText, recorded: unknown, offset: number): string | undefined {
     if (recorded === undefined || recorded === null) return undefined;
-    const name = this.#functions.size === 0 ? recorded : (this.#functions.get(`${recorded}`) ?? recorded);
-    if (this.#functions.size > 0 && this.#functions.has(`${recorded}`)) this.#renamed.add(`${recorded}`);
+    const addsOne = typeof recorded === "string" && isIncrement(recorded);
+    // An increment is an addition, so a new name for `add` applies to it too.
+    const code = addsOne && !this.#functions.has(recorded) ? "add" : `${recorded}`;
+    const name = this.#functions.get(code) ?? recorded;
+    if (this.#functions.has(code)) this.#renamed.add(code);
+    if (typeof name === "string" && (addsOne || isIncrement(name))) this.increments.add(name);
     if (typeof name === "string") return name;
     const hint = typeof name === "number" ? ": name each code, such as --functions 0=get,1=put" : "";
     throw source.error(`expected the function to be a name, found ${JSON.stringify(name)}${hint}`, offset);

@@ -12,11 +12,13 @@ import { isEdnRecords, isOperationRecords, operationEvents } from "./operation-r
 import { doubtOutcomeWords } from "./outcome-words.ts";
 import { pairedOperations } from "./pairing.ts";
 import { readPorcupineEtcd } from "./porcupine-etcd.ts";
+import { readByPosition } from "./positional-arguments.ts";
 import { Reading, type UnreadField } from "./reading.ts";
 import { readingNotes } from "./reading-notes.ts";
 import type { RecordedOperation } from "./recorded-operation.ts";
 import { separateClients } from "./separate-clients.ts";
 import { type SourceFile, SourceFiles, SourceText } from "./source-text.ts";
+import { type FileTime, timeUnitsNote } from "./time-units.ts";
 
 /** A parsed history, not yet interpreted by a model. */
 export interface RecordedHistory {
@@ -44,7 +46,7 @@ export interface ReadHistoryOptions {
   readonly order?: EventOrder | undefined;
   /** Names for recorded functions or their numeric codes, such as `{ 0: "get", 1: "put" }`. */
   readonly functions?: { readonly [recorded: string]: string } | undefined;
-  /** Unread fields that are irrelevant, so that no verdict is undecided because of them. */
+  /** Fields that are irrelevant. They are not read, and no verdict is undecided because of them. */
   readonly ignoreFields?: readonly string[] | undefined;
 }
 
@@ -107,12 +109,15 @@ const historyOf = (
   order: EventOrder | undefined,
   reading: Reading,
 ): RecordedHistory => {
+  reading.blankAnswers.markRivals();
   const { events, processes, names, notes } = clientEvents(source, all);
   const ordered = orderedEvents(source, events, processes, format === "operations" ? "time" : order);
   if (format === "operations" && order === "lines")
     reading.notes.add("records with a start are ordered by time, not by line");
   const rules = { mayLackCalls: !format.startsWith("porcupine") };
   const { operations, callsMissing } = pairedOperations(source, ordered, names, rules);
+  for (const note of readByPosition(operations)) reading.notes.add(note);
+  for (const operation of operations) if (reading.increments.has(operation.name ?? "")) operation.isIncrement = true;
   doubtOutcomeWords(operations);
   if (format !== "jsonl" && format !== "operations")
     markThreads(operations, threadsOf(ordered.events, ordered.processes));
@@ -165,6 +170,7 @@ export const readHistoryFiles = (
   const source = new SourceFiles(files);
   const reading = new Reading(functions, ignoreFields);
   const formats = new Set<HistoryFormat>();
+  const times: FileTime[] = [];
   const parts = source.parts.map((part, at) => {
     if (part.source.text.trim() === "") {
       reading.notes.add(`${part.source.file} is empty`);
@@ -172,11 +178,14 @@ export const readHistoryFiles = (
     }
     const { format: known, events } = readFile(part.source, (files[at] as ParsedFile).parsed, format, reading);
     formats.add(known);
+    times.push({ name: files[at]!.name, largestMs: reading.clock.takeLargestMs() });
     if (order === "time") assertMonotonicClients(part.source, events);
     // Convert offsets within this file to offsets within the whole history.
     for (const event of events) (event as { offset: number }).offset += part.base;
     return events;
   });
+  const unitsNote = order === "time" ? timeUnitsNote(times) : undefined;
+  if (unitsNote !== undefined) reading.notes.add(unitsNote);
   const [known = "jsonl"] = formats;
   const events = separateClients(files, parts);
   if (events.length === 0) throw source.expected("a history with at least one event", 0);

@@ -25,6 +25,12 @@ export interface RecordedOperation extends RecordDetails {
   readonly thread?: number;
   /** Set if the history has no field for the argument. */
   readonly hasNoArgument?: boolean;
+  /** The key and the argument as they were recorded, if a list of arguments was read by position. */
+  readonly asRecorded?: { readonly key: unknown; readonly argument: unknown };
+  /** Set if the function is an addition whose amount is 1 by default. It stays set if the function is renamed. */
+  readonly isIncrement?: boolean;
+  /** Set if the argument is a list that may be one value or several arguments. */
+  readonly hasAmbiguousList?: boolean;
   /** Set if the history has no field for the result. */
   readonly hasNoResult?: boolean;
 }

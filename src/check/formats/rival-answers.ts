@@ -12,11 +12,11 @@ import type { SourceText } from "./source-text.ts";
 
 export const rivalsError = (source: SourceText, first: string, second: string, offset: number): Error =>
   source.error(
-    `"${first}" and "${second}" hold different answers: rename the one that is not the answer ("input" names an argument, and "status" an outcome)`,
+    `"${first}" and "${second}" hold different answers: rename the one that is not the answer ("input" names an argument, and "status" an outcome), or name it in --ignore-fields`,
     offset,
   );
 
-/** Whether a value that is not read contradicts the answer. A zero may be unused, and a map may be a raw response. */
+/** Whether a value that is not read contradicts the answer. A map may be a raw response; for zeros, see `BlankAnswers`. */
 export const contradicts = (other: unknown, answer: unknown): boolean =>
   !isZero(other) && !isMap(other) && !isOutcome(other) && !equalContent(other, answer);
 

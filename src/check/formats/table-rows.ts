@@ -23,6 +23,16 @@ export const isHistoryHeader = (cells: readonly string[]): boolean => {
     : fields.has("f") && (fields.has("type") || fields.has("status"));
 };
 
+/** Says which columns a header lacks. Returns undefined if the cells name no column of a history. */
+export const missingColumns = (cells: readonly string[]): string | undefined => {
+  const fields = new Set(cells.map((cell) => operationFields.fieldOf(cell)));
+  if (fields.has("f"))
+    return 'the header has no column "start" or "type": give each operation a "start" and an "end" (its start plus its duration), or each event a "type"';
+  return fields.has("start") || fields.has("type")
+    ? 'the header has no column for the function: name it "op"'
+    : undefined;
+};
+
 const nulls: ReadonlySet<string> = new Set(["NULL", "\\N", "null"]);
 
 const cellValueOf = (cell: string): unknown => {

@@ -1,6 +1,7 @@
 import { equalContent } from "../content-equality.ts";
 import { type Decimal, decimalOf, minus, numberOfUnits, placesMaxOf, plus } from "../decimals.ts";
-import { standardName } from "../formats/function-names.ts";
+import { isIncrement, standardName } from "../formats/function-names.ts";
+import { ignoreOption } from "../formats/ignored-fields.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { counterMonitor } from "../linearizability/monitors/counter-monitor.ts";
@@ -46,7 +47,24 @@ const exactMonitor = (initial: Decimal): Monitor<ExactCounterInput, Decimal> => 
   },
 });
 
+/** Whether a call is an increment by 1. Throws if its record may have another amount, or a sum in place of one. */
+const addsOne = ({ operation, argument }: RecordedCall): boolean => {
+  const { name, isOutput, hasNoResult, callExtras = {} } = operation;
+  if (operation.isIncrement !== true) return false;
+  if (argument === null) {
+    const field = Object.keys(callExtras).find((one) => (decimalOf(callExtras[one]) ?? 1) !== 1);
+    if (field === undefined) return true;
+    throw new ModelMismatch(`the amount may be in "${field}" (name it "value", or give ${ignoreOption(field)})`, false);
+  }
+  if (!isIncrement(name) || isOutput === true || hasNoResult !== true || decimalOf(argument) === 1) return false;
+  throw new ModelMismatch(
+    `${JSON.stringify(argument)} may be the amount or the new sum (for an amount, give --functions ${name}=add; record a sum as "output")`,
+    false,
+  );
+};
+
 const deltaOf = (call: RecordedCall): Decimal => {
+  if (addsOne(call)) return 1;
   const delta = decimalOf(call.required);
   if (delta !== undefined) return delta;
   throw new ModelMismatch(`expected a number, found ${JSON.stringify(call.argument)}`, false);

@@ -34,7 +34,8 @@ class SpecificationGuard {
   }
 
   inputOf(record: RecordedOperation): RecordedInput {
-    const { process, name = "txn", key = null, argument: value } = record;
+    const { process, name = "txn" } = record;
+    const { key = null, argument: value } = record.asRecorded ?? record;
     const input = { process, f: name, key, value };
     this.#records.set(input, record);
     return input;

@@ -1,6 +1,7 @@
 import { equalContent } from "../content-equality.ts";
 import { decimalOf } from "../decimals.ts";
 import { flagOf } from "../formats/flags.ts";
+import { standardName } from "../formats/function-names.ts";
 import { KeyNames } from "../formats/key-names.ts";
 import { answerFields, isMap } from "../formats/record-fields.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
@@ -19,6 +20,11 @@ export class ModelMismatch {
 }
 
 const acknowledgements: ReadonlySet<unknown> = new Set([undefined, null, "", "ok", "Ok", "OK"]);
+
+const missingRemedies: ReadonlyMap<string, string> = new Map([
+  ["transfer", 'record all three in "value", such as {"from":"a","to":"b","amount":3}'],
+  ["add", 'name its field "value"; if each call adds 1, name the function incr'],
+]);
 
 const formatValue = (value: unknown): string => JSON.stringify(value) ?? "nothing";
 
@@ -62,6 +68,7 @@ export class RecordedCall {
 
   /** The key that the operation accesses. Throws if it has none. */
   get key(): Key {
+    this.#assertUnambiguous();
     const { key, argument } = this.#operation;
     const found = this.#keyed && Array.isArray(argument) ? argument[0] : key;
     if (found !== undefined && found !== null) return this.#names.of(found);
@@ -73,7 +80,17 @@ export class RecordedCall {
 
   /** The value of the invocation, without its key. */
   get argument(): unknown {
+    this.#assertUnambiguous();
     return this.#withoutKey(this.#operation.argument, false);
+  }
+
+  #assertUnambiguous(): void {
+    const { hasAmbiguousList, listField, argument } = this.#operation;
+    if (hasAmbiguousList !== true) return;
+    throw new ModelMismatch(
+      `cannot tell whether "${listField}" is one value or a list of arguments, found ${formatValue(argument)} (record the key as "key", and the argument as "value")`,
+      false,
+    );
   }
 
   /** The underlying operation. */
@@ -92,13 +109,13 @@ export class RecordedCall {
   get pair(): readonly [unknown, unknown] {
     const { argument } = this;
     if (Array.isArray(argument) && argument.length === 2) return [argument[0], argument[1]];
-    const found = `${formatValue(argument)}${this.#unreadHint}`;
+    const found = `${formatValue(argument)}${this.#hint('record both in "value", such as [1,2]')}`;
     throw new ModelMismatch(`expected the value to be a pair [old, new], found the value ${found}`, false);
   }
 
-  get #unreadHint(): string {
+  #hint(remedy: string): string {
     const { unread = [] } = this.#operation;
-    return unread.length === 0 ? "" : ` (not read: ${[...new Set(unread)].join(", ")})`;
+    return `${unread.length === 0 ? "" : ` (not read: ${[...new Set(unread)].join(", ")})`} (${remedy})`;
   }
 
   /** The argument of a write. Throws unless the completion repeats it or is a plain acknowledgement. */
@@ -109,7 +126,8 @@ export class RecordedCall {
   /** The argument. Throws if the history has no field for it. */
   get required(): unknown {
     if (this.#operation.hasNoArgument !== true) return this.argument;
-    throw new ModelMismatch(`expected a value, as "value" or "input", found none${this.#unreadHint}`, false);
+    const remedy = missingRemedies.get(standardName(this.#operation.name ?? "")) ?? 'name its field "value"';
+    throw new ModelMismatch(`expected a value, as "value" or "input", found none${this.#hint(remedy)}`, false);
   }
 
   /** Whether the completion only acknowledges the call or repeats its argument. */
@@ -180,8 +198,11 @@ export class RecordedCall {
   }
 
   #unexpected(expected: string): never {
+    const remedy = [this.argument, this.result].every(Array.isArray)
+      ? "if a value includes its version, remove the version from all calls"
+      : "remove the answer from these calls";
     throw new ModelMismatch(
-      `called with ${formatValue(this.argument)}, expected the same of its completion, or ${expected}, found ${formatValue(this.result)}`,
+      `called with ${formatValue(this.argument)}, expected the same of its completion, or ${expected}, found ${formatValue(this.result)} (${remedy}, or check it with a custom model: --model FILE.ts)`,
       true,
     );
   }

@@ -235,7 +235,7 @@ const withReadingOptions = (command: Command): Command =>
       "names for numeric or other function codes, such as 0=get,1=put",
       functionsOption,
     )
-    .option("--ignore-fields <NAME,…>", "unread fields that cannot affect the verdict", fieldsOption)
+    .option("--ignore-fields <NAME,…>", "irrelevant fields, which are then not read", fieldsOption)
     .option("--encoding <NAME>", "the text encoding (default: UTF-8, or UTF-16 if detected)")
     .addOption(
       new Option("--order <BY>", "how events are ordered (default: by line in one file, by time in several)").choices([

@@ -65,6 +65,11 @@ it.each([
   [`${header},key\n`, /the column "key" appears twice/],
   [`${header}\n0,get,a,,1,01/02/2026,01/02/2026`, /line 2.*expected the start to be a number, or a date and time/],
   ["0,get,a,,1,3,4", /expected a header such as/],
+  [
+    "client,op,timestamp,duration\n0,get,1,2",
+    /no column "start" or "type": give each operation a "start" and an "end"/,
+  ],
+  ["client,what,start,end\n0,get,1,2", /no column for the function: name it "op"/],
 ])("refuses a malformed table with its line: %j", (text, message) => {
   expect(() => read(text)).toThrow(message);
 });

@@ -1,7 +1,12 @@
 import { CsvError, type Info, parse } from "csv-parse/sync";
 import type { ParsedFile } from "../../../../check/formats/recorded-history.ts";
 import { SourceText } from "../../../../check/formats/source-text.ts";
-import { isHistoryHeader, recordsOfTable, type TableRow } from "../../../../check/formats/table-rows.ts";
+import {
+  isHistoryHeader,
+  missingColumns,
+  recordsOfTable,
+  type TableRow,
+} from "../../../../check/formats/table-rows.ts";
 import type { SourceFile } from "../../../../check/index.ts";
 import { counted } from "../../../../model/text/numbers.ts";
 
@@ -124,6 +129,9 @@ export const withTable = (
   const header = headerOf(source.text, format === "tsv" ? ["\t"] : delimiters);
   if (header === undefined) {
     if (format === undefined && !/\.[ct]sv(?:\.gz)?$/i.test(file.name)) return file;
+    const [line = ""] = source.text.slice(0, headLength).split(/[\r\n]/, 1);
+    const missing = delimiters.map((one) => missingColumns(cellsOf(line, one))).find(Boolean);
+    if (missing !== undefined) throw source.error(missing, 0);
     throw source.expected("a header such as client,op,key,value,start,end or process,type,f,value", 0);
   }
   const rows = rowsOf(source, header);

@@ -1,0 +1,71 @@
+/*
+ * A zero, null or empty field beside an answer may be unused, as in a Go struct. It may also be the real answer, since
+ * lost data reads as exactly these values. Only the other calls of the function can tell.
+ */
+
+import { equalContent } from "../content-equality.ts";
+import { isFilled } from "./completions.ts";
+import type { Rival } from "./doubts.ts";
+import { isQuery } from "./function-names.ts";
+import type { HistoryEvent } from "./history-event.ts";
+import { ignoreOption } from "./ignored-fields.ts";
+import type { Fields, Vocabulary } from "./record-fields.ts";
+
+/** A call that was answered. `answer` is the value that was read from its record. */
+export interface AnsweredCall {
+  readonly event: HistoryEvent;
+  readonly name: string;
+  readonly argument: unknown;
+  readonly answer: unknown;
+}
+
+interface Blank {
+  readonly event: { rival?: Rival };
+  readonly result: unknown;
+}
+
+/** How the calls of one function use one field. */
+interface Usage {
+  holdsAnswers: boolean;
+  readonly blanks: Blank[];
+}
+
+/** Collects the blank fields that differ from the answer of their record. */
+export class BlankAnswers {
+  readonly #usages = new Map<string, Map<string, Usage>>();
+
+  /** Returns the names of the record's blank fields, which take no part in its answer. */
+  add(fields: Fields, vocabulary: Vocabulary, { event, name, argument, answer }: AnsweredCall): readonly string[] {
+    const names: string[] = [];
+    if (event.type !== "ok" || answer === undefined) return names;
+    for (const field in fields) {
+      const kind = vocabulary.fieldOf(field);
+      if (kind !== "output" && kind !== "value") continue;
+      const held = fields[field];
+      if (kind === "value" && !isQuery(name) && equalContent(held, argument)) continue;
+      if (equalContent(held, answer)) {
+        if (isFilled(held)) this.#usageOf(name, field).holdsAnswers = true;
+      } else if (!isFilled(held)) {
+        names.push(field);
+        if (event.isAbsent !== true) this.#usageOf(name, field).blanks.push({ event, result: held });
+      }
+    }
+    return names;
+  }
+
+  /** Makes a blank a rival answer if its field holds the answer of other calls. Call this after all files are read. */
+  markRivals(): void {
+    for (const [field, { holdsAnswers, blanks }] of [...this.#usages.values()].flatMap((usages) => [...usages])) {
+      const cause = `"${field}" holds the answer of other calls, but here it is zero or empty and another field differs`;
+      const remedy = `ignore the field that is not the answer, such as with ${ignoreOption(field)}`;
+      for (const { event, result } of holdsAnswers ? blanks : []) event.rival ??= { cause, remedy, result };
+    }
+  }
+
+  #usageOf(name: string, field: string): Usage {
+    if (!this.#usages.has(name)) this.#usages.set(name, new Map());
+    const usages = this.#usages.get(name)!;
+    if (!usages.has(field)) usages.set(field, { holdsAnswers: false, blanks: [] });
+    return usages.get(field)!;
+  }
+}
