@@ -82,3 +82,12 @@ describe("a symbolic signature (AL3)", () => {
     expect(verifySymbolically(outer.body as Signed<unknown>)).toBe(false);
   });
 });
+
+it("a Byzantine node can't forge the signatures in a field that is named proof", () => {
+  const vote = signSymbolically(correct, "yes");
+  const verifies = (seen: readonly Word[]) => {
+    const { body } = possibleSends([message({ proof: [vote] })], seen, [])[1]![0]!;
+    return verifySymbolically((body as { proof: Signed<unknown>[] }).proof[0]!);
+  };
+  expect([verifies([]), verifies([message(vote)])]).toEqual([false, true]);
+});

@@ -119,9 +119,7 @@ export class Adversary {
     if (Array.isArray(value)) return value.map((part) => this.#fixProofs(part));
     if (isMap(value)) return new Map([...value].map(([key, part]) => [this.#fixProofs(key), this.#fixProofs(part)]));
     if (isSet(value)) return new Set([...value].map((part) => this.#fixProofs(part)));
-    const copy = Object.fromEntries(
-      Object.entries(value).map(([key, part]) => [key, key === "proof" ? part : this.#fixProofs(part)]),
-    );
+    const copy = Object.fromEntries(Object.entries(value).map(([key, part]) => [key, this.#fixProofs(part)]));
     if (!isSigned(copy)) return copy;
     const isObtainable =
       this.#byzantine.has(copy.signer) || this.#signatures.has(keyOf({ signer: copy.signer, body: copy.body }));
@@ -196,7 +194,7 @@ const walk = (value: unknown, at: string, visit: (at: string, value: unknown) =>
   else if (!isSet(value))
     // Skip `kind`: it determines the other fields, so changing it would only produce a malformed message.
     for (const [key, part] of Object.entries(value))
-      if (key !== "proof" && key !== "kind") walk(part, `${at}.${key}`, visit);
+      if (key !== "kind" && !(key === "proof" && isSigned(value))) walk(part, `${at}.${key}`, visit);
 };
 
 const replaceAt = (value: unknown, here: string, at: string, other: unknown): unknown => {
