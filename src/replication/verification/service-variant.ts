@@ -28,8 +28,15 @@ export const usual: Variant = {
   timeoutShare: 1,
 };
 
+const drawCalls = (draw: Draw): Pick<Variant, "calls" | "timeoutShare"> => {
+  const calls = draw.pick("calls", [usual.calls, 2, 6, 12]);
+  // Each call that times out may take effect at any later time, and two dozen of those are too many to check.
+  const mayTimeOut = calls <= 6 && draw.chance("short timeout", 0.5);
+  return { calls, timeoutShare: mayTimeOut ? 1 / 8 : usual.timeoutShare };
+};
+
 export const drawVariant = (draw: Draw): Variant => ({
-  calls: draw.pick("calls", [usual.calls, 2, 6, 12]),
+  ...drawCalls(draw),
   snapshotEvery: draw.pick("commands between two snapshots", [usual.snapshotEvery, 1, 2, 30]),
   spreadsQueries: draw.chance("spreads queries", 0.4),
   crashes: draw.pick("crashes", [usual.crashes, 10]),
@@ -37,5 +44,4 @@ export const drawVariant = (draw: Draw): Variant => ({
   syncMsMax: draw.pick("longest sync", [usual.syncMsMax, 40]),
   chaosDelayMsMax: draw.pick("longest early delay", [usual.chaosDelayMsMax, 30, 30, 60]),
   attemptsMax: draw.pick("attempts of a link", [usual.attemptsMax, 12]),
-  timeoutShare: draw.pick("share of the timeout", [usual.timeoutShare, usual.timeoutShare, 1 / 8]),
 });
