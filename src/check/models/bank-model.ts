@@ -1,10 +1,12 @@
 import { describe } from "../../model/plain/plain.ts";
 import { type Decimal, decimalOf } from "../decimals.ts";
 import { isRead } from "../formats/function-names.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import { bankMonitor, checkTotals } from "./bank-monitor.ts";
 import {
   type Accounts,
+  agrees,
   type BankInput,
   type BankState,
   balanceOf,
@@ -15,7 +17,7 @@ import {
   totalOf,
 } from "./bank-state.ts";
 import { type HistoryModel, InitialValueError, type Translate, update } from "./history-model.ts";
-import { ModelMismatch } from "./recorded-call.ts";
+import { ModelMismatch, RecordedCall } from "./recorded-call.ts";
 
 const describeCall = (input: BankInput, output: ReadResult | undefined): string => {
   if (input.kind === "transfer") return `transfer(${input.from}, ${input.to}, ${input.amount})`;
@@ -93,15 +95,45 @@ const findStrangeAccount: NonNullable<HistoryModel<unknown, BankInput, ReadResul
   return undefined;
 };
 
+const isTransfer = ({ name = "" }: RecordedOperation): boolean => !isRead(name);
+
+const movesMoney = (operation: RecordedOperation): boolean => {
+  if (!isTransfer(operation)) return false;
+  const { input, parts } = transfer(new RecordedCall(operation, false));
+  return parts === undefined && input.kind === "transfer" && input.from !== input.to && input.amount !== 0;
+};
+
+/**
+ * Without initial balances, the first read supplies them. So a lost transfer can only show between two reads. In a
+ * history that holds, reads that differ have shown a transfer.
+ */
+const whyUndecided = (operations: readonly RecordedOperation[], initial: unknown): string | undefined => {
+  const answered = operations.filter(({ outcome, isAbsent }) => outcome === "ok" && isAbsent !== true);
+  const reads = answered.filter(
+    ({ name = "", result }) => isRead(name) && Object.keys(balancesOf(result) ?? {}).length > 0,
+  );
+  if (reads.length === 0) return "never exercised: no read shows an account";
+  if (initial !== undefined) return undefined;
+  const remedy = "read before and after the transfers, or give the first balances with --initial";
+  if (reads.length === 1) return `there are no balances to compare: ${remedy}`;
+  const balances = reads.map(({ result }) => balancesOf(result) as Accounts);
+  if (balances.some((other) => !agrees(other, balances[0]!) || !agrees(balances[0]!, other))) return undefined;
+  const firstEnd = reads.reduce((end, { returnEvent }) => Math.min(end, returnEvent!), Number.POSITIVE_INFINITY);
+  const lastStart = reads.reduce((start, { invokeEvent }) => Math.max(start, invokeEvent), Number.NEGATIVE_INFINITY);
+  const between = answered.filter(({ invokeEvent, returnEvent }) => firstEnd < invokeEvent && returnEvent! < lastStart);
+  // If no transfer can be lost, the reads can still show that a refused one took effect.
+  const isTelling = answered.some(movesMoney) ? movesMoney : isTransfer;
+  return between.some(isTelling)
+    ? undefined
+    : `never exercised: the first read supplies the balances, and no acknowledged transfer lies between two reads: ${remedy}`;
+};
+
 /** A bank: transfers between accounts, and reads of all balances. */
 export const bankModel: HistoryModel<BankState, BankInput, ReadResult> = {
   name: "bank",
   text: "accounts between which money is moved: transfer, read",
   functions: { transfer, read },
-  whyUndecided: (operations, initial) =>
-    initial === undefined && operations.filter(({ name = "", outcome }) => outcome === "ok" && isRead(name)).length < 2
-      ? "there are no balances to compare: record two reads, or give the first balances with --initial"
-      : undefined,
+  whyUndecided,
   specification: (initial) => specification(initialAccounts(initial), true),
 };
 

@@ -34,7 +34,8 @@ const transferred = (accounts: Accounts, from: string, to: string, amount: Decim
     ? accounts
     : { ...accounts, [from]: minus(balanceOf(accounts, from), amount), [to]: plus(balanceOf(accounts, to), amount) };
 
-const agrees = (accounts: Accounts, others: Accounts): boolean => {
+/** Whether `others` has the same balance in each of `accounts`. */
+export const agrees = (accounts: Accounts, others: Accounts): boolean => {
   for (const account in accounts) if (accounts[account] !== balanceOf(others, account)) return false;
   return true;
 };

@@ -5,6 +5,7 @@
 import { isQuery, standardName } from "../formats/function-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
+import { RecordedCall } from "../models/recorded-call.ts";
 import { type Check, isAnswered } from "./other-readings.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 import { misplaced, misplacedKeys, misplacedOutcomes, misplacedResults } from "./unread-fields.ts";
@@ -71,15 +72,48 @@ const misplacedEnds = ({ format, operations }: RecordedHistory): string | undefi
 
 const isUncertain = ({ outcome, doubt }: RecordedOperation): boolean => outcome === "info" || doubt !== undefined;
 
-/** Whether no update was answered, and no answer depends on an indeterminate one. */
-const hasNoEffect = (history: RecordedHistory, { isUpdate }: Roles, check: Check): boolean => {
+/** Whether an operation is an update whose answer says nothing about the state. */
+const isBlind = (operation: RecordedOperation, { isUpdate, readsOnlyNull }: Roles): boolean => {
+  const { name = "txn", result, hasNoResult, isOutput } = operation;
+  const standard = standardName(name);
+  if (!isUpdate(operation) || readsOnlyNull(operation) !== undefined) return false;
+  if (standard === "add" && isOutput === true && typeof result === "number") return false;
+  if (!/^(?:txn|put|write|w|append|add|remove|delete|broadcast|enqueue|transfer)$/.test(standard)) return false;
+  return hasNoResult === true || result === true || new RecordedCall(operation, false).isAcknowledged;
+};
+
+/** A dequeue or drain that finds the queue empty changes nothing. */
+const takesNothing = ({ name = "", result }: RecordedOperation): boolean =>
+  /^(?:dequeue|drain)$/.test(standardName(name)) && (result === null || (Array.isArray(result) && result.length === 0));
+
+/**
+ * An update is checked if it was acknowledged and an answer that shows the state may follow it, or if some answer
+ * depends on it. Returns a reason if there are updates, but none is checked.
+ */
+const whyNoEffect = (history: RecordedHistory, roles: Roles, check: Check): string | undefined => {
   const { operations } = history;
-  if (operations.some((one) => one.outcome === "ok" && one.isAbsent !== true && !isUncertain(one) && isUpdate(one)))
-    return false;
-  const updates = operations.filter(isUpdate);
-  if (!updates.some(isUncertain)) return updates.length > 0;
-  const failed = operations.map((one) => (isUncertain(one) ? { ...one, outcome: "fail" as const } : one));
-  return check({ ...history, operations: failed }).verdict !== "violated";
+  const observations = operations.filter((one) => isAnswered(one) && !isBlind(one, roles));
+  // A custom model may also reject an update that merely succeeded.
+  const observedUntil =
+    observations.length === 0
+      ? Number.POSITIVE_INFINITY
+      : observations.reduce((end, { returnEvent = end }) => Math.max(end, returnEvent), Number.NEGATIVE_INFINITY);
+  const updates = operations.filter((one) => roles.isUpdate(one) && !(one.outcome === "ok" && takesNothing(one)));
+  const acknowledged = updates.filter((one) => one.outcome === "ok" && one.isAbsent !== true && !isUncertain(one));
+  if (updates.length === 0 || acknowledged.some(({ invokeEvent }) => invokeEvent <= observedUntil)) return undefined;
+  const reason =
+    acknowledged.length === 0
+      ? "never exercised: no update is known to have taken effect"
+      : "never exercised: no answer shows the state after an update: read after the updates";
+  if (acknowledged.length === 0 && !updates.some(isUncertain)) return reason;
+  // Without real-time order, an answer may also depend on a later update.
+  const late = new Set(acknowledged);
+  const failed = operations.map((one) =>
+    isUncertain(one) || late.has(one) ? { ...one, outcome: "fail" as const } : one,
+  );
+  const without = check({ ...history, operations: failed });
+  if (without.verdict === "violated") return undefined;
+  return without.reason?.includes("limit exceeded") === true ? without.reason : reason;
 };
 
 /** Turns a verdict into "undecided" if the history does not support it. */
@@ -105,7 +139,6 @@ export const ifObserved = (
   if (doubt !== undefined) return undecided(doubt);
   if (isViolated) return verdict;
   if (!roles.isObserved) return undecided("never exercised: no call that shows the state has a definite answer");
-  return hasNoEffect(history, roles, check)
-    ? undecided("never exercised: no update is known to have taken effect")
-    : verdict;
+  const reason = whyNoEffect(history, roles, check);
+  return reason === undefined ? verdict : undecided(reason);
 };

@@ -168,7 +168,7 @@ describe("banks", () => {
   it("find an overdraft before the first read, and show no internal state", () => {
     const early = (amount: number) =>
       checked([transfer(amount), read(0, { a: 5, b: 5 }), read(0, { a: 5, b: 5 })], { model: "bank-no-overdraft" });
-    expect([5, 6].map((amount) => early(amount).verdict)).toEqual(["holds", "violated"]);
+    expect([5, 6].map((amount) => early(amount).verdict)).toEqual(["unknown", "violated"]);
     expect(early(6).culprit?.before?.[0]).toContain('balances: "unknown"');
   });
 
