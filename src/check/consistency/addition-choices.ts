@@ -1,3 +1,5 @@
+import type { Deadline } from "../deadline.ts";
+
 /** Equal amounts, of which a choice takes between 0 and `count`. */
 export interface Stock {
   readonly amount: bigint;
@@ -7,6 +9,7 @@ export interface Stock {
 /** The steps that a search has left. Subset sum is NP-complete, so it may have to give up. */
 export interface Budget {
   steps: number;
+  readonly deadline: Deadline;
 }
 
 /** The least and the greatest sum of any subset. */
@@ -27,6 +30,7 @@ export function* choicesOf(stocks: readonly Stock[], sum: bigint, budget: Budget
   const counts: number[] = [];
   let rest = sum;
   while (--budget.steps >= 0) {
+    budget.deadline.tick();
     const [least, most] = bounds[counts.length]!;
     const isWithin = least <= rest && rest <= most;
     if (isWithin && counts.length < stocks.length) {

@@ -1,3 +1,4 @@
+import { Deadline } from "../deadline.ts";
 import { type Decimal, fromUnits, placesMaxOf, unitsOf } from "../decimals.ts";
 import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
@@ -43,9 +44,9 @@ class Additions {
   /** For each operation, the acknowledged additions that were pending at its invocation. */
   readonly #pending: (readonly number[])[] = [];
   readonly #invoked = new Totals();
-  readonly #indeterminateSums = new SubsetSums();
+  readonly #indeterminateSums: SubsetSums;
   /** The sums of the indeterminate and the completed additions, without those in `#unsummed`. */
-  readonly #staleSums = new SubsetSums();
+  readonly #staleSums: SubsetSums;
   readonly #unsummed: bigint[] = [];
   /** The acknowledged additions that have been invoked, and their total after each one. */
   readonly #definite: number[] = [];
@@ -55,10 +56,12 @@ class Additions {
   #returnedCount = 0;
   #lagWork = 0;
 
-  constructor(order: EndpointOrder<ExactCounterInput, Decimal>, initial: Decimal) {
+  constructor(order: EndpointOrder<ExactCounterInput, Decimal>, initial: Decimal, deadline: Deadline) {
     const { operations, invoked, returned } = order;
     const deltas = operations.map(({ input }) => (input.kind === "add" ? input.delta : 0));
     this.#order = order;
+    this.#indeterminateSums = new SubsetSums(deadline);
+    this.#staleSums = new SubsetSums(deadline);
     this.#places = placesMaxOf([initial, ...deltas, ...operations.map(({ output = 0 }) => output)]);
     this.#initial = unitsOf(initial, this.#places);
     const units = deltas.map((delta) => unitsOf(delta, this.#places));
@@ -67,6 +70,7 @@ class Additions {
     const totals = new Totals();
     let pending: readonly number[] = [];
     for (const [at, delta] of this.#deltas.entries()) {
+      deadline.spend(1 + pending.length);
       for (const other of pending) if (returned[other]! < invoked[at]!) totals.add(this.#deltas[other]!);
       pending = pending.filter((other) => returned[other]! > invoked[at]!);
       if (operations[at]!.output !== undefined) {
@@ -166,9 +170,10 @@ export const checkCounterSums = (
   history: History<ExactCounterInput, Decimal>,
   initial: Decimal,
   isSettled: (read: CounterOperation) => boolean,
+  deadline: Deadline,
 ): IntervalVerdict<ExactCounterInput, Decimal> => {
   const order = endpointOrder(history);
-  const additions = new Additions(order, initial);
+  const additions = new Additions(order, initial, deadline);
   let exercised = 0;
   let reason: string | undefined;
   for (const at of order.byReturn) {
@@ -200,7 +205,9 @@ export const checkCounterInterval = (
   { initial = 0, isSettled = () => true }: CounterIntervalOptions = {},
 ): IntervalVerdict<CounterInput, number> =>
   // The casts are safe, because the check returns the operations that it was given.
-  checkCounterSums(history, initial, isSettled as (read: CounterOperation) => boolean) as IntervalVerdict<
-    CounterInput,
-    number
-  >;
+  checkCounterSums(
+    history,
+    initial,
+    isSettled as (read: CounterOperation) => boolean,
+    new Deadline(),
+  ) as IntervalVerdict<CounterInput, number>;

@@ -3,6 +3,7 @@
  * effect, and the later final reads must show it too.
  */
 
+import type { Deadline } from "../deadline.ts";
 import { type Decimal, isNegative, minus } from "../decimals.ts";
 import { type EndpointOrder, endpointOrder } from "../endpoint-order.ts";
 import type { History } from "../history.ts";
@@ -47,6 +48,7 @@ export const findLostAddition = (
   history: History<ExactCounterInput, Decimal>,
   initial: Decimal,
   isFinal: (read: CounterOperation) => boolean,
+  deadline: Deadline,
 ): LostAddition => {
   const order = endpointOrder(history);
   const { operations } = order;
@@ -54,7 +56,7 @@ export const findLostAddition = (
   if (decrease !== undefined) return { culprit: decrease };
   const finals = operations.flatMap((read, at) => (read.output !== undefined && isFinal(read) ? at : []));
   if (finals.length === 0) return {};
-  const views = new FinalViews(order, initial, finals);
+  const views = new FinalViews(order, initial, finals, deadline);
   const isExplained = views.exist();
   if (isExplained === true) return {};
   const { reads, additions } = views.conflict;

@@ -3,6 +3,7 @@
  * read that returned before it. This search chooses the views of the final reads, from the last one backwards.
  */
 
+import type { Deadline } from "../deadline.ts";
 import { type Decimal, placesMaxOf, unitsOf } from "../decimals.ts";
 import { type EndpointOrder, never } from "../endpoint-order.ts";
 import type { ExactCounterInput } from "../specifications/collection-operations.ts";
@@ -55,13 +56,18 @@ export class FinalViews {
   #deepest: number;
 
   /** `finals` are the answered final reads, in the order of their invocations. There must be one. */
-  constructor(order: EndpointOrder<ExactCounterInput, Decimal>, initial: Decimal, finals: readonly number[]) {
+  constructor(
+    order: EndpointOrder<ExactCounterInput, Decimal>,
+    initial: Decimal,
+    finals: readonly number[],
+    deadline: Deadline,
+  ) {
     const { operations, byReturn } = order;
     const isFinal = new Set(finals);
     this.#order = order;
     this.#initial = initial;
     this.#stale = [...byReturn].filter((at) => operations[at]!.output !== undefined && !isFinal.has(at));
-    this.#budget = { steps: stepsBase + stepsPerOperation * operations.length };
+    this.#budget = { steps: stepsBase + stepsPerOperation * operations.length, deadline };
     this.#passes = Math.max(passesMin, workMax / operations.length);
     this.#deepest = finals.length - 1;
     this.#group(finals);
@@ -99,6 +105,11 @@ export class FinalViews {
     return { reads: finals.map(({ at }) => at), additions: [...groups].flatMap(({ members }) => members) };
   }
 
+  #spend(steps: number): void {
+    this.#budget.steps -= steps;
+    this.#budget.deadline.spend(1 + steps);
+  }
+
   #group(finals: readonly number[]): void {
     const { operations, invoked, returned } = this.#order;
     const deltas = operations.map(({ input }) => (input.kind === "add" ? input.delta : 0));
@@ -125,7 +136,7 @@ export class FinalViews {
       // An addition that will be acknowledged is the cheaper choice, because later reads include it anyway.
       optional.sort((a, b) => Number(magnitude(b) - magnitude(a)) || a.due - b.due);
       this.#finals.push({ at, optional, rest: unitsOf(operations[at]!.output!, places) - required });
-      this.#budget.steps -= optional.length;
+      this.#spend(optional.length);
       if (this.#budget.steps < 0) return;
     }
   }
@@ -168,10 +179,10 @@ export class FinalViews {
     });
     const kept = stocks.map(({ count }, of) => Math.min(count, this.#ceilings[level + 1]?.get(optional[of]!) ?? count));
     const ceilingOf = (counts: readonly number[]): Ceiling => {
-      this.#budget.steps -= optional.length;
+      this.#spend(optional.length);
       return new Map(optional.map((group, of) => [group, Math.min(counts[of]!, kept[of]!)]));
     };
-    this.#budget.steps -= optional.length;
+    this.#spend(optional.length);
     // If the read can include all that the later ones do, no other view is better.
     const isKept = stocks.reduce((sum, { amount }, of) => sum + amount * BigInt(kept[of]!), 0n) === rest;
     for (const counts of isKept ? [kept] : choicesOf(stocks, rest, this.#budget)) yield ceilingOf(counts);
@@ -216,7 +227,7 @@ export class FinalViews {
         : { ...call, returnedAt: returned[at]!, ...(output === undefined ? {} : { output }) };
     });
     this.#passes--;
-    const { verdict } = checkCounterSums(others, this.#initial, () => false);
+    const { verdict } = checkCounterSums(others, this.#initial, () => false, this.#budget.deadline);
     if (verdict === "unknown") this.#isExhaustive = false;
     return verdict === "holds";
   }

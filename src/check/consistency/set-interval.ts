@@ -5,6 +5,7 @@
  */
 
 import { describe } from "../../model/plain/plain.ts";
+import { Deadline } from "../deadline.ts";
 import { type EndpointOrder, endpointOrder } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
 import type { SetInput, SetOutput } from "../specifications/collection-operations.ts";
@@ -42,15 +43,22 @@ interface Element<V> {
 class SetReads<V extends string | number> {
   readonly #order: EndpointOrder<SetInput<V>, SetOutput<V>>;
   readonly #keepsShown: boolean;
+  readonly #deadline: Deadline;
   readonly #elements = new Map<V, Element<V>>();
   /** The elements whose absence from a settled or a stale read may be wrong or show a change. The others are skipped. */
   readonly #expected = { settled: new Set<Element<V>>(), stale: new Set<Element<V>>() };
   /** For each pending read, the changes that it will have shown. */
   readonly #shown = new Map<number, (readonly [Element<V>, number])[]>();
 
-  constructor(order: EndpointOrder<SetInput<V>, SetOutput<V>>, initial: readonly V[], keepsShown: boolean) {
+  constructor(
+    order: EndpointOrder<SetInput<V>, SetOutput<V>>,
+    initial: readonly V[],
+    keepsShown: boolean,
+    deadline: Deadline,
+  ) {
     this.#order = order;
     this.#keepsShown = keepsShown;
+    this.#deadline = deadline;
     for (const element of initial.map((value) => this.#elementOf(value, true))) {
       this.#expected.settled.add(element);
       this.#expected.stale.add(element);
@@ -110,6 +118,7 @@ class SetReads<V extends string | number> {
   /** The earliest change that explains an answer. The earliest one demands the least of later reads. */
   #explain(read: number, element: Element<V>, isShown: boolean, isSettled: boolean): number | undefined {
     const { invoked, returned } = this.#order;
+    this.#deadline.tick();
     const floor = isSettled ? element.floor : start;
     if (floor === start && isShown === element.isInitial) return start;
     const changes = isShown ? element.adds : element.removes;
@@ -152,10 +161,11 @@ export const checkSetReads = <V extends string | number>(
   initial: readonly V[],
   isSettled: (read: Operation<SetInput<V>, SetOutput<V>>) => boolean,
   keepsShown: boolean,
+  deadline: Deadline,
 ): IntervalVerdict<SetInput<V>, SetOutput<V>> => {
   const order = endpointOrder(history);
   const { operations, invoked, returned, byReturn } = order;
-  const reads = new SetReads(order, initial, keepsShown);
+  const reads = new SetReads(order, initial, keepsShown, deadline);
   let exercised = 0;
   let next = 0;
   for (const [at, operation] of operations.entries()) {
@@ -180,4 +190,4 @@ export const checkSetReads = <V extends string | number>(
 export const checkSetInterval = <V extends string | number>(
   history: History<SetInput<V>, SetOutput<V>>,
   { initial = [], isSettled = () => true }: SetIntervalOptions<V> = {},
-): IntervalVerdict<SetInput<V>, SetOutput<V>> => checkSetReads(history, initial, isSettled, false);
+): IntervalVerdict<SetInput<V>, SetOutput<V>> => checkSetReads(history, initial, isSettled, false, new Deadline());

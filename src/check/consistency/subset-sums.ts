@@ -1,3 +1,5 @@
+import type { Deadline } from "../deadline.ts";
+
 /** A range of integers, with both ends included. */
 type Range = readonly [low: bigint, high: bigint];
 
@@ -9,6 +11,11 @@ const workMax = 20_000_000;
 export class SubsetSums {
   #ranges: readonly Range[] | undefined = [[0n, 0n]];
   #work = 0;
+  readonly #deadline: Deadline;
+
+  constructor(deadline: Deadline) {
+    this.#deadline = deadline;
+  }
 
   /** Undefined if the sums were too many to keep. */
   get ranges(): readonly Range[] | undefined {
@@ -18,6 +25,7 @@ export class SubsetSums {
   add(amount: bigint): void {
     const before = this.#ranges;
     if (before === undefined || amount === 0n) return;
+    this.#deadline.spend(before.length);
     const merged: [bigint, bigint][] = [];
     for (let kept = 0, shifted = 0; kept < before.length || shifted < before.length; ) {
       const isKept =
@@ -33,6 +41,7 @@ export class SubsetSums {
 
   /** Whether some sum lies between `low` and `high`. Undefined if the sums were too many to keep. */
   hasBetween(low: bigint, high: bigint): boolean | undefined {
+    this.#deadline.tick();
     const ranges = this.#ranges;
     if (ranges === undefined) return undefined;
     let [from, to] = [0, ranges.length];
@@ -53,7 +62,7 @@ export class SubsetSums {
       const isReached = this.hasBetween(rest, rest);
       if (isReached !== false) return isReached;
     }
-    const more = new SubsetSums();
+    const more = new SubsetSums(this.#deadline);
     for (const amount of amounts) more.add(amount);
     return more.ranges?.some(([low, high]) => this.hasBetween(sum - high, sum - low));
   }

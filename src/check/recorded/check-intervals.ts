@@ -4,6 +4,7 @@ import { checkCounterSums } from "../consistency/counter-interval.ts";
 import { findLostAddition } from "../consistency/final-reads.ts";
 import type { IntervalCulprit } from "../consistency/interval-verdict.ts";
 import { checkSetReads } from "../consistency/set-interval.ts";
+import { Deadline, isOutOfTime, timeReason } from "../deadline.ts";
 import type { Decimal } from "../decimals.ts";
 import { standardName } from "../formats/function-names.ts";
 import { contentText } from "../formats/key-names.ts";
@@ -94,10 +95,11 @@ const checkCounter = (
   history: History<ExactCounterInput, Decimal>,
   initial: Decimal,
   isFinal: IsSettled | undefined,
+  deadline: Deadline,
 ): Outcome => {
-  const verdict = checkCounterSums(history, initial, isFinal ?? (() => true));
+  const verdict = checkCounterSums(history, initial, isFinal ?? (() => true), deadline);
   if (verdict.verdict === "violated") return verdict;
-  const lost = isFinal === undefined ? {} : findLostAddition(history, initial, isFinal);
+  const lost = isFinal === undefined ? {} : findLostAddition(history, initial, isFinal, deadline);
   return verdict.verdict === "unknown" ? { ...lost, reason: verdict.reason } : lost;
 };
 
@@ -118,6 +120,7 @@ const checkSet = (
   all: readonly SetOperation[],
   initial: Iterable<Element>,
   isFinal: IsSettled | undefined,
+  deadline: Deadline,
 ): Outcome => {
   const updates = new Map<SetOperation, SetOperation>();
   const history = all.flatMap((operation) => {
@@ -127,7 +130,7 @@ const checkSet = (
     // An update that returns false has changed nothing.
     return operation.output === false ? implied : [implied, operation];
   });
-  const verdict = checkSetReads(history, [...initial], isFinal ?? (() => true), isFinal !== undefined);
+  const verdict = checkSetReads(history, [...initial], isFinal ?? (() => true), isFinal !== undefined, deadline);
   if (verdict.verdict !== "violated") return verdict.verdict === "unknown" ? verdict : {};
   const { culprit } = verdict;
   const update = updates.get(culprit.operations.at(-1)!);
@@ -141,22 +144,39 @@ const silentNote = ({ operations }: RecordedHistory, { last }: Finals): readonly
   return silent.size === 0 ? [] : [`${counted(silent.size, "client")} read earlier, but made no final read`];
 };
 
+interface IntervalCheck {
+  readonly initial: unknown;
+  readonly isFinalOnly: boolean;
+  readonly reporter: OperationReporter;
+  readonly expired: (() => boolean) | undefined;
+}
+
+const outcomeOf = (
+  operations: readonly SourcedOperation[],
+  initial: unknown,
+  isFinal: IsSettled | undefined,
+  deadline: Deadline,
+): Outcome => {
+  try {
+    deadline.check();
+    return typeof initial === "object"
+      ? checkSet(operations as readonly SetOperation[], initial as Iterable<Element>, isFinal, deadline)
+      : checkCounter(operations as History<ExactCounterInput, Decimal>, initial as Decimal, isFinal, deadline);
+  } catch (thrown) {
+    if (isOutOfTime(thrown)) return { reason: timeReason(counted(operations.length, "operation")) };
+    throw thrown;
+  }
+};
+
 /** Checks one set or counter. With `isFinalOnly`, only the final reads must be up to date, and they must agree. */
 export const checkIntervals = (
   history: RecordedHistory,
   operations: readonly SourcedOperation[],
-  {
-    initial,
-    isFinalOnly,
-    reporter,
-  }: { readonly initial: unknown; readonly isFinalOnly: boolean; readonly reporter: OperationReporter },
+  { initial, isFinalOnly, reporter, expired }: IntervalCheck,
 ): RecordedVerdict => {
   const finals = isFinalOnly ? finalsOf(history) : undefined;
   const isFinal: IsSettled | undefined = finals && ((read) => finals.all.has(recordOf(read)));
-  const { culprit, reason } =
-    typeof initial === "object"
-      ? checkSet(operations as History<SetInput<Element>, SetOutput<Element>>, initial as Iterable<Element>, isFinal)
-      : checkCounter(operations as History<ExactCounterInput, Decimal>, initial as Decimal, isFinal);
+  const { culprit, reason } = outcomeOf(operations, initial, isFinal, new Deadline(expired));
   if (culprit !== undefined) return reporter.violated(culprit);
   const why = reason ?? (finals && whyNotConverged(finals, operations, history));
   if (why !== undefined) return { verdict: "unknown", reason: why };

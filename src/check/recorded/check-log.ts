@@ -1,9 +1,11 @@
 import { counted } from "../../model/text/numbers.ts";
+import { Deadline, isOutOfTime, timeReason } from "../deadline.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
-import { type LogAccess, logAccessesOf, logKeyOf } from "../models/log-records.ts";
+import { type LogAccess, logAccessesOf } from "../models/log-records.ts";
 import { cycleAmong } from "../transactions/cycle-among.ts";
-import { LogIndex, type LogViolation, type Position } from "./log-index.ts";
+import { Consumer, UnansweredPolls } from "./log-consumers.ts";
+import { LogIndex, type LogViolation } from "./log-index.ts";
 import { matchingCountOf, matchingsOf, precedes, type Senders } from "./log-senders.ts";
 
 /** The result of checking logs. Without a violation or a reason, the history holds. */
@@ -15,39 +17,17 @@ export interface LogResult {
 }
 
 class Logs extends Map<string, LogIndex> {
+  readonly deadline: Deadline;
+
+  constructor(deadline: Deadline) {
+    super();
+    this.deadline = deadline;
+  }
+
   of(key: string): LogIndex {
-    const log = this.get(key) ?? new LogIndex(key);
+    const log = this.get(key) ?? new LogIndex(key, this.deadline);
     this.set(key, log);
     return log;
-  }
-}
-
-/** Where one client is in each log. */
-class Consumer {
-  readonly positions = new Map<string, Position>();
-  /** After `subscribe`, a rebalance may move the client to any offset between two polls. */
-  #isSubscribed: boolean;
-  /** Jepsen's text formats do not record whether an `assign` seeks to the beginning. */
-  readonly #mayHideRewinds: boolean;
-
-  constructor(isSubscribed: boolean, mayHideRewinds: boolean) {
-    this.#isSubscribed = isSubscribed;
-    this.#mayHideRewinds = mayHideRewinds;
-  }
-
-  /** Forgets the positions that an operation may change. A failed one changes none. */
-  begin({ name, operation: { outcome, argument, rewinds } }: LogAccess): void {
-    if (name === "subscribe" && outcome !== "fail") this.#isSubscribed = true;
-    if (name === "assign" && outcome === "ok") this.#isSubscribed = false;
-    if (this.#isSubscribed || name === "crash") this.positions.clear();
-    if (outcome === "fail" || name === "send") return;
-    if (outcome !== "ok" || rewinds === true) this.positions.clear();
-    if (name !== "assign") return;
-    const kept = new Set((Array.isArray(argument) ? argument : []).map(logKeyOf));
-    for (const [key, { last }] of this.positions) {
-      if (kept.has(key)) this.positions.set(key, { last, mayRewind: this.#mayHideRewinds });
-      else this.positions.delete(key);
-    }
   }
 }
 
@@ -65,12 +45,14 @@ const addPolls = (
   accesses: readonly LogAccess[],
   logs: Logs,
   newConsumer: () => Consumer,
+  unanswered: UnansweredPolls,
 ): LogViolation | undefined => {
   const consumers = new Map<number, Consumer>();
   for (const access of accesses) {
     const { operation, polled } = access;
     const consumer = consumers.get(operation.process) ?? newConsumer();
     consumers.set(operation.process, consumer);
+    unanswered.add(access, consumer);
     consumer.begin(access);
     for (const record of polled) {
       const last = { record, operation };
@@ -80,28 +62,6 @@ const addPolls = (
     }
   }
   return undefined;
-};
-
-/** The last offset that a consumer received from each log, and the number of its indeterminate polls at that time. */
-interface Progress {
-  indeterminatePolls: number;
-  readonly last: Map<string, { readonly offset: bigint; readonly indeterminatePolls: number }>;
-}
-
-const addGaps = (accesses: readonly LogAccess[], logs: Logs): void => {
-  const consumers = new Map<number, Progress>();
-  for (const { operation, name, polled } of accesses) {
-    const { process, thread = process, outcome } = operation;
-    const consumer: Progress = consumers.get(thread) ?? { indeterminatePolls: 0, last: new Map() };
-    consumers.set(thread, consumer);
-    if (outcome === "info" && (name === "poll" || name === "txn")) consumer.indeterminatePolls++;
-    const { indeterminatePolls, last } = consumer;
-    for (const { key, offset } of polled) {
-      const before = last.get(key) ?? { offset: -1n, indeterminatePolls: 0 };
-      if (before.indeterminatePolls < indeterminatePolls) logs.of(key).gaps.push([before.offset, offset!]);
-      last.set(key, { offset: offset!, indeterminatePolls });
-    }
-  }
 };
 
 /** A poll's dependency on the operation that sent one of its records. */
@@ -134,6 +94,7 @@ const findCycle = (flows: readonly Flow[], logs: Logs): LogViolation | undefined
 
 /** The result if the senders are as guessed, or undefined if they cannot be. The guesses must keep the order of sends. */
 const resultWith = (accesses: readonly LogAccess[], logs: Logs, guesses: Guesses): LogResult | undefined => {
+  logs.deadline.spend(accesses.length);
   const isEarlyEnough = accesses.every(({ operation, polled }) =>
     polled.every((record) => {
       const send = guesses.get(record.key)?.get(record.offset!);
@@ -185,22 +146,33 @@ const searchSenders = (accesses: readonly LogAccess[], logs: Logs): LogResult =>
   return result ?? { violation: logs.of(key).violation(what, ...involved) };
 };
 
-/**
- * Checks Kafka-style logs without a search, by indexing every send and poll by offset and by value. It reports an
- * offset with two values, a duplicated value, a record that was never sent or whose send failed, a client that moves
- * backwards or skips a record, an acknowledged record that is lost, and transactions that poll each other's records.
- */
-export const checkLog = (history: RecordedHistory): LogResult => {
+const checkAccesses = (history: RecordedHistory, deadline: Deadline): LogResult => {
   const accesses = logAccessesOf(history);
-  const logs = new Logs();
+  deadline.check();
+  const logs = new Logs(deadline);
   const isShared = accesses.some(({ name }) => name === "subscribe");
   const newConsumer = (): Consumer => new Consumer(isShared, history.format === "jepsen-log");
-  let violation = addSends(accesses, logs) ?? addPolls(accesses, logs, newConsumer);
-  addGaps(accesses, logs);
-  for (const log of logs.values()) violation ??= log.reordered() ?? log.lost() ?? log.skipped();
+  const unanswered = new UnansweredPolls(deadline);
+  let violation = addSends(accesses, logs) ?? addPolls(accesses, logs, newConsumer, unanswered);
+  for (const log of logs.values())
+    violation ??= log.reordered() ?? log.lost((send) => unanswered.mayHaveTaken(send)) ?? log.skipped();
   violation ??= findCycle(flowsOf(accesses, logs), logs);
   if (violation !== undefined) return { violation };
   if (accesses.every(({ polled }) => polled.length === 0)) return { reason: "never exercised: no poll shows a record" };
   const notes = isShared ? ["after subscribe, a client may skip or repeat records between two polls"] : [];
   return { ...searchSenders(accesses, logs), notes };
+};
+
+/**
+ * Checks Kafka-style logs, by indexing every send and poll by offset and by value. It reports an offset with two
+ * values, a duplicated value, a record that was never sent or whose send failed, a client that moves backwards or skips
+ * a record, an acknowledged record that is lost, and transactions that poll each other's records.
+ */
+export const checkLog = (history: RecordedHistory, expired?: () => boolean): LogResult => {
+  try {
+    return checkAccesses(history, new Deadline(expired));
+  } catch (thrown) {
+    if (isOutOfTime(thrown)) return { reason: timeReason(counted(history.operations.length, "operation")) };
+    throw thrown;
+  }
 };

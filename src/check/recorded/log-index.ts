@@ -1,3 +1,4 @@
+import type { Deadline } from "../deadline.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { LogRecord } from "../models/log-records.ts";
 import {
@@ -38,6 +39,7 @@ const listAt = (lists: Map<string, Observation[]>, value: string): Observation[]
 /** The observations of one log: the sends of each value, and the record at each offset. */
 export class LogIndex {
   readonly #key: string;
+  readonly #deadline: Deadline;
   /** The sends that did not fail, in invocation order, and the same by value. */
   readonly #sends: Observation[] = [];
   readonly #sendsOf = new Map<string, Observation[]>();
@@ -52,14 +54,14 @@ export class LogIndex {
   readonly #polled = new Map<bigint, Observation>();
   /** Pairs of records that a client received one after the other, although their offsets are not adjacent. */
   readonly #neighbours: (readonly [Observation, Observation])[] = [];
-  /** Offset ranges whose records an indeterminate poll may have consumed. */
-  readonly gaps: (readonly [bigint, bigint])[] = [];
 
-  constructor(key: string) {
+  constructor(key: string, deadline: Deadline) {
     this.#key = key;
+    this.#deadline = deadline;
   }
 
   addSend(observation: Observation): LogViolation | undefined {
+    this.#deadline.tick();
     if (!mayHaveHappened(observation)) return void this.#failed.set(observation.record.value, observation);
     this.#sends.push(observation);
     listAt(this.#sendsOf, observation.record.value).push(observation);
@@ -72,6 +74,7 @@ export class LogIndex {
   /** Records and checks a polled record. `position` is undefined if the client was free to start at any offset. */
   addPolled(observation: Observation, position: Position | undefined): LogViolation | undefined {
     const { record, operation } = observation;
+    this.#deadline.tick();
     const violation = this.#origin(observation) ?? this.#place(observation);
     const first = this.#polled.get(record.offset!)?.operation;
     if (first === undefined || operation.returnEvent! < first.returnEvent!)
@@ -141,19 +144,16 @@ export class LogIndex {
     return ordered.sort((a, b) => unseen(a) - unseen(b))[0];
   }
 
-  /** Finds a lost write: an acknowledged record that no poll returned, although a later offset was polled. */
-  lost(): LogViolation | undefined {
+  /**
+   * Finds a lost write: an acknowledged record that no poll returned, although a later offset was polled. A record that
+   * a poll without an answer may have taken is not known to be lost.
+   */
+  lost(mayBeTaken: (send: Observation) => boolean): LogViolation | undefined {
     let highest = -1n;
     for (const offset of this.#polled.keys()) if (offset > highest) highest = offset;
     const unseen = [...this.#byOffset].filter(([offset]) => offset < highest && !this.#polled.has(offset));
-    const gaps = this.gaps.toSorted(([a], [b]) => ascending(b, a));
-    let gapEnd = -1n;
     for (const [offset, { record, operation }] of unseen.sort(([a], [b]) => ascending(a, b))) {
-      while (gaps.length > 0 && gaps.at(-1)![0] < offset) {
-        const [, end] = gaps.pop()!;
-        if (end > gapEnd) gapEnd = end;
-      }
-      if (offset < gapEnd) continue;
+      if (mayBeTaken({ record, operation })) continue;
       const what = `${record.value} was sent to offset ${offset}, and no poll shows it, though one shows offset ${highest}`;
       return this.violation(what, operation);
     }
@@ -201,6 +201,7 @@ export class LogIndex {
 
   /** The offsets of the sends: from their acknowledgements, from the polls if that is certain, or as guessed. */
   #offsetsOf(guessed: Senders): ReadonlyMap<Observation, bigint> {
+    this.#deadline.spend(1 + this.#sends.length);
     const offsets = new Map<Observation, bigint>();
     for (const senders of [this.#named, guessed]) for (const [offset, send] of senders) offsets.set(send, offset);
     for (const [value, sends] of this.#unnamedOf)

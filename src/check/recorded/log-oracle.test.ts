@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { type Below, drawing } from "../../../test/support/drawing.ts";
 import { runsOf } from "../../../test/support/scale.ts";
 import { isBefore, linesOf, randomSpans, type Span, type SpannedCall } from "../test-support/random-calls.ts";
-import { checked, textOf } from "../test-support/recorded-lines.ts";
+import { call, checked, textOf } from "../test-support/recorded-lines.ts";
 
 interface Send {
   readonly kind: "send";
@@ -29,8 +29,8 @@ type Log = ReadonlyMap<number, Send>;
 const sendsOf = (parts: Parts): readonly Send[] => parts.filter((part) => part.kind === "send");
 const pollsOf = (parts: Parts): readonly Poll[] => parts.filter((part) => part.kind === "poll");
 
-/** Sends land in any order that is roughly that of their calls, and polls mostly go on where they stopped. */
-const randomParts = (draw: Below): Parts => {
+/** Sends land in any order that is roughly that of their calls, and polls mostly go on where they, or their group, stopped. */
+const randomParts = (draw: Below, isGroup: boolean): Parts => {
   const values = 2 + draw(4);
   const last: Span = { process: 3, outcome: "ok", start: 500, end: 501 };
   const parts: Parts = [...randomSpans(draw, 2 + draw(4)), last].flatMap((span) =>
@@ -48,12 +48,13 @@ const randomParts = (draw: Below): Parts => {
     if (send.span.outcome === "ok" && draw(4) > 0) send.offset = draw(30) === 0 ? draw(4) : offset;
   const records = landed.map(({ send }, offset) => [offset, send.value] as const);
   const positions = [0, 0, 0, 0];
-  for (const poll of pollsOf(parts).filter(({ span }) => span.outcome === "ok")) {
-    const { process, end } = poll.span;
-    const from = draw(12) === 0 ? draw(3) : positions[process]!;
+  for (const poll of pollsOf(parts).filter(({ span }) => span.outcome !== "fail")) {
+    const { process, end, outcome } = poll.span;
+    const owner = isGroup ? 0 : process;
+    const from = draw(6) === 0 ? draw(3) : positions[owner]!;
     const to = landed.filter(({ time }) => time < end).length - Number(draw(6) === 0);
-    poll.records = records.slice(from, Math.max(to, 0)).filter(() => draw(30) > 0);
-    positions[process] = Math.max(from, to);
+    if (outcome === "ok") poll.records = records.slice(from, Math.max(to, 0)).filter(() => draw(30) > 0);
+    positions[owner] = Math.max(from, to);
   }
   return parts;
 };
@@ -108,11 +109,12 @@ const isCausal = (parts: Parts, log: Log): boolean => {
   return flows.every(isEarly) && !parts.some(({ span }) => hasCircle([span]));
 };
 
-/** Each client goes from one record to the next, unless one of its polls had no answer. */
-const pollsInTurn = (parts: Parts, log: Log): boolean => {
+/** Each client goes from one record to the next, unless one of its polls had no answer or its group may rebalance. */
+const pollsInTurn = (parts: Parts, log: Log, isGroup: boolean): boolean => {
   const positions = new Map<number, number>();
-  return parts.every((part) => {
+  return parts.every((part, at) => {
     const { process, outcome } = part.span;
+    if (isGroup && parts[at - 1]?.span !== part.span) positions.clear();
     if (outcome === "info" && (part.kind === "poll" || parts.some((one) => one !== part && one.span === part.span)))
       positions.delete(process);
     return (part.kind === "poll" ? part.records : []).every(([offset]) => {
@@ -134,25 +136,49 @@ const isAllSeen = (parts: Parts, log: Log): boolean => {
   );
 };
 
+/** The acknowledged records that no poll shows, although one shows a later record. */
+const holesOf = (parts: Parts): readonly Send[] => {
+  const polled = polledOf(parts);
+  return sendsOf(parts).filter(({ offset }) => offset! < Math.max(...polled) && !polled.includes(offset!));
+};
+
+/** Whether a poll without an answer may have returned a record: it lay ahead of the client, and was sent in time. */
+const mayBeTaken = (parts: Parts, { offset, span: sent }: Send, isGroup: boolean): boolean =>
+  pollsOf(parts).some(({ span }) => {
+    if (span.outcome === "ok" || span.outcome === "fail") return false;
+    const own = parts.filter((part) => part.span.process === span.process);
+    const earlier = own.filter((part) => part.span.start < span.start);
+    const isTransaction = (part: Send | Poll): boolean => own.some((one) => one !== part && one.span === part.span);
+    const movedAt = earlier.findLastIndex(
+      (part) => part.span.outcome === "info" && (part.kind === "poll" || isTransaction(part)),
+    );
+    const position = isGroup ? undefined : polledOf(earlier.slice(movedAt + 1)).at(-1);
+    const next = pollsOf(own).find((poll) => poll.span.start > span.start && poll.records.length > 0);
+    return (position ?? -1) < offset! && (next === undefined || sent.start < next.span.end);
+  });
+
 it("the log check agrees with a search of all logs", { timeout: 600_000 }, () => {
   const draw = drawing(1);
-  const seen = { holds: 0, violated: 0, unknown: 0 };
-  for (let run = 0; run < runsOf(1_500, 100_000); run++) {
-    const parts = randomParts(draw);
-    const polled = polledOf(parts);
+  const seen = { holds: 0, violated: 0, unknown: 0, lost: 0, taken: 0 };
+  for (let run = 0; run < runsOf(3_000, 100_000); run++) {
+    const isGroup = run % 2 === 1;
+    const parts = randomParts(draw, isGroup);
     const logs = logsOf(parts).filter(
-      (log) => keepsSendOrder(parts, log) && isCausal(parts, log) && pollsInTurn(parts, log),
+      (log) => keepsSendOrder(parts, log) && isCausal(parts, log) && pollsInTurn(parts, log, isGroup),
     );
-    const isCorrect = logs.some((log) => isAllSeen(parts, log));
-    // An unseen record below a polled one is lost, unless a poll without an answer took it.
-    const hasHole = sendsOf(parts).some(({ offset }) => offset! < Math.max(...polled) && !polled.includes(offset!));
-    const lines = linesOf(callsOf(parts));
+    const holes = holesOf(parts);
+    const isLost = holes.some((send) => !mayBeTaken(parts, send, isGroup));
+    const isShown = polledOf(parts).length > 0 && logs.some((log) => isAllSeen(parts, log));
+    if (logs.length > 0 && holes.length > 0) seen[isLost ? "lost" : "taken"]++;
+    const lines = [
+      isGroup ? [0, 1, 2, 3].map((process) => call(process, "subscribe", ["k"])) : [],
+      linesOf(callsOf(parts)),
+    ].flat();
     const { verdict, reason = "", culprit } = checked(lines, { model: "kafka" });
     const label = `${verdict}: ${culprit?.sentence ?? reason}\n${textOf(lines)}`;
     seen[verdict]++;
-    if (verdict === "holds") expect(isCorrect, label).toBe(true);
-    else if (verdict === "violated") expect(logs.length === 0 || hasHole, label).toBe(true);
-    else expect(polled.length === 0 || (logs.length > 0 && !isCorrect), label).toBe(true);
+    expect(verdict, label).toBe(logs.length === 0 || isLost ? "violated" : isShown ? "holds" : "unknown");
   }
+  expect(Math.min(seen.lost, seen.taken)).toBeGreaterThan(20);
   expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(200);
 });

@@ -153,11 +153,11 @@ const session =
 
 const interval =
   (isFinalOnly: boolean): Checker =>
-  (operations, specification, reporter, _check, { history }) =>
-    checkIntervals(history, operations, { initial: specification.init(), isFinalOnly, reporter });
+  (operations, specification, reporter, { expired }, { history }) =>
+    checkIntervals(history, operations, { initial: specification.init(), isFinalOnly, reporter, expired });
 
-const log: Checker = (all, _specification, reporter, _check, { history }) => {
-  const { violation, reason, notes = [] } = checkLog(history);
+const log: Checker = (all, _specification, reporter, { expired }, { history }) => {
+  const { violation, reason, notes = [] } = checkLog(history, expired);
   if (violation === undefined)
     return reason === undefined ? { verdict: "holds", notes } : { verdict: "unknown", reason, notes };
   const { sentence, key, operations } = violation;
