@@ -97,6 +97,9 @@ const findStrangeAccount: NonNullable<HistoryModel<unknown, BankInput, ReadResul
 
 const isTransfer = ({ name = "" }: RecordedOperation): boolean => !isRead(name);
 
+const isRefusal = (operation: RecordedOperation): boolean =>
+  isTransfer(operation) && new RecordedCall(operation, false).isRefused;
+
 const movesMoney = (operation: RecordedOperation): boolean => {
   if (!isTransfer(operation)) return false;
   const { input, parts } = transfer(new RecordedCall(operation, false));
@@ -116,13 +119,14 @@ const whyUndecided = (operations: readonly RecordedOperation[], initial: unknown
   if (initial !== undefined) return undefined;
   const remedy = "read before and after the transfers, or give the first balances with --initial";
   if (reads.length === 1) return `there are no balances to compare: ${remedy}`;
+  if (!operations.some(isTransfer)) return undefined;
   const balances = reads.map(({ result }) => balancesOf(result) as Accounts);
   if (balances.some((other) => !agrees(other, balances[0]!) || !agrees(balances[0]!, other))) return undefined;
   const firstEnd = reads.reduce((end, { returnEvent }) => Math.min(end, returnEvent!), Number.POSITIVE_INFINITY);
   const lastStart = reads.reduce((start, { invokeEvent }) => Math.max(start, invokeEvent), Number.NEGATIVE_INFINITY);
   const between = answered.filter(({ invokeEvent, returnEvent }) => firstEnd < invokeEvent && returnEvent! < lastStart);
   // If no transfer can be lost, the reads can still show that a refused one took effect.
-  const isTelling = answered.some(movesMoney) ? movesMoney : isTransfer;
+  const isTelling = answered.some(movesMoney) ? movesMoney : isRefusal;
   return between.some(isTelling)
     ? undefined
     : `never exercised: the first read supplies the balances, and no acknowledged transfer lies between two reads: ${remedy}`;
