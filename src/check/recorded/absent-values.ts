@@ -46,7 +46,7 @@ const isCas = ({ name = "", argument }: RecordedOperation): boolean =>
   standardName(name) === "cas" && Array.isArray(argument);
 
 /** What an operation may store. A compare-and-set stores only the last part of its argument. */
-const storedBy = (operation: RecordedOperation): readonly unknown[] => {
+export const storedBy = (operation: RecordedOperation): readonly unknown[] => {
   const { name = "", argument } = operation;
   if (isQuery(name)) return [];
   if (isCas(operation)) return [argument].flat(2).slice(-1);

@@ -1,20 +1,19 @@
 import { KeyNames } from "../formats/key-names.ts";
 import { CallNotes } from "../formats/reading-notes.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
-import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { HistoryError } from "../history.ts";
 import { plainEchoesOf } from "../models/counter-models.ts";
 import type { HistoryModel } from "../models/history-model.ts";
 import { historiesByKey, keyedModel, keyingOf } from "../models/keying.ts";
 import { startsAsEmptyText, withAbsentAs } from "./absent-values.ts";
-import { withNames } from "./client-names.ts";
 import { checkers, type ObjectConsistency, type RecordedCheck } from "./object-checkers.ts";
 import { objectOperations, type SourcedOperation } from "./object-history.ts";
-import { ifObserved, isQueryCall, returnsNull } from "./observations.ts";
+import { isQueryCall, returnsNull } from "./observations.ts";
 import { ObservedKeys } from "./observed-keys.ts";
 import { OperationReporter } from "./operation-reporter.ts";
-import { type Check, doubtsAsTimeouts, readingsOfSums, underAllReadings } from "./other-readings.ts";
+import { type Check, doubtsAsTimeouts, readingsOfSums } from "./other-readings.ts";
 import type { RecordedVerdict, ToldOperation } from "./recorded-verdict.ts";
+import { supportedVerdict } from "./supported-verdict.ts";
 
 type Operations = readonly SourcedOperation[];
 
@@ -200,31 +199,27 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
   const first = new ObjectCheck(model, options);
   const run = (one: RecordedHistory): RecordedVerdict =>
     one === known ? first.run(one) : new ObjectCheck(model, options).run(withAbsentAs(one, options.initial));
-  const found = underAllReadings(known, run, readingsOfSums(model.functions));
-  const reason =
-    found.verdict === "holds"
-      ? (whyUndecided(known, model, options.initial) ?? whyDoubtful(known, options, run))
-      : undefined;
-  // A log check says itself what its polls have not shown.
-  const roles = {
-    isObserved: first.keys.hasObservation,
-    isUpdate: (one: RecordedOperation) => model.usual !== "log" && !isQueryCall(one),
-    readsOnlyNull: returnsNull,
-  };
-  const { notes: _replaced, ...verdict } = ifObserved(
-    known,
-    reason === undefined ? found : { verdict: "unknown", reason },
-    roles,
+  const verdict = supportedVerdict(known, {
     run,
-  );
+    expired: check.expired,
+    readings: readingsOfSums(model.functions),
+    whyUndecided: (again) => whyUndecided(known, model, options.initial) ?? whyDoubtful(known, options, again),
+    roles: () => ({
+      isObserved: first.keys.hasObservation,
+      // A log check says itself what its polls have not shown.
+      isUpdate: (one) => model.usual !== "log" && !isQueryCall(one),
+      readsOnlyNull: returnsNull,
+    }),
+  });
   const notes = [
     ...(isText ? ['a missing key is read as "": --initial sets another value'] : []),
     ...answerNotes(known, model, options.initial),
     ...first.callNotes.sentences,
     ...(verdict.verdict === "holds" ? first.keys.notes : []),
     ...first.verdictNotes,
+    ...(verdict.notes ?? []),
   ];
-  return withNames(known, notes.length === 0 ? verdict : { ...verdict, notes });
+  return notes.length === 0 ? verdict : { ...verdict, notes };
 };
 
 /** All operations of a history in their reported form, except those that failed. */

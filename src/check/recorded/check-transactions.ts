@@ -1,6 +1,5 @@
 import { KeyNames } from "../formats/key-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
-import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { HistoryError } from "../history.ts";
 import { historiesByKey, keyingOf } from "../models/keying.ts";
 import type { TransactionAnomaly } from "../transactions/anomaly.ts";
@@ -12,11 +11,8 @@ import type { ListAppendTransaction, RegisterTransaction } from "../transactions
 import type { TransactionsVerdict } from "../transactions/transactions-verdict.ts";
 import type { VersionAssumptions } from "../transactions/version-order.ts";
 import { withAbsentAs } from "./absent-values.ts";
-import { withNames } from "./client-names.ts";
 import { unusedInitialKeys, withoutInitialValue } from "./initial-value.ts";
-import { ifObserved } from "./observations.ts";
 import { TransactionKeys, unobservedNote } from "./observed-keys.ts";
-import { underAllReadings } from "./other-readings.ts";
 import {
   type RecordedVerdict,
   reportOperation,
@@ -25,6 +21,7 @@ import {
   type ToldOperation,
 } from "./recorded-verdict.ts";
 import { searchTransactions } from "./search-transactions.ts";
+import { supportedVerdict } from "./supported-verdict.ts";
 import { describeTransaction, type TransactionWorkload, transactionHistory } from "./transaction-history.ts";
 import { tryLastAppends } from "./unread-appends.ts";
 
@@ -164,18 +161,21 @@ export const checkRecordedTransactions = (
         return { ...verdict, reason: `key ${String(key)}: ${verdict.reason}` };
       }),
     );
-  const found = underAllReadings(known, run);
-  const roles = {
-    isObserved: keys.read.size > 0,
-    isUpdate: ({ invokeOffset }: RecordedOperation) => keys.writers.has(invokeOffset),
-    readsOnlyNull: ({ invokeOffset }: RecordedOperation) => keys.readsOnlyNull.get(invokeOffset),
-  };
-  const verdict = ifObserved(known, found, roles, run);
+  const verdict = supportedVerdict(known, {
+    run,
+    expired: check.expired,
+    roles: () => ({
+      isObserved: keys.read.size > 0,
+      isUpdate: ({ invokeOffset }) => keys.writers.has(invokeOffset),
+      readsOnlyNull: ({ invokeOffset }) => keys.readsOnlyNull.get(invokeOffset),
+    }),
+  });
   const notes = [
     ...unusedInitialKeys(check.initial, keys.all),
     ...(verdict.verdict === "holds" ? unobservedNote(keys.all.size, keys.read.size) : []),
+    ...(verdict.notes ?? []),
   ];
-  return withNames(known, notes.length === 0 ? verdict : { ...verdict, notes });
+  return notes.length === 0 ? verdict : { ...verdict, notes };
 };
 
 /** All transactions of a history in their reported form. */

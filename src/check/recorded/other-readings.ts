@@ -37,7 +37,7 @@ const withMissingCalls = (history: RecordedHistory, check: Check): RecordedVerdi
 };
 
 /** A more lenient reading of a history, and what to say if only the strict one is violated. */
-type OtherReading = (
+export type OtherReading = (
   history: RecordedHistory,
 ) => { readonly operations: readonly RecordedOperation[]; readonly reason: string } | undefined;
 
@@ -125,7 +125,7 @@ const sumsAsFloats: OtherReading = ({ operations }) => {
 
 /** The other readings of a counter's answers, and of a bank's. */
 export const readingsOfSums = (functions: object): readonly OtherReading[] => {
-  if ("fetchadd" in functions) return [sumsAsEchoes, sumsAsEarlier, sumsAsFloats];
+  if ("fetchadd" in functions) return [sumsAsEchoes, sumsAsFloats, sumsAsEarlier];
   return "transfer" in functions ? [sumsAsFloats] : [];
 };
 
@@ -139,12 +139,12 @@ const underLenientReadings = (
   for (const reading of [doubtsAsTimeouts, textsAsMissing, ...more]) {
     const other = verdict.verdict === "violated" ? reading(certain) : undefined;
     if (other === undefined) continue;
-    const changed = { ...history, operations: other.operations };
-    const lenient = check(changed);
+    // Each reading builds on those before it, so that two doubts cannot hide each other.
+    certain = { ...history, operations: other.operations };
+    const lenient = check(certain);
     if (lenient.verdict !== "violated") return { verdict: "unknown", reason: other.reason };
     // A counterexample should not rest on a doubtful answer.
-    if (reading === doubtsAsTimeouts || reading === textsAsMissing || reading === sumsAsEchoes)
-      [verdict, certain] = [lenient, changed];
+    if (reading === doubtsAsTimeouts || reading === textsAsMissing || reading === sumsAsEchoes) verdict = lenient;
   }
   return verdict;
 };

@@ -22,6 +22,8 @@ export interface ToldOperation {
   readonly returnLine?: number;
   /** The file of the invocation, if the history has several files. */
   readonly file?: string;
+  /** In a counterexample: the values of the call's unread fields, except metadata and ignored fields. */
+  readonly unread?: { readonly [field: string]: unknown };
 }
 
 /** One of the two events of a transaction under snapshot isolation: taking its snapshot, or committing. */
@@ -79,6 +81,8 @@ export interface RecordedVerdict {
   /** An order of snapshots and commits, given if snapshot isolation holds but no serial order is known. */
   readonly schedule?: readonly ToldMoment[];
   readonly culprit?: ToldCulprit;
+  /** If the verdict is unknown although the history is violated as it was read: the counterexample of that reading. */
+  readonly culpritAsRead?: ToldCulprit;
   /** For transactions: one anomaly of each kind found, whether or not the model forbids it. */
   readonly anomalies?: readonly { readonly kind: string; readonly sentence: string }[];
 }

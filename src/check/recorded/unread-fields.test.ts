@@ -27,7 +27,7 @@ describe("an unread field", () => {
     expect(checked(lines)).toMatchObject(undecided('the answer of cas may be in "returned"'));
     expect(verdictOf(lines, { ignoreFields: ["returned"] })).toBe("holds");
     expect(verdictOf(inTurn(put(1), cas, get(1)))).toBe("unknown");
-    expect(verdictOf(inTurn(put(1), { ...cas, output: true }, get(2)))).toBe("holds");
+    expect(verdictOf(inTurn(put(1), { ...cas, output: true }, get(2)))).toBe(returned === false ? "unknown" : "holds");
   });
 
   it("may be a part of the key", () => {
@@ -54,7 +54,7 @@ describe("an unread field", () => {
     expect(checked(lines(1))).toMatchObject(undecided("the outcome of the put in line"));
     expect(verdictOf(lines(1), { ignoreFields: Object.keys(mark) })).toBe("violated");
     expect([verdictOf(lines(2)), verdictOf(lines(9))]).toEqual([
-      "holds",
+      Object.values(mark).some((value) => typeof value === "boolean") ? "unknown" : "holds",
       Object.hasOwn(mark, "acked") ? "unknown" : "violated",
     ]);
   });

@@ -1,99 +1,209 @@
 /*
- * A verdict must not rest on an assumption that an unread field could overturn. The values of such a field, and the
- * calls that have it, show whether it may be a key, an answer or an outcome.
+ * A verdict is about the fields that were read. These heuristics guess what an unread field may be (a key, an answer or
+ * an outcome), and check the history again under each guess. They can miss; they only ever make a verdict undecided.
  */
 
-import { isAttempt, isFilled } from "../formats/completions.ts";
+import { isAttempt } from "../formats/completions.ts";
 import { isQuery, standardName } from "../formats/function-names.ts";
 import { HistoryFormatError } from "../formats/history-format-error.ts";
 import { contentText } from "../formats/key-names.ts";
-import { isMetadata } from "../formats/reading.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { isTransaction, keyingOf } from "../models/keying.ts";
+import { storedBy } from "./absent-values.ts";
+import { answerFieldsIn, type FieldPath, fewCallsMax, fieldsIn, markedBy, textOf, valueAt } from "./field-marks.ts";
 import { type Check, isAnswered, placeOf, unanswered } from "./other-readings.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 
 type Operations = readonly RecordedOperation[];
+type Outcome = RecordedVerdict["verdict"];
 
 const listed = (names: readonly string[]): string => names.map((name) => JSON.stringify(name)).join(", ");
+
+const claimOf = (what: string, names: readonly string[], remedy: string): string =>
+  `${what} may be in ${listed(names)}, which was not read: ${remedy}`;
+
+const ignoring = (fields: readonly string[]): string => {
+  const names = [...new Set(fields)];
+  const option = names.join(",");
+  const quoted = /^[\w.,-]+$/.test(option) ? option : `'${option}'`;
+  return `if the ${names.length === 1 ? "field is" : "fields are"} irrelevant, give --ignore-fields ${quoted}`;
+};
 
 /** Says that something may be in fields that were not read, and gives both remedies. */
 export const misplaced = (what: string, fields: Iterable<string>, remedy: string): string => {
   const names = [...new Set(fields)];
-  const option = names.join(",");
-  const quoted = /^[\w.,-]+$/.test(option) ? option : `'${option}'`;
-  return `${what} may be in ${listed(names)}, which was not read: ${remedy}; if the field is irrelevant, give --ignore-fields ${quoted}`;
+  return `${claimOf(what, names, remedy)}; ${ignoring(names)}`;
 };
 
-const namesIn = (operations: Operations, part: "callExtras" | "answerExtras"): readonly string[] => {
-  const names = new Set<string>();
-  for (const operation of operations) for (const name in operation[part]) names.add(name);
-  return [...names];
-};
+/** What an unread field may mean. */
+interface Guess {
+  readonly field: string;
+  readonly claim: string;
+  /** Changes a call, to which other guesses may have been applied. `recorded` is the call as it was read. */
+  apply(call: RecordedOperation, recorded: RecordedOperation): RecordedOperation;
+}
 
-/** In a history this short, distinct values do not show that a field identifies the calls. */
-const fewCallsMax = 3;
+const guessOf = (what: string, [field]: FieldPath, remedy: string, apply: Guess["apply"]): Guess => ({
+  field,
+  claim: claimOf(what, [field], remedy),
+  apply,
+});
 
-const identifiesCalls = (name: string, values: readonly unknown[]): boolean =>
-  new Set(values).size === values.length &&
-  (values.length > fewCallsMax || (/^(?:id|column 1)$/i.test(name) && values.every((one) => /\d/.test(`${one}`))));
+const identifiesCalls = (path: FieldPath, texts: readonly string[]): boolean =>
+  new Set(texts).size === texts.length &&
+  (texts.length > fewCallsMax || (/^(?:id|column 1)$/i.test(path[0]) && texts.every((one) => /\d/.test(one))));
 
-const mayBeKey = (name: string, operations: Operations, isPart: boolean): boolean => {
-  const values = operations.map(({ callExtras, answerExtras }) => callExtras?.[name] ?? answerExtras?.[name]);
+const keyAt = (call: RecordedOperation, path: FieldPath): unknown =>
+  valueAt(call, path, "callExtras") ?? valueAt(call, path);
+
+const mayBeKey = (path: FieldPath, operations: Operations, isPart: boolean): boolean => {
+  const values = operations.map((one) => keyAt(one, path));
   if (!values.every((one) => typeof one === "string" || typeof one === "object" || Number.isInteger(one))) return false;
   // Beside a key, a number is far more often a version or a count.
   if (isPart && values.some((one) => typeof one !== "string")) return false;
   // A key does not change between a call and its answer.
-  const changes = ({ callExtras: asked, answerExtras: told }: RecordedOperation): boolean =>
-    asked !== told && asked?.[name] !== undefined && told?.[name] !== undefined;
-  const texts = values.map(contentText);
-  return !operations.some(changes) && new Set(texts).size > 1 && !identifiesCalls(name, texts);
+  const changes = (one: RecordedOperation, at: number): boolean =>
+    textOf(valueAt(one, path) ?? values[at]) !== textOf(values[at]);
+  const texts = values.map(textOf);
+  return new Set(texts).size > 1 && !identifiesCalls(path, texts) && !operations.some(changes);
 };
 
-/** Each candidate costs a check. Any further one is reported without it. */
-const keysTriedMax = 8;
+const keyGuesses = (history: RecordedHistory, verdict: Outcome): readonly Guess[] => {
+  const { operations } = history;
+  const keying = keyingOf(history);
+  // A history with keys that holds is not split further: any field that varies would overturn it.
+  if (keying === "pairs" || (keying === "field" && verdict === "holds")) return [];
+  const isPart = keying === "field" || operations.some(({ argument }) => isTransaction(argument));
+  const [what, remedy] =
+    keying === "none" ? ["the key", 'record it as "key"'] : ["a part of the key", 'record all parts together as "key"'];
+  return fieldsIn(operations, "callExtras", "answerExtras")
+    .filter((path) => mayBeKey(path, operations, isPart))
+    .map((path) => guessOf(what, path, remedy, (call) => ({ ...call, key: [call.key ?? null, keyAt(call, path)] })));
+};
 
-/** Detects a history that has another verdict if an unread field is its key, or a part of it. */
+const isQueryCall = ({ name = "" }: RecordedOperation): boolean => isQuery(name);
+
+/** A field of reads alone may be their answer, if they have no other, or if it holds nothing but written values. */
+const answerGuesses = ({ operations }: RecordedHistory): readonly Guess[] => {
+  const answered = operations.filter(isAnswered);
+  const reads = answered.filter(isQueryCall);
+  const paths = answerFieldsIn(reads).filter((path) =>
+    answered.every((one) => isQueryCall(one) || valueAt(one, path) === undefined),
+  );
+  if (paths.length === 0) return [];
+  const written = new Set([undefined, ...operations.flatMap(storedBy)].map(textOf));
+  const isBlank = reads.every(({ result }) => result === null);
+  return paths
+    .filter((path) => isBlank || reads.every((one) => written.has(textOf(valueAt(one, path)))))
+    .map((path) =>
+      guessOf("the answers", path, 'record each answer as "value" or "output"', (call) =>
+        isQueryCall(call) && valueAt(call, path) !== undefined
+          ? { ...call, result: valueAt(call, path), isAbsent: false }
+          : call,
+      ),
+    );
+};
+
+const outcomeGuess = (
+  history: RecordedHistory,
+  path: FieldPath,
+  calls: Operations,
+  end: (call: RecordedOperation) => RecordedOperation,
+): readonly Guess[] => {
+  if (calls.length === 0) return [];
+  const marked = new Set(calls);
+  const what = `the outcome of ${placeOf(history, calls)}`;
+  return [guessOf(what, path, 'record it as "error" or "status"', (call, one) => (marked.has(one) ? end(call) : call))];
+};
+
+/** A timeout allows both a success and a failure, so these guesses can only remove violations. */
+const timeoutGuesses = (history: RecordedHistory): readonly Guess[] => {
+  const answered = history.operations.filter(isAnswered);
+  return answerFieldsIn(answered).flatMap((path) => outcomeGuess(history, path, markedBy(path, answered), unanswered));
+};
+
+/** Only flags are tried as failures. Any field that marks a write which is read, such as a retry count, would match. */
+const failureGuesses = (history: RecordedHistory): readonly Guess[] => {
+  const answered = history.operations.filter(isAnswered);
+  const failed = (call: RecordedOperation): RecordedOperation => ({ ...call, outcome: "fail" });
+  return answerFieldsIn(answered)
+    .filter((path) => answered.some((one) => typeof valueAt(one, path) === "boolean"))
+    .flatMap((path) => {
+      const updates = markedBy(path, answered).filter((one) => !isQueryCall(one));
+      const flagged = (flag: boolean): Operations => updates.filter((one) => valueAt(one, path) === flag);
+      return [false, true].flatMap((flag) => outcomeGuess(history, path, flagged(flag), failed));
+    });
+};
+
+/** Says why a verdict is undecided, if one of the combinations of guesses changes it. Names only the guesses needed. */
+const whyOverturned = (
+  history: RecordedHistory,
+  verdict: Outcome,
+  combinations: readonly (readonly Guess[])[],
+  check: Check,
+): string | undefined => {
+  const otherVerdict = (guesses: readonly Guess[]): RecordedVerdict | undefined => {
+    if (guesses.length === 0) return undefined;
+    const operations = history.operations.map((one) => guesses.reduce((call, guess) => guess.apply(call, one), one));
+    try {
+      const other = check({ ...history, operations });
+      return other.verdict === verdict ? undefined : other;
+    } catch (thrown) {
+      // The guess does not fit the model.
+      if (thrown instanceof HistoryFormatError) return undefined;
+      throw thrown;
+    }
+  };
+  for (const combination of combinations) {
+    let [needed, other] = [combination, otherVerdict(combination)];
+    if (other === undefined) continue;
+    // Timeouts come last and explain almost anything, so they are dropped first.
+    for (const guess of [...combination].reverse()) {
+      const rest = needed.filter((one) => one !== guess);
+      const without = otherVerdict(rest);
+      if (without !== undefined) [needed, other] = [rest, without];
+    }
+    const further = other.reason === undefined ? [] : [`with that reading, ${other.reason}`];
+    return [...needed.map(({ claim }) => claim), ignoring(needed.map(({ field }) => field)), ...further].join("; ");
+  }
+  return undefined;
+};
+
+/** A violation must remain with each of the keys, combined with each possible answer and with all timeouts. */
+const whyNoViolation = (
+  history: RecordedHistory,
+  keys: readonly (readonly Guess[])[],
+  check: Check,
+): string | undefined => {
+  const answers = [...answerGuesses(history).map((guess) => [guess]), []];
+  const timeouts = timeoutGuesses(history);
+  const combinations = keys.flatMap((key) => answers.map((answer) => [...key, ...answer, ...timeouts]));
+  return whyOverturned(history, "violated", combinations, check);
+};
+
+/** Detects a verdict that changes if unread fields are the key, or a part of it. */
 export const misplacedKeys = (
   history: RecordedHistory,
   { verdict }: RecordedVerdict,
   check: Check,
 ): string | undefined => {
-  const { operations } = history;
-  const names = new Set([...namesIn(operations, "callExtras"), ...namesIn(operations, "answerExtras")]);
-  const keying = keyingOf(history);
-  // A history with keys that holds is not split further: any field that varies would overturn it.
-  const isOpen = keying === "none" || (keying === "field" && verdict === "violated");
-  if (names.size === 0 || !isOpen || operations.some(({ argument }) => isTransaction(argument))) return undefined;
-  const overturns = (name: string): boolean => {
-    const keyed = operations.map((one) => ({
-      ...one,
-      key: [one.key ?? null, one.callExtras?.[name] ?? one.answerExtras?.[name]],
-    }));
-    try {
-      return check({ ...history, operations: keyed }).verdict !== verdict;
-    } catch (thrown) {
-      if (thrown instanceof HistoryFormatError) return false;
-      throw thrown;
-    }
-  };
-  const key = [...names]
-    .filter((name) => mayBeKey(name, operations, keying === "field"))
-    .find((name, at) => at >= keysTriedMax || overturns(name));
-  if (key === undefined) return undefined;
-  return keying === "none"
-    ? misplaced("the key", [key], 'record it as "key"')
-    : misplaced("a part of the key", [key], 'record all parts together as "key"');
+  const guesses = keyGuesses(history, verdict);
+  if (guesses.length === 0) return undefined;
+  const keys = guesses.map((guess) => [guess]);
+  if (verdict === "holds") return whyOverturned(history, verdict, keys, check);
+  return whyNoViolation(history, guesses.length > 1 ? [...keys, guesses] : keys, check);
 };
 
-const answerFieldsOf = (operations: Operations): readonly string[] =>
-  namesIn(operations, "answerExtras").filter((name) => !isMetadata(name));
+/** Detects a violation that disappears with the key as it was read, if unread fields hold outcomes or answers. */
+export const misplacedOutcomes = (history: RecordedHistory, check: Check): string | undefined =>
+  whyNoViolation(history, [[]], check);
 
-const textOf = ({ answerExtras }: RecordedOperation, name: string): string => contentText(answerExtras?.[name] ?? null);
-
-const hasFlag = ({ answerExtras }: RecordedOperation, name: string): boolean =>
-  typeof answerExtras?.[name] === "boolean";
+/** Detects a history that no longer holds if an unread field is the answer of its reads, or says that calls failed. */
+export const misplacedFailures = (history: RecordedHistory, check: Check): string | undefined => {
+  const guesses = [...answerGuesses(history), ...failureGuesses(history)].map((guess) => [guess]);
+  return whyOverturned(history, "holds", guesses, check);
+};
 
 const answeringUpdates: ReadonlySet<string> = new Set(["delete", "remove", "add", "fetchadd"]);
 
@@ -108,69 +218,35 @@ const lacksAnswer = ({ outcome, result, argument, isAbsent, hasNoResult }: Recor
     /^ok$/i.test(`${result}`) ||
     contentText(result) === contentText(argument));
 
+const isRefusal = ({ outcome, error, result }: RecordedOperation): boolean =>
+  outcome === "refused" || result === false || (outcome === "fail" && error === undefined);
+
 /** Detects updates that were taken for acknowledged, but whose answer may be in a field that was not read. */
 export const misplacedResults = ({ operations }: RecordedHistory, isViolated: boolean): string | undefined => {
-  const fields = answerFieldsOf(operations);
+  const fields = answerFieldsIn(operations);
   if (fields.length === 0) return undefined;
   // Only an attempt is assumed to have succeeded. The answer of another update can only add a violation.
   const blank = operations.filter(
     (one) => mayAnswer(one) && lacksAnswer(one) && (!isViolated || isAttempt(one.name ?? "")),
   );
+  if (blank.length === 0) return undefined;
   const answered = operations.filter(isAnswered);
   const others = answered.filter((one) => !mayAnswer(one));
-  const holdsAnswer = (name: string): boolean => {
-    const texts = answered.map((one) => textOf(one, name));
-    if (blank.some((one) => hasFlag(one, name))) return texts.some((text) => text !== "true");
-    if (others.length === 0 && (new Set(texts).size === 1 || identifiesCalls(name, texts))) return false;
+  // If a refusal was read, the recorder has a way to say it that is understood.
+  const refusing = new Set(operations.filter(isRefusal).map(({ name }) => name));
+  const assumed = new Set(blank.filter(({ name }) => isAttempt(name ?? "") && !refusing.has(name)));
+  const holdsAnswer = (path: FieldPath): boolean => {
+    const textAt = (one: RecordedOperation): string => textOf(valueAt(one, path));
+    const texts = answered.map(textAt);
+    if (blank.some((one) => typeof valueAt(one, path) === "boolean")) return texts.some((text) => text !== "true");
+    if (assumed.size > 0 && markedBy(path, answered).some((one) => assumed.has(one))) return true;
+    if (others.length === 0 && (new Set(texts).size === 1 || identifiesCalls(path, texts))) return false;
     // A field that varies among the other calls too describes every call.
-    const usual = new Set(others.map((one) => textOf(one, name)));
-    return (
-      usual.size <= 1 && blank.some((one) => one.answerExtras?.[name] !== undefined && !usual.has(textOf(one, name)))
-    );
+    const usual = new Set(others.map(textAt));
+    return usual.size <= 1 && blank.some((one) => valueAt(one, path) !== undefined && !usual.has(textAt(one)));
   };
-  const names = fields.filter(holdsAnswer);
-  const first = blank.find(({ answerExtras }) => names.some((name) => answerExtras?.[name] !== undefined));
+  const paths = fields.filter(holdsAnswer);
+  const first = blank.find((one) => paths.some((path) => valueAt(one, path) !== undefined));
+  const names = paths.map(([name]) => name);
   return first && misplaced(`the answer of ${first.name}`, names, 'record it as "output"');
-};
-
-const hasReadValue = ({ name = "", result }: RecordedOperation): boolean => isQuery(name) && isFilled(result);
-
-/** A number beside a value that was read is a version or a size: a call that timed out has neither. */
-const describesValue = (operation: RecordedOperation, name: string): boolean =>
-  hasReadValue(operation) && typeof operation.answerExtras?.[name] === "number";
-
-/** Whether a field belongs to a function: a quantity such as the size of each write, or a part of each read's answer. */
-const isOfFunction = (calls: Operations, name: string): boolean => {
-  const values = calls.map(({ answerExtras }) => answerExtras?.[name]);
-  if (values.includes(undefined)) return false;
-  if (calls.some(hasReadValue)) return true;
-  return values.every((value) => typeof value === "number") && new Set(values).size > 1;
-};
-
-/** The calls that a field marks off: others lack the field, most have another value, or it is a flag that varies. */
-const markedBy = (name: string, answered: Operations): Operations => {
-  const having = answered.filter(({ answerExtras }) => answerExtras?.[name] !== undefined);
-  if (having.length === 0) return [];
-  const functions = new Set(having.map((one) => one.name));
-  const peers = answered.filter((one) => functions.has(one.name));
-  if (having.length < answered.length && !isOfFunction(peers, name)) return having;
-  const counts = new Map<string, number>();
-  for (const text of having.map((one) => textOf(one, name))) counts.set(text, (counts.get(text) ?? 0) + 1);
-  if (counts.size > 1 && having.every((one) => hasFlag(one, name))) return having;
-  const usual = [...counts].find(([, count]) => count > having.length / 2)?.[0];
-  return usual === undefined ? [] : having.filter((one) => textOf(one, name) !== usual);
-};
-
-/** Detects a violation that disappears if the calls that an unread field marks off have timed out. */
-export const misplacedOutcomes = (history: RecordedHistory, check: Check): string | undefined => {
-  const answered = history.operations.filter(isAnswered);
-  const marks = answerFieldsOf(answered)
-    .map((name) => ({ name, calls: markedBy(name, answered).filter((one) => !describesValue(one, name)) }))
-    .filter(({ calls }) => calls.length > 0);
-  const marked = new Set(marks.flatMap(({ calls }) => calls));
-  if (marked.size === 0) return undefined;
-  const operations = history.operations.map((one) => (marked.has(one) ? unanswered(one) : one));
-  if (check({ ...history, operations }).verdict === "violated") return undefined;
-  const names = marks.map(({ name }) => name);
-  return misplaced(`the outcome of ${placeOf(history, [...marked])}`, names, 'record it as "error" or "status"');
 };

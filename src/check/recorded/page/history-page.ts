@@ -205,6 +205,7 @@ export const historyPage = (page: HistoryPage): string => {
   const { title, format, model, consistency, operations, verdict, notes = [], calls = [], remarks = [] } = page;
   const processes = new Set(operations.map(({ process }) => process)).size;
   const facts = `${format}, ${operations.length} operations of ${processes} ${processes === 1 ? "process" : "processes"}, checked as ${model}`;
+  const culprit = verdict.culprit ?? verdict.culpritAsRead;
   const body = [
     `<h1>${escaped(title)}</h1>`,
     paragraph(facts, "faint"),
@@ -215,7 +216,8 @@ export const historyPage = (page: HistoryPage): string => {
     ...notes.map((note) => paragraph(`Note: ${note}.`, "faint")),
     `<p class="verdict ${verdict.verdict}">${escaped(consistency)}: ${verdict.verdict}</p>`,
     verdict.reason === undefined ? "" : paragraph(`${verdict.reason}.`),
-    verdict.culprit === undefined ? holds(page) : violated(page, verdict.culprit),
+    verdict.culpritAsRead === undefined ? "" : paragraph("As it was read, the history is violated:"),
+    culprit === undefined ? holds(page) : violated(page, culprit),
   ];
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">

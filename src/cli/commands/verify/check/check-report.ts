@@ -1,5 +1,6 @@
 import type { RecordedHistory, RecordedVerdict, ToldCulprit } from "../../../../check/index.ts";
 import { callCountsOf, errorCountsOf } from "../../../../check/recorded/call-counts.ts";
+import { placeOf } from "../../../../check/recorded/recorded-verdict.ts";
 import { counted } from "../../../../model/text/numbers.ts";
 import { escapeControls, type Style, type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
 import { markOf } from "../../../../search/text/verdict-text.ts";
@@ -28,6 +29,7 @@ const styles: { readonly [K in RecordedVerdict["verdict"]]: Style } = {
 };
 
 const statesMax = 200;
+const callsShownMax = 20;
 const cut = (text: string, max = statesMax): string => (text.length > max ? `${text.slice(0, max)}…` : text);
 const sentenceEnd = (text: string): string => text.replace(/([^.!?…])$/, "$1.");
 const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
@@ -59,6 +61,22 @@ const stepsText = ({ steps = [], operations }: ToldCulprit, width: number): stri
     .join("\n");
 };
 
+/** The unread fields of the calls. They often show that a recorder meant something else than was read. */
+const unreadValuesText = ({ operations }: ToldCulprit, width: number): string | undefined => {
+  const lines = operations.flatMap((operation) => {
+    const values = Object.entries(operation.unread ?? {}).map(
+      ([name, value]) => `${name}=${cut(JSON.stringify(value), 80)}`,
+    );
+    if (values.length === 0) return [];
+    const line = `line ${placeOf(operation)}, ${cut(operation.text, 40)}: ${values.join(", ")}`;
+    return [wrapText(escapeControls(line), width, "    ").replace("    ", "  ")];
+  });
+  if (lines.length === 0) return undefined;
+  const more =
+    lines.length > callsShownMax ? [`  ${counted(lines.length - callsShownMax, "other call")}: --json lists all.`] : [];
+  return ["Fields of these calls that were not read:", ...lines.slice(0, callsShownMax), ...more].join("\n");
+};
+
 /** Explains a violation. */
 const culpritText = (culprit: ToldCulprit, terminal: Terminal): string => {
   const { width } = terminal;
@@ -68,6 +86,7 @@ const culpritText = (culprit: ToldCulprit, terminal: Terminal): string => {
     intervalDiagram(culprit, terminal),
     ...[transactionsText(culprit, width), stepsText(culprit, width)].filter((text) => text !== undefined),
     ...(order === undefined ? [] : [wrapText(order, width)]),
+    ...[unreadValuesText(culprit, width)].filter((text) => text !== undefined),
   ].join("\n\n");
 };
 
@@ -92,6 +111,8 @@ export const checkText = (report: CheckReport, terminal: Terminal): string => {
   ];
   if (verdict.reason !== undefined) parts.push(wrapText(sentenceEnd(capital(verdict.reason)), width));
   if (verdict.culprit !== undefined) parts.push(culpritText(verdict.culprit, terminal));
+  if (verdict.culpritAsRead !== undefined)
+    parts.push(paint("As it was read, the history is violated:", "bold"), culpritText(verdict.culpritAsRead, terminal));
   const others = (verdict.anomalies ?? []).filter(({ kind }) => kind !== verdict.culprit?.anomaly);
   if (others.length > 0) parts.push(wrapText(`Also found: ${others.map(({ kind }) => kind).join(", ")}.`, width));
   return `${parts.join("\n\n")}\n`;
@@ -113,5 +134,6 @@ export const checkJson = ({ history, format, notes, model, consistency, verdict 
   ...(verdict.views === undefined ? {} : { witness: verdict.views }),
   ...(verdict.schedule === undefined ? {} : { schedule: verdict.schedule }),
   ...(verdict.culprit === undefined ? {} : { culprit: verdict.culprit }),
+  ...(verdict.culpritAsRead === undefined ? {} : { culpritAsRead: verdict.culpritAsRead }),
   ...(verdict.anomalies === undefined ? {} : { anomalies: verdict.anomalies }),
 });

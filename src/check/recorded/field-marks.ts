@@ -1,0 +1,112 @@
+/*
+ * An unread field marks a call if the call has an unusual value in it. Such a field may hold an outcome or an answer.
+ */
+
+import { isFilled } from "../formats/completions.ts";
+import { isQuery } from "../formats/function-names.ts";
+import { contentText } from "../formats/key-names.ts";
+import { isMetadata } from "../formats/reading.ts";
+import { isMap } from "../formats/record-fields.ts";
+import type { RecordedOperation } from "../formats/recorded-operation.ts";
+
+type Operations = readonly RecordedOperation[];
+type Part = "callExtras" | "answerExtras";
+
+/** An unread field, followed by the names that lead to a part of it if it is an object. */
+export type FieldPath = readonly [string, ...string[]];
+
+/** An object with more parts than this is a collection of data, not a struct. */
+const partsMax = 32;
+
+/** The unread fields of some calls, and the parts of those that are objects. */
+export const fieldsIn = (operations: Operations, ...parts: readonly Part[]): readonly FieldPath[] => {
+  const fields = new Map<string, Map<string, FieldPath>>();
+  const addParts = (paths: Map<string, FieldPath>, path: FieldPath, value: unknown): void => {
+    for (const [name, part] of isMap(value) ? Object.entries(value) : []) {
+      if (paths.size === partsMax || path.length === partsMax) return;
+      if (isMetadata(name)) continue;
+      const inner: FieldPath = [...path, name];
+      paths.set(inner.join("."), inner);
+      addParts(paths, inner, part);
+    }
+  };
+  for (const operation of operations)
+    for (const part of parts)
+      for (const name in operation[part]) {
+        if (!fields.has(name)) fields.set(name, new Map());
+        addParts(fields.get(name)!, [name], operation[part][name]);
+      }
+  return [...fields].flatMap(([name, paths]): FieldPath[] => [[name], ...paths.values()]);
+};
+
+/** The unread fields that may be an answer or an outcome. */
+export const answerFieldsIn = (operations: Operations): readonly FieldPath[] =>
+  fieldsIn(operations, "answerExtras").filter(([name]) => !isMetadata(name));
+
+/** The value of an unread field; undefined if the call lacks it, or if it is null. */
+export const valueAt = (operation: RecordedOperation, path: FieldPath, part: Part = "answerExtras"): unknown => {
+  let value: unknown = operation[part];
+  for (const name of path) value = isMap(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+  return value ?? undefined;
+};
+
+const absent = "";
+
+export const textOf = (value: unknown): string => {
+  if (value === undefined) return absent;
+  return typeof value === "object" ? contentText(value) : JSON.stringify(value);
+};
+
+/** Messages such as "ok in 812 ms" differ only in their numbers. */
+const wordsOf = (value: unknown): string => textOf(typeof value === "string" ? value.replace(/[\d.]+/g, "0") : value);
+
+/** In this few calls, the values of a field show no pattern. */
+export const fewCallsMax = 3;
+
+/** No value, if some calls lack the field. Otherwise the value that at least half of the calls share. */
+const usualOf = (texts: readonly string[]): string | undefined => {
+  const counts = new Map<string, number>();
+  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
+  if (counts.has(absent)) return absent;
+  for (const [text, count] of counts) if (count > 1 && 2 * count >= texts.length) return text;
+  return undefined;
+};
+
+const byFunction = (operations: Operations): readonly Operations[] => {
+  const groups = new Map<string | undefined, RecordedOperation[]>();
+  for (const one of operations) {
+    if (!groups.has(one.name)) groups.set(one.name, []);
+    groups.get(one.name)!.push(one);
+  }
+  return [...groups.values()];
+};
+
+/** A number beside a value that was read is a version or a size: a call that timed out has neither. */
+const describesValue = ({ name = "", result }: RecordedOperation, value: unknown): boolean =>
+  typeof value === "number" && isQuery(name) && isFilled(result);
+
+/**
+ * The calls whose value is not the usual one of their function. The usual value of the whole history counts too, if the
+ * function has it or has few calls. If a flag varies, either value may be the unusual one.
+ */
+export const markedBy = (path: FieldPath, answered: Operations): Operations => {
+  const groups = byFunction(answered).map((calls) => ({ calls, values: calls.map((one) => valueAt(one, path)) }));
+  const hasTexts = groups.some(({ values }) => values.some((value) => typeof value === "string"));
+  const marked = new Set<RecordedOperation>();
+  for (const spell of hasTexts ? [textOf, wordsOf] : [textOf]) {
+    const spelled = groups.map(({ values }) => values.map(spell));
+    const all = spelled.flat();
+    const overall = usualOf(all);
+    for (const [group, { calls, values }] of groups.entries()) {
+      const texts = spelled[group]!;
+      const isFew = calls.length <= fewCallsMax;
+      const isFlag = ["true", "false"].every((flag) => (isFew ? all : texts).includes(flag));
+      const usual = [usualOf(texts), isFew || texts.includes(overall!) ? overall : undefined];
+      for (const [at, call] of calls.entries()) {
+        const isUnusual = isFlag || usual.some((text) => text !== undefined && text !== texts[at]);
+        if (isUnusual && values[at] !== undefined && !describesValue(call, values[at])) marked.add(call);
+      }
+    }
+  }
+  return answered.filter((one) => marked.has(one));
+};

@@ -1,0 +1,87 @@
+/*
+ * The one path from a checker's verdict to the reported one. Each guess about an unread field is checked under all
+ * readings of the fields that were read, so a violation is confirmed only if it survives all doubts together.
+ */
+
+import type { RecordedHistory } from "../formats/recorded-history.ts";
+import { withNames } from "./client-names.ts";
+import { counterexampleNotes, withUnreadValues } from "./counterexample-hints.ts";
+import { ifObserved, type Roles } from "./observations.ts";
+import { type Check, type OtherReading, underAllReadings } from "./other-readings.ts";
+import type { RecordedVerdict } from "./recorded-verdict.ts";
+import { misplacedFailures } from "./unread-fields.ts";
+
+/** How to check a history and its other readings. */
+export interface Checking {
+  /** Is called with the history as it was read first. */
+  readonly run: Check;
+  /** Is called after the first run. */
+  roles(): Roles;
+  readonly expired?: (() => boolean) | undefined;
+  /** The readings that only this model has. */
+  readonly readings?: readonly OtherReading[];
+  /** The model's own reason why a history that holds is undecided. */
+  whyUndecided?(check: Check): string | undefined;
+}
+
+class OutOfTime extends Error {}
+
+const undecided = (reason: string): RecordedVerdict => ({ verdict: "unknown", reason });
+
+/** A check that the deadline cuts short shows nothing about the doubt that it tests. */
+const beforeDeadline =
+  ({ run, expired }: Checking): Check =>
+  (history) => {
+    if (expired?.() === true) throw new OutOfTime();
+    const verdict = run(history);
+    if (verdict.verdict === "unknown" && expired?.() === true) throw new OutOfTime();
+    return verdict;
+  };
+
+const outOfTime = ({ verdict }: RecordedVerdict): RecordedVerdict =>
+  undecided(
+    `the history ${verdict === "holds" ? "holds" : "is violated"} as it was read, but the time limit ended before its other readings were checked: raise --seconds, or list irrelevant fields in --ignore-fields`,
+  );
+
+/** Returns the verdict after all doubts, and the last one before it that was definite. */
+const afterDoubts = (
+  history: RecordedHistory,
+  checking: Checking,
+): { readonly verdict: RecordedVerdict; readonly asRead: RecordedVerdict } => {
+  let asRead = checking.run(history);
+  if (asRead.verdict === "unknown")
+    return { verdict: ifObserved(history, asRead, checking.roles(), checking.run), asRead };
+  const [strict, again] = [asRead, beforeDeadline(checking)];
+  const check: Check = (one) =>
+    underAllReadings(one, (read) => (read === history ? strict : again(read)), checking.readings);
+  const unless = (verdict: RecordedVerdict, why: () => string | undefined): RecordedVerdict => {
+    const reason = verdict.verdict === "holds" ? why() : undefined;
+    return reason === undefined ? verdict : undecided(reason);
+  };
+  try {
+    const found = unless(check(history), () => checking.whyUndecided?.(again));
+    if (found.verdict === "violated") asRead = found;
+    const observed = ifObserved(history, found, checking.roles(), check);
+    return { verdict: unless(observed, () => misplacedFailures(history, check)), asRead };
+  } catch (thrown) {
+    if (thrown instanceof OutOfTime) return { verdict: outOfTime(asRead), asRead };
+    throw thrown;
+  }
+};
+
+/**
+ * Checks a history, and makes the verdict undecided if the history does not support it. A counterexample is kept even
+ * then. The notes of the result are those on the counterexample.
+ */
+export const supportedVerdict = (history: RecordedHistory, checking: Checking): RecordedVerdict => {
+  const { verdict: found, asRead } = afterDoubts(history, checking);
+  const { notes: _replaced, ...verdict } = withNames(history, found);
+  const { culprit } = withNames(history, asRead);
+  if (culprit === undefined) return verdict;
+  const notes = counterexampleNotes(history, culprit);
+  return {
+    ...verdict,
+    [verdict.verdict === "violated" ? "culprit" : "culpritAsRead"]: withUnreadValues(history, culprit),
+    ...(notes.length === 0 ? {} : { notes }),
+  };
+};

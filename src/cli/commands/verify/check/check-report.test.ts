@@ -1,0 +1,18 @@
+import { expect, it } from "vitest";
+import { readHistory } from "../../../../check/index.ts";
+import { call, checked, textOf } from "../../../../check/test-support/recorded-lines.ts";
+import { plainTerminal } from "../../../../search/text/terminal-text.ts";
+import { checkJson, checkText } from "./check-report.ts";
+
+it("shows the counterexample and its unread fields beside a doubt", () => {
+  const lines = [call(0, "write", 1), call(1, "read", null, 1), call(1, "read", null, null, { attempt: 2 })];
+  const verdict = checked(lines);
+  const history = readHistory(textOf(lines));
+  const claim = { model: "register", consistency: "linearizable" };
+  const report = { title: "history", format: "jsonl", notes: [], seconds: 0, history, verdict, ...claim };
+  expect(checkText(report, plainTerminal)).toMatch(
+    /--ignore-fields\s+attempt.*As it was read, the history is violated:.*line 5, read.*: attempt=2/s,
+  );
+  expect(checkJson(report)).toMatchObject({ verdict: "unknown", culpritAsRead: { minimal: true } });
+  expect(checkJson(report)).not.toHaveProperty("culprit");
+});
