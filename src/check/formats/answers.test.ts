@@ -129,7 +129,7 @@ describe("errors", () => {
     { code: "ENOENT" },
   ])("%j on a read is the answer null", (error) => {
     expect(verdictOf(putAndGet({ error }))).toBe("violated");
-    expect(verdictOf([get({ error }, -2), put])).toBe("holds");
+    expect(verdictOf([get({ error }, -2), put, get({ output: 1 })])).toBe("holds");
     expect(verdictOf([call(0, "write", 1), failed(1, "read", null, error)])).toBe("violated");
   });
 
@@ -254,7 +254,7 @@ describe("errors", () => {
   });
 
   it('"not found" is the initial value if that is "" or 0, but not otherwise', () => {
-    const lines = [get({ error: "not found" }, -2), put];
+    const lines = [get({ error: "not found" }, -2), put, get({ output: 1 })];
     expect(["", 0, 5].map((initial) => verdictOf(lines, { initial }))).toEqual(["holds", "holds", "violated"]);
   });
 

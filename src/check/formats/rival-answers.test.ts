@@ -78,7 +78,7 @@ describe("a struct's field that is never set", () => {
     expect(checked(inTurn(put(5), got(5), put(0), got(0)))).toMatchObject(undecided("exists is never true"));
     expect(verdictOf(inTurn(got(0), put(5), got(5)))).toBe("unknown");
     expect(verdictOf(inTurn(got(0), put(5), got(5)), { initial: 0 })).toBe("holds");
-    expect(verdictOf(inTurn(got(0), put(5)))).toBe("holds");
+    expect(verdictOf(inTurn(got(0), put(5), get({ output: 5 })))).toBe("holds");
     expect(verdictOf(inTurn(put(5), got(5), got(0)))).toBe("violated");
     expect(unreadOf(inTurn(put(5), got(5)))).toEqual(["output.exists"]);
   });

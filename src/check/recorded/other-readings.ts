@@ -32,7 +32,8 @@ const withInstantCalls = (history: RecordedHistory): RecordedHistory => ({
 const withMissingCalls = (history: RecordedHistory, check: Check): RecordedVerdict => {
   const verdict = check(history);
   if (verdict.verdict !== "holds" || (history.callsMissing ?? 0) === 0) return verdict;
-  if (check(withInstantCalls(history)).verdict !== "violated") return verdict;
+  const late = check(withInstantCalls(history));
+  if (late.verdict !== "violated") return late.verdict === "holds" ? verdict : late;
   return { verdict: "unknown", reason: "the verdict depends on the times of calls that were not recorded" };
 };
 
