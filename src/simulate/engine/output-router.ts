@@ -1,3 +1,4 @@
+import { thrownId } from "../../check/properties/thrown-id.ts";
 import type { Message, Output } from "../../model/index.ts";
 import type { FaultInjector } from "../faults/fault-injector.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
@@ -62,11 +63,16 @@ export class OutputRouter {
   }
 
   #send(node: SimulatedNode, message: Message): void {
-    const { nodes } = this.#world;
-    if (nodes[message.to] === undefined)
-      throw new Error(`it sends to process ${message.to}, and the last one is ${nodes.length - 1}`);
-    if (this.#intercepted !== null && message.to !== node.id) this.#intercepted.push(message);
+    if (this.#world.nodes[message.to] === undefined) this.#reportUnknownReceiver(node, message);
+    else if (this.#intercepted !== null && message.to !== node.id) this.#intercepted.push(message);
     else this.#network.transmit(node, message);
+  }
+
+  /** It doesn't throw, because a message that waited for the disk leaves outside any handler. */
+  #reportUnknownReceiver({ name, behaviour }: SimulatedNode, { to }: Message): void {
+    const { nodes, recorder } = this.#world;
+    if (behaviour === null)
+      recorder.fail(thrownId, `process ${name} sends to process ${to}, and the last one is ${nodes.length - 1}`);
   }
 
   #indicate(node: SimulatedNode, name: string, args: readonly unknown[]): void {

@@ -296,7 +296,10 @@ export const oneVote = (path: string, links = "sessions"): AnyProperty =>
     init: () => ({ votes: new Map() }),
     on(s, { kind, name, node, args, event }, report) {
       if (kind !== "indication" || name !== "deliver") return;
-      const [from, { kind: message, term, voteGranted }] = args as readonly [NodeId, VoteMessage];
+      const [from, received] = args as readonly [NodeId, VoteMessage | null];
+      // Outside Raft's model, a traitor may send anything.
+      if (received === null) return;
+      const { kind: message, term, voteGranted } = received;
       const isVote = message === "RequestVote" || (message === "RequestVoteReply" && voteGranted === true);
       if (!isVote) return;
       const candidate = message === "RequestVote" ? from : node;

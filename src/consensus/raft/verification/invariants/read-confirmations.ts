@@ -26,7 +26,9 @@ export const confirmationsAreTrue = (path: string): AnyProperty =>
     init: ({ nodes }: RunSite) => ({ nodes, rounds: nodes.map(() => new Map()), handedOver: nodes.map(() => -1) }),
     on(s, { name, node, args }) {
       if (name !== "send" && name !== "deliver") return;
-      const message = args[1] as RaftMessage<unknown, unknown>;
+      const message = args[1] as RaftMessage<unknown, unknown> | null;
+      // Outside Raft's model, a traitor may send anything.
+      if (message === null) return;
       if (name === "send" && message.kind === "TimeoutNow") s.handedOver[node] = message.term;
       if (name !== "deliver" || message.kind !== "AppendEntries") return;
       const rounds = s.rounds[node]!;
