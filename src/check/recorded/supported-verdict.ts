@@ -24,17 +24,14 @@ export interface Checking {
   whyUndecided?(check: Check): string | undefined;
 }
 
-class OutOfTime extends Error {}
-
 const undecided = (reason: string): RecordedVerdict => ({ verdict: "unknown", reason });
 
-/** A check that the deadline cuts short shows nothing about the doubt that it tests. */
+/** A check that the deadline cuts short shows nothing about the doubt that it tests, so `onCut` learns of it. */
 const beforeDeadline =
-  ({ run, expired }: Checking): Check =>
+  ({ run, expired }: Checking, onCut: () => void): Check =>
   (history) => {
-    if (expired?.() === true) throw new OutOfTime();
-    const verdict = run(history);
-    if (verdict.verdict === "unknown" && expired?.() === true) throw new OutOfTime();
+    const verdict = expired?.() === true ? undecided("time limit exceeded") : run(history);
+    if (verdict.verdict === "unknown" && expired?.() === true) onCut();
     return verdict;
   };
 
@@ -51,22 +48,22 @@ const afterDoubts = (
   let asRead = checking.run(history);
   if (asRead.verdict === "unknown")
     return { verdict: ifObserved(history, asRead, checking.roles(), checking.run), asRead };
-  const [strict, again] = [asRead, beforeDeadline(checking)];
+  const strict = asRead;
+  let wasCut = false;
+  const again = beforeDeadline(checking, () => {
+    wasCut = true;
+  });
   const check: Check = (one) =>
     underAllReadings(one, (read) => (read === history ? strict : again(read)), checking.readings);
   const unless = (verdict: RecordedVerdict, why: () => string | undefined): RecordedVerdict => {
     const reason = verdict.verdict === "holds" ? why() : undefined;
     return reason === undefined ? verdict : undecided(reason);
   };
-  try {
-    const found = unless(check(history), () => checking.whyUndecided?.(again));
-    if (found.verdict === "violated") asRead = found;
-    const observed = ifObserved(history, found, checking.roles(), check);
-    return { verdict: unless(observed, () => misplacedFailures(history, check)), asRead };
-  } catch (thrown) {
-    if (thrown instanceof OutOfTime) return { verdict: outOfTime(asRead), asRead };
-    throw thrown;
-  }
+  const found = unless(check(history), () => checking.whyUndecided?.(again));
+  if (found.verdict === "violated") asRead = found;
+  const observed = ifObserved(history, found, checking.roles(), check);
+  const verdict = unless(observed, () => misplacedFailures(history, check));
+  return { verdict: wasCut ? outOfTime(asRead) : verdict, asRead };
 };
 
 /**
