@@ -96,7 +96,8 @@ describe("the key of a completion", () => {
     events.map((event, at) => ({ ...event, key: keys[at] }));
 
   it("is used if the invocation has no key", () => {
-    expect(verdictOf(keyed([...call(0, "write", 1), ...call(0, "read", null)], null, "a", null, "b"))).toBe("holds");
+    const calls = [...call(0, "write", 1), ...call(0, "read", null), ...call(0, "read", null, 1)];
+    expect(verdictOf(keyed(calls, null, "a", null, "b", null, "a"))).toBe("holds");
   });
 
   it("must match the key of the invocation", () => {

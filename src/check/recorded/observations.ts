@@ -3,8 +3,10 @@
  */
 
 import { isQuery, standardName } from "../formats/function-names.ts";
+import { contentText } from "../formats/key-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
+import { isTransaction, keyingOf } from "../models/keying.ts";
 import { RecordedCall } from "../models/recorded-call.ts";
 import { type Check, isAnswered } from "./other-readings.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
@@ -86,6 +88,23 @@ const isBlind = (operation: RecordedOperation, { isUpdate, readsOnlyNull }: Role
 const takesNothing = ({ name = "", result }: RecordedOperation): boolean =>
   /^(?:dequeue|drain)$/.test(standardName(name)) && (result === null || (Array.isArray(result) && result.length === 0));
 
+/** Whether an answer about the key of some update may follow that update. */
+const isAnyObserved = (
+  history: RecordedHistory,
+  updates: readonly RecordedOperation[],
+  observations: readonly RecordedOperation[],
+): boolean => {
+  // A custom model may also reject an update that merely succeeded.
+  if (observations.length === 0) return updates.length > 0;
+  const hasPairs = keyingOf(history) === "pairs" && !updates.some(({ argument }) => isTransaction(argument));
+  const keyOf = ({ key = null, argument }: RecordedOperation): string =>
+    contentText(hasPairs ? (argument as readonly unknown[])[0] : key);
+  const observedUntil = new Map<string, number>();
+  for (const one of observations)
+    observedUntil.set(keyOf(one), Math.max(observedUntil.get(keyOf(one)) ?? -1, one.returnEvent ?? -1));
+  return updates.some((one) => one.invokeEvent <= (observedUntil.get(keyOf(one)) ?? -1));
+};
+
 /**
  * An update is checked if it was acknowledged and an answer that shows the state may follow it, or if some answer
  * depends on it. Returns a reason if there are updates, but none is checked.
@@ -93,14 +112,9 @@ const takesNothing = ({ name = "", result }: RecordedOperation): boolean =>
 const whyNoEffect = (history: RecordedHistory, roles: Roles, check: Check): string | undefined => {
   const { operations } = history;
   const observations = operations.filter((one) => isAnswered(one) && !isBlind(one, roles));
-  // A custom model may also reject an update that merely succeeded.
-  const observedUntil =
-    observations.length === 0
-      ? Number.POSITIVE_INFINITY
-      : observations.reduce((end, { returnEvent = end }) => Math.max(end, returnEvent), Number.NEGATIVE_INFINITY);
   const updates = operations.filter((one) => roles.isUpdate(one) && !(one.outcome === "ok" && takesNothing(one)));
   const acknowledged = updates.filter((one) => one.outcome === "ok" && one.isAbsent !== true && !isUncertain(one));
-  if (updates.length === 0 || acknowledged.some(({ invokeEvent }) => invokeEvent <= observedUntil)) return undefined;
+  if (updates.length === 0 || isAnyObserved(history, acknowledged, observations)) return undefined;
   const reason =
     acknowledged.length === 0
       ? "never exercised: no update is known to have taken effect"

@@ -312,7 +312,11 @@ describe("workloads", () => {
     },
     {
       what: "independent databases",
-      text: lines([0, "txn", [3, [["append", "x", 1]]]], [0, "txn", [4, [["r", "x", null]]], [4, [["r", "x", []]]]]),
+      text: lines(
+        [0, "txn", [3, [["append", "x", 1]]]],
+        [0, "txn", [4, [["r", "x", null]]], [4, [["r", "x", []]]]],
+        [0, "txn", [3, [["r", "x", null]]], [3, [["r", "x", [1]]]]],
+      ),
       verdict: "holds",
     },
   ])("$what", check);
