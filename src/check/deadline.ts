@@ -54,7 +54,11 @@ export class Deadline {
 }
 
 /** The `reason` of an `unknown` verdict at the memory limit. */
-export const memoryReason = (what: string): string => `memory limit exceeded while checking ${what}`;
+export const memoryReason = (what: string): string => `${outOfMemory.message} while checking ${what}`;
 
 /** The `reason` of an `unknown` verdict at the time limit. */
-export const timeReason = (what: string): string => `time limit exceeded while checking ${what}`;
+export const timeReason = (what: string): string => `${outOfTime.message} while checking ${what}`;
+
+/** Whether a check was undecided because it reached its limit of time or memory. */
+export const isLimitReason = (reason: string = ""): boolean =>
+  [outOfTime, outOfMemory].some(({ message }) => reason.includes(message));

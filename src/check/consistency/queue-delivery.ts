@@ -8,6 +8,7 @@ import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
 import type { History } from "../history.ts";
 import type { CheckLimits } from "../linearizability/linearizability.ts";
 import type { DeliveryInput } from "../specifications/collection-operations.ts";
+import { firstWhere } from "./first-where.ts";
 import type { IntervalCulprit } from "./interval-verdict.ts";
 import { type QueueStep, searchSteps, type TimedStep } from "./repeated-elements.ts";
 
@@ -65,12 +66,7 @@ const unmatched = (stays: readonly Stay[], ends: readonly number[], invoked: Int
   // For a delivery that is taken, a later one to try instead.
   const skips = new Map<number, number>();
   return stays.filter(({ enqueue }) => {
-    let [free, high] = [0, ends.length];
-    while (free < high) {
-      const middle = (free + high) >> 1;
-      if (ends[middle]! < (invoked[enqueue] ?? initially)) free = middle + 1;
-      else high = middle;
-    }
+    let free = firstWhere(ends, (end) => end >= (invoked[enqueue] ?? initially));
     const passed = [];
     for (; skips.has(free); free = skips.get(free)!) passed.push(free);
     if (free === ends.length) return true;

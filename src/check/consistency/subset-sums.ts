@@ -1,4 +1,5 @@
 import type { Deadline } from "../deadline.ts";
+import { firstWhere } from "./first-where.ts";
 
 /** A range of integers, with both ends included. */
 type Range = readonly [low: bigint, high: bigint];
@@ -44,12 +45,7 @@ export class SubsetSums {
     this.#deadline.tick();
     const ranges = this.#ranges;
     if (ranges === undefined) return undefined;
-    let [from, to] = [0, ranges.length];
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      if (ranges[middle]![1] < low) from = middle + 1;
-      else to = middle;
-    }
+    const from = firstWhere(ranges, ([, end]) => end >= low);
     return from < ranges.length && ranges[from]![0] <= high;
   }
 

@@ -1,6 +1,6 @@
 /*
  * A zero, null or empty field beside an answer may be unused, as in a Go struct. It may also be the real answer, since
- * lost data reads as exactly these values. Only the other calls of the function can tell.
+ * lost data reads as exactly these values. Only the name of the field and the other calls can tell.
  */
 
 import { equalContent } from "../content-equality.ts";
@@ -9,7 +9,7 @@ import type { Rival } from "./doubts.ts";
 import { isQuery } from "./function-names.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import { ignoreOption } from "./ignored-fields.ts";
-import type { Fields, Vocabulary } from "./record-fields.ts";
+import { type Fields, isMap, type Vocabulary } from "./record-fields.ts";
 
 /** A call that was answered. `answer` is the value that was read from its record. */
 export interface AnsweredCall {
@@ -27,6 +27,8 @@ interface Blank {
 /** How the calls of one function use one field. */
 interface Usage {
   holdsAnswers: boolean;
+  /** Whether the field of a read is named as an answer, and is blank beside one. */
+  isNamedAnswer: boolean;
   readonly blanks: Blank[];
 }
 
@@ -47,25 +49,30 @@ export class BlankAnswers {
         if (isFilled(held)) this.#usageOf(name, field).holdsAnswers = true;
       } else if (!isFilled(held)) {
         names.push(field);
-        if (event.isAbsent !== true) this.#usageOf(name, field).blanks.push({ event, result: held });
+        if (event.isAbsent === true) continue;
+        const usage = this.#usageOf(name, field);
+        usage.blanks.push({ event, result: held });
+        usage.isNamedAnswer ||= kind === "output" && isQuery(name) && isFilled(answer) && !isMap(held);
       }
     }
     return names;
   }
 
-  /** Makes a blank a rival answer if its field holds the answer of other calls. Call this after all files are read. */
+  /** Makes a blank a rival answer if its field may hold answers. Call this after all files are read. */
   markRivals(): void {
-    for (const [field, { holdsAnswers, blanks }] of [...this.#usages.values()].flatMap((usages) => [...usages])) {
-      const cause = `"${field}" holds the answer of other calls, but here it is zero or empty and another field differs`;
+    for (const [field, usage] of [...this.#usages.values()].flatMap((usages) => [...usages])) {
+      if (!usage.holdsAnswers && !usage.isNamedAnswer) continue;
+      const role = usage.holdsAnswers ? "holds the answer of other calls" : "names an answer";
+      const cause = `"${field}" ${role}, but here it is zero or empty and another field differs`;
       const remedy = `ignore the field that is not the answer, such as with ${ignoreOption(field)}`;
-      for (const { event, result } of holdsAnswers ? blanks : []) event.rival ??= { cause, remedy, result };
+      for (const { event, result } of usage.blanks) event.rival ??= { cause, remedy, result };
     }
   }
 
   #usageOf(name: string, field: string): Usage {
     if (!this.#usages.has(name)) this.#usages.set(name, new Map());
     const usages = this.#usages.get(name)!;
-    if (!usages.has(field)) usages.set(field, { holdsAnswers: false, blanks: [] });
+    if (!usages.has(field)) usages.set(field, { holdsAnswers: false, isNamedAnswer: false, blanks: [] });
     return usages.get(field)!;
   }
 }

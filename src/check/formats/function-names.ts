@@ -39,3 +39,37 @@ export const isTake = (name: string): boolean => takes.has(standardName(name));
 
 /** Whether a function has an answer but no argument, so that a record's only value is the answer. */
 export const isQuery = (name: string): boolean => isRead(name) || isTake(name) || standardName(name) === "generate";
+
+/** What a built-in function takes and returns. */
+interface Signature {
+  /** The number of arguments, without the key. A transaction has no fixed number. */
+  readonly arity?: number;
+  /** `acknowledgement` says nothing about the state, and `optional` may be an acknowledgement or a value. */
+  readonly answer: "value" | "acknowledgement" | "optional";
+}
+
+const signatures: ReadonlyMap<string, Signature> = new Map(
+  (
+    [
+      [{ arity: 0, answer: "value" }, ["read", "get", "r", "dequeue", "drain", "generate", "acquire", "release"]],
+      [{ arity: 0, answer: "optional" }, ["delete"]],
+      [{ arity: 1, answer: "value" }, ["fetchadd", "contains", "echo"]],
+      [{ arity: 1, answer: "acknowledgement" }, ["write", "put", "w", "append", "enqueue", "broadcast"]],
+      [{ arity: 1, answer: "optional" }, ["add", "remove"]],
+      [{ arity: 2, answer: "value" }, ["cas"]],
+      [{ arity: 3, answer: "acknowledgement" }, ["transfer"]],
+      [{ answer: "acknowledgement" }, ["txn"]],
+    ] as const
+  ).flatMap(([signature, names]) => names.map((name) => [name, signature] as const)),
+);
+
+/** The number of arguments of a built-in function, without the key. */
+export const arityOf = (name: string): number | undefined => signatures.get(standardName(name))?.arity;
+
+/** Whether the answer of a built-in function may say nothing about the state. */
+export const mayOnlyAcknowledge = (name: string): boolean =>
+  (signatures.get(standardName(name))?.answer ?? "value") !== "value";
+
+/** Whether a function changes a collection or a counter, and may say what it found there. */
+export const mayReportState = (name: string): boolean =>
+  signatures.get(standardName(name))?.answer === "optional" || standardName(name) === "fetchadd";

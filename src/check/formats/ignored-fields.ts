@@ -1,7 +1,10 @@
 import { answerFields, callFields, type Fields, isMap, plainName, type Vocabulary } from "./record-fields.ts";
 
-/** The option that ignores a field, as a shell needs it. */
-export const ignoreOption = (name: string): string => `--ignore-fields ${/^[\w.-]+$/.test(name) ? name : `'${name}'`}`;
+/** The option that ignores fields, as a shell needs it. */
+export const ignoreOption = (...names: readonly string[]): string => {
+  const list = names.join(",");
+  return `--ignore-fields ${/^[\w.,-]+$/.test(list) ? list : `'${list.replaceAll("'", "'\\''")}'`}`;
+};
 
 const without = (fields: Fields, name: string): Fields => {
   const { [name]: _ignored, ...rest } = fields;

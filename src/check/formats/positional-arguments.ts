@@ -4,28 +4,18 @@
  */
 
 import { equalContent } from "../content-equality.ts";
-import { isIncrement, isQuery, standardName } from "./function-names.ts";
+import { arityOf, isIncrement, isQuery, standardName } from "./function-names.ts";
 import { contentText } from "./key-names.ts";
 import type { RecordedOperation } from "./recorded-operation.ts";
 
 type Draft = { -readonly [Field in keyof RecordedOperation]: RecordedOperation[Field] };
 
-/** The number of arguments of each built-in function, without the key. */
-const arities: ReadonlyMap<string, number> = new Map(
-  [
-    ["read", "get", "r", "dequeue", "drain", "generate", "delete", "acquire", "release"],
-    ["write", "put", "w", "append", "enqueue", "add", "fetchadd", "remove", "contains", "broadcast", "echo"],
-    ["cas"],
-    ["transfer"],
-  ].flatMap((names, arity) => names.map((name) => [name, arity] as const)),
-);
-
 const nameOf = ({ name = "txn" }: RecordedOperation): string => standardName(name);
 const listOf = ({ argument }: RecordedOperation): readonly unknown[] => argument as readonly unknown[];
-const arityOf = (call: RecordedOperation): number => (isIncrement(call.name) ? 0 : arities.get(nameOf(call))!);
+const argumentCount = (call: RecordedOperation): number => (isIncrement(call.name) ? 0 : arityOf(nameOf(call))!);
 
 /** The number of arguments before those of the function. */
-const surplusOf = (call: RecordedOperation): number => listOf(call).length - arityOf(call);
+const surplusOf = (call: RecordedOperation): number => listOf(call).length - argumentCount(call);
 
 const collectors: ReadonlySet<string> = new Set(["add", "broadcast", "append"]);
 
@@ -60,11 +50,11 @@ const meaningOf = (
   operations: readonly RecordedOperation[],
 ): "values" | "positions" | "ambiguous" => {
   // A function without an argument has a list only if all arguments are lists. A pair is Jepsen's `[key nil]`.
-  const bare = calls.filter((call) => arityOf(call) === 0 && listOf(call).length <= 1);
+  const bare = calls.filter((call) => argumentCount(call) === 0 && listOf(call).length <= 1);
   const isNamedArgs = calls.every(({ listField }) => listField?.toLowerCase() === "args");
   if (bare.length === 0 && !isNamedArgs) return "values";
   const shown = shownValues(operations);
-  const updates = calls.filter((call) => arityOf(call) === 1);
+  const updates = calls.filter((call) => argumentCount(call) === 1);
   const parts = new Set(updates.flatMap(listOf).map(contentText));
   const wholes = updates.map(({ argument }) => contentText(argument)).filter((text) => shown.has(text));
   if (wholes.length > 0) return wholes.every((text) => parts.has(text)) ? "ambiguous" : "values";
@@ -93,7 +83,7 @@ const unpack = (call: Draft): void => {
 export const readByPosition = (operations: readonly Draft[]): readonly string[] => {
   const calls = operations.filter(({ listField }) => listField !== undefined);
   const isListed = (one: RecordedOperation): boolean =>
-    arities.has(nameOf(one)) && (one.listField !== undefined || one.argument === null);
+    arityOf(nameOf(one)) !== undefined && (one.listField !== undefined || one.argument === null);
   if (calls.length === 0 || !operations.every(isListed)) return [];
   const meaning = meaningOf(calls, operations);
   if (meaning === "ambiguous") for (const call of calls) call.hasAmbiguousList = true;

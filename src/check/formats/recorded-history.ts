@@ -18,7 +18,7 @@ import { readingNotes } from "./reading-notes.ts";
 import type { RecordedOperation } from "./recorded-operation.ts";
 import { separateClients } from "./separate-clients.ts";
 import { type SourceFile, SourceFiles, SourceText } from "./source-text.ts";
-import { type FileTime, timeUnitsNote } from "./time-units.ts";
+import { type FileTime, timeUnitsDoubt } from "./time-units.ts";
 
 /** A parsed history, not yet interpreted by a model. */
 export interface RecordedHistory {
@@ -34,6 +34,8 @@ export interface RecordedHistory {
    * The number of completions without a recorded invocation. Each is assumed to have been invoked as early as possible.
    */
   readonly callsMissing?: number;
+  /** Why the order of the events may be wrong. No verdict is given for such a history. */
+  readonly timeDoubt?: string;
   /** The fields of its records that were not read. */
   readonly unreadFields?: readonly UnreadField[];
 }
@@ -184,10 +186,10 @@ export const readHistoryFiles = (
     for (const event of events) (event as { offset: number }).offset += part.base;
     return events;
   });
-  const unitsNote = order === "time" ? timeUnitsNote(times) : undefined;
-  if (unitsNote !== undefined) reading.notes.add(unitsNote);
   const [known = "jsonl"] = formats;
   const events = separateClients(files, parts);
   if (events.length === 0) throw source.expected("a history with at least one event", 0);
-  return historyOf(source, known, events, order, reading);
+  const history = historyOf(source, known, events, order, reading);
+  const timeDoubt = order === "time" ? timeUnitsDoubt(times) : undefined;
+  return timeDoubt === undefined ? history : { ...history, timeDoubt };
 };

@@ -30,13 +30,13 @@ describe("a blank second answer", () => {
     }
   });
 
-  it("is listed as not read if no read fills its field", () => {
+  it("is listed as not read if no read fills its field, and is a rival unless the field is `value`", () => {
     const histories = [
       [call(0, "write", 1), read(0)],
       [call(0, "add", 1), call(0, "read", null, [1], { result: [] })],
       inTurn(put(1), get({ value: 0, result: 1 })),
     ];
-    expect(histories.map((lines) => verdictOf(lines))).toEqual(["holds", "holds", "holds"]);
+    expect(histories.map((lines) => verdictOf(lines))).toEqual(["unknown", "unknown", "holds"]);
     expect(histories.map((lines) => unreadOf(lines))).toEqual(
       ["result", "result", "value"].map((name) => [{ name, count: 1 }]),
     );
@@ -198,11 +198,10 @@ it.each([
   ["1770000000", "1770000001000000000", "about 1,000,000,000 times"],
   ["1770000000000", "1770000001000", undefined],
   ["0", "1000", undefined],
-])("files with the times %s and %s get the note %s", (first, second, text) => {
+])("files with the times %s and %s raise the doubt %s", (first, second, text) => {
   const files = [first, second].map((time, client) => ({
     name: `${client}.jsonl`,
     text: `{"client":${client},"op":"read","start":${time},"end":${time}}`,
   }));
-  const note = readHistoryFiles(files).notes?.find((one) => one.startsWith("the times in 1.jsonl"));
-  expect(note).toEqual(text && expect.stringContaining(text));
+  expect(readHistoryFiles(files).timeDoubt).toEqual(text && expect.stringContaining(text));
 });

@@ -30,6 +30,10 @@ export const keyingOf = ({ operations }: RecordedHistory): Keying => {
   return operations.length > 0 && operations.every(isKeyAndArgument) ? "pairs" : "none";
 };
 
+/** The key of an operation as it was recorded; null if it has none. */
+export const recordedKey = ({ key = null, argument }: RecordedOperation, keying: Keying): unknown =>
+  keying === "pairs" ? (argument as readonly unknown[])[0] : key;
+
 interface KeyedInput {
   readonly key: Key;
   readonly input: unknown;
@@ -126,9 +130,8 @@ export const historiesByKey = (
   const withoutKey = (value: unknown): unknown => (keying === "pairs" && isPair(value) ? value[1] : value);
   for (const operation of history.operations) {
     const { argument, result, invokeOffset } = operation;
-    const key = keying === "pairs" ? (argument as readonly unknown[])[0] : operation.key;
-    if (key === undefined || key === null)
-      throw history.source.expected("a key, as other operations have", invokeOffset);
+    const key = recordedKey(operation, keying);
+    if (key === null) throw history.source.expected("a key, as other operations have", invokeOffset);
     const name = nameOf(key);
     if (keying === "pairs" && operation.outcome === "ok" && isPair(result) && nameOf(result[0]) !== name) {
       const message = `expected the key ${name} of the call, found ${contentText(result[0])}`;

@@ -88,14 +88,13 @@ const checkEachKey = (history: RecordedHistory, check: (part: RecordedHistory) =
     if (verdict.verdict === "unknown") unknown ??= { ...verdict, reason: `key ${key}: ${verdict.reason ?? ""}` };
     notes.push(...(verdict.notes ?? []).map((note) => `key ${key}: ${note}`));
   }
-  const shown =
-    notes.length > notesMax
-      ? [...notes.slice(0, notesMax), `and ${notes.length - notesMax} more notes on keys`]
-      : notes;
-  return { ...(unknown ?? { verdict: "holds" }), notes: shown };
+  return { ...(unknown ?? { verdict: "holds" }), notes: firstNotes(notes) };
 };
 
 const notesMax = 3;
+
+const firstNotes = (notes: readonly string[]): readonly string[] =>
+  notes.length > notesMax ? [...notes.slice(0, notesMax), `and ${notes.length - notesMax} more notes on keys`] : notes;
 
 /** One check of a history, which keeps track of what it has seen and what it has left out. */
 class ObjectCheck {
@@ -150,16 +149,24 @@ class ObjectCheck {
   }
 }
 
-/** Returns a reason if no key of the history could reveal a violation, according to `model.whyUndecided`. */
-const whyUndecided = (history: RecordedHistory, model: HistoryModel, initial: unknown): string | undefined => {
-  if (model.whyUndecided === undefined) return undefined;
-  const reasons = [...partsOf(history).values()].map(({ operations }) =>
-    model.whyUndecided?.(
-      operations.filter(({ doubt }) => doubt === undefined),
-      initial,
-    ),
-  );
-  return reasons.includes(undefined) ? undefined : reasons[0];
+/**
+ * The keys that could not have revealed a violation, according to `model.whyUndecided`. A key that is only read says
+ * nothing about the updates of the others, so it counts only if no key has an update.
+ */
+const blindKeys = (
+  history: RecordedHistory,
+  model: HistoryModel,
+  initial: unknown,
+): { readonly reasons: readonly string[]; readonly isAll: boolean } => {
+  const parts = model.whyUndecided === undefined ? [] : [...partsOf(history)];
+  const updated = parts.filter(([, { operations }]) => !operations.every(isQueryCall));
+  const telling = updated.length > 0 ? updated : parts;
+  const reasons = telling.flatMap(([key, { operations }]) => {
+    const certain = operations.filter(({ doubt }) => doubt === undefined);
+    const reason = model.whyUndecided?.(certain, initial);
+    return reason === undefined ? [] : [parts.length > 1 ? `key ${key}: ${reason}` : reason];
+  });
+  return { reasons, isAll: reasons.length === telling.length };
 };
 
 /**
@@ -199,11 +206,17 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
   const first = new ObjectCheck(model, options);
   const run = (one: RecordedHistory): RecordedVerdict =>
     one === known ? first.run(one) : new ObjectCheck(model, options).run(withAbsentAs(one, options.initial));
+  let blind: readonly string[] = [];
+  const whyUndecided = (again: Check): string | undefined => {
+    const { reasons, isAll } = blindKeys(known, model, options.initial);
+    blind = reasons;
+    return (isAll ? reasons[0] : undefined) ?? whyDoubtful(known, options, again);
+  };
   const verdict = supportedVerdict(known, {
     run,
     expired: check.expired,
     readings: readingsOfSums(model.functions),
-    whyUndecided: (again) => whyUndecided(known, model, options.initial) ?? whyDoubtful(known, options, again),
+    whyUndecided,
     roles: () => ({
       isObserved: first.keys.hasObservation,
       // A log check says itself what its polls have not shown.
@@ -215,7 +228,7 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
     ...(isText ? ['a missing key is read as "": --initial sets another value'] : []),
     ...answerNotes(known, model, options.initial),
     ...first.callNotes.sentences,
-    ...(verdict.verdict === "holds" ? first.keys.notes : []),
+    ...(verdict.verdict === "holds" ? [...first.keys.notes, ...firstNotes(blind)] : []),
     ...first.verdictNotes,
     ...(verdict.notes ?? []),
   ];

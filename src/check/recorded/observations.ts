@@ -2,14 +2,16 @@
  * A history can only be said to hold if it has an observation that could have shown a violation.
  */
 
-import { isQuery, standardName } from "../formats/function-names.ts";
-import { contentText } from "../formats/key-names.ts";
+import { isLimitReason } from "../deadline.ts";
+import { isQuery, isTake, mayOnlyAcknowledge, standardName } from "../formats/function-names.ts";
+import { KeyNames } from "../formats/key-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
-import { isTransaction, keyingOf } from "../models/keying.ts";
+import { isTransaction, keyingOf, recordedKey } from "../models/keying.ts";
 import { RecordedCall } from "../models/recorded-call.ts";
+import type { Key } from "../specifications/key-value.ts";
 import { type Check, isAnswered } from "./other-readings.ts";
-import type { RecordedVerdict } from "./recorded-verdict.ts";
+import { type RecordedVerdict, undecided } from "./recorded-verdict.ts";
 import { misplaced, misplacedKeys, misplacedOutcomes, misplacedResults } from "./unread-fields.ts";
 
 /** What a model knows about the operations of a history. */
@@ -23,8 +25,6 @@ export interface Roles {
 
 export const isQueryCall = ({ name = "" }: RecordedOperation): boolean =>
   isQuery(name) || standardName(name) === "contains";
-
-const undecided = (reason: string): RecordedVerdict => ({ verdict: "unknown", reason });
 
 /** `Roles.readsOnlyNull` for single objects. */
 export const returnsNull = (operation: RecordedOperation): boolean | undefined => {
@@ -77,16 +77,15 @@ const isUncertain = ({ outcome, doubt }: RecordedOperation): boolean => outcome 
 /** Whether an operation is an update whose answer says nothing about the state. */
 const isBlind = (operation: RecordedOperation, { isUpdate, readsOnlyNull }: Roles): boolean => {
   const { name = "txn", result, hasNoResult, isOutput } = operation;
-  const standard = standardName(name);
   if (!isUpdate(operation) || readsOnlyNull(operation) !== undefined) return false;
-  if (standard === "add" && isOutput === true && typeof result === "number") return false;
-  if (!/^(?:txn|put|write|w|append|add|remove|delete|broadcast|enqueue|transfer)$/.test(standard)) return false;
+  if (standardName(name) === "add" && isOutput === true && typeof result === "number") return false;
+  if (!mayOnlyAcknowledge(name)) return false;
   return hasNoResult === true || result === true || new RecordedCall(operation, false).isAcknowledged;
 };
 
 /** A dequeue or drain that finds the queue empty changes nothing. */
 const takesNothing = ({ name = "", result }: RecordedOperation): boolean =>
-  /^(?:dequeue|drain)$/.test(standardName(name)) && (result === null || (Array.isArray(result) && result.length === 0));
+  isTake(name) && (result === null || (Array.isArray(result) && result.length === 0));
 
 /** Whether an answer about the key of some update may follow that update. */
 const isAnyObserved = (
@@ -96,12 +95,14 @@ const isAnyObserved = (
 ): boolean => {
   // A custom model may also reject an update that merely succeeded.
   if (observations.length === 0) return updates.length > 0;
-  const hasPairs = keyingOf(history) === "pairs" && !updates.some(({ argument }) => isTransaction(argument));
-  const keyOf = ({ key = null, argument }: RecordedOperation): string =>
-    contentText(hasPairs ? (argument as readonly unknown[])[0] : key);
-  const observedUntil = new Map<string, number>();
-  for (const one of observations)
-    observedUntil.set(keyOf(one), Math.max(observedUntil.get(keyOf(one)) ?? -1, one.returnEvent ?? -1));
+  const keying = updates.some(({ argument }) => isTransaction(argument)) ? "field" : keyingOf(history);
+  const names = new KeyNames();
+  const keyOf = (one: RecordedOperation): Key => names.of(recordedKey(one, keying));
+  const observedUntil = new Map<Key, number>();
+  for (const one of observations) {
+    const key = keyOf(one);
+    observedUntil.set(key, Math.max(observedUntil.get(key) ?? -1, one.returnEvent ?? -1));
+  }
   return updates.some((one) => one.invokeEvent <= (observedUntil.get(keyOf(one)) ?? -1));
 };
 
@@ -127,7 +128,7 @@ const whyNoEffect = (history: RecordedHistory, roles: Roles, check: Check): stri
   );
   const without = check({ ...history, operations: failed });
   if (without.verdict === "violated") return undefined;
-  return without.reason?.includes("limit exceeded") === true ? without.reason : reason;
+  return isLimitReason(without.reason) ? without.reason : reason;
 };
 
 /** Turns a verdict into "undecided" if the history does not support it. */

@@ -5,11 +5,13 @@
  */
 
 import { standardName } from "../formats/function-names.ts";
+import { contentText } from "../formats/key-names.ts";
 import { isMap } from "../formats/record-fields.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { echoesOf, isAddition, returnsSums, withoutAnswers } from "../models/counter-models.ts";
 import { withPrintedNulls } from "./absent-values.ts";
+import { withLookAlikes } from "./look-alike-values.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 
 export type Check = (history: RecordedHistory) => RecordedVerdict;
@@ -82,6 +84,22 @@ const textsAsMissing: OtherReading = (history) => {
   };
 };
 
+const valueLengthMax = 60;
+
+const shown = (value: unknown): string => {
+  const text = contentText(value);
+  return text.length > valueLengthMax ? `${text.slice(0, valueLengthMax)}…` : text;
+};
+
+const lookAlikesAsEqual: OtherReading = (history) => {
+  const { operations, first } = withLookAlikes(history.operations);
+  if (first === undefined) return undefined;
+  return {
+    operations,
+    reason: `the history is violated if ${shown(first.read)}, which no client writes, differs from ${shown(first.written)} of ${placeOf(history, [first.writer])}: if they are the same value, record both alike`,
+  };
+};
+
 const sumsAsEchoes: OtherReading = ({ operations }) => {
   const echoes = echoesOf(operations);
   if (!echoes.some(({ isOutput }) => isOutput === true)) return undefined;
@@ -137,7 +155,7 @@ const underLenientReadings = (
 ): RecordedVerdict => {
   let verdict = withMissingCalls(history, check);
   let certain = history;
-  for (const reading of [doubtsAsTimeouts, textsAsMissing, ...more]) {
+  for (const reading of [doubtsAsTimeouts, textsAsMissing, lookAlikesAsEqual, ...more]) {
     const other = verdict.verdict === "violated" ? reading(certain) : undefined;
     if (other === undefined) continue;
     // Each reading builds on those before it, so that two doubts cannot hide each other.
@@ -145,7 +163,7 @@ const underLenientReadings = (
     const lenient = check(certain);
     if (lenient.verdict !== "violated") return { verdict: "unknown", reason: other.reason };
     // A counterexample should not rest on a doubtful answer.
-    if (reading === doubtsAsTimeouts || reading === textsAsMissing || reading === sumsAsEchoes) verdict = lenient;
+    if (reading !== sumsAsFloats && reading !== sumsAsEarlier) verdict = lenient;
   }
   return verdict;
 };

@@ -87,6 +87,8 @@ export interface RecordedVerdict {
   readonly anomalies?: readonly { readonly kind: string; readonly sentence: string }[];
 }
 
+export const undecided = (reason: string): RecordedVerdict => ({ verdict: "unknown", reason });
+
 /** The client's name, or else its process number. */
 export const clientOf = ({ client, process }: Pick<ToldOperation, "client" | "process">): string =>
   client ?? `${process}`;

@@ -122,18 +122,6 @@ describe("a counterexample", () => {
     expect(culprit?.operations.map(({ unread }) => unread)).toEqual([{ term: 7 }, { term: 7 }]);
   });
 
-  it.each([
-    [1, "1"],
-    ["a", "b'a'"],
-  ])("names the written value %j if %j is read", (written, read) => {
-    const note = `no client writes ${JSON.stringify(read)}, but the put in line 1 writes ${JSON.stringify(written)}`;
-    expect(checked(keyed(put(written), get(read)))).toMatchObject({
-      verdict: "violated",
-      notes: [expect.stringContaining(note)],
-    });
-    expect(checked(keyed(put(written), get("other"))).notes).toBeUndefined();
-  });
-
   it("comes with a note if the times of a file lie apart", () => {
     const file = (name: string, one: object, ...starts: readonly number[]) => ({
       name,
@@ -141,8 +129,61 @@ describe("a counterexample", () => {
     });
     const notesOf = (...starts: readonly number[]) =>
       linearizable(readHistoryFiles([file("s", put(1), 10, 20), file("ms", get(null), ...starts)])).notes;
-    expect(notesOf(9_000, 21_000)).toEqual([expect.stringContaining("share a clock and a unit of time")]);
+    expect(notesOf(90, 210)).toEqual([expect.stringContaining("share a clock")]);
     expect(notesOf(15, 25)).toBeUndefined();
+  });
+});
+
+describe("a value that no client writes, but that looks like a written one", () => {
+  it.each([
+    [1, "1"],
+    ["a", "b'a'"],
+  ])("leaves the history undecided: %j is read as %j", (written, read) => {
+    const reason = `${JSON.stringify(read)}, which no client writes, differs from ${JSON.stringify(written)}`;
+    expect(checked(keyed(put(written), get(read)))).toMatchObject(undecided(reason));
+    expect(verdictOf(keyed(put(written), get("other")))).toBe("violated");
+  });
+
+  it("counts in a compare-and-set, a set and a transaction", () => {
+    expect(verdictOf(keyed(put(1), { op: "cas", value: ["1", 2], output: true }, get(2)))).toBe("unknown");
+    expect(verdictOf(inTurn({ op: "add", value: 1 }, { op: "read", value: ["1"] }))).toBe("unknown");
+    expect(verdictOf(inTurn(txn(["w", "x", 1], {}), txn(["r", "x", "1"], {})))).toBe("unknown");
+  });
+
+  it("does not hide a stale read", () => {
+    expect(verdictOf(keyed(put(1), get("1"), put(2), get("1")))).toBe("violated");
+  });
+});
+
+it("gives no verdict if the times of two files seem to have different units", () => {
+  const file = (name: string, one: object, start: number) => ({
+    name,
+    text: textOf([{ client: name, key: "a", start, end: start, ...one }]),
+  });
+  const read = (value: unknown) => readHistoryFiles([file("s", put(1), 20), file("ms", get(value), 19_000)]);
+  for (const value of [1, null]) expect(linearizable(read(value))).toMatchObject(undecided("about 1,000 times"));
+});
+
+it("takes a blank answer beside a value for a possible answer, also in the only read", () => {
+  expect(checked(keyed(put(1), get(1, { result: null })))).toMatchObject(undecided('"result" names an answer'));
+  expect(verdictOf(keyed(put(1), get(1, { result: null })), { ignoreFields: ["result"] })).toBe("holds");
+  expect(verdictOf(keyed(put(1), get(null, { result: 1 })))).toBe("holds");
+});
+
+describe("a bank with keys", () => {
+  const read = (key: string, a: number) => ({ op: "read", key, value: { a, b: 10 - a } });
+  const transfer = (key: string) => ({ op: "transfer", key, value: { from: "a", to: "b", amount: 1 } });
+  const blind = [transfer("x"), read("x", 5), read("x", 5)];
+
+  it("does not hold because of a key without transfers", () => {
+    expect(checked(inTurn(...blind, read("y", 5), read("y", 5)))).toMatchObject(undecided("key x: never exercised"));
+  });
+
+  it("names the keys whose transfers are unchecked", () => {
+    expect(checked(inTurn(...blind, read("y", 5), transfer("y"), read("y", 4)))).toMatchObject({
+      verdict: "holds",
+      notes: [expect.stringContaining("key x: never exercised")],
+    });
   });
 });
 

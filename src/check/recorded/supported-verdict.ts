@@ -5,10 +5,10 @@
 
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import { withNames } from "./client-names.ts";
-import { counterexampleNotes, withUnreadValues } from "./counterexample-hints.ts";
+import { clockNote, withUnreadValues } from "./counterexample-hints.ts";
 import { ifObserved, type Roles } from "./observations.ts";
 import { type Check, type OtherReading, underAllReadings } from "./other-readings.ts";
-import type { RecordedVerdict } from "./recorded-verdict.ts";
+import { type RecordedVerdict, undecided } from "./recorded-verdict.ts";
 import { misplacedFailures } from "./unread-fields.ts";
 
 /** How to check a history and its other readings. */
@@ -23,8 +23,6 @@ export interface Checking {
   /** The model's own reason why a history that holds is undecided. */
   whyUndecided?(check: Check): string | undefined;
 }
-
-const undecided = (reason: string): RecordedVerdict => ({ verdict: "unknown", reason });
 
 /** A check that the deadline cuts short shows nothing about the doubt that it tests, so `onCut` learns of it. */
 const beforeDeadline =
@@ -48,6 +46,7 @@ const afterDoubts = (
   let asRead = checking.run(history);
   if (asRead.verdict === "unknown")
     return { verdict: ifObserved(history, asRead, checking.roles(), checking.run), asRead };
+  if (history.timeDoubt !== undefined) return { verdict: undecided(history.timeDoubt), asRead };
   const strict = asRead;
   let wasCut = false;
   const again = beforeDeadline(checking, () => {
@@ -75,7 +74,7 @@ export const supportedVerdict = (history: RecordedHistory, checking: Checking): 
   const { notes: _replaced, ...verdict } = withNames(history, found);
   const { culprit } = withNames(history, asRead);
   if (culprit === undefined) return verdict;
-  const notes = counterexampleNotes(history, culprit);
+  const notes = history.timeDoubt === undefined ? clockNote(history) : [];
   return {
     ...verdict,
     [verdict.verdict === "violated" ? "culprit" : "culpritAsRead"]: withUnreadValues(history, culprit),

@@ -4,8 +4,9 @@
  */
 
 import { isAttempt } from "../formats/completions.ts";
-import { isQuery, standardName } from "../formats/function-names.ts";
+import { isQuery, mayReportState } from "../formats/function-names.ts";
 import { HistoryFormatError } from "../formats/history-format-error.ts";
+import { ignoreOption } from "../formats/ignored-fields.ts";
 import { contentText } from "../formats/key-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
@@ -25,9 +26,7 @@ const claimOf = (what: string, names: readonly string[], remedy: string): string
 
 const ignoring = (fields: readonly string[]): string => {
   const names = [...new Set(fields)];
-  const option = names.join(",");
-  const quoted = /^[\w.,-]+$/.test(option) ? option : `'${option}'`;
-  return `if the ${names.length === 1 ? "field is" : "fields are"} irrelevant, give --ignore-fields ${quoted}`;
+  return `if the ${names.length === 1 ? "field is" : "fields are"} irrelevant, give ${ignoreOption(...names)}`;
 };
 
 /** Says that something may be in fields that were not read, and gives both remedies. */
@@ -205,10 +204,7 @@ export const misplacedFailures = (history: RecordedHistory, check: Check): strin
   return whyOverturned(history, "holds", guesses, check);
 };
 
-const answeringUpdates: ReadonlySet<string> = new Set(["delete", "remove", "add", "fetchadd"]);
-
-const mayAnswer = ({ name = "" }: RecordedOperation): boolean =>
-  isAttempt(name) || answeringUpdates.has(standardName(name));
+const mayAnswer = ({ name = "" }: RecordedOperation): boolean => isAttempt(name) || mayReportState(name);
 
 const lacksAnswer = ({ outcome, result, argument, isAbsent, hasNoResult }: RecordedOperation): boolean =>
   outcome === "ok" &&

@@ -89,11 +89,15 @@ describe("clients", () => {
 describe("EDN values", () => {
   it.each<Case>([
     {
-      what: "a keyword differs from a string",
+      what: "a keyword only looks like a string",
       text: edn(["write", ":a"], ["read", "nil", '"a"']),
-      verdict: "violated",
+      verdict: "unknown",
     },
-    { what: "a float differs from an integer", text: edn(["write", "2.0"], ["read", "nil", "2"]), verdict: "violated" },
+    {
+      what: "a float only looks like an integer",
+      text: edn(["write", "2.0"], ["read", "nil", "2"]),
+      verdict: "unknown",
+    },
     { what: "a set has no order", text: edn(["write", "#{1 2 3}"], ["read", "nil", "#{3 1 2}"]), verdict: "holds" },
     {
       what: "a character equals its escape code",

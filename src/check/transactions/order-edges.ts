@@ -1,3 +1,4 @@
+import { firstWhere } from "../consistency/first-where.ts";
 import { HistoryError } from "../history.ts";
 import { type DependencyEdges, dependency } from "./dependency-graph.ts";
 import type { Transaction } from "./transaction.ts";
@@ -109,12 +110,4 @@ export const addRealTimeOrder = (
 };
 
 /** The index of the first invocation later than `time`. */
-const firstAfter = (calls: Float64Array, time: number): number => {
-  let [low, high] = [0, calls.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (calls[middle]! > time) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-};
+const firstAfter = (calls: Float64Array, time: number): number => firstWhere(calls, (call) => call > time);
