@@ -219,6 +219,7 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
     whyUndecided,
     roles: () => ({
       isObserved: first.keys.hasObservation,
+      hasSums: "fetchadd" in model.functions || model.other !== undefined,
       // A log check says itself what its polls have not shown.
       isUpdate: (one) => model.usual !== "log" && !isQueryCall(one),
       readsOnlyNull: returnsNull,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { isQuery } from "../formats/function-names.ts";
 import { type RecordedHistory, readHistory, readHistoryFiles } from "../formats/recorded-history.ts";
 import { guessModel } from "../models/guess-model.ts";
 import { historyModels } from "../models/history-models.ts";
@@ -15,9 +16,15 @@ const jsonLines = (lines: readonly Line[]): string => lines.map((line) => `${JSO
 const verdictOf = (history: RecordedHistory, model: string, consistency: ObjectConsistency): string =>
   checkRecorded(history, historyModels.find(({ name }) => name === model)!, { consistency }).verdict;
 
-/** Combines the verdicts of several objects, ignoring unknown ones unless all are unknown. */
-const worst = (verdicts: readonly string[]): string =>
-  ["violated", "holds"].find((verdict) => verdicts.includes(verdict)) ?? "unknown";
+const hasUpdate = (lines: readonly Line[]): boolean => lines.some(({ f = "" }) => !isQuery(f) && f !== "contains");
+
+/** Combines the verdicts of several objects. One without updates says nothing about the updates of the others. */
+const combined = (parts: readonly (readonly Line[])[], model: string): string => {
+  const verdicts = parts.map((part) => verdictOf(readHistory(jsonLines(part)), model, "linearizable"));
+  if (verdicts.includes("violated")) return "violated";
+  const telling = parts.some(hasUpdate) ? verdicts.filter((_, at) => hasUpdate(parts[at]!)) : verdicts;
+  return telling.includes("holds") ? "holds" : "unknown";
+};
 
 /** Splits a history by key, and removes the keys. */
 const splitByKey = (lines: readonly EventLine[]): readonly (readonly Line[])[] =>
@@ -31,9 +38,7 @@ describe("generated histories of several objects", () => {
     for (let seed = 0; seed < seeds; seed++) {
       const lines = recordedEvents(object, seed);
       const { model } = object;
-      const expected = worst(
-        splitByKey(lines).map((part) => verdictOf(readHistory(jsonLines(part)), model, "linearizable")),
-      );
+      const expected = combined(splitByKey(lines), model);
       const pairs = lines.map(({ key, value, ...line }) => ({ ...line, value: [key, value] }));
       for (const text of [jsonLines(lines), jsonLines(pairs)]) {
         expect(verdictOf(readHistory(text), model, "linearizable"), `seed ${seed}`).toBe(expected);

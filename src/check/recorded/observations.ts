@@ -18,6 +18,8 @@ import { misplaced, misplacedKeys, misplacedOutcomes, misplacedResults } from ".
 export interface Roles {
   /** Whether some answer shows the state of the object. */
   readonly isObserved: boolean;
+  /** Whether a number that `add` returns is a sum. From a set it can only repeat the element. */
+  readonly hasSums?: boolean;
   isUpdate(operation: RecordedOperation): boolean;
   /** Whether all that an operation read is null; undefined if it does not read. */
   readsOnlyNull(operation: RecordedOperation): boolean | undefined;
@@ -75,10 +77,10 @@ const misplacedEnds = ({ format, operations }: RecordedHistory): string | undefi
 const isUncertain = ({ outcome, doubt }: RecordedOperation): boolean => outcome === "info" || doubt !== undefined;
 
 /** Whether an operation is an update whose answer says nothing about the state. */
-const isBlind = (operation: RecordedOperation, { isUpdate, readsOnlyNull }: Roles): boolean => {
+const isBlind = (operation: RecordedOperation, { isUpdate, readsOnlyNull, hasSums = false }: Roles): boolean => {
   const { name = "txn", result, hasNoResult, isOutput } = operation;
   if (!isUpdate(operation) || readsOnlyNull(operation) !== undefined) return false;
-  if (standardName(name) === "add" && isOutput === true && typeof result === "number") return false;
+  if (hasSums && standardName(name) === "add" && isOutput === true && typeof result === "number") return false;
   if (!mayOnlyAcknowledge(name)) return false;
   return hasNoResult === true || result === true || new RecordedCall(operation, false).isAcknowledged;
 };

@@ -170,6 +170,11 @@ it("takes a blank answer beside a value for a possible answer, also in the only 
   expect(verdictOf(keyed(put(1), get(null, { result: 1 })))).toBe("holds");
 });
 
+it("does not take the element that a set's add repeats for an observation", () => {
+  const lines = inTurn({ op: "read", output: [] }, { op: "add", input: 0, output: 0 });
+  expect(checked(lines)).toMatchObject(undecided("no answer shows the state after an update"));
+});
+
 describe("a bank with keys", () => {
   const read = (key: string, a: number) => ({ op: "read", key, value: { a, b: 10 - a } });
   const transfer = (key: string) => ({ op: "transfer", key, value: { from: "a", to: "b", amount: 1 } });
