@@ -59,6 +59,20 @@ describe("a backup", () => {
     expect([prepares(host, 1, 1, "a"), prepares(host, 1, 5, "a")]).toEqual([false, true]);
   });
 
+  it("a backup that catches up signs no checkpoint below the stable one", () => {
+    const host = backup();
+    const execute = (sequence: number): void => {
+      const batch = [signed(9, { client: 9, timestamp: sequence, operation: "a" })];
+      for (const from of [0, 1]) host.deliver("pbft", from, { kind: "executed", sequence, digest: digestOf(batch) });
+      host.deliver("pbft", 0, { kind: "batch", sequence, batch });
+    };
+    for (const checkpoint of proof) host.deliver("pbft", checkpoint.signer, { kind: "checkpoint", checkpoint });
+    for (const sequence of [1, 2]) execute(sequence);
+    host.gate.advance(host.frames.at(-1)?.position ?? 0);
+    expect(host.notes.filter((note) => `${note}`.includes("executes"))).toHaveLength(2);
+    expect(host.messages.map(({ body }) => (body as { readonly kind: string }).kind)).not.toContain("checkpoint");
+  });
+
   it("if the primary ignores a request, executing other requests does not reset the backup's timer", () => {
     const host = backup();
     const batches = [8, 9].map((client) => [signed(client, { client, timestamp: 1, operation: "a" })]);

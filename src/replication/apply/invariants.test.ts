@@ -37,3 +37,10 @@ describe("the apply loop fails an assertion", () => {
     expect(() => onCommitted(s, {} as ReplicaIO, 3, 1, null)).toThrow("in order and without gaps");
   });
 });
+
+it("a request for more of a query that was dropped is ignored", () => {
+  const host = manualHost(stack(machineHost(counterMachine, { limits, hashEvery: 100 }), {}));
+  host.machine.boot();
+  host.machine.request("more", [7]);
+  expect(host.answers).toEqual([]);
+});

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { manualHost } from "../../../test/support/manual-host.ts";
 import { bareSessions } from "../../consensus/raft/verification/scenarios/bare-sessions.ts";
 import { network, stack } from "../../model/index.ts";
+import { messagesOf } from "./client-state.ts";
 import { serviceClient } from "./service-client.ts";
 
 /** A client that has sent a query to server 1. */
@@ -73,3 +74,12 @@ it.each([
     expect(results()).toEqual(all);
   },
 );
+
+it("sends each query of a batch to its own server", () => {
+  const pending = [1, 1, 2, 1].map((server, call) => ({ server, call, consistency: "linearizable", bytes: 1 }));
+  expect(messagesOf(pending as never).map(({ server, message }) => [server, message.ids])).toEqual([
+    [1, [0, 1]],
+    [2, [2]],
+    [1, [3]],
+  ]);
+});
