@@ -33,6 +33,7 @@ export const broadcast: Chapter = {
       scenarios: ["broadcast/fifo"],
       command: "run broadcast/fifo --bug delivers-over-gaps",
       violates: "FRB5",
+      keywords: ["message ordering"],
     },
     {
       name: "Causal broadcast",
@@ -40,6 +41,7 @@ export const broadcast: Chapter = {
       scenarios: ["broadcast/causal-waiting", "broadcast/causal-no-waiting", "broadcast/causal-garbage-collecting"],
       command: "run broadcast/causal-waiting --bug no-wait",
       violates: "CRB5",
+      keywords: ["causal order", "hold-back queue"],
     },
     {
       name: "Total-order broadcast",
@@ -49,7 +51,7 @@ export const broadcast: Chapter = {
         "broadcast/total-order-lamport",
         "broadcast/total-order-consensus",
       ],
-      keywords: ["atomic broadcast", "sequencer"],
+      keywords: ["atomic broadcast", "sequencer", "totally ordered multicast"],
     },
     {
       name: "FIFO-total order broadcast",

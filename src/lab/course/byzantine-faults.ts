@@ -8,7 +8,7 @@ export const byzantineFaults: Chapter = {
       name: "Byzantine generals",
       text: "Loyal generals agree although a traitor sends different orders.",
       scenarios: ["byzantine/oral-messages"],
-      keywords: ["traitor", "oral messages", "byzantine agreement"],
+      keywords: ["traitor", "oral messages", "byzantine agreement", "byzantine failure"],
     },
     {
       name: "The 3f + 1 bound",
@@ -28,7 +28,7 @@ export const byzantineFaults: Chapter = {
       name: "PBFT",
       text: "A replicated service whose replicas may lie.",
       scenarios: ["byzantine/pbft"],
-      keywords: ["practical byzantine fault tolerance", "byzantine consensus"],
+      keywords: ["practical byzantine fault tolerance", "byzantine consensus", "bft"],
     },
     {
       name: "HotStuff",

@@ -43,7 +43,7 @@ export const consensus: Chapter = {
       name: "Paxos",
       text: "Agree on one value although processes crash and messages get lost.",
       scenarios: ["consensus/paxos", "consensus/paxos-safety", "consensus/paxos-led"],
-      keywords: ["synod", "proposer", "acceptor", "ballot", "consensus"],
+      keywords: ["synod", "proposer", "acceptor", "ballot", "consensus", "single-decree paxos"],
     },
     {
       name: "Multi-Paxos",
@@ -58,7 +58,7 @@ export const consensus: Chapter = {
       scenarios: ["consensus/raft-figure-2"],
       command: "run consensus/raft-safety --bug volatile-vote",
       violates: "ElectionSafety",
-      keywords: ["raft", "term", "vote", "candidate"],
+      keywords: ["raft", "term", "vote", "candidate", "request vote", "split vote"],
     },
     {
       name: "Raft: log replication",
@@ -66,7 +66,7 @@ export const consensus: Chapter = {
       scenarios: ["consensus/raft", "consensus/raft-safety"],
       command: "run consensus/raft-safety --bug figure-8",
       violates: "ElectableIsComplete",
-      keywords: ["raft", "commit index", "figure 8"],
+      keywords: ["raft", "commit index", "figure 8", "append entries"],
     },
     {
       name: "Raft: membership changes, lease reads and more",

@@ -1,23 +1,31 @@
 import type { AnyScenario, Scenario } from "../../simulate/index.ts";
 import { raftExercises, scenarios } from "../index.ts";
 import { type Concept, course } from "./index.ts";
-import { type Closeness, hasWords, isNearly, plainWords } from "./search-words.ts";
+import { RankedSearch, type SearchEntry, type WeightedText } from "./ranked-search.ts";
+import { plainWords, typosIn } from "./search-words.ts";
 
-/** What a question about the course found. */
+/** What a search of the course found. In each list, the best match comes first. */
 export interface Found {
   readonly scenarios: readonly AnyScenario[];
-  /** Concepts that were meant and that no scenario shows. */
+  /** Concepts that no scenario shows. */
   readonly concepts: readonly Concept[];
+  /** Words of the query that the course doesn't have. The search ignored them. */
+  readonly unknownWords: readonly string[];
 }
 
-const idOf = (scenario: AnyScenario): string => (scenario as unknown as Scenario).id;
+type Hit =
+  | { readonly kind: "scenario"; readonly scenario: AnyScenario }
+  | { readonly kind: "concept"; readonly concept: Concept };
+
+const known = (scenario: AnyScenario): Scenario => scenario as unknown as Scenario;
+const idOf = (scenario: AnyScenario): string => known(scenario).id;
 
 const concepts = course.flatMap((chapter) => chapter.concepts);
 const taught = [...new Set(concepts.flatMap((concept) => concept.scenarios ?? []))];
 
 /** Ids of the scenarios that show a concept: its own, or the one that its command runs. */
-export const shownBy = ({ scenarios: own, alsoIn = [], command = "" }: Concept): readonly string[] =>
-  own?.concat(alsoIn) ?? command.split(" ").filter((word) => scenarios.some((one) => idOf(one) === word));
+const shownBy = ({ scenarios: own, alsoIn = [], command = "" }: Concept): readonly string[] =>
+  (own ?? command.split(" ").filter((word) => scenarios.some((one) => idOf(one) === word))).concat(alsoIn);
 
 /** Scenarios in the order of the course; those that it does not name come last. */
 const inCourseOrder = (some: readonly AnyScenario[]): readonly AnyScenario[] => {
@@ -28,41 +36,72 @@ const inCourseOrder = (some: readonly AnyScenario[]): readonly AnyScenario[] => 
   return some.toSorted((a, b) => placeOf(a) - placeOf(b));
 };
 
-const isNamed = (asked: string, { name, keywords = [] }: Concept, closeness: Closeness): boolean =>
-  [name, ...keywords].some((text) => hasWords(asked, text, closeness)) ||
-  (closeness !== "same" && hasWords(asked, [name, ...keywords].join(" "), closeness));
+const weights = { name: 1, keyword: 0.85, id: 0.7, subtitle: 0.5, description: 0.3 } as const;
+/** A concept's first scenario introduces it. The others go on from there, or belong to another concept. */
+const laterShare = 0.85;
+/** The course doesn't name the variants of a scenario, which repeat its title. */
+const variantShare = 0.5;
 
-const search = (asked: string, closeness: Closeness): Found => {
-  const named = concepts.filter((concept) => isNamed(asked, concept, closeness));
-  const ids = new Set(named.flatMap(shownBy));
-  const isTitled = ({ id, title }: Scenario): boolean =>
-    closeness === "same" ? hasWords(asked, id, closeness) : hasWords(asked, `${id} ${title}`, closeness);
-  return {
-    scenarios: scenarios.filter((one) => ids.has(idOf(one)) || isTitled(one as unknown as Scenario)),
-    concepts: named.filter((concept) => shownBy(concept).length === 0),
-  };
+const scaled = (texts: readonly WeightedText[], share: number): readonly WeightedText[] =>
+  texts.map(([text, weight]) => [text, weight * share]);
+
+/** Most titles are a name, a colon, and what the protocol does. */
+const titleTexts = (title: string): readonly WeightedText[] =>
+  title.split(": ").map((part, at) => [part, at === 0 ? weights.name : weights.subtitle]);
+
+const conceptTexts = ({ name, text, keywords = [] }: Concept): readonly WeightedText[] => [
+  [name, weights.name],
+  ...keywords.map((keyword): WeightedText => [keyword, weights.keyword]),
+  [text, weights.description],
+];
+
+const scenarioEntry = (scenario: AnyScenario): SearchEntry<Hit> => {
+  const { id, title } = known(scenario);
+  const ofConcepts = concepts.flatMap((concept) => {
+    const place = shownBy(concept).indexOf(id);
+    return place < 0 ? [] : scaled(conceptTexts(concept), place === 0 ? 1 : laterShare);
+  });
+  const own: readonly WeightedText[] = [...titleTexts(title), [id, weights.id]];
+  const texts = taught.includes(id) ? [...own, ...ofConcepts] : scaled(own, variantShare);
+  return { item: { kind: "scenario", scenario }, texts };
 };
+
+const entries = (): readonly SearchEntry<Hit>[] => [
+  ...inCourseOrder(scenarios).map(scenarioEntry),
+  ...concepts
+    .filter((concept) => shownBy(concept).length === 0)
+    .map((concept): SearchEntry<Hit> => ({ item: { kind: "concept", concept }, texts: conceptTexts(concept) })),
+];
+
+/** Built by the first search. */
+let search: RankedSearch<Hit> | undefined;
 
 /** The scenarios of a folder: `clocks`, `raft/course`. */
-const inFolder = (asked: string): readonly AnyScenario[] => {
-  const folder = `${plainWords(asked)} `;
-  return [...scenarios, ...raftExercises].filter(
-    (one) => plainWords(idOf(one)).startsWith(folder) && idOf(one).includes("/"),
-  );
+const inFolder = (query: string): readonly AnyScenario[] => {
+  const folder = `${query.trim().toLowerCase().replace(/\/$/, "")}/`;
+  const all = query.includes("/") ? [...scenarios, ...raftExercises] : scenarios;
+  return inCourseOrder(all.filter((one) => idOf(one).startsWith(folder)));
 };
 
-/** Finds what a few words mean: names and keywords of the course first, then titles, then misspelt ones. */
-export const findInCourse = (asked: string): Found => {
-  const folders = new Set(scenarios.map((one) => idOf(one).split("/")[0]!));
-  const isFolder = folders.has(plainWords(asked));
-  const isId = asked.includes("/");
-  const folder = isFolder || isId ? inFolder(asked) : [];
-  const members = folder.length > 0 || !isId ? folder : scenarios.filter((one) => isNearly(asked, idOf(one)));
-  if (members.length > 0) return { scenarios: inCourseOrder(members), concepts: [] };
-  for (const closeness of ["same", "words", "misspelled"] as const) {
-    const found = search(asked, closeness);
-    if (found.scenarios.length + found.concepts.length > 0)
-      return { ...found, scenarios: inCourseOrder(found.scenarios) };
-  }
-  return { scenarios: [], concepts: [] };
+/** The scenarios whose ids are nearest to a query, which may have a typo. */
+const withId = (query: string): readonly AnyScenario[] => {
+  const all = [...scenarios, ...raftExercises];
+  const typos = all.map((one) => typosIn(plainWords(query), plainWords(idOf(one))) ?? Infinity);
+  const fewest = Math.min(...typos);
+  return all.filter((_, at) => fewest < Infinity && typos[at] === fewest);
+};
+
+/** Searches the course, for the studio and for `quorate lab`. A query is a few words, a folder or an id. */
+export const findInCourse = (query: string): Found => {
+  const folder = inFolder(query);
+  const named = !query.includes("/") ? [] : folder.length > 0 ? folder : withId(query);
+  if (named.length > 0) return { scenarios: named, concepts: [], unknownWords: [] };
+  search ??= new RankedSearch(entries());
+  const { items, unknownWords } = search.find(query);
+  const ranked = items.flatMap((hit) => (hit.kind === "scenario" ? [hit.scenario] : []));
+  return {
+    scenarios: [...new Set([...ranked, ...folder])],
+    concepts: items.flatMap((hit) => (hit.kind === "concept" ? [hit.concept] : [])),
+    unknownWords,
+  };
 };

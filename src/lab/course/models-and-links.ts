@@ -9,7 +9,16 @@ export const modelsAndLinks: Chapter = {
       text: "What the network, the processes and time may do decides what is possible.",
       scenarios: ["models/assumptions"],
       command: "matrix models/assumptions",
-      keywords: ["assumptions", "fault model", "crash-stop", "crash-recovery", "safety", "liveness"],
+      keywords: [
+        "assumptions",
+        "fault model",
+        "crash-stop",
+        "crash-recovery",
+        "safety",
+        "liveness",
+        "failure model",
+        "fault tolerance",
+      ],
     },
     {
       name: "Partial failure and nondeterminism",

@@ -10,7 +10,7 @@ export const replication: Chapter = {
       scenarios: ["registers/quorums"],
       command: "run registers/quorums --set n=2 --set R=1 --set W=1 --set writes=1",
       violates: "ONRR2",
-      keywords: ["majority", "read quorum", "write quorum", "stale read", "dynamo"],
+      keywords: ["majority", "read quorum", "write quorum", "stale read", "dynamo", "r+w>n"],
     },
     {
       name: "Read repair and anti-entropy",

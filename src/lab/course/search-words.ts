@@ -5,36 +5,57 @@ export const plainWords = (text: string): string =>
   text
     .normalize("NFKD")
     .toLowerCase()
+    .replaceAll(/\p{M}|['’]s\b/gu, "")
+    .replaceAll(/ *\+ */g, "+")
     .replaceAll(/[^\p{L}\p{N}+]+/gu, " ")
     .trim();
 
-/** As many letters may be wrong as a typing mistake makes in a word of this length. */
-const mistakesMax = (word: string): number => (word.length < 4 ? 0 : word.length < 8 ? 1 : 2);
+/** Words that occur in a question about any topic. They break ties, and never make a result alone. */
+const fillers: ReadonlySet<string> = new Set(
+  `a about algorithm an and are as at be between by can chapter computing concept course define definition demo diagram
+  difference distributed do doe example exam explain explained explanation for from how i in intro introduction is it
+  lecture lesson me mean meaning mechanism method need note of on or paper please problem proof protocol result scenario
+  show simple simulation slide system that the their theorem this to tutorial understand use used using versus
+  visualization vs we what when which who why with work`.split(/\s+/),
+);
 
-const singular = (word: string): string => (word.length > 3 ? word.replace(/s$/, "") : word);
+export const isFiller = (word: string): boolean => fillers.has(word);
 
-/** How closely the words of a question must be those of a text. */
-export type Closeness = "same" | "words" | "misspelled";
+const numerals = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
-const isMeant = (asked: string, word: string, closeness: Closeness): boolean =>
-  singular(word) === singular(asked) ||
-  (asked.length > 3 && word.startsWith(asked)) ||
-  (closeness === "misspelled" && editDistance(asked, word) <= mistakesMax(asked));
-
-/** Whether a text, as a whole, was meant and misspelled. */
-export const isNearly = (asked: string, text: string): boolean => {
-  const [joined, whole] = [asked, text].map((one) => plainWords(one).replaceAll(" ", "")) as [string, string];
-  return editDistance(joined, whole) <= mistakesMax(joined);
+/** One spelling of a word: singular, American, and with a digit spelled out. */
+const spellingOf = (word: string): string => {
+  if (/^\d$/.test(word)) return numerals[Number(word)]!;
+  const american = word.replace(/(?<=.{3})is(?=e[sd]?$|a[bt]|ing$)/, "iz").replace(/(?<=.{3})our/, "or");
+  if (word.length < 4 || /(?:[isu]|paxo)s$/.test(word)) return american;
+  return american.replace(/ies$/, "y").replace(/(?<=ss|sh|tch)es$|s$/, "");
 };
 
-/** Whether a text has what was asked for. Spaces do not count where the whole is compared: `splitbrain`. */
-export const hasWords = (asked: string, text: string, closeness: Closeness): boolean => {
-  const [question, answer] = [plainWords(asked), plainWords(text)];
-  if (question === "") return false;
-  const [joined, whole] = [question.replaceAll(" ", ""), answer.replaceAll(" ", "")];
-  if (singular(joined) === singular(whole)) return true;
-  if (closeness === "same") return false;
-  if (closeness === "misspelled" && isNearly(asked, text)) return true;
-  const words = answer.split(" ");
-  return question.split(" ").every((one) => words.some((word) => isMeant(one, word, closeness)));
+/** The words of a text, as the search compares them. */
+export const wordsOf = (text: string): readonly string[] =>
+  plainWords(text)
+    .split(" ")
+    .filter((word) => word !== "")
+    .map(spellingOf);
+
+/** What `detector` and `detection` have in common. */
+export const stemOf = (word: string): string =>
+  word.replace(/(?<=.{4})(?:ability|able|ation|ated?|enc[ey]|ent|anc[ey]|ant|ion|ing|ity|ous|ed|or|ly|e|y)$/, "");
+
+const typosMax = (word: string): number => (word.length < 4 ? 0 : word.length < 8 ? 1 : 2);
+
+/** Whether two neighbouring letters changed places, which is one typo and two edits. */
+const isSwapped = (typed: string, word: string): boolean => {
+  const at = [...typed].findIndex((letter, place) => letter !== word[place]);
+  return at >= 0 && typed.slice(0, at) + typed[at + 1] + typed[at] + typed.slice(at + 2) === word;
+};
+
+/** The number of typos that turn a word into the typed one, or undefined if it is another word. */
+export const typosIn = (typed: string, word: string): number | undefined => {
+  if (Math.abs(typed.length - word.length) > typosMax(typed)) return undefined;
+  if (typed.length > 2 && isSwapped(typed, word)) return 1;
+  // A short word with another first letter is another word: `rust`, `trust`.
+  if (typed.length < 6 && typed[0] !== word[0]) return undefined;
+  const typos = editDistance(typed, word);
+  return typos <= typosMax(typed) ? typos : undefined;
 };

@@ -30,7 +30,7 @@ export const timeAndClocks: Chapter = {
         "clocks/berkeley",
         "clocks/leap-second",
       ],
-      keywords: ["ntp", "cristian", "clock skew", "clock drift", "leap second", "smear"],
+      keywords: ["ntp", "cristian", "clock skew", "clock drift", "leap second", "smear", "network time protocol"],
     },
     {
       name: "Happens-before and causality",
@@ -45,7 +45,7 @@ export const timeAndClocks: Chapter = {
       scenarios: ["clocks/lamport", "clocks/ticking"],
       command: "run clocks/lamport --set converse=true",
       violates: "LC1-converse",
-      keywords: ["logical clock", "lamport timestamps"],
+      keywords: ["logical clock", "lamport timestamps", "logical time"],
     },
     {
       name: "Vector clocks",
@@ -53,7 +53,7 @@ export const timeAndClocks: Chapter = {
       scenarios: ["clocks/vector", "clocks/moon"],
       command: "run clocks/vector --bug receive-without-increment",
       violates: "VC1",
-      keywords: ["logical clock", "version vector", "moon is made of cheese"],
+      keywords: ["logical clock", "version vector", "moon is made of cheese", "vector timestamps"],
     },
     {
       name: "Hybrid clocks and TrueTime",

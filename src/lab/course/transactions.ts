@@ -48,6 +48,7 @@ export const transactions: Chapter = {
         "concurrency control",
         "deadlock",
         "wait-die",
+        "acid",
       ],
     },
     {

@@ -1,8 +1,9 @@
 import { bugsOf, type ChangedRule, type KnownBug } from "../../lab/catalog/bugs.ts";
 import { describeStep, modelsAround } from "../../lab/catalog/claimed-models.ts";
-import { shownBy } from "../../lab/course/find-in-course.ts";
-import { type Concept, course } from "../../lab/course/index.ts";
-import { findScenario, scenarios } from "../../lab/index.ts";
+import { scenariosByChapter } from "../../lab/course/chapters.ts";
+import { findInCourse } from "../../lab/course/find-in-course.ts";
+import type { Concept } from "../../lab/course/index.ts";
+import { findScenario } from "../../lab/index.ts";
 import type { SystemModel } from "../../model/index.ts";
 import {
   type AnyScenario,
@@ -21,8 +22,6 @@ export { findScenario };
 export interface ListedScenario {
   readonly id: string;
   readonly title: string;
-  /** Concepts of the course that it shows, for the search. */
-  readonly concepts: readonly string[];
 }
 
 /** A chapter of the course with its scenarios. */
@@ -31,11 +30,18 @@ export interface ListedChapter {
   readonly scenarios: readonly ListedScenario[];
 }
 
+/** What a search of the lab found. In each list, the best match comes first. */
+export interface SearchResults {
+  readonly scenarios: readonly ListedScenario[];
+  /** Concepts that have a command, but no scenario. */
+  readonly concepts: readonly Concept[];
+  readonly unknownWords: readonly string[];
+}
+
 /** A row of the table of protocols and system models. */
 export interface ModelRow {
   readonly id: string;
   readonly title: string;
-  readonly chapter: string;
   readonly columns: readonly ModelColumn[];
 }
 
@@ -63,25 +69,16 @@ export interface ScenarioCard {
 
 const known = (scenario: AnyScenario): Scenario => scenario as unknown as Scenario;
 
-const isShown = ({ id }: Scenario, concept: Concept): boolean => shownBy(concept).includes(id);
+const listed = ({ id, title }: Scenario): ListedScenario => ({ id, title });
 
-/** The lab in the order of the course. Each scenario is listed once, where it is taught first. */
-export const catalogue = (): readonly ListedChapter[] => {
-  const left = new Set(scenarios.map(known));
-  const chapters = course.map(({ title, concepts }) => {
-    const taught = concepts.flatMap((concept) => [...left].filter((scenario) => isShown(scenario, concept)));
-    const own = [...new Set(taught)];
-    for (const scenario of own) left.delete(scenario);
-    const namesOf = (scenario: Scenario): readonly string[] =>
-      concepts
-        .filter((concept) => isShown(scenario, concept))
-        .flatMap(({ name, keywords = [] }) => [name, ...keywords]);
-    return { title, scenarios: own.map((one) => ({ id: one.id, title: one.title, concepts: namesOf(one) })) };
-  });
-  const others = [...left].map(({ id, title }) => ({ id, title, concepts: [] }));
-  return [...chapters, { title: "More scenarios", scenarios: others }].filter(
-    (chapter) => chapter.scenarios.length > 0,
-  );
+/** The lab in the order of the course. */
+export const catalogue = (): readonly ListedChapter[] =>
+  scenariosByChapter().map(({ title, scenarios }) => ({ title, scenarios: scenarios.map(listed) }));
+
+/** Searches the lab, as `quorate lab WORDS` does. */
+export const searchLab = (query: string): SearchResults => {
+  const found = findInCourse(query);
+  return { ...found, scenarios: found.scenarios.map(known).map(listed) };
 };
 
 const breaksOf = (scenario: Scenario): readonly Break[] => {
@@ -106,16 +103,12 @@ const breaksOf = (scenario: Scenario): readonly Break[] => {
 
 /** The system models in which each scenario is searched for the table. */
 export const modelRows = (): readonly ModelRow[] =>
-  catalogue().flatMap((chapter) =>
-    chapter.scenarios.map(({ id, title }) => {
-      const scenario = known(findScenario(id)!);
-      const columns = modelsAround(scenario, false).map((model) => ({
-        model,
-        name: describeStep(model, scenario.model),
-      }));
-      return { id, title, chapter: chapter.title, columns };
-    }),
-  );
+  scenariosByChapter()
+    .flatMap(({ scenarios }) => scenarios)
+    .map((scenario) => ({
+      ...listed(scenario),
+      columns: modelsAround(scenario, false).map((model) => ({ model, name: describeStep(model, scenario.model) })),
+    }));
 
 /** A known bug by its id or name. */
 export const bugOf = (scenario: AnyScenario, wanted: string): KnownBug => {

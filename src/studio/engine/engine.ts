@@ -76,6 +76,7 @@ export class Engine {
     minimize: async ({ request }) => minimized(await this.#prepare(request), request, this.#timeout(searchMsMax)),
     compare: () => nearestPassing((request) => this.#prepare(request), this.#present.run, this.#timeout(searchMsMax)),
     list: async () => (await lab()).catalogue(),
+    search: async ({ query }) => (await lab()).searchLab(query),
     models: async () => (await lab()).modelRows(),
     cell: async ({ id, model }) =>
       (await import("./model-cell.ts")).cellFor(

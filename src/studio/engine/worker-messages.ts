@@ -1,7 +1,7 @@
 import type { Edit, EventId, SystemModel } from "../../model/index.ts";
 import type { MessageFate } from "../../simulate/index.ts";
 import type { ExportFormat } from "../../trace/index.ts";
-import type { ListedChapter, ModelRow, ScenarioCard } from "./catalogue.ts";
+import type { ListedChapter, ModelRow, ScenarioCard, SearchResults } from "./catalogue.ts";
 import type { EventDetails, Relation } from "./event-details.ts";
 import type { Search } from "./find-violation.ts";
 import type { StepFate } from "./manual-steps.ts";
@@ -55,6 +55,7 @@ export interface Questions {
   readonly compare: Exchange<object, NearestPassing | null>;
   /** The scenarios of the lab, in the order of a course. */
   readonly list: Exchange<object, readonly ListedChapter[]>;
+  readonly search: Exchange<{ readonly query: string }, SearchResults>;
   /** Rows of the table of protocols and system models. */
   readonly models: Exchange<object, readonly ModelRow[]>;
   readonly cell: Exchange<{ readonly id: string; readonly model: SystemModel }, ModelCell>;

@@ -1,8 +1,9 @@
-import { useSignal } from "@preact/signals";
+import { signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import type { ListedChapter, ListedScenario } from "../engine/catalogue.ts";
+import type { ListedChapter, ListedScenario, SearchResults } from "../engine/catalogue.ts";
 import { Messages, Panel, type StoreProps } from "./controls.tsx";
+import { SearchField, useSearch } from "./lab-search.tsx";
 
 /** A link to a scenario. Most titles are a name, a colon, and what the protocol does. */
 export const ScenarioLink = ({ id, title }: Pick<ListedScenario, "id" | "title">): JSX.Element => {
@@ -14,42 +15,50 @@ export const ScenarioLink = ({ id, title }: Pick<ListedScenario, "id" | "title">
   );
 };
 
-/** Whether some texts have all words of a query. */
-export const hasWords = (texts: readonly string[], query: string): boolean =>
-  query
-    .toLowerCase()
-    .split(/\s+/)
-    .every((word) => texts.some((text) => text.toLowerCase().includes(word)));
+const Chapter = ({ title, scenarios }: ListedChapter): JSX.Element | null =>
+  scenarios.length === 0 ? null : (
+    <Panel label={title}>
+      <ul class="chapter">
+        {scenarios.map((one) => (
+          <li key={one.id}>
+            <ScenarioLink {...one} />
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  );
 
-/** The field that narrows a list of scenarios. */
-export const Filter = ({ query }: { readonly query: { value: string } }): JSX.Element => (
-  <input
-    type="search"
-    class="filter"
-    aria-label="Find a protocol or a concept"
-    placeholder="Find a protocol or a concept"
-    value={query.value}
-    onInput={(event) => {
-      query.value = event.currentTarget.value;
-    }}
-  />
+const Results = ({ scenarios, concepts }: SearchResults): JSX.Element => (
+  <>
+    <Chapter title="Scenarios" scenarios={scenarios} />
+    {concepts.length > 0 && (
+      <Panel label="On the command line">
+        <ul class="chapter">
+          {concepts.map(({ name, text, command }) => (
+            <li key={name} class="scenario">
+              <b>{name}</b> <small>{text}</small>
+              {command === undefined ? "Not in the lab yet." : <code>npx quorate {command}</code>}
+            </li>
+          ))}
+        </ul>
+      </Panel>
+    )}
+  </>
 );
+
+/** It outlives the page, so that the search is still there when the user returns from a result. */
+const query = signal("");
 
 /** All scenarios, by topic. */
 export const LabPage = ({ store }: StoreProps): JSX.Element => {
   const chapters = useSignal<readonly ListedChapter[]>([]);
-  const query = useSignal("");
+  const results = useSearch(store, query).value;
   useEffect(() => {
     void store.attempt(async () => {
       chapters.value = await store.simulator.ask("list", {});
     }, "Loading the lab");
   }, [store, chapters]);
-  const found = chapters.value
-    .map(({ title, scenarios }) => ({
-      title,
-      scenarios: scenarios.filter((one) => hasWords([title, one.id, one.title, ...one.concepts], query.value)),
-    }))
-    .filter(({ scenarios }) => scenarios.length > 0);
+  const count = results === null ? 0 : results.scenarios.length + results.concepts.length;
   return (
     <main>
       <header>
@@ -59,20 +68,10 @@ export const LabPage = ({ store }: StoreProps): JSX.Element => {
           <code>npx quorate studio FILE.ts</code>.
         </p>
       </header>
-      <Filter query={query} />
+      <SearchField query={query} results={results} count={count} />
       <Messages store={store} />
-      {chapters.value.length > 0 && found.length === 0 && <p>No scenario has all these words.</p>}
-      {found.map(({ title, scenarios }) => (
-        <Panel key={title} label={title}>
-          <ul class="chapter">
-            {scenarios.map((one) => (
-              <li key={one.id}>
-                <ScenarioLink {...one} />
-              </li>
-            ))}
-          </ul>
-        </Panel>
-      ))}
+      {results !== null && <Results {...results} />}
+      {results === null && chapters.value.map((one) => <Chapter key={one.title} {...one} />)}
     </main>
   );
 };

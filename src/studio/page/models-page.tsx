@@ -1,10 +1,11 @@
-import { useSignal } from "@preact/signals";
+import { signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { ModelRow } from "../engine/catalogue.ts";
 import type { ModelCell, ModelColumn } from "../engine/model-cell.ts";
 import { counted, Messages, marks, type StoreProps } from "./controls.tsx";
-import { Filter, hasWords, ScenarioLink } from "./lab-page.tsx";
+import { ScenarioLink } from "./lab-page.tsx";
+import { SearchField, useSearch } from "./lab-search.tsx";
 
 const dials = ["network", "nodes", "timing"] as const;
 
@@ -73,10 +74,14 @@ const Cell = ({
 
 const headings = ["Claimed model", "Weaker network", "Weaker nodes", "Weaker timing"];
 
+/** It outlives the page, so that the search is still there when the user returns from a counterexample. */
+const query = signal("");
+
 /** Which protocol holds in which system model: each in its claimed model, and one step weaker in each dimension. */
 export const ModelsPage = ({ store }: StoreProps): JSX.Element => {
   const rows = useSignal<readonly ModelRow[]>([]);
-  const query = useSignal("");
+  const results = useSearch(store, query).value;
+  const shown = results?.scenarios.flatMap(({ id }) => rows.value.filter((row) => row.id === id)) ?? rows.value;
   useEffect(() => {
     void store.attempt(async () => {
       rows.value = await store.simulator.ask("models", {});
@@ -91,7 +96,7 @@ export const ModelsPage = ({ store }: StoreProps): JSX.Element => {
           Click a ✘ to see its counterexample. A ✔ is not a proof: <code>npx quorate matrix</code> searches longer.
         </p>
       </header>
-      <Filter query={query} />
+      <SearchField query={query} results={results} count={shown.length} />
       <Messages store={store} />
       <table class="card models">
         <thead>
@@ -104,24 +109,22 @@ export const ModelsPage = ({ store }: StoreProps): JSX.Element => {
           </tr>
         </thead>
         <tbody>
-          {rows.value
-            .filter(({ id, title, chapter }) => hasWords([id, title, chapter], query.value))
-            .map(({ id, title, columns }) => (
-              <tr key={id}>
-                <th scope="row">
-                  <ScenarioLink id={id} title={title} />
-                </th>
-                {headings.map((text, at) => (
-                  <td key={text}>
-                    {columns
-                      .filter((one) => columnOf(one) === at)
-                      .map((one) => (
-                        <Cell key={one.name} store={store} id={id} column={one} />
-                      ))}
-                  </td>
-                ))}
-              </tr>
-            ))}
+          {shown.map(({ id, title, columns }) => (
+            <tr key={id}>
+              <th scope="row">
+                <ScenarioLink id={id} title={title} />
+              </th>
+              {headings.map((text, at) => (
+                <td key={text}>
+                  {columns
+                    .filter((one) => columnOf(one) === at)
+                    .map((one) => (
+                      <Cell key={one.name} store={store} id={id} column={one} />
+                    ))}
+                </td>
+              ))}
+            </tr>
+          ))}
         </tbody>
       </table>
     </main>

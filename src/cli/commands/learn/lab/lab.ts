@@ -48,7 +48,7 @@ const noSettings: Settings = {};
 const showAll = (json: boolean): void => {
   const { paint, width } = terminalOf();
   if (json) printJson({ scenarios: describeAll(scenarios).map(scenarioJson) });
-  else print(courseText(scenarios, paint, width));
+  else print(courseText(paint, width));
 };
 
 const showOne = async (reference: ScenarioReference, { json, stepSeconds }: LabFlags): Promise<void> => {
@@ -61,7 +61,8 @@ const showOne = async (reference: ScenarioReference, { json, stepSeconds }: LabF
 /** Shows the scenario that the words name, or lists the candidates. */
 const showMeant = async (words: string, flags: LabFlags): Promise<void> => {
   const { paint, width } = terminalOf();
-  const { scenarios: found, concepts } = findInCourse(words);
+  const results = findInCourse(words);
+  const { scenarios: found, concepts, unknownWords } = results;
   const [first] = found as unknown as readonly Scenario[];
   if (first === undefined && concepts.every(({ command }) => command === undefined)) {
     const [missing] = concepts;
@@ -69,10 +70,10 @@ const showMeant = async (words: string, flags: LabFlags): Promise<void> => {
       missing === undefined ? `there is no scenario about ${quoteBack(words)}` : `${missing.name}: not in the lab yet`;
     throw usage(`${cause}. \`quorate lab\` lists all ${scenarios.length} scenarios.`);
   }
-  if (first !== undefined && found.length === 1 && concepts.length === 0)
+  if (first !== undefined && found.length === 1 && concepts.length + unknownWords.length === 0)
     return showOne({ kind: "id", id: first.id }, flags);
   if (flags.json === true) printJson({ scenarios: describeAll(found).map(scenarioJson) });
-  else print(foundText(found, concepts, paint, width));
+  else print(foundText(results, paint, width));
 };
 
 export const lab = async (text: string | undefined, flags: LabFlags): Promise<number> => {

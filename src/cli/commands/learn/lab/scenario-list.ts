@@ -1,4 +1,7 @@
-import { type Concept, course } from "../../../../lab/course/index.ts";
+import { scenariosByChapter } from "../../../../lab/course/chapters.ts";
+import type { Found } from "../../../../lab/course/find-in-course.ts";
+import type { Concept } from "../../../../lab/course/index.ts";
+import { quoteBack } from "../../../../model/text/nearest.ts";
 import { type Paint, wrapText } from "../../../../search/text/terminal-text.ts";
 import type { AnyScenario, Scenario } from "../../../../simulate/index.ts";
 import { commandText } from "./scenario-text.ts";
@@ -13,22 +16,10 @@ Run one: npx quorate run ID
 Exercises on Raft: npx quorate lab raft/course, npx quorate play`;
 
 /** All scenarios, by the chapters of the course. */
-export const courseText = (all: readonly AnyScenario[], paint: Paint, width: number): string => {
-  const left = new Map(plain(all).map((scenario) => [scenario.id, scenario]));
-  const take = (ids: readonly string[]): readonly Scenario[] =>
-    ids.flatMap((id) => {
-      const scenario = left.get(id);
-      left.delete(id);
-      return scenario ?? [];
-    });
-  const chapters = course.map(({ title, concepts }) => ({
-    title,
-    scenarios: take(concepts.flatMap((concept) => concept.scenarios ?? [])),
-  }));
-  const groups = [...chapters, { title: "Variants", scenarios: [...left.values()] }];
-  const texts = groups
-    .filter(({ scenarios }) => scenarios.length > 0)
-    .map(({ title, scenarios }) => `${paint(title, "bold")}\n${entriesText(scenarios, paint, width)}`);
+export const courseText = (paint: Paint, width: number): string => {
+  const texts = scenariosByChapter().map(
+    ({ title, scenarios }) => `${paint(title, "bold")}\n${entriesText(scenarios, paint, width)}`,
+  );
   return `${texts.join("\n\n")}\n\n${paint(foot, "dim")}\n`;
 };
 
@@ -37,17 +28,14 @@ const conceptText = ({ name, text, command }: Concept, paint: Paint, width: numb
   return `${wrapText(`${name}: ${text}`, width, "  ")}\n${shown}`;
 };
 
-/** What a few words may mean. */
-export const foundText = (
-  scenarios: readonly AnyScenario[],
-  concepts: readonly Concept[],
-  paint: Paint,
-  width: number,
-): string => {
-  const texts = [
-    ...(scenarios.length === 0 ? [] : [entriesText(plain(scenarios), paint, width)]),
-    ...concepts.map((concept) => conceptText(concept, paint, width)),
+/** The results of a search, with the best ones first. */
+export const foundText = ({ scenarios, concepts, unknownWords }: Found, paint: Paint, width: number): string => {
+  const section = (title: string, text: string): string => (text === "" ? "" : `${paint(title, "bold")}\n${text}`);
+  const parts = [
+    unknownWords.length === 0 ? "" : wrapText(`Nothing mentions ${unknownWords.map(quoteBack).join(", ")}.`, width),
+    section("Scenarios", entriesText(plain(scenarios), paint, width)),
+    section("Other commands", concepts.map((concept) => conceptText(concept, paint, width)).join("\n")),
+    scenarios.length === 0 ? "" : paint("Describe one: npx quorate lab ID", "dim"),
   ];
-  const more = scenarios.length === 0 ? "" : `\n${paint("Describe one: npx quorate lab ID", "dim")}\n`;
-  return `${texts.join("\n")}\n${more}`;
+  return parts.filter((part) => part !== "").join("\n\n");
 };

@@ -1,0 +1,108 @@
+import { describe, expect, it } from "vitest";
+import type { Scenario } from "../../simulate/index.ts";
+import { scenarios } from "../index.ts";
+import { findInCourse } from "./find-in-course.ts";
+
+const all = scenarios as unknown as readonly Scenario[];
+const found = (query: string): readonly string[] =>
+  (findInCourse(query).scenarios as unknown as readonly Scenario[]).map(({ id }) => id);
+
+describe("the search of the course", () => {
+  it.each([
+    ["two generals problem", "generals/two"],
+    ["Two-Generals", "generals/two"],
+    ["twogenerals", "generals/two"],
+    ["two genrals", "generals/two"],
+    ["2 generals", "generals/two"],
+    ["two army problem", "generals/two"],
+    ["why can't two generals agree?", "generals/two"],
+    ["Byzantine generals problem", "byzantine/oral-messages"],
+    ["bizantine generals", "byzantine/oral-messages"],
+    ["byzantine fault tolerance", "byzantine/pbft"],
+    ["BFT", "byzantine/pbft"],
+    ["Paxos protocol", "consensus/paxos"],
+    ["paxso", "consensus/paxos"],
+    ["pax", "consensus/paxos"],
+    ["single decree paxos", "consensus/paxos"],
+    ["multipaxos", "consensus/multi-paxos"],
+    ["FLP result", "consensus/flp"],
+    ["impossibility of consensus", "consensus/flp"],
+    ["leader election", "detectors/leader-election"],
+    ["leader el", "detectors/leader-election"],
+    ["how does raft elect a leader", "consensus/raft-figure-2"],
+    ["raft log", "consensus/raft"],
+    ["rfat", "consensus/raft"],
+    ["what is a vector clock", "clocks/vector"],
+    ["Lamport’s timestamps", "clocks/lamport"],
+    ["lamports logical clocks", "clocks/lamport"],
+    ["happened-before relation", "clocks/happens-before"],
+    ["clock synchronisation", "clocks/ntp"],
+    ["network time protocol", "clocks/ntp"],
+    ["leap seconds", "clocks/leap-second"],
+    ["monotonic clock", "clocks/stopwatch"],
+    ["failure detection", "detectors/perfect"],
+    ["2PC", "commit/two-phase"],
+    ["2 phase commit", "commit/two-phase"],
+    ["three phase commit protocol", "commit/three-phase"],
+    ["linearisability", "registers/abd-one-writer"],
+    ["linearizabilty", "registers/abd-one-writer"],
+    ["CAP theorem", "replication/cap"],
+    ["R + W > N", "registers/quorums"],
+    ["total order multicast", "broadcast/total-order-sequencer"],
+    ["at least once delivery", "rpc/at-least-once"],
+    ["idempotency", "rpc/idempotent-retry"],
+    ["Chandy–Lamport snapshot algorithm", "snapshots/chandy-lamport"],
+    ["hot stuff", "byzantine/hotstuff"],
+    ["Ω", "detectors/eventual-leader"],
+    ["tcp", "links/session"],
+    ["consensus/paxs", "consensus/paxos"],
+  ])("for %j ranks %s first", (query, id) => {
+    expect(found(query)[0]).toBe(id);
+  });
+
+  it.each([
+    ["two generals problem", ["generals/two"]],
+    ["2PC", ["commit/two-phase", "commit/cooperative-termination"]],
+    ["vector clocks", ["clocks/vector", "clocks/moon"]],
+    ["leader election", ["detectors/leader-election", "detectors/eventual-leader", "consensus/raft-figure-2"]],
+    ["split-brain", ["clocks/lease", "detectors/leader-election", "mutex/fencing", "consensus/raft-lease"]],
+  ])("for %j lists nothing about other topics", (query, expected) => {
+    expect(found(query)).toEqual(expected);
+  });
+
+  it("finds both topics of a comparison", () => {
+    expect(found("difference between Lamport and vector clocks").slice(0, 2).toSorted()).toEqual([
+      "clocks/lamport",
+      "clocks/vector",
+    ]);
+  });
+
+  it("finds every scenario by its id, and by its title", () => {
+    expect(all.filter(({ id }) => found(id).join() !== id).map(({ id }) => id)).toEqual([]);
+    const taught = all.filter(({ id }) => !id.endsWith("-of-four"));
+    expect(taught.filter(({ id, title }) => !found(title).slice(0, 3).includes(id)).map(({ id }) => id)).toEqual([]);
+  });
+
+  it("lists the scenarios of a folder, in the order of the course", () => {
+    const clocks = all.map(({ id }) => id).filter((id) => id.startsWith("clocks/"));
+    expect(found("clocks/").toSorted()).toEqual(clocks.toSorted());
+    expect(found("clocks/")[0]).toBe("clocks/stopwatch");
+    expect(found("Clocks")).toEqual(expect.arrayContaining(clocks));
+    expect(found("raft/course")).toContain("raft/course/figure-8");
+  });
+
+  it("finds a concept that has no scenario", () => {
+    expect(findInCourse("hash ring")).toMatchObject({ scenarios: [], concepts: [{ name: "Consistent hashing" }] });
+  });
+
+  it("names the words that it ignored", () => {
+    expect(findInCourse("the sloppy quorums protocol").unknownWords).toEqual(["sloppy"]);
+  });
+
+  it.each(["xyzzy", "Zab protocol", "what is MapReduce", "banana bread recipe", "", "  ", "-", "x".repeat(10_000)])(
+    "finds nothing for query %#",
+    (query) => {
+      expect(findInCourse(query)).toMatchObject({ scenarios: [], concepts: [] });
+    },
+  );
+});

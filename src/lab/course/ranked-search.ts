@@ -1,0 +1,108 @@
+import { type Term, termsOf, type Vocabulary, vocabularyOf } from "./search-terms.ts";
+import { isFiller, wordsOf } from "./search-words.ts";
+
+/** A text about an item, and how well it identifies the item: 1 for its name, less for a description. */
+export type WeightedText = readonly [text: string, weight: number];
+
+/** Something that a search can find. */
+export interface SearchEntry<Item> {
+  readonly item: Item;
+  readonly texts: readonly WeightedText[];
+}
+
+/** The result of a search. */
+export interface Ranking<Item> {
+  /** The best match comes first. Equal matches keep the order of the entries. */
+  readonly items: readonly Item[];
+  /** Words of the query that no entry has. */
+  readonly unknownWords: readonly string[];
+}
+
+interface Field {
+  readonly words: readonly string[];
+  readonly weight: number;
+}
+
+/** A term, and how much it says about the topic: a rare word says more than a common one. */
+interface WeightedTerm extends Term {
+  readonly weight: number;
+}
+
+const fillerWeight = 0.1;
+/** Further fields with a word add this share of their weight, so that they decide between entries of the same name. */
+const repeatShare = 0.1;
+/** A match is listed if it has this share of the best score. */
+const shareOfBestMin = 0.55;
+/** Below this score, only a stray word of a description matches. */
+const scoreMin = 0.2;
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
+
+const likenessIn = ({ words }: Field, { meanings }: Term): number =>
+  words.reduce((best, word) => Math.max(best, meanings.get(word) ?? 0), 0);
+
+/** The weighted share of the query that is matched. */
+const shareOf = (terms: readonly WeightedTerm[], match: (term: Term) => number): number =>
+  sum(terms.map((term) => term.weight * match(term))) / sum(terms.map(({ weight }) => weight));
+
+/** How nearly the query is this field: it has all of the field's words, and no others. */
+const sameness = (field: Field, terms: readonly WeightedTerm[]): number => {
+  const sizeOf = (word: string): number => (isFiller(word) ? fillerWeight : 1);
+  const asked = field.words.filter((word) => terms.some(({ meanings }) => meanings.has(word)));
+  if (asked.length === 0) return 0;
+  return (sum(asked.map(sizeOf)) / sum(field.words.map(sizeOf))) * shareOf(terms, (term) => likenessIn(field, term));
+};
+
+const bestAndRepeats = (values: readonly number[]): number => {
+  const [best = 0, next = 0, third = 0] = values.toSorted((a, b) => b - a);
+  return best + repeatShare * (next + third);
+};
+
+const scoreOf = (fields: readonly Field[], terms: readonly WeightedTerm[]): number => {
+  const covered = shareOf(terms, (term) =>
+    bestAndRepeats(fields.map((field) => field.weight * likenessIn(field, term))),
+  );
+  return covered === 0 ? 0 : covered + bestAndRepeats(fields.map((field) => field.weight * sameness(field, terms)));
+};
+
+/** A search that ranks its results, and forgives extra words, typos and other forms of a word. */
+export class RankedSearch<Item> {
+  readonly #entries: readonly { readonly item: Item; readonly fields: readonly Field[] }[];
+  readonly #vocabulary: Vocabulary;
+
+  constructor(entries: readonly SearchEntry<Item>[]) {
+    this.#entries = entries.map(({ item, texts }) => ({
+      item,
+      fields: texts.map(([text, weight]) => ({ words: wordsOf(text), weight })),
+    }));
+    this.#vocabulary = vocabularyOf(this.#entries.flatMap(({ fields }) => fields.map(({ words }) => words)));
+  }
+
+  find(query: string): Ranking<Item> {
+    const all = termsOf(query, this.#vocabulary);
+    const topical = all.filter((term) => !term.isFiller);
+    const unknownWords = topical.filter(({ meanings }) => meanings.size === 0).map(({ typed }) => typed);
+    const terms = all.filter(({ meanings }) => meanings.size > 0).map((term) => this.#weighted(term));
+    const isAbout = (fields: readonly Field[]): boolean =>
+      (topical.length > 0 ? topical : all).some((term) => fields.some((field) => likenessIn(field, term) > 0));
+    const scored = this.#entries
+      .filter(({ fields }) => isAbout(fields))
+      .map(({ item, fields }) => ({ item, score: scoreOf(fields, terms) }))
+      .toSorted((a, b) => b.score - a.score);
+    // The more of a query is unknown, the likelier it is about something else.
+    const knownShare = 1 - unknownWords.length / Math.max(1, topical.length);
+    const needed = Math.max(scoreMin / knownShare, shareOfBestMin * (scored[0]?.score ?? 0));
+    return { items: scored.filter(({ score }) => score >= needed).map(({ item }) => item), unknownWords };
+  }
+
+  /** Inverse document frequency, scaled by the best field with the word: a word that names nothing counts little. */
+  #weighted(term: Term): WeightedTerm {
+    if (term.isFiller) return { ...term, weight: fillerWeight };
+    const matches = this.#entries
+      .map(({ fields }) => Math.max(...fields.map((field) => (likenessIn(field, term) > 0 ? field.weight : 0))))
+      .filter((weight) => weight > 0);
+    // A fourth root in place of the usual logarithm, whose last digits differ between engines.
+    const rarity = Math.sqrt(Math.sqrt(this.#entries.length / matches.length));
+    return { ...term, weight: Math.max(...matches) * rarity };
+  }
+}

@@ -1,0 +1,57 @@
+import { type ReadonlySignal, type Signal, useSignal, useSignalEffect } from "@preact/signals";
+import type { JSX } from "preact";
+import type { SearchResults } from "../engine/catalogue.ts";
+import { counted } from "./controls.tsx";
+import type { RunStore } from "./run-store.ts";
+
+/** The results of the query, or null while it is empty. Earlier results stay until the next ones arrive. */
+export const useSearch = (store: RunStore, query: ReadonlySignal<string>): ReadonlySignal<SearchResults | null> => {
+  const results = useSignal<SearchResults | null>(null);
+  useSignalEffect(() => {
+    let isCurrent = true;
+    if (query.value.trim() === "") results.value = null;
+    else
+      store.simulator.ask("search", { query: query.value }).then(
+        (found) => {
+          if (isCurrent) results.value = found;
+        },
+        ({ message }: Error) => {
+          if (isCurrent) store.error.value = message;
+        },
+      );
+    return () => {
+      isCurrent = false;
+    };
+  });
+  return results;
+};
+
+const summaryOf = (count: number, unknownWords: readonly string[]): string => {
+  if (count === 0) return "Nothing was found. Try another name of the topic, or clear the search to see everything.";
+  const ignored = unknownWords.map((word) => `“${word}”`).join(", ");
+  return `${counted(count, "result")}.${ignored === "" ? "" : ` Nothing mentions ${ignored}.`}`;
+};
+
+interface SearchFieldProps {
+  readonly query: Signal<string>;
+  readonly results: SearchResults | null;
+  /** How many of the results the page shows. */
+  readonly count: number;
+}
+
+/** The search field, and a line about its results that screen readers announce. */
+export const SearchField = ({ query, results, count }: SearchFieldProps): JSX.Element => (
+  <search>
+    <input
+      type="search"
+      class="filter"
+      aria-label="Find a protocol or a concept"
+      placeholder="Find a protocol or a concept"
+      value={query.value}
+      onInput={(event) => {
+        query.value = event.currentTarget.value;
+      }}
+    />{" "}
+    <small aria-live="polite">{results === null ? "" : summaryOf(count, results.unknownWords)}</small>
+  </search>
+);
