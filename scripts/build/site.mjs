@@ -1,50 +1,39 @@
-// Writes the studio as a folder for any web server: site/. It has the modules of dist/ that the page loads, minified.
+// Writes site/ with `quorate studio --out`, so that the clone tests what users of the package get.
 
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { execFileSync } from "node:child_process";
+import { readFileSync, rmSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { ImportType, init, parse } from "es-module-lexer";
-import { minifySync } from "rolldown/experimental";
 import { pageEntries, root } from "./entries.mjs";
 
-const dist = join(root, "dist");
 const site = join(root, "site");
 
 await init;
 
-/** The modules that entries load, and those that come later. */
-function modulesOf(entries, { lazy }) {
-  const found = new Set(entries.map((entry) => join(dist, `${entry}.js`)));
-  for (const path of found) {
-    const [imports] = parse(readFileSync(path, "utf8"));
-    for (const { n: specifier, t: type } of imports)
-      if (specifier !== undefined && (lazy || type === ImportType.Static)) found.add(join(dirname(path), specifier));
-  }
-  return [...found];
+/** Writes the site anew, and returns the paths of its files. */
+function written() {
+  rmSync(site, { recursive: true, force: true });
+  const args = [join(root, "dist", "cli", "main.js"), "studio", "--out", site, "--json"];
+  return JSON.parse(execFileSync(process.execPath, args, { encoding: "utf8" })).files;
 }
 
-const minified = (path) => {
-  const { code, errors } = minifySync(path, readFileSync(path, "utf8"), { module: true });
-  if (errors.length > 0) throw new Error(`${path} could not be minified: ${errors[0].message}`);
-  return code;
-};
-
-/** Bytes that a browser receives before the first frame. */
-export const firstFrameBytes = () =>
-  modulesOf(pageEntries, { lazy: false })
-    .map(minified)
-    .concat(["index.html", "studio.css"].map((name) => readFileSync(join(dist, "studio", name), "utf8")))
-    .map((text) => gzipSync(text).length)
-    .reduce((sum, bytes) => sum + bytes, 0);
+/** Writes the site, and counts the bytes that a browser receives before the first frame. */
+export function firstFrameBytes() {
+  const isFirst = (name) => /\.(html|css)$/.test(name) || pageEntries.some((entry) => name.endsWith(`/${entry}.js`));
+  const loaded = new Set(
+    written()
+      .filter(isFirst)
+      .map((name) => join(site, name)),
+  );
+  for (const path of loaded) {
+    const [imports] = path.endsWith(".js") ? parse(readFileSync(path, "utf8")) : [[]];
+    for (const { n: specifier, t: type } of imports)
+      if (type === ImportType.Static) loaded.add(join(dirname(path), specifier));
+  }
+  return [...loaded].reduce((sum, path) => sum + gzipSync(readFileSync(path)).length, 0);
+}
 
 export function writeSite() {
-  rmSync(site, { recursive: true, force: true });
-  for (const path of modulesOf(pageEntries, { lazy: true })) {
-    const to = join(site, relative(dist, path));
-    mkdirSync(dirname(to), { recursive: true });
-    writeFileSync(to, minified(path));
-  }
-  copyFileSync(join(dist, "studio", "index.html"), join(site, "index.html"));
-  copyFileSync(join(dist, "studio", "studio.css"), join(site, "studio", "studio.css"));
   console.log(`site/ has the studio: ${(firstFrameBytes() / 1_000).toFixed(0)} kB until the first frame, compressed`);
 }

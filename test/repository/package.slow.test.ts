@@ -165,6 +165,19 @@ describe("the packed package", () => {
     expect(run(process.execPath, [command, "lab", "project/mine.ts"], consumer)).toContain(ordinaryWords);
   });
 
+  it("writes the studio as a static site, with every module that its modules import", () => {
+    const command = join(consumer, "node_modules", "quorate", "bin", "quorate.mjs");
+    const printed = run(process.execPath, [command, "studio", "--out", "site", "--json"], consumer);
+    const { files } = JSON.parse(printed) as { readonly files: readonly string[] };
+    const imported = files.flatMap((name) =>
+      [...readFileSync(join(consumer, "site", name), "utf8").matchAll(/(?:import\(?|from)["`](\.[\w./-]+\.js)/g)].map(
+        ([, path]) => posix.join(posix.dirname(name), path!),
+      ),
+    );
+    expect(imported.length).toBeGreaterThan(0);
+    expect(files).toEqual(expect.arrayContaining(imported));
+  });
+
   it("compiles without Node's types, except for the entries that use sockets", () => {
     const withHost = ["./node", "./client", "./testing"];
     compileConsumer(

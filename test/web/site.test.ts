@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { scenarios } from "../../dist/entries/scenarios.js";
@@ -12,8 +13,11 @@ import { hashOf, idle, open, replayedHash } from "./browser.ts";
 const types: Record<string, string> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
 const missing: string[] = [];
 
-/** An ordinary web server with site/ in a subfolder. */
+const notes = '<link rel="icon" href="data:,"><iframe src="course/index.html#generals/two" width="500"></iframe>';
+
+/** An ordinary web server with site/ in a subfolder, and lecture notes that embed it. */
 const server = createServer(({ url = "" }, response) => {
+  if (url === "/notes.html") return void response.writeHead(200, { "Content-Type": "text/html" }).end(notes);
   readFile(url.startsWith("/course/") ? join("site", url.slice("/course/".length)) : "").then(
     (body) => response.writeHead(200, { "Content-Type": types[extname(url)]! }).end(body),
     () => {
@@ -46,6 +50,17 @@ it.each([
 it("the built site computes the same run as the command", async () => {
   const page = await open(urlOf("consensus/paxos"));
   expect(await hashOf(page)).toBe(await replayedHash(page));
+});
+
+it("the built site runs in a frame of another page", async () => {
+  const page = await open(new URL("/notes.html", urlOf("")).href);
+  await page.frameLocator("iframe").locator("canvas").waitFor();
+  expect(missing).toEqual([]);
+});
+
+it("the built site says that it needs a server if it is opened as a file", async () => {
+  const page = await open(pathToFileURL(join("site", "index.html")).href);
+  expect(await page.locator("body").textContent()).toContain("needs a web server");
 });
 
 it("the built site loads at most 250 kB gzipped, and no other scenario", async () => {

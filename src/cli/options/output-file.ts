@@ -1,6 +1,6 @@
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { missing, usage } from "../../runners/cli-error.ts";
+import { type CliError, missing, usage } from "../../runners/cli-error.ts";
 
 /** Refuses an output file that cannot be written, before a long search starts. */
 export const checkOutputFile = (path: string | undefined): void => {
@@ -18,6 +18,14 @@ const reasons: { readonly [code: string]: string } = {
   EPERM: "permission denied",
   EROFS: "the disk is read-only",
   ENAMETOOLONG: "its name is too long",
+  ENOTDIR: "a part of its path is not a directory",
+};
+
+/** The error for a write that the system refused. */
+export const writeFailure = (path: string, thrown: unknown, remedy: string): CliError => {
+  const { code = "", message } = thrown as NodeJS.ErrnoException;
+  if (code === "ENOSPC" || code === "EDQUOT") return missing(`${path} cannot be written: the disk is full.`);
+  return usage(`${path} cannot be written: ${reasons[code] ?? message}. ${remedy}`);
 };
 
 /**
@@ -29,10 +37,6 @@ export const writeOutputFile = (path: string, text: string): void => {
   try {
     writeFileSync(path, text);
   } catch (thrown) {
-    const { code = "", message } = thrown as NodeJS.ErrnoException;
-    if (code === "ENOSPC" || code === "EDQUOT") throw missing(`${path} cannot be written: the disk is full.`);
-    throw usage(
-      `${path} cannot be written: ${reasons[code] ?? message}. Choose a file in a directory that you may write to.`,
-    );
+    throw writeFailure(path, thrown, "Choose a file in a directory that you may write to.");
   }
 };

@@ -1,24 +1,32 @@
 import { closeSync, existsSync, openSync, readSync, statSync } from "node:fs";
+import { resolve } from "node:path";
 import { type Command, Option } from "commander";
+import { findInCourse } from "../../../../lab/course/find-in-course.ts";
 import { findScenario } from "../../../../lab/index.ts";
 import { traceFormat } from "../../../../model/index.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { usage } from "../../../../runners/cli-error.ts";
+import { codeVersion } from "../../../../runners/code-version.ts";
 import { isModulePath } from "../../../../runners/user-files/module-path.ts";
-import { parseReplay } from "../../../../simulate/index.ts";
-import type { Finish } from "../../../options/common-options.ts";
+import type { Settings } from "../../../../search/reference-models.ts";
+import { parseReplay, prepare, replayString } from "../../../../simulate/index.ts";
+import { type Finish, setOption } from "../../../options/common-options.ts";
 import { portOption } from "../../../options/option-values.ts";
 import { scenarioArgument } from "../../../options/scenario-argument.ts";
 import { stopSignals } from "../../../process/signals.ts";
 import { StopRequest } from "../../../process/stop-request.ts";
 import { print, printJson } from "../../../terminal/terminal.ts";
+import { siteFiles } from "./site-files.ts";
 import { compileScenarioFile } from "./studio-modules.ts";
 import { studioPort } from "./studio-port.ts";
 import { startStudio, type UserFiles } from "./studio-server.ts";
+import { writeSite } from "./write-site.ts";
 
 /** Options of `quorate studio`. */
 export interface StudioFlags {
   readonly port?: number;
+  readonly set?: Settings;
+  readonly out?: string;
   readonly json?: boolean;
 }
 
@@ -73,6 +81,25 @@ const traceStart = (path: string): Start => {
   return { hash: "trace", trace: path };
 };
 
+/** The first random run of a scenario with other parameters, as a link. */
+const startWith = (id: string | undefined, file: string | undefined, set: Settings): Start => {
+  const scenario = id === undefined || file !== undefined ? undefined : findScenario(id);
+  if (id === undefined || scenario === undefined)
+    throw usage(
+      "--set needs the id of a scenario of the lab, as in `quorate studio consensus/paxos --set n=5`. For a file or a replay string, change the parameters in the page.",
+    );
+  const { model, parameters: values, dials } = prepare(scenario, set);
+  const all: { readonly [name: string]: unknown } = { ...dials, ...values };
+  const parameters = Object.fromEntries(Object.keys(set).map((name) => [name, all[name] as number | string | boolean]));
+  const source = { kind: "seed", seed: 1, edits: [] } as const;
+  return { hash: replayString({ scenario: id, code: codeVersion(), model, parameters, source }) };
+};
+
+const suggestionsMax = 3;
+
+const didYouMean = (ids: readonly string[]): string =>
+  ids.length === 0 ? "" : ` Did you mean ${ids.slice(0, suggestionsMax).join(" or ")}?`;
+
 const startOf = async (text: string | undefined, file: string | undefined): Promise<Start> => {
   if (text === undefined) return { hash: "" };
   if (text.startsWith("q1:")) return replayStart(text.trim(), file);
@@ -82,17 +109,28 @@ const startOf = async (text: string | undefined, file: string | undefined): Prom
   const reference = scenarioArgument(text);
   if (reference.kind === "file" && isModulePath(reference.path)) return fileStart(text, "file");
   if (existsSync(text)) return traceStart(text);
+  const meant = reference.kind === "file" || text.includes(".") ? [] : findInCourse(text).scenarios.map(({ id }) => id);
   throw usage(
-    `${quoteBack(text)} is not a scenario of the lab, a replay string or a file: \`quorate lab\` lists the scenarios.`,
+    `${quoteBack(text)} is not a scenario of the lab, a replay string or a file.${didYouMean(meant)} \`quorate lab\` lists the scenarios.`,
   );
 };
 
-export const studio = async (
-  text: string | undefined,
-  file: string | undefined,
-  { port, json }: StudioFlags,
-): Promise<number> => {
-  const { hash, ...files } = await startOf(text, file);
+/** Writes the static site. It opens every page by its address, so it takes nothing that selects one. */
+const writeStudio = async (text: string | undefined, out: string, { port, set, json }: StudioFlags): Promise<void> => {
+  if (port !== undefined) throw usage("--out writes files and starts no server: leave out --port.");
+  if (text !== undefined || set !== undefined)
+    throw usage(
+      `--out writes the whole studio: leave out ${text === undefined ? "--set" : quoteBack(text)}. A link selects a page of it, such as index.html#consensus/paxos.`,
+    );
+  const files = await siteFiles();
+  writeSite(out, files);
+  const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0);
+  if (json === true) return printJson({ directory: resolve(out), files: [...files.keys()], bytes });
+  print(`Wrote the studio to ${out}: ${files.size} files, ${(bytes / 1e6).toFixed(1)} MB.`);
+  print("Copy that directory to any web server, and open its address.");
+};
+
+const serveStudio = async ({ hash, ...files }: Start, { port, json }: StudioFlags): Promise<void> => {
   const { url, server } = await startStudio(port ?? studioPort, files).catch((thrown: NodeJS.ErrnoException) => {
     if (thrown.code === "EADDRINUSE" && port === undefined) return startStudio(0, files);
     if (thrown.code === "EADDRINUSE") throw usage(`port ${port} is in use: name another one with --port.`);
@@ -105,6 +143,16 @@ export const studio = async (
   await stop.received;
   server.closeAllConnections();
   server.close();
+};
+
+export const studio = async (
+  text: string | undefined,
+  file: string | undefined,
+  flags: StudioFlags,
+): Promise<number> => {
+  const { out, set } = flags;
+  if (out !== undefined) await writeStudio(text, out, flags);
+  else await serveStudio(set === undefined ? await startOf(text, file) : startWith(text, file, set), flags);
   return 0;
 };
 
@@ -123,6 +171,8 @@ export const declareStudio = (command: Command, finish: Finish): void => {
         portOption,
       ),
     )
+    .addOption(setOption())
+    .option("--out <DIR>", "write the studio as a static site, instead of serving it")
     .option("--json", "print JSON")
     .action(async (text, file, flags) => finish(await studio(text, file, flags)));
 };

@@ -1,0 +1,60 @@
+// The studio as files for any web server: the modules of the build that the page loads, minified.
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync } from "node:fs";
+import { posix } from "node:path";
+import { init, parse } from "es-module-lexer";
+import { builtFile, manifestUrl } from "../../../../runners/built-files.ts";
+import { withEsbuild } from "../../../../runners/user-files/esbuild-service.ts";
+
+/** The text of each file, by its path in the site. */
+export type SiteFiles = ReadonlyMap<string, string>;
+
+const pageEntries = ["studio/page/main.js", "studio/engine/worker.js"];
+
+/** Browsers load no modules from `file:` addresses, so a double click on the page would show nothing. */
+const needsServer = `<script>
+      if (location.protocol === "file:")
+        document.body.textContent = "The studio needs a web server. Upload this folder, or run: npx quorate studio";
+    </script>`;
+
+const readBuilt = (path: string): string => readFileSync(builtFile(path), "utf8");
+
+/** The modules that the page and its worker import, at once or later. */
+const pageModules = async (): Promise<readonly string[]> => {
+  await init;
+  const paths = new Set(pageEntries);
+  for (const path of paths)
+    for (const { n: specifier } of parse(readBuilt(path))[0])
+      if (specifier?.startsWith(".") === true) paths.add(posix.join(posix.dirname(path), specifier));
+  return [...paths];
+};
+
+const minified = (paths: readonly string[]): Promise<readonly (readonly [string, string])[]> =>
+  withEsbuild((esbuild) =>
+    Promise.all(
+      paths.map(async (path) => {
+        const loader = path.endsWith(".css") ? "css" : "js";
+        const options = { loader, minify: true, format: "esm" } as const;
+        return [path, (await esbuild.transform(readBuilt(path), options)).code] as const;
+      }),
+    ),
+  );
+
+/**
+ * The files of the site. All but `index.html` lie in a folder that is named after their content, so a browser never
+ * mixes cached modules of two versions.
+ */
+export const siteFiles = async (): Promise<SiteFiles> => {
+  const styles = readdirSync(builtFile("studio")).filter((name) => name.endsWith(".css"));
+  const assets = await minified([...(await pageModules()), ...styles.map((name) => `studio/${name}`)]);
+  const folder = `quorate-${createHash("sha256").update(JSON.stringify(assets)).digest("hex").slice(0, 12)}`;
+  const page = readBuilt("studio/index.html")
+    .replaceAll('="studio/', `="${folder}/studio/`)
+    .replace("</body>", `  ${needsServer}\n  </body>`);
+  return new Map([
+    ...assets.map(([path, text]) => [`${folder}/${path}`, text] as const),
+    [`${folder}/LICENSE.txt`, readFileSync(new URL("LICENSE", manifestUrl), "utf8")],
+    // Written last: it then refers to files that are complete.
+    ["index.html", page],
+  ]);
+};

@@ -1,0 +1,84 @@
+import { createHash } from "node:crypto";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { quorateHere } from "./command.ts";
+
+const root = mkdtempSync(join(tmpdir(), "quorate-site-"));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const folderWith = (files: Record<string, string>): string => {
+  const folder = mkdtempSync(join(root, "site-"));
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  return folder;
+};
+
+const manifestOf = (files: Record<string, string>): string => {
+  const hashes = Object.entries(files).map(([name, text]) => [name, createHash("sha256").update(text).digest("hex")]);
+  return JSON.stringify({ files: Object.fromEntries(hashes) });
+};
+
+const namesIn = (folder: string): readonly string[] => readdirSync(folder).toSorted();
+
+describe("quorate studio --out", () => {
+  it("creates the directory, and can be run again over its own output", async () => {
+    const out = join(root, "course", "studio");
+    const first = await quorateHere(["studio", "--out", out, "--json"]);
+    expect(JSON.parse(first.stdout)).toMatchObject({ directory: out, files: expect.arrayContaining(["index.html"]) });
+    expect(await quorateHere(["studio", "--out", out, "--json"])).toEqual(first);
+  });
+
+  it("replaces an earlier version, and keeps all files that it did not write", async () => {
+    const old = { "index.html": "old", "quorate-01/chunks/a.js": "a", "quorate-02/b.js": "b" };
+    const own = { CNAME: "example.org", "quorate-02/b.js": "edited" };
+    const out = folderWith({ ...old, ...own, "quorate-site.json": manifestOf({ ...old, CNAME: own.CNAME }) });
+    expect((await quorateHere(["studio", "--out", out])).status).toBe(0);
+    expect(namesIn(out).filter((name) => !/^quorate-\w{12}$/.test(name))).toEqual([
+      "CNAME",
+      "index.html",
+      "quorate-02",
+      "quorate-site.json",
+    ]);
+    expect(readFileSync(join(out, "index.html"), "utf8")).toContain("quorate studio");
+  });
+
+  it.each([
+    [{ "index.html": "mine" }, /index\.html exists, and quorate did not write it/],
+    [{ "index.html": "mine", "quorate-site.json": manifestOf({ "index.html": "old" }) }, /index\.html was changed/],
+    [{ "index.html": "mine", "quorate-site.json": "{" }, /quorate-site\.json is not the list of files/],
+  ])("writes nothing if it would overwrite the user's file: %j", async (files, sentence) => {
+    const out = folderWith(files);
+    expect(await quorateHere(["studio", "--out", out])).toMatchObject({
+      status: 64,
+      stderr: expect.stringMatching(sentence),
+    });
+    expect(namesIn(out)).toEqual(Object.keys(files));
+    expect(readFileSync(join(out, "index.html"), "utf8")).toBe("mine");
+  });
+});
+
+describe("quorate studio", () => {
+  const file = join(folderWith({ notes: "" }), "notes");
+  const out = join(root, "unused");
+
+  it.each([
+    ["a port for a site", ["--out", out, "--port", "0"], /leave out --port/],
+    ["a scenario for a site", ["consensus/paxos", "--out", out], /leave out "consensus\/paxos"/],
+    ["parameters for a site", ["--out", out, "--set", "n=5"], /leave out --set/],
+    ["an empty directory name", ["--out", ""], /path after --out is empty/],
+    ["a file as the directory", ["--out", file], /notes is not a directory/],
+    ["a directory below a file", ["--out", join(file, "site")], /a part of its path is not a directory/],
+    ["parameters without a scenario", ["--set", "n=5"], /--set needs the id of a scenario/],
+    ["an unknown parameter", ["consensus/paxos", "--set", "m=5"], /has no parameter "m"/],
+    ["a misspelled scenario", ["consensus/paxs"], /Did you mean consensus\/paxos\?/],
+  ])("refuses %s", async (_, args, sentence) => {
+    expect(await quorateHere(["studio", ...args])).toMatchObject({
+      status: 64,
+      stderr: expect.stringMatching(sentence),
+    });
+  });
+});
