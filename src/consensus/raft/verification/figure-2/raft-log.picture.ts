@@ -1,0 +1,50 @@
+import { type EventLabel, hueOf, type MessageLabel, type Picture, type Snapshot, type StateView } from "../../../../lesson/index.ts";
+import type { TraceEvent } from "../../../../model/index.ts";
+import type { Figure2Message, Figure2Spec, LogEntry } from "../../figure-2/figure-2-types.ts";
+import { nameOf } from "../scenarios/explored-goals.ts";
+
+const entryText = (index: number, term: number): string => `${index}:t${term}`;
+
+const messageLabel = ({ data }: TraceEvent): MessageLabel | null => {
+  const m = data as Figure2Message<string>;
+  const tone = hueOf(m.term);
+  if (m.kind === "AppendEntriesReply") return m.success ? { text: `ok to ${m.matchIndex}`, tone } : { text: "reject", tone: "bad" };
+  if (m.kind !== "AppendEntries") return null;
+  if (m.entries.length === 0) return { text: `heartbeat, commit ${m.leaderCommit}`, tone };
+  const entries = m.entries.map(({ term }, at) => entryText(m.prevLogIndex + 1 + at, term)).join(" ");
+  const after = m.prevLogIndex === 0 ? "" : ` after ${entryText(m.prevLogIndex, m.prevLogTerm)}`;
+  return { text: `append ${entries}${after}`, tone };
+};
+
+const eventLabel = ({ kind, name, data }: TraceEvent): EventLabel | null => {
+  if (kind === "timer" && name === "propose") return { text: "new command", tone: "plain" };
+  if (kind !== "indication" || name !== "committed") return null;
+  const [index, term] = data as [number, number];
+  return { text: `commits ${entryText(index, term)}`, tone: "good" };
+};
+
+const views = ({ state, entries }: Snapshot): readonly StateView[] => [
+  {
+    kind: "logs",
+    title: "The logs",
+    rows: [0, 1, 2].map((node) => {
+      const { role, currentTerm, commitIndex } = state<Figure2Spec<string>["state"]>(node, "log");
+      const text = `${role === "leader" ? "♛ " : ""}${role}, term ${currentTerm}`;
+      return {
+        name: nameOf(node),
+        role: { text, tone: role === "leader" ? hueOf(currentTerm) : "plain" },
+        entries: entries<LogEntry<string>>(node, "log", "entries").map(({ term }) => ({ text: `t${term}`, tone: hueOf(term) })),
+        commitIndex,
+      };
+    }),
+  },
+];
+
+/** Draws the messages and logs of three servers of figure 2. */
+export const raftLogPicture: Picture = {
+  legend:
+    "Time goes down. “2:t1” is the entry at index 2 that the leader of term 1 created. Each term has a colour. “append” is the AppendEntries RPC.",
+  message: messageLabel,
+  event: eventLabel,
+  views,
+};

@@ -1,0 +1,188 @@
+import type { Arrow, Figure, Point } from "../frame.ts";
+import type { Palette } from "./palette.ts";
+import { along, LabelPlacer, type Segment } from "./place-labels.ts";
+import { type Box, type Drawing, rectangle, type Shape, shape, text, widthOf, wrapped } from "./shapes.ts";
+
+/** The room for a figure. It gets higher only if its step needs more rows than fit. */
+export interface Room {
+  readonly width: number;
+  readonly height: number;
+}
+
+interface Grid {
+  readonly width: number;
+  readonly height: number;
+  readonly headHeight: number;
+  readonly fontSize: number;
+  readonly firstRow: number;
+  readonly lanePitch: number;
+  xOf(lane: number): number;
+  yOf(row: number): number;
+}
+
+const narrowWidth = 520;
+const contextOpacity = 0.3;
+
+const gridOf = ({ lanes, rows, firstRow: needed, points }: Figure, { width, height }: Room): Grid => {
+  const isNarrow = width < narrowWidth;
+  const [fontSize, headHeight] = isNarrow ? [11, 36] : [14, 36];
+  const pitchMin = fontSize * (points.some(({ stamp }) => stamp !== undefined) ? 3 : 2.4);
+  const firstRow = Math.max(0, Math.min(needed, rows - Math.floor((height - headHeight) / pitchMin)));
+  const rowPitch = Math.max(pitchMin, Math.min(2.1 * pitchMin, (height - headHeight) / (rows - firstRow)));
+  const lanePitch = width / lanes.length;
+  return {
+    width,
+    height: Math.max(height, headHeight + (rows - firstRow) * rowPitch),
+    headHeight,
+    fontSize,
+    firstRow,
+    lanePitch,
+    xOf: (lane) => (lane + 0.5) * lanePitch,
+    yOf: (row) => headHeight + Math.max(0, row - firstRow + 0.5) * rowPitch,
+  };
+};
+
+const drawLanes = ({ lanes }: Figure, grid: Grid, palette: Palette): readonly Shape[] =>
+  lanes.flatMap((name, lane) => {
+    const [x, size] = [grid.xOf(lane), grid.fontSize + 1];
+    const lines = wrapped(name, (grid.lanePitch - 8) / widthOf("x", size));
+    const style = { size, fill: palette.text, isBold: true };
+    return [
+      shape("line", { x1: x, x2: x, y1: grid.headHeight, y2: grid.height, stroke: palette.lane, "stroke-width": 2 }),
+      ...lines.map((line, at) => text(line, x, grid.headHeight / 2 + (at - (lines.length - 1) / 2) * (size + 2), style)),
+    ];
+  });
+
+const radiusOf = ({ stamp }: Point, { fontSize }: Grid): number => (stamp === undefined ? 6 : fontSize + 1);
+
+/** A message that does not arrive ends before the receiver's lane. */
+const segmentOf = (arrow: Arrow, { points }: Figure, grid: Grid): Segment => {
+  const [x1, y1, x2, y2] = [grid.xOf(arrow.from), grid.yOf(arrow.sentRow), grid.xOf(arrow.to), grid.yOf(arrow.endRow)];
+  if (arrow.fate !== "delivered") return { x1, y1, x2: x2 - Math.sign(x2 - x1) * 0.2 * grid.lanePitch, y2 };
+  const target = points.find(({ row, lane }) => row === arrow.endRow && lane === arrow.to);
+  const gap = target === undefined ? 1 : radiusOf(target, grid) + 1;
+  const [x, y] = along({ x1, y1, x2, y2 }, 1 - gap / Math.hypot(x2 - x1, y2 - y1));
+  return { x1, y1, x2: x, y2: y };
+};
+
+const drawArrow = ({ fate, tone, isCurrent }: Arrow, segment: Segment, palette: Palette): Shape => {
+  const { x1, y1, x2, y2 } = segment;
+  const stroke = palette[tone];
+  const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
+  const dashes = fate === "in transit" ? { "stroke-dasharray": "6 5" } : {};
+  const end =
+    fate === "lost"
+      ? shape("path", { d: `M${x2 - 7} ${y2 - 7}l14 14m0 -14l-14 14`, stroke: palette.bad, "stroke-width": 3.5 })
+      : shape("path", { d: "M0 0l-13 -5.5v11z", fill: stroke, transform: `translate(${x2} ${y2}) rotate(${degrees})` });
+  return shape(
+    "g",
+    { opacity: isCurrent ? 1 : contextOpacity },
+    shape("line", { ...segment, stroke, "stroke-width": 2, ...dashes }),
+    shape("circle", { cx: x1, cy: y1, r: 3.5, fill: stroke }),
+    end,
+  );
+};
+
+const drawDot = (point: Point, grid: Grid, palette: Palette): readonly Shape[] => {
+  const { isAtFault, isCurrent, stamp } = point;
+  const [cx, cy, r] = [grid.xOf(point.lane), grid.yOf(point.row), radiusOf(point, grid)];
+  const colour = palette[isAtFault ? "bad" : point.tone];
+  const [fill, ink] = isCurrent || isAtFault ? [colour, palette.surface] : [palette.surface, colour];
+  return [
+    shape("circle", { cx, cy, r, fill, stroke: colour, "stroke-width": 2 }),
+    ...(isAtFault ? [shape("circle", { cx, cy, r: r + 4, fill: "none", stroke: colour, "stroke-width": 2 })] : []),
+    ...(stamp === undefined ? [] : [text(stamp, cx, cy, { size: grid.fontSize + 2, fill: ink, isBold: true })]),
+  ];
+};
+
+interface Label {
+  readonly text: string;
+  readonly colour: string;
+  readonly look: "solid" | "outlined" | "context";
+  readonly box: Box;
+}
+
+const drawLabel = ({ text: content, colour, look, box }: Label, size: number, palette: Palette): Shape => {
+  const fill = { solid: palette.surface, outlined: colour, context: palette.plain }[look];
+  const stroke = look === "context" ? palette.shade : colour;
+  return shape(
+    "g",
+    { class: "label" },
+    rectangle(box, { fill: look === "solid" ? colour : palette.surface, stroke }),
+    text(content, box.x + box.width / 2, box.y + box.height / 2, { size, fill, isBold: look !== "context" }),
+  );
+};
+
+const boxAround = (x: number, y: number, width: number, height: number): Box => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
+});
+
+const sizeOf = (content: string, { fontSize }: Grid): readonly [number, number] => [
+  widthOf(content, fontSize) + 10,
+  fontSize + 7,
+];
+
+const pointLabel = (point: Point, grid: Grid, placer: LabelPlacer, palette: Palette): Label => {
+  const content = point.detail === undefined ? point.text : `${point.text}: ${point.detail}`;
+  const [width, height] = sizeOf(content, grid);
+  const [x, y, r] = [grid.xOf(point.lane), grid.yOf(point.row), radiusOf(point, grid) + 6];
+  const sides = x <= grid.width / 2 ? [-1, 1] : [1, -1];
+  const beside = [0, -height, height].flatMap((by) => sides.map((side) => boxAround(x + side * (r + width / 2), y + by, width, height)));
+  const stacked = [1, -1].map((side) => boxAround(x, y + side * (r + height / 2 - 2), width, height));
+  const look = point.isCurrent || point.isAtFault ? "solid" : "context";
+  const colour = palette[point.isAtFault ? "bad" : point.tone];
+  return { text: content, colour, look, box: placer.place([...beside.slice(0, 2), ...stacked, ...beside.slice(2)]) };
+};
+
+const shares = [0.55, 0.65, 0.45, 0.75, 0.35, 0.85, 0.25, 0.15];
+
+const arrowLabel = (arrow: Arrow, segment: Segment, grid: Grid, placer: LabelPlacer, palette: Palette): Label => {
+  const [width, height] = sizeOf(arrow.text, grid);
+  const boxes = [0, -0.6, 0.6, -1.1, 1.1].flatMap((by) =>
+    shares.map((share) => {
+      const [x, y] = along(segment, share);
+      return boxAround(x, y + by * height, width, height);
+    }),
+  );
+  const look = arrow.isCurrent ? "outlined" : "context";
+  return { text: arrow.text, colour: palette[arrow.tone], look, box: placer.place(boxes, segment) };
+};
+
+const summaryBox = (row: number, grid: Grid): Box =>
+  boxAround(grid.width / 2, grid.yOf(row), grid.width - 4, grid.fontSize + 10);
+
+/** Draws the current rows of a figure, and as many earlier ones as fit. */
+export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawing => {
+  const grid = gridOf(figure, room);
+  const { width, height, headHeight, fontSize, firstRow } = grid;
+  const points = figure.points.filter(({ row }) => row >= firstRow);
+  const summaries = figure.summaries.filter(({ row }) => row >= firstRow);
+  const arrows = figure.arrows
+    .filter(({ endRow, sentRow, isCurrent }) => (isCurrent ? endRow : sentRow) >= firstRow)
+    .toSorted((one, other) => Number(one.isCurrent) - Number(other.isCurrent));
+  const segments = arrows.map((arrow) => segmentOf(arrow, figure, grid));
+  const placer = new LabelPlacer({ x: 1, y: headHeight, width: width - 2, height }, segments, [
+    ...points.map((one) => boxAround(grid.xOf(one.lane), grid.yOf(one.row), 2 * radiusOf(one, grid), 2 * radiusOf(one, grid))),
+    ...segments.map(({ x2, y2 }) => boxAround(x2, y2, 18, 14)),
+    ...summaries.map(({ row }) => summaryBox(row, grid)),
+  ]);
+  const labels = [
+    ...points.map((point) => pointLabel(point, grid, placer, palette)),
+    ...arrows.map((arrow, at) => ({ arrow, segment: segments[at]! })).toReversed()
+      .map(({ arrow, segment }) => arrowLabel(arrow, segment, grid, placer, palette)),
+  ];
+  const shapes = [
+    ...drawLanes(figure, grid, palette),
+    ...summaries.flatMap(({ row, text: content }) => [
+      rectangle(summaryBox(row, grid), { fill: palette.shade }),
+      text(`⋯ ${content} ⋯`, width / 2, grid.yOf(row), { size: fontSize, fill: palette.text }),
+    ]),
+    ...arrows.map((arrow, at) => drawArrow(arrow, segments[at]!, palette)),
+    ...points.flatMap((point) => drawDot(point, grid, palette)),
+    ...labels.map((label) => drawLabel(label, fontSize, palette)),
+  ];
+  return { width, height, shapes };
+};

@@ -1,0 +1,39 @@
+import type { Frame, PerformedLesson } from "../frame.ts";
+import { drawFigure } from "./draw-figure.ts";
+import { drawViews } from "./draw-views.ts";
+import { printPalette as palette } from "./palette.ts";
+import { type Drawing, markupOf, moved, shape, stacked, svgOf, type TextStyle, text, widthOf, wrapped } from "./shapes.ts";
+
+const [width, margin, figureWidth] = [1280, 32, 740];
+
+const paragraph = (content: string, style: TextStyle): Drawing => {
+  const lines = wrapped(content, (width - 2 * margin) / widthOf("x", style.size));
+  const pitch = style.size * 1.45;
+  const shapes = lines.map((line, at) => text(line, 0, (at + 0.5) * pitch, { ...style, anchor: "start" }));
+  return { width, height: lines.length * pitch, shapes };
+};
+
+export const captionText = ({ caption }: Frame): string => caption.map((phrase) => phrase.text).join("");
+
+/** One step as an SVG file: its title, caption, figure, state and verdict. */
+export const slideOf = (lesson: PerformedLesson, frame: Frame): string => {
+  const { verdict } = frame;
+  const title = `${lesson.title}: ${frame.title}`;
+  const figure = drawFigure(frame.figure, { width: figureWidth, height: 460 }, palette);
+  const views = drawViews(frame.views, frame.viewsBefore, width - figureWidth - 3 * margin, palette);
+  const pictures = [moved(figure, 0, 0), moved(views, figureWidth + margin, 8)];
+  const fill = verdict?.outcome === "holds" ? palette.good : palette.bad;
+  const page = stacked(
+    [
+      paragraph(title, { size: 24, fill: palette.text, isBold: true }),
+      paragraph(captionText(frame), { size: 17, fill: palette.text }),
+      { width, height: Math.max(figure.height, views.height + 8), shapes: pictures },
+      ...(verdict === undefined ? [] : [paragraph(verdict.sentence, { size: 15, fill, isBold: true })]),
+      paragraph(lesson.legend, { size: 13, fill: palette.plain }),
+    ],
+    12,
+  );
+  const height = page.height + 2 * margin;
+  const shapes = [shape("title", {}, title), shape("rect", { width, height, fill: palette.surface }), moved(page, margin, margin)];
+  return `${markupOf(svgOf({ width, height, shapes }))}\n`;
+};

@@ -1,0 +1,56 @@
+import type { Box } from "./shapes.ts";
+
+export interface Segment {
+  readonly x1: number;
+  readonly y1: number;
+  readonly x2: number;
+  readonly y2: number;
+}
+
+/** The area that two boxes share. */
+export const overlapOf = (one: Box, other: Box): number =>
+  Math.max(0, Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x)) *
+  Math.max(0, Math.min(one.y + one.height, other.y + other.height) - Math.max(one.y, other.y));
+
+export const along = ({ x1, y1, x2, y2 }: Segment, share: number): readonly [x: number, y: number] => [
+  x1 + (x2 - x1) * share,
+  y1 + (y2 - y1) * share,
+];
+
+const samples = Array.from({ length: 25 }, (_, at) => at / 24);
+
+/** The share of a segment that a box hides. */
+const hiddenShare = (segment: Segment, { x, y, width, height }: Box): number =>
+  samples.filter((share) => {
+    const [atX, atY] = along(segment, share);
+    return atX >= x && atX <= x + width && atY >= y && atY <= y + height;
+  }).length / samples.length;
+
+/** Puts labels, one after the other, where they hide least. */
+export class LabelPlacer {
+  readonly #area: Box;
+  readonly #segments: readonly Segment[];
+  readonly #taken: Box[];
+
+  /** @param taken Dots and arrowheads. */
+  constructor(area: Box, segments: readonly Segment[], taken: readonly Box[]) {
+    this.#area = area;
+    this.#segments = segments;
+    this.#taken = [...taken];
+  }
+
+  /** Chooses among boxes, of which the earlier ones are preferred. A label may hide its `own` arrow. */
+  place(wanted: readonly Box[], own?: Segment): Box {
+    const { x, y, width } = this.#area;
+    const costOf = (box: Box, rank: number): number =>
+      rank +
+      this.#taken.reduce((sum, other) => sum + overlapOf(box, other), 0) +
+      this.#segments.reduce((sum, other) => sum + (other === own ? 0 : 60 * hiddenShare(other, box)), 0);
+    const [best] = wanted
+      .map((box) => ({ ...box, x: Math.max(x, Math.min(box.x, x + width - box.width)), y: Math.max(y, box.y) }))
+      .map((box, rank) => ({ box, cost: costOf(box, rank) }))
+      .sort((one, other) => one.cost - other.cost);
+    this.#taken.push(best!.box);
+    return best!.box;
+  }
+}

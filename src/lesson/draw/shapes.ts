@@ -1,0 +1,83 @@
+/** An SVG element as plain data, so that a page and a file get the same drawing. */
+export interface Shape {
+  readonly tag: string;
+  readonly attributes: { readonly [name: string]: string | number };
+  readonly children: readonly (Shape | string)[];
+}
+
+/** Shapes with the size that they fill. */
+export interface Drawing {
+  readonly width: number;
+  readonly height: number;
+  readonly shapes: readonly Shape[];
+}
+
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export const shape = (tag: string, attributes: Shape["attributes"], ...children: Shape["children"]): Shape => ({
+  tag,
+  attributes,
+  children,
+});
+
+/** Drawings use a fixed-width font, because the width of its texts is known without a browser. */
+const fontFamily = 'ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace';
+
+export const widthOf = (text: string, size: number): number => [...text].length * size * 0.61;
+
+export interface TextStyle {
+  readonly size: number;
+  readonly fill: string;
+  readonly anchor?: "start" | "middle" | "end";
+  readonly isBold?: boolean;
+}
+
+/** One line of text whose middle is at the height `y`. */
+export const text = (content: string, x: number, y: number, { size, fill, anchor = "middle", isBold }: TextStyle): Shape =>
+  shape(
+    "text",
+    { x, y: y + size * 0.35, fill, "font-size": size, "text-anchor": anchor, "font-weight": isBold === true ? 700 : 400 },
+    content,
+  );
+
+export const rectangle = (box: Box, paint: Shape["attributes"]): Shape => shape("rect", { ...box, rx: 6, ...paint });
+
+/** Breaks a text at spaces into lines of at most `columns` characters. */
+export const wrapped = (content: string, columns: number): readonly string[] =>
+  content.split(" ").reduce<string[]>((lines, word) => {
+    const last = lines.at(-1);
+    return last !== undefined && last.length + 1 + word.length <= columns
+      ? lines.with(-1, `${last} ${word}`)
+      : [...lines, word];
+  }, []);
+
+export const moved = ({ shapes }: Drawing, x: number, y: number): Shape =>
+  shape("g", { transform: `translate(${x} ${y})` }, ...shapes);
+
+/** Drawings below each other. */
+export const stacked = (drawings: readonly Drawing[], gap: number): Drawing => {
+  let height = -gap;
+  const shapes = drawings.map((drawing) => {
+    const top = height + gap;
+    height = top + drawing.height;
+    return moved(drawing, 0, top);
+  });
+  return { width: Math.max(0, ...drawings.map(({ width }) => width)), height: Math.max(0, height), shapes };
+};
+
+/** The `svg` element around a drawing. */
+export const svgOf = ({ width, height, shapes }: Drawing): Shape =>
+  shape("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, "font-family": fontFamily }, ...shapes);
+
+const escaped = (content: string | number): string => `${content}`.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`);
+
+export const markupOf = (node: Shape | string): string => {
+  if (typeof node === "string") return escaped(node);
+  const attributes = Object.entries(node.attributes).map(([name, value]) => ` ${name}="${escaped(value)}"`);
+  return `<${node.tag}${attributes.join("")}>${node.children.map(markupOf).join("")}</${node.tag}>`;
+};

@@ -1,0 +1,68 @@
+/* What a page needs to show a lesson. All of it is plain data. */
+import type { Lesson, LessonPart, Question } from "./lesson.ts";
+import type { StateView, Tone } from "./state-views.ts";
+
+interface Marked {
+  readonly text: string;
+  readonly tone: Tone;
+  /** Whether it is part of this step, or the caption names it. The others are context. */
+  readonly isCurrent: boolean;
+}
+
+export interface Arrow extends Marked {
+  readonly from: number;
+  readonly to: number;
+  readonly sentRow: number;
+  readonly endRow: number;
+  readonly fate: "delivered" | "lost" | "in transit";
+}
+
+export interface Point extends Marked {
+  readonly lane: number;
+  readonly row: number;
+  readonly stamp?: string | undefined;
+  readonly detail?: string | undefined;
+  /** Whether the checker names it in a violation. */
+  readonly isAtFault: boolean;
+}
+
+/** A space-time diagram. Time goes down, by one row for each input. */
+export interface Figure {
+  readonly lanes: readonly string[];
+  readonly rows: number;
+  /** The rows from here on must be in view. */
+  readonly firstRow: number;
+  readonly arrows: readonly Arrow[];
+  readonly points: readonly Point[];
+  readonly summaries: readonly { readonly row: number; readonly text: string }[];
+}
+
+/** A part of a caption. It has a tone if it names an event. */
+export interface Phrase {
+  readonly text: string;
+  readonly tone?: Tone;
+}
+
+/** One step of a lesson after it ran. */
+export interface Frame {
+  readonly part: LessonPart;
+  readonly title: string;
+  readonly caption: readonly Phrase[];
+  /** The text of the button that leads here, if this step starts a new run. */
+  readonly action: string | undefined;
+  readonly bug: string | undefined;
+  readonly question: Question | undefined;
+  readonly figure: Figure;
+  readonly views: readonly StateView[];
+  /** The views after the previous step of the same run, to mark what changed. */
+  readonly viewsBefore: readonly StateView[];
+  readonly verdict: { readonly outcome: "holds" | "violated"; readonly sentence: string } | undefined;
+  /** The block of code that ran last. */
+  readonly handler: { readonly file: string; readonly anchor: string } | undefined;
+}
+
+export interface PerformedLesson extends Pick<Lesson, "id" | "number" | "title" | "problem" | "rule"> {
+  readonly scenario: string;
+  readonly legend: string;
+  readonly frames: readonly Frame[];
+}

@@ -1,0 +1,5 @@
+export type * from "./frame.ts";
+export * from "./lesson.ts";
+export * from "./moves.ts";
+export * from "./perform-lesson.ts";
+export * from "./state-views.ts";

@@ -1,0 +1,50 @@
+import { clone, type DiskImage, type NodeId, type TraceEvent } from "../model/index.ts";
+import { type AfterStep, type Prepared, type RunResult, type SavedStep, UsageError } from "../simulate/index.ts";
+import { runSteps } from "../simulate/replay/scripted-run.ts";
+import type { Snapshot } from "./lesson.ts";
+import { type Move, stepsOf } from "./moves.ts";
+
+/** The run of some moves. The events of move `i` happen at `i + 1` milliseconds. */
+export interface ScriptedRun {
+  readonly result: RunResult;
+  readonly snapshot: Snapshot;
+}
+
+interface Contents {
+  readonly states: ReadonlyMap<string, unknown>;
+  readonly disk: DiskImage;
+}
+
+const syncOf = (step: SavedStep): readonly SavedStep[] =>
+  "process" in step ? [{ ms: step.ms, step: "sync", process: step.process }] : [];
+
+const snapshotOf = (events: readonly TraceEvent[], contents: ReadonlyMap<NodeId, Contents>): Snapshot => {
+  const diskOf = (node: NodeId, module: string) => contents.get(node)?.disk.get(module);
+  return {
+    events,
+    state: (node, module) => contents.get(node)?.states.get(module) as never,
+    record: (node, module, name) => diskOf(node, module)?.records.get(name) as never,
+    entries: (node, module, name) => (diskOf(node, module)?.logs.get(name)?.entries ?? []) as never,
+  };
+};
+
+/** Runs moves from the start. Throws `UsageError` if one of them is not possible. */
+export const runMoves = (prepared: Prepared, moves: readonly Move[]): ScriptedRun => {
+  const inputs = moves.flatMap((move, at) => stepsOf(move).map((step) => ({ ...step, ms: at + 1 })));
+  const boots = prepared.setup.processes.map(({ name }): SavedStep => ({ ms: 0, step: "sync", process: name }));
+  // A process that wrote nothing has nothing to sync, so impossible steps are skipped. A skipped input is an error.
+  const steps = [...boots, ...inputs.flatMap((step) => [step, ...syncOf(step)])];
+  const contents = new Map<NodeId, Contents>();
+  const afterStep: AfterStep = (_event, node, { volatile, disk }) => {
+    const { states } = volatile() as { readonly states: readonly [string, unknown][] };
+    contents.set(node, { states: new Map(clone(states)), disk });
+  };
+  const options = { trace: true, stopAtViolation: false, afterStep };
+  const { result, taken } = runSteps(prepared, { steps, decisions: [] }, true, options);
+  const skipped = inputs.find((step) => !taken.includes(step));
+  if (skipped !== undefined) {
+    const { ms: _ms, ...input } = skipped;
+    throw new UsageError(`the move ${JSON.stringify(input)} is not possible: no such message or timer is pending`);
+  }
+  return { result, snapshot: snapshotOf(result.trace!.events, contents) };
+};

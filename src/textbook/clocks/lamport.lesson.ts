@@ -1,0 +1,199 @@
+import {
+  arrives,
+  calls,
+  type EventLabel,
+  hueOf,
+  type Lesson,
+  type LessonStep,
+  type Picture,
+  type Snapshot,
+  type StateView,
+} from "../../lesson/index.ts";
+import type { TraceEvent } from "../../model/index.ts";
+import { processName } from "./conversation.setup.ts";
+import { lamportScenario } from "./lamport.scenario.ts";
+import { compareLamport, type LamportStamp } from "./lamport-clock.ts";
+import type { Carried } from "./stamped-links.ts";
+
+const nodes = [0, 1, 2];
+
+/** An event as the protocol stamped it. `carried` is the stamp of a received message. */
+interface Stamped {
+  readonly text: string;
+  readonly stamp: LamportStamp;
+  readonly carried?: LamportStamp;
+}
+
+const stampedOf = ({ kind, name, data }: TraceEvent): readonly Stamped[] => {
+  if (kind !== "answer") return [];
+  if (name === "local") {
+    const [text, stamp] = data as [string, LamportStamp];
+    return [{ text, stamp }];
+  }
+  const [, message, stamp, carried] = data as [number, string, LamportStamp, LamportStamp];
+  return [name === "sent" ? { text: `send ${message}`, stamp } : { text: `receive ${message}`, stamp, carried }];
+};
+
+const labelOf = ({ text, stamp, carried }: Stamped, before: readonly TraceEvent[]): EventLabel => {
+  const own = before.flatMap(stampedOf).findLast((one) => one.stamp.node === stamp.node)?.stamp.time ?? 0;
+  const label = { text, tone: hueOf(stamp.node + 1), stamp: `${stamp.time}` };
+  if (carried === undefined) return label;
+  const isMerged = stamp.time === Math.max(own, carried.time) + 1;
+  return { ...label, detail: isMerged ? `max(${own}, ${carried.time}) + 1` : `${own} + 1` };
+};
+
+const views = ({ events, state }: Snapshot): readonly StateView[] => [
+  {
+    kind: "table",
+    title: "Counters",
+    columns: nodes.map(processName),
+    rows: [
+      {
+        name: "counter",
+        cells: nodes.map((node) => ({ text: `${state<{ time: number }>(node, "").time}`, tone: hueOf(node + 1) })),
+      },
+    ],
+  },
+  {
+    kind: "sequence",
+    title: "All events, sorted by stamp, then by process",
+    items: events
+      .flatMap(stampedOf)
+      .toSorted((one, other) => compareLamport(one.stamp, other.stamp))
+      .map(({ text, stamp }) => ({
+        text: `${stamp.time}${processName(stamp.node)} ${text}`,
+        tone: hueOf(stamp.node + 1),
+      })),
+  },
+];
+
+const picture: Picture = {
+  legend: "Time goes down. Each dot is an event, and the number in it is its stamp.",
+  message: ({ data, node }) => {
+    const { message, stamp } = data as Carried<string, LamportStamp>;
+    return { text: `${message} carries ${stamp.time}`, tone: hueOf(node! + 1) };
+  },
+  event: (event, before) => stampedOf(event).map((one) => labelOf(one, before))[0] ?? null,
+  views,
+};
+
+const localEvents = [calls("A", "local", "a1"), calls("B", "local", "b1"), calls("A", "local", "a2")];
+const firstSend = calls("A", "send", 1, "m1");
+const firstMessage = [...localEvents, firstSend, arrives("A", "B")];
+
+const watch: readonly LessonStep[] = [
+  {
+    part: "watch",
+    title: "Each process counts its own events",
+    caption:
+      "A counter starts at 0. At each event the process adds 1, and the result is the event's stamp. So [a1] gets 1 and [a2] gets 2. B counts separately: [b1] gets 1 too.",
+    moves: localEvents,
+  },
+  {
+    part: "watch",
+    title: "A message carries the stamp of its send",
+    caption: "Sending is an event too, so [send m1] gets 3. The stamp travels with the message: [m1 carries 3].",
+    moves: [firstSend],
+    question: {
+      text: "B's counter is 1. Which stamp should the receipt of m1 get?",
+      options: [
+        { text: "2", reply: "Then the receipt (2) would seem to come before its own send (3)." },
+        { text: "3", reply: "The receipt comes after the send, so its stamp must be larger than 3." },
+        { text: "4", reply: "It must be above B's last event (1) and above the send (3).", isRight: true },
+      ],
+    },
+  },
+  {
+    part: "watch",
+    title: "A receipt takes the maximum, plus 1",
+    caption:
+      "B compares its own counter, 1, with the 3 in the message. [receive m1] gets the larger one plus 1, which is 4. B's counter jumps ahead.",
+    moves: [arrives("A", "B")],
+  },
+  {
+    part: "watch",
+    title: "A counter never goes back",
+    caption:
+      "C has done nothing so far, so [m2 carries 1]. This time B's own counter is the larger one: [receive m2] gets 5. Follow any line or arrow down, and the stamps only grow.",
+    moves: [calls("C", "send", 1, "m2"), arrives("C", "B")],
+    question: {
+      text: "“send m2” has stamp 1 and “a2” has stamp 2. Do the stamps show that “send m2” happened before “a2”?",
+      options: [
+        { text: "Yes", reply: "Look for a path of lines and arrows from one to the other. There is none." },
+        { text: "No", reply: "No path of lines and arrows leads from one to the other.", isRight: true },
+      ],
+    },
+  },
+  {
+    part: "watch",
+    title: "A smaller stamp proves nothing",
+    caption:
+      "[send m2] has a smaller stamp than [a2], yet neither could have influenced the other: they are concurrent. A cause always has the smaller stamp, but a smaller stamp need not be a cause.",
+    moves: [],
+    verdict: "holds",
+  },
+];
+
+/** The lesson `lamport-clocks`. */
+export const lamportLesson: Lesson = {
+  id: "lamport-clocks",
+  number: 9,
+  title: "Lamport clocks",
+  problem:
+    "The clocks of different machines disagree, so a reply can seem older than its request. How can processes number their events so that a cause always comes before its effect?",
+  rule: "Add 1 at each event. At a receipt, first take the maximum of your counter and the message's stamp. Then a cause always has a smaller stamp than its effect; the converse is false.",
+  keywords: ["logical clock", "logical time", "Lamport timestamp", "clock condition", "ordering events"],
+  scenario: lamportScenario,
+  property: { id: "LC1", name: "a cause must have a smaller stamp than its effect." },
+  picture,
+  handlers: [
+    {
+      file: "src/textbook/clocks/lamport-clock.ts",
+      anchor: "tick(s, { self }) {",
+      handles: ({ kind }) => kind === "call",
+    },
+    {
+      file: "src/textbook/clocks/lamport-clock.ts",
+      anchor: "receive(s, theirs, _from, { self }) {",
+      handles: ({ kind }) => kind === "deliver",
+    },
+  ],
+  runs: [
+    { steps: watch },
+    {
+      action: "Break it: ignore the stamp in the message",
+      bug: "LAMPORTBUG",
+      steps: [
+        {
+          part: "break",
+          title: "The receiver only adds 1",
+          caption:
+            "The same events happen again, but now B ignores the 3 in [m1 carries 3]. It adds 1 to its own counter, so [receive m1] gets 2.",
+          moves: firstMessage,
+          verdict: "violated",
+        },
+        {
+          part: "why",
+          title: "The effect sorts before its cause",
+          caption:
+            "[send m1] has stamp 3, and [receive m1] has stamp 2. In the sorted list, B receives the message before A sends it. A replica that applied events in this order would apply an answer before its question.",
+          moves: [],
+          verdict: "violated",
+        },
+      ],
+    },
+    {
+      action: "Fix it: take the maximum first",
+      steps: [
+        {
+          part: "fix",
+          title: "The maximum carries the order across the network",
+          caption:
+            "With the maximum, [receive m1] gets 4 and sorts after [send m1]. Ties, as between [a1] and [b1], are broken by the name of the process, so all processes sort the events alike.",
+          moves: firstMessage,
+          verdict: "holds",
+        },
+      ],
+    },
+  ],
+};
