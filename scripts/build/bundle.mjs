@@ -1,7 +1,7 @@
 // Bundles src/ into dist/: a few files that Node loads in a tenth of the time that the modules would take. `--types` bundles the
 // declarations too, from what the compiler wrote to .cache/types/.
 
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { isAbsolute, join, relative, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { rolldown } from "rolldown";
@@ -105,7 +105,8 @@ function writePage(version) {
   const from = join(root, "src", "studio");
   const page = readFileSync(join(from, "index.html"), "utf8");
   writeFileSync(join(dist, "studio", "index.html"), page.replace('content="unknown"', `content="${version}"`));
-  copyFileSync(join(from, "studio.css"), join(dist, "studio", "studio.css"));
+  const styles = ["studio.css", "lesson/lesson.css"].map((name) => readFileSync(join(from, name), "utf8"));
+  writeFileSync(join(dist, "studio", "studio.css"), styles.join("\n"));
 }
 
 mkdirSync(dist, { recursive: true });

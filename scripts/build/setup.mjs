@@ -13,7 +13,10 @@ const stamp = join(dist, ".stamp");
 /** Where the compiler writes a declaration for each source, and what says which of them are bundled in dist/. */
 const types = join(root, ".cache", "types");
 const typesStamp = join(types, ".bundled");
-const changedRules = join(root, "src", "lab", "catalog", "changed-rules.json");
+/** What write-changed-rules.ts writes into the sources. */
+const generated = ["catalog/changed-rules.json", "course/lesson-sources.json"].map((name) =>
+  join(root, "src", "lab", name),
+);
 const changedRulesStamp = join(root, ".cache", "changed-rules.stamp");
 const nodeMinimum = [20, 19];
 
@@ -89,7 +92,7 @@ function sources() {
     .filter(
       (path) =>
         /\.(tsx?|json|html|css)$/.test(path) &&
-        path !== changedRules &&
+        !generated.includes(path) &&
         !/\.test(-d)?\.ts$|[\\/]test-support[\\/]/.test(relative(join(root, "src"), path)),
     )
     .sort();
@@ -147,7 +150,7 @@ function alone(work) {
 export function build() {
   const paths = sources();
   const wanted = fingerprint(paths);
-  const isCurrent = () => isMade(stamp, wanted) && existsSync(changedRules);
+  const isCurrent = () => isMade(stamp, wanted) && generated.every((path) => existsSync(path));
   return isCurrent() || alone(() => isCurrent() || buildNow(paths, wanted));
 }
 
@@ -165,10 +168,10 @@ function writeStamp(stampFile, source, isOutput) {
 
 function buildNow(paths, wanted) {
   rmSync(stamp, { force: true });
-  // The lab imports this file, and generating it loads the lab. So it begins empty.
-  if (!existsSync(changedRules)) {
+  // The lab imports these files, and generating them loads the lab. So they begin empty.
+  for (const path of generated.filter((one) => !existsSync(one))) {
     rmSync(changedRulesStamp, { force: true });
-    writeFileSync(changedRules, "{}");
+    writeFileSync(path, "{}");
   }
   if (!declare(paths) || !writeChangedRules(paths) || !bundle()) return false;
   writeStamp(stamp, wanted, () => true);

@@ -1,6 +1,8 @@
-// A step of the build: writes src/lab/catalog/changed-rules.json, with the line of each piece of source code.
+// A step of the build: writes src/lab/catalog/changed-rules.json, with the line of each piece of source code, and
+// src/lab/course/lesson-sources.json, with the files that lessons show.
 import { readFileSync, writeFileSync } from "node:fs";
 import { type ChangedRule, type KnownBug, knownBugs, type SourceText } from "../../src/lab/catalog/bugs.ts";
+import { lessons } from "../../src/lab/course/lessons.ts";
 import { changedRulesOf } from "./changed-rules.ts";
 
 const root = new URL("../../", import.meta.url);
@@ -30,3 +32,7 @@ const changesOf = (bug: KnownBug): readonly ChangedRule[] => {
 
 const changes = Object.fromEntries(knownBugs().map((bug) => [bug.id, changesOf(bug)]));
 writeFileSync(new URL("src/lab/catalog/changed-rules.json", root), JSON.stringify(changes));
+
+const shown = lessons.flatMap(({ handlers }) => handlers.map(({ file }) => file));
+const sources = Object.fromEntries(shown.map((file) => [file, readFileSync(new URL(file, root), "utf8")]));
+writeFileSync(new URL("src/lab/course/lesson-sources.json", root), JSON.stringify(sources));

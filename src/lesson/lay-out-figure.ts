@@ -10,6 +10,7 @@ export interface RunSoFar {
   /** The index of the step's first move. */
   readonly firstMove: number;
   readonly events: readonly TraceEvent[];
+  readonly eventsByMove: readonly (readonly TraceEvent[])[];
   /** The sends whose messages arrive in this step or any other of the run. */
   readonly arriving: ReadonlySet<EventId>;
   readonly atFault: ReadonlySet<EventId>;
@@ -80,7 +81,7 @@ export const layOutFigure = (picture: Picture, run: RunSoFar): Figure => {
   let firstRow: number | undefined;
   for (const [index, move] of run.moves.entries()) {
     if (index === run.firstMove) firstRow = builder.rows;
-    const events = run.events.filter(({ at }) => at === index + 1);
+    const events = run.eventsByMove[index]!;
     if (move.kind === "summary") builder.addSummary(move.text, events);
     else builder.addInputs(events, index >= run.firstMove);
   }

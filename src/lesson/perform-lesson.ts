@@ -47,11 +47,19 @@ const framesOf = (lesson: Lesson, { steps, action, bug }: LessonRun, prepared: P
   const lanes = picture.lanes ?? prepared.setup.processes.map(({ name }) => name);
   return steps.map((step, at) =>
     inStep(lesson, step, (): Frame => {
-      const { result, snapshot } = runs[at]!;
+      const { result, snapshot, eventsByMove } = runs[at]!;
       const { events } = snapshot;
       const moves = movesOf(steps.slice(0, at + 1));
       const atFault = new Set(result.violations.find((one) => one.property === property.id)?.events);
-      const run = { lanes, moves, firstMove: moves.length - step.moves.length, events, arriving, atFault };
+      const run = {
+        lanes,
+        moves,
+        firstMove: moves.length - step.moves.length,
+        events,
+        eventsByMove,
+        arriving,
+        atFault,
+      };
       return {
         part: step.part,
         title: step.title,

@@ -4,10 +4,12 @@ import { runSteps } from "../simulate/replay/scripted-run.ts";
 import type { Snapshot } from "./lesson.ts";
 import { type Move, stepsOf } from "./moves.ts";
 
-/** The run of some moves. The events of move `i` happen at `i + 1` milliseconds. */
+/** The run of some moves. */
 export interface ScriptedRun {
   readonly result: RunResult;
   readonly snapshot: Snapshot;
+  /** The events of each move. */
+  readonly eventsByMove: readonly (readonly TraceEvent[])[];
 }
 
 interface Contents {
@@ -15,8 +17,11 @@ interface Contents {
   readonly disk: DiskImage;
 }
 
+/** Inputs are a millisecond apart, and a write takes less than this. */
+const syncMs = 0.9;
+
 const syncOf = (step: SavedStep): readonly SavedStep[] =>
-  "process" in step ? [{ ms: step.ms, step: "sync", process: step.process }] : [];
+  "process" in step ? [{ ms: step.ms + syncMs, step: "sync", process: step.process }] : [];
 
 const snapshotOf = (events: readonly TraceEvent[], contents: ReadonlyMap<NodeId, Contents>): Snapshot => {
   const diskOf = (node: NodeId, module: string) => contents.get(node)?.disk.get(module);
@@ -30,14 +35,14 @@ const snapshotOf = (events: readonly TraceEvent[], contents: ReadonlyMap<NodeId,
 
 /** Runs moves from the start. Throws `UsageError` if one of them is not possible. */
 export const runMoves = (prepared: Prepared, moves: readonly Move[]): ScriptedRun => {
-  const inputs = moves.flatMap((move, at) => stepsOf(move).map((step) => ({ ...step, ms: at + 1 })));
-  const boots = prepared.setup.processes.map(({ name }): SavedStep => ({ ms: 0, step: "sync", process: name }));
+  const inputs = moves.flatMap(stepsOf).map((step, at) => ({ ...step, ms: at + 1 }));
+  const boots = prepared.setup.processes.map(({ name }): SavedStep => ({ ms: syncMs, step: "sync", process: name }));
   // A process that wrote nothing has nothing to sync, so impossible steps are skipped. A skipped input is an error.
   const steps = [...boots, ...inputs.flatMap((step) => [step, ...syncOf(step)])];
   const contents = new Map<NodeId, Contents>();
-  const afterStep: AfterStep = (_event, node, { volatile, disk }) => {
-    const { states } = volatile() as { readonly states: readonly [string, unknown][] };
-    contents.set(node, { states: new Map(clone(states)), disk });
+  const afterStep: AfterStep = (_event, node, process) => {
+    const { states } = process.volatile() as { readonly states: readonly [string, unknown][] };
+    contents.set(node, { states: new Map(clone(states)), disk: process.disk });
   };
   const options = { trace: true, stopAtViolation: false, afterStep };
   const { result, taken } = runSteps(prepared, { steps, decisions: [] }, true, options);
@@ -46,5 +51,8 @@ export const runMoves = (prepared: Prepared, moves: readonly Move[]): ScriptedRu
     const { ms: _ms, ...input } = skipped;
     throw new UsageError(`the move ${JSON.stringify(input)} is not possible: no such message or timer is pending`);
   }
-  return { result, snapshot: snapshotOf(result.trace!.events, contents) };
+  const { events } = result.trace!;
+  const moveOfInput = moves.flatMap((move, index) => stepsOf(move).map(() => index));
+  const eventsByMove = moves.map((_, index) => events.filter(({ at }) => moveOfInput[Math.floor(at) - 1] === index));
+  return { result, snapshot: snapshotOf(events, contents), eventsByMove };
 };

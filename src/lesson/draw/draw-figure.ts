@@ -49,7 +49,9 @@ const drawLanes = ({ lanes }: Figure, grid: Grid, palette: Palette): readonly Sh
     const style = { size, fill: palette.text, isBold: true };
     return [
       shape("line", { x1: x, x2: x, y1: grid.headHeight, y2: grid.height, stroke: palette.lane, "stroke-width": 2 }),
-      ...lines.map((line, at) => text(line, x, grid.headHeight / 2 + (at - (lines.length - 1) / 2) * (size + 2), style)),
+      ...lines.map((line, at) =>
+        text(line, x, grid.headHeight / 2 + (at - (lines.length - 1) / 2) * (size + 2), style),
+      ),
     ];
   });
 
@@ -130,7 +132,9 @@ const pointLabel = (point: Point, grid: Grid, placer: LabelPlacer, palette: Pale
   const [width, height] = sizeOf(content, grid);
   const [x, y, r] = [grid.xOf(point.lane), grid.yOf(point.row), radiusOf(point, grid) + 6];
   const sides = x <= grid.width / 2 ? [-1, 1] : [1, -1];
-  const beside = [0, -height, height].flatMap((by) => sides.map((side) => boxAround(x + side * (r + width / 2), y + by, width, height)));
+  const beside = [0, -height, height].flatMap((by) =>
+    sides.map((side) => boxAround(x + side * (r + width / 2), y + by, width, height)),
+  );
   const stacked = [1, -1].map((side) => boxAround(x, y + side * (r + height / 2 - 2), width, height));
   const look = point.isCurrent || point.isAtFault ? "solid" : "context";
   const colour = palette[point.isAtFault ? "bad" : point.tone];
@@ -165,13 +169,17 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
     .toSorted((one, other) => Number(one.isCurrent) - Number(other.isCurrent));
   const segments = arrows.map((arrow) => segmentOf(arrow, figure, grid));
   const placer = new LabelPlacer({ x: 1, y: headHeight, width: width - 2, height }, segments, [
-    ...points.map((one) => boxAround(grid.xOf(one.lane), grid.yOf(one.row), 2 * radiusOf(one, grid), 2 * radiusOf(one, grid))),
+    ...points.map((one) =>
+      boxAround(grid.xOf(one.lane), grid.yOf(one.row), 2 * radiusOf(one, grid), 2 * radiusOf(one, grid)),
+    ),
     ...segments.map(({ x2, y2 }) => boxAround(x2, y2, 18, 14)),
     ...summaries.map(({ row }) => summaryBox(row, grid)),
   ]);
   const labels = [
     ...points.map((point) => pointLabel(point, grid, placer, palette)),
-    ...arrows.map((arrow, at) => ({ arrow, segment: segments[at]! })).toReversed()
+    ...arrows
+      .map((arrow, at) => ({ arrow, segment: segments[at]! }))
+      .toReversed()
       .map(({ arrow, segment }) => arrowLabel(arrow, segment, grid, placer, palette)),
   ];
   const shapes = [

@@ -2,7 +2,18 @@ import type { Frame, PerformedLesson } from "../frame.ts";
 import { drawFigure } from "./draw-figure.ts";
 import { drawViews } from "./draw-views.ts";
 import { printPalette as palette } from "./palette.ts";
-import { type Drawing, markupOf, moved, shape, stacked, svgOf, type TextStyle, text, widthOf, wrapped } from "./shapes.ts";
+import {
+  type Drawing,
+  markupOf,
+  moved,
+  shape,
+  stacked,
+  svgOf,
+  type TextStyle,
+  text,
+  widthOf,
+  wrapped,
+} from "./shapes.ts";
 
 const [width, margin, figureWidth] = [1280, 32, 740];
 
@@ -34,6 +45,10 @@ export const slideOf = (lesson: PerformedLesson, frame: Frame): string => {
     12,
   );
   const height = page.height + 2 * margin;
-  const shapes = [shape("title", {}, title), shape("rect", { width, height, fill: palette.surface }), moved(page, margin, margin)];
+  const shapes = [
+    shape("title", {}, title),
+    shape("rect", { width, height, fill: palette.surface }),
+    moved(page, margin, margin),
+  ];
   return `${markupOf(svgOf({ width, height, shapes }))}\n`;
 };

@@ -16,7 +16,11 @@ const drawCell = (cell: Cell, box: Box, isMarked: boolean, { size, palette }: Pe
   const colour = palette[cell.tone ?? "plain"];
   const style = { size, fill: isMarked ? palette.surface : colour, isBold: true };
   return [
-    rectangle(box, { fill: colour, "fill-opacity": isMarked ? 1 : 0.07, stroke: cell.tone === undefined ? palette.lane : colour }),
+    rectangle(box, {
+      fill: colour,
+      "fill-opacity": isMarked ? 1 : 0.07,
+      stroke: cell.tone === undefined ? palette.lane : colour,
+    }),
     text(cell.text, box.x + box.width / 2, box.y + box.height / 2, style),
   ];
 };
@@ -35,7 +39,12 @@ const nameColumns = 9;
 const gridOf = (columns: number, pen: Pen): ((row: number, column: number) => Box) => {
   const left = widthOf("x", pen.size) * nameColumns + 4;
   const [pitch, height] = [(pen.width - left) / columns, heightOfCell(pen)];
-  return (row, column) => ({ x: left + column * pitch + 3, y: pen.size * 1.8 + row * (height + 6), width: pitch - 6, height });
+  return (row, column) => ({
+    x: left + column * pitch + 3,
+    y: pen.size * 1.8 + row * (height + 6),
+    width: pitch - 6,
+    height,
+  });
 };
 
 const heads = (names: readonly string[], pen: Pen): readonly Shape[] =>
@@ -91,7 +100,12 @@ const drawLogs = ({ rows }: LogsView, pen: Pen): Drawing => {
   const slots = Math.max(slotsMin, ...rows.map(({ entries }) => entries.length));
   const left = widthOf("♛ follower, term 1", size);
   const [pitch, height] = [(width - left - 2) / slots, size * 3];
-  const boxOf = (row: number, at: number): Box => ({ x: left + at * pitch + 3, y: size * 1.8 + row * (height + 12), width: pitch - 6, height });
+  const boxOf = (row: number, at: number): Box => ({
+    x: left + at * pitch + 3,
+    y: size * 1.8 + row * (height + 12),
+    width: pitch - 6,
+    height,
+  });
   const shapes = rows.flatMap(({ name, role, entries, commitIndex }, row) => {
     const { x, y } = boxOf(row, commitIndex);
     const style = { size, anchor: "start", isBold: true } as const;
@@ -105,7 +119,9 @@ const drawLogs = ({ rows }: LogsView, pen: Pen): Drawing => {
       shape("line", { x1: x - 3, x2: x - 3, y1: y - 4, y2: y + height + 4, stroke: palette.text, "stroke-width": 3 }),
     ];
   });
-  const indexes = Array.from({ length: slots }, (_, at) => caption(`${at + 1}`, left + (at + 0.5) * pitch, size * 0.7, pen));
+  const indexes = Array.from({ length: slots }, (_, at) =>
+    caption(`${at + 1}`, left + (at + 0.5) * pitch, size * 0.7, pen),
+  );
   const faint = { size: size - 1, fill: palette.plain } as const;
   const bottom = boxOf(rows.length, 0).y;
   const key = [
@@ -153,7 +169,12 @@ export const drawViews = (
 ): Drawing => {
   const pen = { width, size: width < 420 ? 12 : 14, palette };
   const titled = views.map((view) => {
-    const title = text(view.title, 0, pen.size * 0.7, { size: pen.size, fill: palette.text, anchor: "start", isBold: true });
+    const title = text(view.title, 0, pen.size * 0.7, {
+      size: pen.size,
+      fill: palette.text,
+      anchor: "start",
+      isBold: true,
+    });
     const before = viewsBefore.find((other) => other.title === view.title);
     return stacked([{ width, height: pen.size * 1.4, shapes: [title] }, drawView(view, before, pen)], 6);
   });

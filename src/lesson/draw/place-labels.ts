@@ -44,7 +44,7 @@ export class LabelPlacer {
     const { x, y, width } = this.#area;
     const costOf = (box: Box, rank: number): number =>
       rank +
-      this.#taken.reduce((sum, other) => sum + overlapOf(box, other), 0) +
+      this.#taken.reduce((sum, other) => sum + 3 * overlapOf(box, other), 0) +
       this.#segments.reduce((sum, other) => sum + (other === own ? 0 : 60 * hiddenShare(other, box)), 0);
     const [best] = wanted
       .map((box) => ({ ...box, x: Math.max(x, Math.min(box.x, x + width - box.width)), y: Math.max(y, box.y) }))

@@ -38,10 +38,22 @@ export interface TextStyle {
 }
 
 /** One line of text whose middle is at the height `y`. */
-export const text = (content: string, x: number, y: number, { size, fill, anchor = "middle", isBold }: TextStyle): Shape =>
+export const text = (
+  content: string,
+  x: number,
+  y: number,
+  { size, fill, anchor = "middle", isBold }: TextStyle,
+): Shape =>
   shape(
     "text",
-    { x, y: y + size * 0.35, fill, "font-size": size, "text-anchor": anchor, "font-weight": isBold === true ? 700 : 400 },
+    {
+      x,
+      y: y + size * 0.35,
+      fill,
+      "font-size": size,
+      "text-anchor": anchor,
+      "font-weight": isBold === true ? 700 : 400,
+    },
     content,
   );
 
@@ -72,9 +84,14 @@ export const stacked = (drawings: readonly Drawing[], gap: number): Drawing => {
 
 /** The `svg` element around a drawing. */
 export const svgOf = ({ width, height, shapes }: Drawing): Shape =>
-  shape("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, "font-family": fontFamily }, ...shapes);
+  shape(
+    "svg",
+    { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, "font-family": fontFamily },
+    ...shapes,
+  );
 
-const escaped = (content: string | number): string => `${content}`.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`);
+const escaped = (content: string | number): string =>
+  `${content}`.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`);
 
 export const markupOf = (node: Shape | string): string => {
   if (typeof node === "string") return escaped(node);

@@ -77,6 +77,8 @@ export class Engine {
     compare: () => nearestPassing((request) => this.#prepare(request), this.#present.run, this.#timeout(searchMsMax)),
     list: async () => (await lab()).catalogue(),
     search: async ({ query }) => (await lab()).searchLab(query),
+    lessons: async () => (await import("./show-lesson.ts")).listLessons(),
+    lesson: async ({ id }) => (await import("./show-lesson.ts")).showLesson(id),
     models: async () => (await lab()).modelRows(),
     cell: async ({ id, model }) =>
       (await import("./model-cell.ts")).cellFor(

@@ -11,6 +11,7 @@ import type { RunSummary } from "./perform-run.ts";
 import type { ProcessState } from "./process-states.ts";
 import type { RunRequest } from "./run-request.ts";
 import type { Layout, Scene } from "./scene.ts";
+import type { ListedLesson, ShownLesson } from "./show-lesson.ts";
 import type { ScenarioFile } from "./user-scenario.ts";
 
 /** A run as the page shows it. */
@@ -56,6 +57,9 @@ export interface Questions {
   /** The scenarios of the lab, in the order of a course. */
   readonly list: Exchange<object, readonly ListedChapter[]>;
   readonly search: Exchange<{ readonly query: string }, SearchResults>;
+  readonly lessons: Exchange<object, readonly ListedLesson[]>;
+  /** Runs all steps of a lesson. */
+  readonly lesson: Exchange<{ readonly id: string }, ShownLesson>;
   /** Rows of the table of protocols and system models. */
   readonly models: Exchange<object, readonly ModelRow[]>;
   readonly cell: Exchange<{ readonly id: string; readonly model: SystemModel }, ModelCell>;

@@ -1,6 +1,30 @@
+/** A lesson fills a page, a lecture hall's screen, or a frame in other pages. */
+export type LessonMode = "page" | "present" | "embed";
+
+export interface LessonAddress {
+  readonly id: string;
+  /** Counts from 1. */
+  readonly step: number;
+  readonly mode: LessonMode;
+}
+
+export const lessonHash = ({ id, step, mode }: LessonAddress): string =>
+  `#lesson/${id}/${step}${mode === "page" ? "" : `/${mode}`}`;
+
+const parseLesson = (text: string): Address => {
+  const [, id = "", ...rest] = text.replace(/\/$/, "").split("/");
+  const step = /^[1-9]\d*$/.test(rest[0] ?? "") ? Number(rest.shift()) : 1;
+  const mode = rest[0] === "present" || rest[0] === "embed" ? (rest.shift() as LessonMode) : "page";
+  const mistake = `This link ends in "${rest.join("/")}". Write #lesson/${id}/STEP, and after it /present, /embed or nothing.`;
+  return id === "" ? { kind: "lessons" } : { kind: "lesson", id, step, mode, ...(rest.length > 0 && { mistake }) };
+};
+
 /** A page of the studio, as the part of the address after `#`. */
 export type Address =
   | { readonly kind: "story" | "lab" | "models" }
+  | { readonly kind: "lessons" }
+  /** `mistake` says what is wrong with the rest of the address. */
+  | ({ readonly kind: "lesson"; readonly mistake?: string } & LessonAddress)
   /** The scenario file that the command serves. */
   | { readonly kind: "file" }
   /** A trace file: one that the user picked, or else the one that the command serves. */
@@ -13,6 +37,7 @@ export type Address =
 /** Reads the part of the address after `#`. It comes from outside, so it only selects what to show. */
 export const parseAddress = (hash: string): Address => {
   const text = hash.replace(/^#/, "").replace(/%3A/i, ":") || "story";
+  if (/^lessons?(?:\/|$)/.test(text)) return parseLesson(text.slice(0, 100));
   if (/^[qz]\d+:/.test(text)) return { kind: "run", link: text };
   if (text === "story" || text === "lab" || text === "models" || text === "trace" || text === "file")
     return { kind: text };

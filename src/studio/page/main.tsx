@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { type JSX, render } from "preact";
 import { useErrorBoundary } from "preact/hooks";
+import { LessonPages } from "../lesson/lesson-pages.tsx";
 import { type Address, parseAddress } from "./address.ts";
 import { Button } from "./controls.tsx";
 import { Help } from "./help.tsx";
@@ -65,6 +66,7 @@ const Page = ({ address, store }: Visit): JSX.Element => {
       </main>
     );
   if (address.kind === "story") return <StoryPage store={store} />;
+  if (address.kind === "lesson" || address.kind === "lessons") return <LessonPages store={store} address={address} />;
   if (address.kind === "lab") return <LabPage store={store} />;
   return address.kind === "models" ? <ModelsPage store={store} /> : <RunPage store={store} address={address} />;
 };
@@ -75,7 +77,7 @@ const App = (): JSX.Element => (
       <span class="name">
         <b>quorate</b> studio
       </span>
-      {Object.entries({ story: "Tour", lab: "Lab", models: "Models" }).map(([kind, name]) => (
+      {Object.entries({ story: "Tour", lessons: "Lessons", lab: "Lab", models: "Models" }).map(([kind, name]) => (
         <a key={kind} href={`#${kind}`} aria-current={visit.value.address.kind === kind ? "page" : undefined}>
           {name}
         </a>

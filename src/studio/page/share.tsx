@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { Button, Menu, type StoreProps } from "./controls.tsx";
+import { save } from "./save-file.ts";
 
 const formats = [
   ["svg", "svg", "SVG"],
@@ -14,12 +15,6 @@ const formats = [
 
 /** Chats and mail programs cut longer links. */
 const linkLengthMax = 8_000;
-
-const save = (content: Blob, name: string): void => {
-  const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(content), download: name });
-  link.click();
-  URL.revokeObjectURL(link.href);
-};
 
 /** The diagram as it is on the screen. */
 const savePicture = (): void =>

@@ -162,7 +162,7 @@ export const lamportLesson: Lesson = {
     { steps: watch },
     {
       action: "Break it: ignore the stamp in the message",
-      bug: "LAMPORTBUG",
+      bug: "ignores-message-stamp",
       steps: [
         {
           part: "break",

@@ -129,7 +129,10 @@ export const paxosLesson: Lesson = {
             text: "Acceptor 2 has accepted cat. Will it accept dog?",
             options: [
               { text: "Yes", reply: "An acceptor compares only ballots, and 4 is the one it promised.", isRight: true },
-              { text: "No", reply: "It cannot know that cat is chosen. If it never changed, a split vote would last forever." },
+              {
+                text: "No",
+                reply: "It cannot know that cat is chosen. If it never changed, a split vote would last forever.",
+              },
             ],
           },
         },
@@ -151,7 +154,12 @@ export const paxosLesson: Lesson = {
           title: "Every higher ballot carries the chosen value",
           caption:
             "After [promise(4, cat in 3)], B sends [accept(4, cat)] and [decides cat]. The same happens to ballots 5, 6 and so on: the acceptors' ballots change, but the value stays.",
-          moves: [summary("as before: A decides cat, B prepares 4", catIsChosen, ...prepareB.slice(0, 2)), ...prepareB.slice(2), ...lastPromiseB, ...acceptB("cat")],
+          moves: [
+            summary("as before: A decides cat, B prepares 4", catIsChosen, ...prepareB.slice(0, 2)),
+            ...prepareB.slice(2),
+            ...lastPromiseB,
+            ...acceptB("cat"),
+          ],
           verdict: "holds",
         },
       ],

@@ -65,7 +65,9 @@ const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
       return what === "send" && m.kind === kind && peer === proposer && proposerOf(m.ballot) === proposer;
     });
     const members = sends.map(({ node }) => node!);
-    return sends.slice(0, 1).map(({ data }) => ({ name: nameOf(data as never), tone: proposerTone(proposer), members }));
+    return sends
+      .slice(0, 1)
+      .map(({ data }) => ({ name: nameOf(data as never), tone: proposerTone(proposer), members }));
   };
   const sets = [
     ...setOf(undefined, 0, (vote) => `accepted ${voteText(vote)}`),
@@ -78,7 +80,7 @@ const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
 export const paxosPicture: Picture = {
   lanes: ["proposer A", ...acceptors, "proposer B"],
   legend:
-    "Time goes down. “cat in 3” is the value cat, accepted in ballot 3. Each role has its own line, although one machine may have several. The copies of “accepted” for the other proposer are lost, and not drawn.",
+    "Time goes down. “cat in 3” is the value cat, accepted in ballot 3. Each role has its own line, although one machine may have several. The copies of “accepted” for other learners are lost, and not drawn.",
   message: messageLabel,
   event: ({ kind, name, node = 0, data }) => {
     if (kind !== "call" && kind !== "answer") return null;

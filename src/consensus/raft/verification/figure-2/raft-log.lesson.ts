@@ -1,4 +1,12 @@
-import { arrives, fires, type Handler, type Lesson, type LessonStep, type Move, summary } from "../../../../lesson/index.ts";
+import {
+  arrives,
+  fires,
+  type Handler,
+  type Lesson,
+  type LessonStep,
+  type Move,
+  summary,
+} from "../../../../lesson/index.ts";
 import type { Figure2Message } from "../../figure-2/figure-2-types.ts";
 import { figure2Scenario } from "../scenarios/figure-2.ts";
 import { raftLogPicture } from "./raft-log.picture.ts";
@@ -51,7 +59,15 @@ const thirdTerm = [
 const reachesS1 = exchange("s3", "s1", append(3, [2, 2], [3], 2));
 const repair = exchange("s3", "s1", append(3, [1, 1], [2, 3], 3));
 const conflict = [
-  summary("as before: only s1 has 2:t1", ...proposal, ...replication, ...announcement, newCommand("s1"), ...secondTerm, thirdTerm[0]!),
+  summary(
+    "as before: only s1 has 2:t1",
+    ...proposal,
+    ...replication,
+    ...announcement,
+    newCommand("s1"),
+    ...secondTerm,
+    thirdTerm[0]!,
+  ),
   ...thirdTerm.slice(1),
 ];
 
@@ -140,7 +156,7 @@ export const raftLogLesson: Lesson = {
   keywords: ["Raft log replication", "AppendEntries", "commit index", "log matching", "replicated log", "consensus"],
   scenario: figure2Scenario,
   parameters: { user: "leader", commands: 2 },
-  property: { id: "RAFTPROP", name: "all servers must commit the same entry at each index." },
+  property: { id: "StateMachineSafety", name: "all servers must commit the same entry at each index." },
   picture: raftLogPicture,
   handlers: [
     handler("propose(s, io, command) {", ({ kind, name }) => kind === "timer" && name === "propose"),
@@ -151,7 +167,7 @@ export const raftLogLesson: Lesson = {
     { steps: watch },
     {
       action: "Break it: don't compare the term before",
-      bug: "RAFTBUG",
+      bug: "skips-consistency-check",
       steps: [
         {
           part: "break",
@@ -179,7 +195,12 @@ export const raftLogLesson: Lesson = {
           title: "One matching entry proves the whole log before it",
           caption:
             "s1 answers [reject] again, is repaired, and [commits 2:t2] like the others. Every entry passed this check when it was added. So if two logs agree on one index and term, they agree on everything before it.",
-          moves: [summary("as before: s3 leads, only s1 has 2:t1", conflict[0]!), ...conflict.slice(1), ...reachesS1, ...repair],
+          moves: [
+            summary("as before: s3 leads, only s1 has 2:t1", conflict[0]!),
+            ...conflict.slice(1),
+            ...reachesS1,
+            ...repair,
+          ],
           verdict: "holds",
         },
       ],

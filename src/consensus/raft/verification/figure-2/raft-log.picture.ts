@@ -1,4 +1,11 @@
-import { type EventLabel, hueOf, type MessageLabel, type Picture, type Snapshot, type StateView } from "../../../../lesson/index.ts";
+import {
+  type EventLabel,
+  hueOf,
+  type MessageLabel,
+  type Picture,
+  type Snapshot,
+  type StateView,
+} from "../../../../lesson/index.ts";
 import type { TraceEvent } from "../../../../model/index.ts";
 import type { Figure2Message, Figure2Spec, LogEntry } from "../../figure-2/figure-2-types.ts";
 import { nameOf } from "../scenarios/explored-goals.ts";
@@ -8,7 +15,8 @@ const entryText = (index: number, term: number): string => `${index}:t${term}`;
 const messageLabel = ({ data }: TraceEvent): MessageLabel | null => {
   const m = data as Figure2Message<string>;
   const tone = hueOf(m.term);
-  if (m.kind === "AppendEntriesReply") return m.success ? { text: `ok to ${m.matchIndex}`, tone } : { text: "reject", tone: "bad" };
+  if (m.kind === "AppendEntriesReply")
+    return m.success ? { text: `ok to ${m.matchIndex}`, tone } : { text: "reject", tone: "bad" };
   if (m.kind !== "AppendEntries") return null;
   if (m.entries.length === 0) return { text: `heartbeat, commit ${m.leaderCommit}`, tone };
   const entries = m.entries.map(({ term }, at) => entryText(m.prevLogIndex + 1 + at, term)).join(" ");
@@ -33,7 +41,10 @@ const views = ({ state, entries }: Snapshot): readonly StateView[] => [
       return {
         name: nameOf(node),
         role: { text, tone: role === "leader" ? hueOf(currentTerm) : "plain" },
-        entries: entries<LogEntry<string>>(node, "log", "entries").map(({ term }) => ({ text: `t${term}`, tone: hueOf(term) })),
+        entries: entries<LogEntry<string>>(node, "log", "entries").map(({ term }) => ({
+          text: `t${term}`,
+          tone: hueOf(term),
+        })),
         commitIndex,
       };
     }),

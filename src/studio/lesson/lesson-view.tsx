@@ -1,0 +1,127 @@
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { drawFigure } from "../../lesson/draw/draw-figure.ts";
+import { drawViews } from "../../lesson/draw/draw-views.ts";
+import { figureWords, viewsWords } from "../../lesson/frame-words.ts";
+import type { Frame } from "../../lesson/index.ts";
+import type { LessonMode } from "../page/address.ts";
+import { marks } from "../page/controls.tsx";
+import { isTaken } from "../page/keys.ts";
+import { useWindowEvent } from "../page/use-window-event.ts";
+import { CodePanel } from "./code-panel.tsx";
+import { DrawingView, pagePalette } from "./drawing-view.tsx";
+import { LectureTools, Pager, Parts, type WalkProps, WaysOn } from "./lesson-controls.tsx";
+import type { LessonWalk } from "./lesson-walk.ts";
+import { QuestionBox } from "./question-box.tsx";
+
+const keys: { readonly [key: string]: (walk: LessonWalk) => void } = {
+  ArrowRight: (walk) => walk.next(),
+  PageDown: (walk) => walk.next(),
+  ArrowLeft: (walk) => walk.go(walk.at.value - 1),
+  PageUp: (walk) => walk.go(walk.at.value - 1),
+  Escape: (walk) => walk.mode.value === "present" && walk.go(walk.at.value, "page"),
+};
+
+/** The size of the figure, which shares the first screen with the caption. The numbers follow lesson.css. */
+const figureSize = (
+  mode: LessonMode,
+  [width, height]: readonly [number, number],
+): { height: number; scale: number } => {
+  if (mode === "embed") return { height: 200, scale: 1 };
+  if (width <= 900) return { height: 210, scale: 1 };
+  if (mode === "page") return { height: Math.max(300, Math.min(height - 400, 620)), scale: 1 };
+  const scale = Math.max(1, Math.min(width / 1200, height / 680));
+  return { height: height / scale - 270, scale };
+};
+
+const Caption = ({ frame: { title, caption, verdict } }: { readonly frame: Frame }): JSX.Element => (
+  <div class="caption" aria-live="polite">
+    <h2 class={verdict?.outcome === "violated" ? "violated" : undefined}>{title}</h2>
+    <p>
+      {caption.map(({ text, tone }) =>
+        tone === undefined ? (
+          text
+        ) : (
+          <code key={text} style={{ color: pagePalette[tone] }}>
+            {text}
+          </code>
+        ),
+      )}
+    </p>
+  </div>
+);
+
+/** The state after the step, and what the student or the checker says about it. */
+const Side = ({ walk, scale }: WalkProps & { readonly scale: number }): JSX.Element => {
+  const { views, viewsBefore, question, verdict } = walk.frame.value;
+  return (
+    <div class="side">
+      <div class="card state">
+        <DrawingView
+          label={viewsWords(views)}
+          scale={scale}
+          draw={(width) => drawViews(views, viewsBefore, width, pagePalette)}
+        />
+      </div>
+      {question !== undefined && (
+        <div class="card asks">
+          <QuestionBox
+            question={question}
+            chosen={walk.answers.value.get(walk.at.value)}
+            onChoose={(at) => walk.answer(at)}
+          />
+        </div>
+      )}
+      {verdict !== undefined && (
+        <p class={`card outcome ${verdict.outcome}`}>
+          {marks[verdict.outcome]} {verdict.sentence}
+        </p>
+      )}
+      {walk.at.value === walk.lesson.frames.length - 1 && (
+        <p class="card rule">
+          <b>The rule.</b> {walk.lesson.rule}
+        </p>
+      )}
+    </div>
+  );
+};
+
+export const LessonView = ({ walk }: WalkProps): JSX.Element => {
+  const { lesson } = walk;
+  const [frame, mode] = [walk.frame.value, walk.mode.value];
+  const screen = useSignal([innerWidth, innerHeight] as const);
+  useWindowEvent("resize", () => void (screen.value = [innerWidth, innerHeight]));
+  useWindowEvent("keydown", (event) => {
+    const action =
+      isTaken(event) || event.altKey || event.target instanceof HTMLPreElement ? undefined : keys[event.key];
+    if (action === undefined) return;
+    event.preventDefault();
+    action(walk);
+  });
+  const { height, scale } = figureSize(mode, screen.value);
+  return (
+    <main class={`lesson ${mode}`} data-step={walk.at.value + 1} style={{ "--scale": scale }}>
+      <div class="heading">
+        <h1>
+          {lesson.number}. {lesson.title}
+        </h1>
+        <Parts walk={walk} />
+        <LectureTools walk={walk} />
+      </div>
+      <p class="problem">{lesson.problem}</p>
+      <Caption frame={frame} />
+      <Pager walk={walk} />
+      <div class="card figure">
+        <DrawingView
+          label={figureWords(frame.figure)}
+          scale={scale}
+          draw={(width) => drawFigure(frame.figure, { width, height }, pagePalette)}
+        />
+        <small>{lesson.legend} A dashed message is on its way, and × marks a lost one.</small>
+      </div>
+      <Side walk={walk} scale={scale} />
+      {mode === "page" && <CodePanel lesson={lesson} frame={frame} />}
+      {mode === "page" && <WaysOn walk={walk} />}
+    </main>
+  );
+};

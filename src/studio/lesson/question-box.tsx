@@ -1,0 +1,29 @@
+import type { JSX } from "preact";
+import type { Question } from "../../lesson/index.ts";
+import { Button, marks } from "../page/controls.tsx";
+
+interface QuestionProps {
+  readonly question: Question;
+  readonly chosen: number | undefined;
+  onChoose(option: number): void;
+}
+
+export const QuestionBox = ({ question: { text, options }, chosen, onChoose }: QuestionProps): JSX.Element => {
+  const answer = options[chosen ?? -1];
+  const right = options.find(({ isRight }) => isRight === true)!;
+  return (
+    <fieldset class="question">
+      <legend>{text}</legend>
+      {options.map((option, at) => (
+        <Button key={option.text} isPressed={at === chosen} onClick={() => onChoose(at)}>
+          {option.text}
+        </Button>
+      ))}
+      <p role="status">
+        {answer === right && <b class="holds">{marks.holds} Right. </b>}
+        {answer !== undefined && answer !== right && <b class="violated">{marks.violated} No. </b>}
+        {answer?.reply}
+      </p>
+    </fieldset>
+  );
+};
