@@ -37,7 +37,9 @@ export const DrawingView = ({ label, scale, draw }: DrawingProps): JSX.Element =
   const element = useRef<HTMLDivElement>(null);
   const width = useSignal(0);
   useLayoutEffect(() => {
-    const measure = (): void => void (width.value = element.current?.clientWidth ?? 0);
+    const measure = (): void => {
+      width.value = element.current?.clientWidth ?? 0;
+    };
     const observer = new ResizeObserver(measure);
     observer.observe(element.current!);
     measure();

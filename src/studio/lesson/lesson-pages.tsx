@@ -40,7 +40,9 @@ const load = async ({ simulator }: RunStore, address: Address): Promise<Componen
 export const LessonPages = ({ store, address }: StoreProps & { readonly address: Address }): ComponentChild => {
   const content = useSignal<ComponentChild>(null);
   useEffect(() => {
-    void store.attempt(async () => void (content.value = await load(store, address)), "Loading");
+    void store.attempt(async () => {
+      content.value = await load(store, address);
+    }, "Loading");
   }, [store, address, content]);
   return (
     content.value ?? (

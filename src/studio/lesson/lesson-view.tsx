@@ -90,7 +90,9 @@ export const LessonView = ({ walk }: WalkProps): JSX.Element => {
   const { lesson } = walk;
   const [frame, mode] = [walk.frame.value, walk.mode.value];
   const screen = useSignal([innerWidth, innerHeight] as const);
-  useWindowEvent("resize", () => void (screen.value = [innerWidth, innerHeight]));
+  useWindowEvent("resize", () => {
+    screen.value = [innerWidth, innerHeight];
+  });
   useWindowEvent("keydown", (event) => {
     const action =
       isTaken(event) || event.altKey || event.target instanceof HTMLPreElement ? undefined : keys[event.key];
