@@ -32,7 +32,11 @@ class FigureBuilder {
   }
 
   addInputs(events: readonly TraceEvent[], isCurrent: boolean): void {
-    const row = this.rows;
+    // A fan of arrows needs the height of two rows for its labels.
+    const sentRows = events.flatMap(({ kind, cause }) =>
+      kind === "deliver" ? (this.#inTransit.get(cause!)?.sentRow ?? []) : [],
+    );
+    const row = Math.max(this.rows, sentRows.length > 1 ? Math.max(...sentRows) + 2 : 0);
     const isAtFault = events.some(({ id }) => this.#run.atFault.has(id));
     for (const event of events) {
       if (event.kind === "send") this.#send(event, row, isCurrent);
@@ -42,7 +46,7 @@ class FigureBuilder {
       this.points.push({ ...label, lane: label.lane ?? event.node!, row, isCurrent, isAtFault });
       this.#use(row);
     }
-    for (const { id } of events) if (!this.#run.arriving.has(id)) this.#end(id, this.rows, "lost", isCurrent);
+    for (const { id } of events) if (!this.#run.arriving.has(id)) this.#end(id, row + 1, "lost", isCurrent);
   }
 
   addSummary(text: string, events: readonly TraceEvent[]): void {
@@ -51,7 +55,8 @@ class FigureBuilder {
   }
 
   endPending(): void {
-    for (const [id, { isCurrent }] of this.#inTransit) this.#end(id, this.rows, "in transit", isCurrent);
+    for (const [id, { sentRow, isCurrent }] of this.#inTransit)
+      this.#end(id, sentRow + (isCurrent ? 2 : 1), "in transit", isCurrent);
   }
 
   #use(row: number): void {
@@ -75,7 +80,7 @@ class FigureBuilder {
   }
 }
 
-/** Gives each input that is drawn a row, and each message that does not arrive another. */
+/** Gives each move that is drawn a row. A message that does not arrive ends just below its send. */
 export const layOutFigure = (picture: Picture, run: RunSoFar): Figure => {
   const builder = new FigureBuilder(picture, run);
   let firstRow: number | undefined;

@@ -3,7 +3,7 @@
  * Everything in its pictures comes from the run.
  */
 import type { Parameters } from "../check/index.ts";
-import type { NodeId, TraceEvent } from "../model/index.ts";
+import type { EventId, NodeId, TraceEvent } from "../model/index.ts";
 import type { AnyScenario } from "../simulate/index.ts";
 import type { Move } from "./moves.ts";
 import type { StateView, Tone } from "./state-views.ts";
@@ -24,7 +24,10 @@ export interface Question {
 export interface LessonStep {
   readonly part: LessonPart;
   readonly title: string;
-  /** Events are named in brackets by their labels, such as `[prepare(3)]`. The run must have each of them. */
+  /**
+   * Events are named in brackets by their labels, such as `[prepare(3)]`. The run must have each of them.
+   * `[lost prepare(3)]` and `[delayed prepare(3)]` also say what became of a message.
+   */
   readonly caption: string;
   readonly moves: readonly Move[];
   readonly question?: Question;
@@ -63,6 +66,8 @@ export interface EventLabel {
 /** A run up to the end of a step. */
 export interface Snapshot {
   readonly events: readonly TraceEvent[];
+  /** The events that the checker names in a violation of the lesson's property. */
+  readonly atFault: ReadonlySet<EventId>;
   state<State>(node: NodeId, module: string): State;
   record<Value>(node: NodeId, module: string, name: string): Value | undefined;
   entries<Entry>(node: NodeId, module: string, name: string): readonly Entry[];
@@ -104,7 +109,7 @@ export interface Lesson {
   readonly keywords: readonly string[];
   readonly scenario: AnyScenario;
   readonly parameters?: Parameters;
-  /** The property that the lesson breaks: its id in the scenario, and its name for students. */
+  /** The property that the lesson breaks: its id in the scenario, and a short sentence that states it. */
   readonly property: { readonly id: string; readonly name: string };
   readonly picture: Picture;
   readonly handlers: readonly Handler[];

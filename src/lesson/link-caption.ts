@@ -3,12 +3,14 @@ import type { Arrow, Figure, Phrase, Point } from "./frame.ts";
 
 type Mark = Arrow | Point;
 
-/** The marks that a name means: those of this step, or else the earlier ones. "lost X" means only a lost message. */
+const prefixes = { delivered: "", lost: "lost ", "in transit": "delayed " } as const;
+
+/** The marks that a name means: those of this step, or else the earlier ones. A prefix asks for a message's fate. */
 const marksNamed = (name: string, { arrows, points }: Figure): readonly Mark[] => {
   const marks: readonly Mark[] = [...arrows, ...points];
-  const named = name.startsWith("lost ")
-    ? arrows.filter(({ text, fate }) => fate === "lost" && `lost ${text}` === name)
-    : marks.filter(({ text }) => text === name);
+  const named = marks.filter(
+    (mark) => mark.text === name || ("fate" in mark && `${prefixes[mark.fate]}${mark.text}` === name),
+  );
   if (named.length === 0) {
     const labels = [...new Set(marks.map(({ text }) => text))].join("; ");
     throw new UsageError(`the caption names [${name}], but the run has no such event. Its labels are: ${labels}`);

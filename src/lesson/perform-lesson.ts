@@ -16,10 +16,10 @@ const verdictOf = ({ property }: Lesson, { verdict }: LessonStep, result: RunRes
   if (isViolated !== (verdict === "violated"))
     throw new UsageError(`${property.id} is ${isViolated ? "" : "not "}violated here: correct the step's verdict`);
   if (verdict === undefined) return undefined;
-  if (isViolated) return { outcome: verdict, sentence: `The checker finds a violation: ${property.name}` };
+  if (isViolated) return { outcome: verdict, sentence: `The checker found a violation of “${property.name}”.` };
   if ((result.exercised.get(property.id) ?? 0) === 0)
     throw new UsageError(`${property.id} was never checked up to here: remove the step's verdict`);
-  return { outcome: verdict, sentence: `The checker finds no violation in this run: ${property.name}` };
+  return { outcome: verdict, sentence: `In this run the checker found no violation of “${property.name}”.` };
 };
 
 const handlerOf = ({ handlers }: Lesson, events: readonly TraceEvent[]): Frame["handler"] => {
@@ -41,16 +41,17 @@ const inStep = <Result>({ id }: Lesson, { title }: LessonStep, action: () => Res
 /** Each step is a run of its own from the start, so its state and verdict know nothing of later steps. */
 const framesOf = (lesson: Lesson, { steps, action, bug }: LessonRun, prepared: Prepared): readonly Frame[] => {
   const { picture, property } = lesson;
-  const runs = steps.map((step, at) => inStep(lesson, step, () => runMoves(prepared, movesOf(steps.slice(0, at + 1)))));
+  const runs = steps.map((step, at) =>
+    inStep(lesson, step, () => runMoves(prepared, movesOf(steps.slice(0, at + 1)), property.id)),
+  );
   const views = runs.map(({ snapshot }) => picture.views(snapshot));
   const arriving = new Set(runs.at(-1)?.snapshot.events.flatMap((one) => (one.kind === "deliver" ? one.cause! : [])));
   const lanes = picture.lanes ?? prepared.setup.processes.map(({ name }) => name);
   return steps.map((step, at) =>
     inStep(lesson, step, (): Frame => {
       const { result, snapshot, eventsByMove } = runs[at]!;
-      const { events } = snapshot;
+      const { events, atFault } = snapshot;
       const moves = movesOf(steps.slice(0, at + 1));
-      const atFault = new Set(result.violations.find((one) => one.property === property.id)?.events);
       const run = {
         lanes,
         moves,

@@ -23,10 +23,15 @@ const syncMs = 0.9;
 const syncOf = (step: SavedStep): readonly SavedStep[] =>
   "process" in step ? [{ ms: step.ms + syncMs, step: "sync", process: step.process }] : [];
 
-const snapshotOf = (events: readonly TraceEvent[], contents: ReadonlyMap<NodeId, Contents>): Snapshot => {
+const snapshotOf = (
+  events: readonly TraceEvent[],
+  atFault: Snapshot["atFault"],
+  contents: ReadonlyMap<NodeId, Contents>,
+): Snapshot => {
   const diskOf = (node: NodeId, module: string) => contents.get(node)?.disk.get(module);
   return {
     events,
+    atFault,
     state: (node, module) => contents.get(node)?.states.get(module) as never,
     record: (node, module, name) => diskOf(node, module)?.records.get(name) as never,
     entries: (node, module, name) => (diskOf(node, module)?.logs.get(name)?.entries ?? []) as never,
@@ -34,7 +39,7 @@ const snapshotOf = (events: readonly TraceEvent[], contents: ReadonlyMap<NodeId,
 };
 
 /** Runs moves from the start. Throws `UsageError` if one of them is not possible. */
-export const runMoves = (prepared: Prepared, moves: readonly Move[]): ScriptedRun => {
+export const runMoves = (prepared: Prepared, moves: readonly Move[], property: string): ScriptedRun => {
   const inputs = moves.flatMap(stepsOf).map((step, at) => ({ ...step, ms: at + 1 }));
   const boots = prepared.setup.processes.map(({ name }): SavedStep => ({ ms: syncMs, step: "sync", process: name }));
   // A process that wrote nothing has nothing to sync, so impossible steps are skipped. A skipped input is an error.
@@ -54,5 +59,6 @@ export const runMoves = (prepared: Prepared, moves: readonly Move[]): ScriptedRu
   const { events } = result.trace!;
   const moveOfInput = moves.flatMap((move, index) => stepsOf(move).map(() => index));
   const eventsByMove = moves.map((_, index) => events.filter(({ at }) => moveOfInput[Math.floor(at) - 1] === index));
-  return { result, snapshot: snapshotOf(events, contents), eventsByMove };
+  const atFault = new Set(result.violations.find((one) => one.property === property)?.events);
+  return { result, snapshot: snapshotOf(events, atFault, contents), eventsByMove };
 };

@@ -38,7 +38,7 @@ describe.each(lessons)("the lesson $id", (lesson) => {
   });
 
   it.each([
-    { width: 364, height: 210 },
+    { width: 364, height: 250 },
     { width: 840, height: 500 },
   ])("has no label that hides another or leaves a picture of $width pixels", (room) => {
     for (const { title, figure } of perform(lesson).frames) {

@@ -23,16 +23,18 @@ interface Grid {
 const narrowWidth = 520;
 const contextOpacity = 0.3;
 
-const gridOf = ({ lanes, rows, firstRow: needed, points }: Figure, { width, height }: Room): Grid => {
+const gridOf = ({ lanes, rows, firstRow: needed, points, summaries }: Figure, { width, height }: Room): Grid => {
   const isNarrow = width < narrowWidth;
   const [fontSize, headHeight] = isNarrow ? [11, 36] : [14, 36];
-  const pitchMin = fontSize * (points.some(({ stamp }) => stamp !== undefined) ? 3 : 2.4);
-  const firstRow = Math.max(0, Math.min(needed, rows - Math.floor((height - headHeight) / pitchMin)));
-  const rowPitch = Math.max(pitchMin, Math.min(2.1 * pitchMin, (height - headHeight) / (rows - firstRow)));
+  const pitchMin = fontSize * (isNarrow || points.some(({ stamp }) => stamp !== undefined) ? 3 : 2.4);
+  // Earlier rows are drawn only while they leave this step ample room, and only back to the last summary.
+  const fitting = rows - Math.floor((height - headHeight) / (fontSize * 3.2));
+  const firstRow = Math.min(needed, Math.max(0, fitting, ...summaries.map(({ row }) => row)));
+  const rowPitch = Math.max(pitchMin, Math.min(2.1 * pitchMin, (height - headHeight) / (rows - firstRow + 0.3)));
   const lanePitch = width / lanes.length;
   return {
     width,
-    height: Math.max(height, headHeight + (rows - firstRow) * rowPitch),
+    height: Math.max(height, headHeight + (rows - firstRow + 0.3) * rowPitch),
     headHeight,
     fontSize,
     firstRow,
@@ -57,25 +59,27 @@ const drawLanes = ({ lanes }: Figure, grid: Grid, palette: Palette): readonly Sh
 
 const radiusOf = ({ stamp }: Point, { fontSize }: Grid): number => (stamp === undefined ? 6 : fontSize + 1);
 
+const lengthOf = ({ x1, y1, x2, y2 }: Segment): number => Math.sqrt((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1));
+
 /** A message that does not arrive ends before the receiver's lane. */
 const segmentOf = (arrow: Arrow, { points }: Figure, grid: Grid): Segment => {
   const [x1, y1, x2, y2] = [grid.xOf(arrow.from), grid.yOf(arrow.sentRow), grid.xOf(arrow.to), grid.yOf(arrow.endRow)];
   if (arrow.fate !== "delivered") return { x1, y1, x2: x2 - Math.sign(x2 - x1) * 0.2 * grid.lanePitch, y2 };
   const target = points.find(({ row, lane }) => row === arrow.endRow && lane === arrow.to);
   const gap = target === undefined ? 1 : radiusOf(target, grid) + 1;
-  const [x, y] = along({ x1, y1, x2, y2 }, 1 - gap / Math.hypot(x2 - x1, y2 - y1));
+  const [x, y] = along({ x1, y1, x2, y2 }, 1 - gap / lengthOf({ x1, y1, x2, y2 }));
   return { x1, y1, x2: x, y2: y };
 };
 
 const drawArrow = ({ fate, tone, isCurrent }: Arrow, segment: Segment, palette: Palette): Shape => {
   const { x1, y1, x2, y2 } = segment;
   const stroke = palette[tone];
-  const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
+  const [cos, sin] = [(x2 - x1) / lengthOf(segment), (y2 - y1) / lengthOf(segment)];
   const dashes = fate === "in transit" ? { "stroke-dasharray": "6 5" } : {};
   const end =
     fate === "lost"
       ? shape("path", { d: `M${x2 - 7} ${y2 - 7}l14 14m0 -14l-14 14`, stroke: palette.bad, "stroke-width": 3.5 })
-      : shape("path", { d: "M0 0l-13 -5.5v11z", fill: stroke, transform: `translate(${x2} ${y2}) rotate(${degrees})` });
+      : shape("path", { d: "M0 0l-13 -5.5v11z", fill: stroke, transform: `matrix(${[cos, sin, -sin, cos, x2, y2]})` });
   return shape(
     "g",
     { opacity: isCurrent ? 1 : contextOpacity },
@@ -155,6 +159,18 @@ const arrowLabel = (arrow: Arrow, segment: Segment, grid: Grid, placer: LabelPla
   return { text: arrow.text, colour: palette[arrow.tone], look, box: placer.place(boxes, segment) };
 };
 
+/** Equal messages that fan out of one event, or into one, share the label of the longest arrow. */
+const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean =>
+  !arrows.some(
+    (other) =>
+      other.text === arrow.text &&
+      other.isCurrent === arrow.isCurrent &&
+      ((other.from === arrow.from && other.sentRow === arrow.sentRow) ||
+        (other.to === arrow.to && other.endRow === arrow.endRow)) &&
+      other.fate === arrow.fate &&
+      Math.abs(other.to - other.from) > Math.abs(arrow.to - arrow.from),
+  );
+
 const summaryBox = (row: number, grid: Grid): Box =>
   boxAround(grid.width / 2, grid.yOf(row), grid.width - 4, grid.fontSize + 10);
 
@@ -168,7 +184,7 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
     .filter(({ endRow, sentRow, isCurrent }) => (isCurrent ? endRow : sentRow) >= firstRow)
     .toSorted((one, other) => Number(one.isCurrent) - Number(other.isCurrent));
   const segments = arrows.map((arrow) => segmentOf(arrow, figure, grid));
-  const placer = new LabelPlacer({ x: 1, y: headHeight, width: width - 2, height }, segments, [
+  const placer = new LabelPlacer({ x: 1, y: headHeight, width: width - 2, height: height - headHeight }, segments, [
     ...points.map((one) =>
       boxAround(grid.xOf(one.lane), grid.yOf(one.row), 2 * radiusOf(one, grid), 2 * radiusOf(one, grid)),
     ),
@@ -179,6 +195,7 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
     ...points.map((point) => pointLabel(point, grid, placer, palette)),
     ...arrows
       .map((arrow, at) => ({ arrow, segment: segments[at]! }))
+      .filter(({ arrow }) => hasLabel(arrow, arrows))
       .toReversed()
       .map(({ arrow, segment }) => arrowLabel(arrow, segment, grid, placer, palette)),
   ];

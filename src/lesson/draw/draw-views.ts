@@ -92,13 +92,22 @@ const drawQuorums = ({ members, sets }: QuorumsView, pen: Pen): Drawing => {
   return { width: pen.width, height: bottom + (shared.length > 0 ? size * 1.6 : -4), shapes };
 };
 
-const slotsMin = 4;
+const slotsMin = 3;
+
+/** The positions at which two logs have different entries. */
+const conflictsOf = (rows: LogsView["rows"]): readonly number[] => [
+  ...new Set(
+    rows.flatMap(({ entries }) =>
+      [...entries.keys()].filter((at) => rows.some((other) => !equal(other.entries[at] ?? entries[at], entries[at]))),
+    ),
+  ),
+];
 
 /** Committed entries are filled, and a bar stands at the commit index. */
 const drawLogs = ({ rows }: LogsView, pen: Pen): Drawing => {
   const { size, palette, width } = pen;
   const slots = Math.max(slotsMin, ...rows.map(({ entries }) => entries.length));
-  const left = widthOf("♛ follower, term 1", size);
+  const left = widthOf("★ follower, term 1", size);
   const [pitch, height] = [(width - left - 2) / slots, size * 3];
   const boxOf = (row: number, at: number): Box => ({
     x: left + at * pitch + 3,
@@ -124,11 +133,22 @@ const drawLogs = ({ rows }: LogsView, pen: Pen): Drawing => {
   );
   const faint = { size: size - 1, fill: palette.plain } as const;
   const bottom = boxOf(rows.length, 0).y;
+  const conflicts = conflictsOf(rows).flatMap((at) => {
+    const { x, y, width: inner } = boxOf(0, at);
+    return [
+      rectangle(
+        { x: x - 3, y: y - 6, width: inner + 6, height: bottom - y + size * 1.4 },
+        { fill: "none", stroke: palette.bad, "stroke-width": 2.5, "stroke-dasharray": "6 4" },
+      ),
+      text("differ", x + inner / 2, bottom + size * 0.2, { size, fill: palette.bad, isBold: true }),
+    ];
+  });
+  const keyY = bottom + (conflicts.length > 0 ? size * 2.2 : 4);
   const key = [
     text("index", left - 6, size * 0.7, { ...faint, anchor: "end" }),
-    text("filled: committed   ┃ commit index", width, bottom + 4, { ...faint, anchor: "end" }),
+    text("filled: committed   ┃ commit index", width, keyY, { ...faint, anchor: "end" }),
   ];
-  return { width, height: bottom + size, shapes: [...indexes, ...key, ...shapes] };
+  return { width, height: keyY + size * 0.7, shapes: [...indexes, ...key, ...shapes, ...conflicts] };
 };
 
 /** Items that the step added are filled. */
@@ -142,7 +162,7 @@ const drawSequence = ({ items }: SequenceView, before: SequenceView | undefined,
     x += width + gap;
     const isNew = before !== undefined && !before.items.some((other) => equal(item, other));
     const next = at + 1 < items.length ? [caption("→", x - gap / 2, y + height / 2, pen)] : [];
-    return [...drawCell(item, box, isNew, pen), ...next];
+    return [...drawCell(item, box, isNew || item.tone === "bad", pen), ...next];
   });
   return { width: pen.width, height: y + height + 2, shapes };
 };

@@ -41,13 +41,17 @@ export class LabelPlacer {
 
   /** Chooses among boxes, of which the earlier ones are preferred. A label may hide its `own` arrow. */
   place(wanted: readonly Box[], own?: Segment): Box {
-    const { x, y, width } = this.#area;
+    const { x, y, width, height } = this.#area;
     const costOf = (box: Box, rank: number): number =>
       rank +
       this.#taken.reduce((sum, other) => sum + 3 * overlapOf(box, other), 0) +
       this.#segments.reduce((sum, other) => sum + (other === own ? 0 : 60 * hiddenShare(other, box)), 0);
     const [best] = wanted
-      .map((box) => ({ ...box, x: Math.max(x, Math.min(box.x, x + width - box.width)), y: Math.max(y, box.y) }))
+      .map((box) => ({
+        ...box,
+        x: Math.max(x, Math.min(box.x, x + width - box.width)),
+        y: Math.max(y, Math.min(box.y, y + height - box.height)),
+      }))
       .map((box, rank) => ({ box, cost: costOf(box, rank) }))
       .sort((one, other) => one.cost - other.cost);
     this.#taken.push(best!.box);

@@ -60,13 +60,14 @@ export const text = (
 export const rectangle = (box: Box, paint: Shape["attributes"]): Shape => shape("rect", { ...box, rx: 6, ...paint });
 
 /** Breaks a text at spaces into lines of at most `columns` characters. */
-export const wrapped = (content: string, columns: number): readonly string[] =>
-  content.split(" ").reduce<string[]>((lines, word) => {
-    const last = lines.at(-1);
-    return last !== undefined && last.length + 1 + word.length <= columns
-      ? lines.with(-1, `${last} ${word}`)
-      : [...lines, word];
-  }, []);
+export const wrapped = (content: string, columns: number): readonly string[] => {
+  const lines: string[] = [];
+  for (const word of content.split(" ")) {
+    const fits = lines.length > 0 && lines.at(-1)!.length + 1 + word.length <= columns;
+    lines.push(fits ? `${lines.pop()} ${word}` : word);
+  }
+  return lines;
+};
 
 export const moved = ({ shapes }: Drawing, x: number, y: number): Shape =>
   shape("g", { transform: `translate(${x} ${y})` }, ...shapes);

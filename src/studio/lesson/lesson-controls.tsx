@@ -45,13 +45,18 @@ export const Pager = ({ walk }: WalkProps): JSX.Element => {
       <small>
         {at + 1} / {frames.length}
       </small>
-      <Button
-        class={breaks ? "primary breaks" : "primary"}
-        whyNot={walk.isWaiting ? "Answer the question first." : ""}
-        onClick={() => (next === undefined ? walk.go(0) : walk.next())}
-      >
-        {next === undefined ? "Start again" : (next.action ?? "Next")}
-      </Button>
+      {walk.isWaiting ? (
+        <Button class="go" onClick={() => document.querySelector<HTMLElement>(".question button")?.focus()}>
+          Answer the question to go on
+        </Button>
+      ) : (
+        <Button
+          class={`go primary${breaks ? " breaks" : ""}`}
+          onClick={() => (next === undefined ? walk.go(0) : walk.next())}
+        >
+          {next === undefined ? "Start again" : (next.action ?? "Next")}
+        </Button>
+      )}
     </div>
   );
 };

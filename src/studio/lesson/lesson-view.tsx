@@ -27,11 +27,11 @@ const figureSize = (
   mode: LessonMode,
   [width, height]: readonly [number, number],
 ): { height: number; scale: number } => {
-  if (mode === "embed") return { height: 200, scale: 1 };
-  if (width <= 900) return { height: 210, scale: 1 };
-  if (mode === "page") return { height: Math.max(300, Math.min(height - 400, 620)), scale: 1 };
+  if (mode === "embed") return { height: width < 700 ? 220 : height - 150, scale: 1 };
+  if (width <= 900) return { height: 250, scale: 1 };
+  if (mode === "page") return { height: Math.max(300, Math.min(height - 380, 620)), scale: 1 };
   const scale = Math.max(1, Math.min(width / 1200, height / 680));
-  return { height: height / scale - 270, scale };
+  return { height: height / scale - 230, scale };
 };
 
 const Caption = ({ frame: { title, caption, verdict } }: { readonly frame: Frame }): JSX.Element => (
@@ -119,8 +119,8 @@ export const LessonView = ({ walk }: WalkProps): JSX.Element => {
           scale={scale}
           draw={(width) => drawFigure(frame.figure, { width, height }, pagePalette)}
         />
-        <small>{lesson.legend} A dashed message is on its way, and × marks a lost one.</small>
       </div>
+      <small class="reading">{lesson.legend} A dashed message is on its way, and × marks a lost one.</small>
       <Side walk={walk} scale={scale} />
       {mode === "page" && <CodePanel lesson={lesson} frame={frame} />}
       {mode === "page" && <WaysOn walk={walk} />}

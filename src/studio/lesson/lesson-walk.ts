@@ -46,6 +46,7 @@ export class LessonWalk {
   go(at: number, mode: LessonMode = this.mode.value): void {
     this.at.value = Math.max(0, Math.min(at, this.lesson.frames.length - 1));
     this.mode.value = mode;
+    scrollTo(0, 0);
     history.replaceState(null, "", this.hashFor(mode));
   }
 }

@@ -42,7 +42,7 @@ const labelOf = ({ text, stamp, carried }: Stamped, before: readonly TraceEvent[
   return { ...label, detail: isMerged ? `max(${own}, ${carried.time}) + 1` : `${own} + 1` };
 };
 
-const views = ({ events, state }: Snapshot): readonly StateView[] => [
+const views = ({ events, state, atFault }: Snapshot): readonly StateView[] => [
   {
     kind: "table",
     title: "Counters",
@@ -58,11 +58,11 @@ const views = ({ events, state }: Snapshot): readonly StateView[] => [
     kind: "sequence",
     title: "All events, sorted by stamp, then by process",
     items: events
-      .flatMap(stampedOf)
+      .flatMap((event) => stampedOf(event).map((one) => ({ ...one, isAtFault: atFault.has(event.id) })))
       .toSorted((one, other) => compareLamport(one.stamp, other.stamp))
-      .map(({ text, stamp }) => ({
-        text: `${stamp.time}${processName(stamp.node)} ${text}`,
-        tone: hueOf(stamp.node + 1),
+      .map(({ text, stamp, isAtFault }) => ({
+        text: `${stamp.time}: ${text}`,
+        tone: isAtFault ? "bad" : hueOf(stamp.node + 1),
       })),
   },
 ];
@@ -126,7 +126,7 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "A smaller stamp proves nothing",
+    title: "A smaller stamp does not mean “happened before”",
     caption:
       "[send m2] has a smaller stamp than [a2], yet neither could have influenced the other: they are concurrent. A cause always has the smaller stamp, but a smaller stamp need not be a cause.",
     moves: [],
@@ -144,7 +144,7 @@ export const lamportLesson: Lesson = {
   rule: "Add 1 at each event. At a receipt, first take the maximum of your counter and the message's stamp. Then a cause always has a smaller stamp than its effect; the converse is false.",
   keywords: ["logical clock", "logical time", "Lamport timestamp", "clock condition", "ordering events"],
   scenario: lamportScenario,
-  property: { id: "LC1", name: "a cause must have a smaller stamp than its effect." },
+  property: { id: "LC1", name: "A cause has a smaller stamp than its effect" },
   picture,
   handlers: [
     {

@@ -15,45 +15,42 @@ import { paxosScenario } from "./paxos.scenario.ts";
 const [A, B] = ["p0", "p1"];
 
 /** Acceptors count from 1. */
-const asks = (proposer: string, kind: string, ...acceptors: readonly number[]): readonly Move[] =>
-  acceptors.map((number) => arrives(proposer, `p${number - 1}`, { kind }));
-const replies = (proposer: string, message: object, ...acceptors: readonly number[]): readonly Move[] =>
-  acceptors.map((number) => arrives(`p${number - 1}`, proposer, message));
+const asks = (proposer: string, kind: string, ...acceptors: readonly number[]): Move =>
+  together(...acceptors.map((number) => arrives(proposer, `p${number - 1}`, { kind })));
+const replies = (proposer: string, message: object, ...acceptors: readonly number[]): Move =>
+  together(...acceptors.map((number) => arrives(`p${number - 1}`, proposer, message)));
 const starts = (proposer: string, value: string): Move =>
   together(calls(proposer, "propose", value), fires(proposer, "proposer.retry"));
 
 const promise = { kind: "promise" };
-const prepareA = [starts(A, "cat"), ...asks(A, "prepare", 1, 2, 3)];
+const prepareA = [starts(A, "cat"), asks(A, "prepare", 1, 2, 3)];
 const promisesA = replies(A, promise, 1, 2, 3);
-const acceptA = [...asks(A, "accept", 1, 2), ...replies(A, { ballot: 3, value: "cat" }, 1, 2)];
-const prepareB = [starts(B, "dog"), ...asks(B, "prepare", 3, 2), ...replies(B, promise, 3)];
+const acceptA = [asks(A, "accept", 1, 2), replies(A, { ballot: 3, value: "cat" }, 1, 2)];
+const prepareB = [starts(B, "dog"), asks(B, "prepare", 3, 2), replies(B, promise, 3)];
 const lastPromiseB = replies(B, promise, 2);
-const acceptB = (value: string): readonly Move[] => [
-  ...asks(B, "accept", 3, 2),
-  ...replies(B, { ballot: 4, value }, 3, 2),
-];
-const catIsChosen = summary("as before: A decides cat in ballot 3", ...prepareA, ...promisesA, ...acceptA);
+const acceptB = (value: string): readonly Move[] => [asks(B, "accept", 3, 2), replies(B, { ballot: 4, value }, 3, 2)];
+const catIsChosen = [summary("as before: ballot 3 chooses cat", ...prepareA, promisesA, acceptA[0]!), acceptA[1]!];
 
 const watch: readonly LessonStep[] = [
   {
     part: "watch",
     title: "Phase 1: ask for promises",
     caption:
-      "Proposer A [wants cat]. It picks a ballot, a number that no other proposer uses, and sends [prepare(3)]. Each acceptor writes down a promise: it will refuse every ballot below 3.",
+      "Proposer A [wants cat]. It picks a ballot, a number that no other proposer uses, here 3, and sends [prepare(3)]. Each acceptor writes down a promise: it will refuse every ballot below 3.",
     moves: prepareA,
   },
   {
     part: "watch",
     title: "A majority promises",
     caption:
-      "No [promise(3)] reports an accepted value, so A is free to propose its own. Two promises are a majority: A does not wait for the third, and sends [accept(3, cat)].",
-    moves: promisesA,
+      "No [promise(3)] reports an accepted value, so A is free to propose its own. Two promises, a majority, would have been enough. A sends [accept(3, cat)].",
+    moves: [promisesA],
   },
   {
     part: "watch",
     title: "Phase 2: a majority accepts, and the value is chosen",
     caption:
-      "Acceptors 1 and 2 write down “cat in 3” and answer [accepted(3)]. That is a majority, so cat is chosen, and A [decides cat]. The request to acceptor 3 is still on its way.",
+      "Acceptors 1 and 2 write down “cat in 3” and answer [accepted(3)]. That is a majority, so cat is chosen, and A [decides cat]. Acceptor 3 is not needed: its [delayed accept(3, cat)] is still on its way.",
     moves: acceptA,
   },
   {
@@ -75,16 +72,16 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "B takes over the value that it finds",
     caption:
-      "Any two majorities share an acceptor, so B had to learn of cat: [promise(4, cat in 3)]. It drops dog and sends [accept(4, cat)]. A majority accepts, and B [decides cat] too.",
-    moves: [...lastPromiseB, ...acceptB("cat")],
+      "Any two majorities share an acceptor, so B had to learn of cat: [promise(4, cat in 3)]. It drops dog and sends [accept(4, cat)]. Acceptors 2 and 3 accept, and B [decides cat] too.",
+    moves: [lastPromiseB, ...acceptB("cat")],
     verdict: "holds",
   },
   {
     part: "watch",
     title: "A promise shuts out older ballots",
     caption:
-      "A's old [accept(3, cat)] reaches acceptor 3 at last. It has promised ballot 4, so it answers [refuse(3)] and changes nothing. What an acceptor reported to B cannot be outdated by a lower ballot.",
-    moves: [...asks(A, "accept", 3), ...replies(A, { kind: "refuse" }, 3)],
+      "A's old [accept(3, cat)] reaches acceptor 3 at last. It has promised ballot 4, so it answers [refuse(3)] and changes nothing. So once an acceptor has reported to B, no lower ballot can slip in behind B's back.",
+    moves: [asks(A, "accept", 3), replies(A, { kind: "refuse" }, 3)],
   },
 ];
 
@@ -104,7 +101,7 @@ export const paxosLesson: Lesson = {
   rule: "Get promises from a majority. If they report accepted values, propose the one with the highest ballot; otherwise your own. Majorities overlap, so a chosen value is always reported.",
   keywords: ["consensus", "single-decree Paxos", "synod", "proposer", "acceptor", "ballot", "prepare promise accept"],
   scenario: paxosScenario,
-  property: { id: "C4", name: "all processes must decide the same value." },
+  property: { id: "C4", name: "All processes decide the same value" },
   picture: paxosPicture,
   handlers: [
     handler("acceptor", 'if (m.kind === "prepare") {', "deliver", "prepare"),
@@ -124,7 +121,7 @@ export const paxosLesson: Lesson = {
           title: "B ignores what the promises report",
           caption:
             "Cat is chosen, as before, and B receives the same [promise(4, cat in 3)]. But now it sends [accept(4, dog)] anyway.",
-          moves: [catIsChosen, ...prepareB, ...lastPromiseB],
+          moves: [...catIsChosen, ...prepareB, lastPromiseB],
           question: {
             text: "Acceptor 2 has accepted cat. Will it accept dog?",
             options: [
@@ -140,7 +137,7 @@ export const paxosLesson: Lesson = {
           part: "why",
           title: "Two values are decided",
           caption:
-            "Acceptors check only the ballot, so [accept(4, dog)] overwrites cat at acceptor 2. A has decided cat, and now B [decides dog]. The overlap warned B, and only B could have acted on it.",
+            "Acceptors check only the ballot, so [accept(4, dog)] overwrites cat at acceptor 2. A [decides cat], but B [decides dog]. The acceptor in both majorities warned B, and only B could have acted on it.",
           moves: acceptB("dog"),
           verdict: "violated",
         },
@@ -154,12 +151,7 @@ export const paxosLesson: Lesson = {
           title: "Every higher ballot carries the chosen value",
           caption:
             "After [promise(4, cat in 3)], B sends [accept(4, cat)] and [decides cat]. The same happens to ballots 5, 6 and so on: the acceptors' ballots change, but the value stays.",
-          moves: [
-            summary("as before: A decides cat, B prepares 4", catIsChosen, ...prepareB.slice(0, 2)),
-            ...prepareB.slice(2),
-            ...lastPromiseB,
-            ...acceptB("cat"),
-          ],
+          moves: [...catIsChosen, ...prepareB, lastPromiseB, ...acceptB("cat")],
           verdict: "holds",
         },
       ],

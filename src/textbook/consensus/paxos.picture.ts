@@ -80,7 +80,7 @@ const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
 export const paxosPicture: Picture = {
   lanes: ["proposer A", ...acceptors, "proposer B"],
   legend:
-    "Time goes down. “cat in 3” is the value cat, accepted in ballot 3. Each role has its own line, although one machine may have several. The copies of “accepted” for other learners are lost, and not drawn.",
+    "Time goes down. “cat in 3” is the value cat, accepted in ballot 3. Each role has its own line. Copies of “accepted” for other processes are not drawn.",
   message: messageLabel,
   event: ({ kind, name, node = 0, data }) => {
     if (kind !== "call" && kind !== "answer") return null;

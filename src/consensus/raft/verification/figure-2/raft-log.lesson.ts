@@ -6,6 +6,7 @@ import {
   type LessonStep,
   type Move,
   summary,
+  together,
 } from "../../../../lesson/index.ts";
 import type { Figure2Message } from "../../figure-2/figure-2-types.ts";
 import { figure2Scenario } from "../scenarios/figure-2.ts";
@@ -29,6 +30,10 @@ const exchange = (leader: string, follower: string, message: Message): readonly 
   arrives(leader, follower, message),
   arrives(follower, leader, reply),
 ];
+const broadcast = (leader: string, followers: readonly string[], message: Message): readonly Move[] => [
+  together(...followers.map((follower) => arrives(leader, follower, message))),
+  together(...followers.map((follower) => arrives(follower, leader, reply))),
+];
 const wins = (candidate: string, voter: string): readonly Move[] => [
   fires(candidate, "log.election"),
   arrives(candidate, voter, { kind: "RequestVote" }),
@@ -40,7 +45,7 @@ const first = append(1, [0, 0], [1], 0);
 const heartbeat = append(1, [1, 1], [], 1);
 const proposal = [summary("s1 wins the election of term 1", ...wins("s1", "s2")), newCommand("s1")];
 const replication = [...exchange("s1", "s2", first), ...exchange("s1", "s3", first)];
-const announcement = [fires("s1", "log.heartbeat"), ...["s2", "s3"].flatMap((one) => exchange("s1", one, heartbeat))];
+const announcement = [fires("s1", "log.heartbeat"), ...broadcast("s1", ["s2", "s3"], heartbeat)];
 const secondTerm = [
   summary("s2 wins term 2 with the vote of s3", ...wins("s2", "s3")),
   newCommand("s2"),
@@ -54,13 +59,12 @@ const thirdTerm = [
     ...wins("s3", "s2"),
   ),
   newCommand("s3"),
-  ...exchange("s3", "s2", append(3, [2, 2], [3], 2)),
 ];
-const reachesS1 = exchange("s3", "s1", append(3, [2, 2], [3], 2));
-const repair = exchange("s3", "s1", append(3, [1, 1], [2, 3], 3));
+const thirdAppend = broadcast("s3", ["s1", "s2"], append(3, [2, 2], [3], 2));
+const repair = exchange("s3", "s1", append(3, [1, 1], [2, 3], 2));
 const conflict = [
   summary(
-    "as before: only s1 has 2:t1",
+    "as before: s3 leads, only s1 has 2:t1",
     ...proposal,
     ...replication,
     ...announcement,
@@ -91,7 +95,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A majority commits it",
     caption:
-      "s2 stores the entry and answers [ok to 1]. Now two of three servers have it, so s1 [commits 1:t1] without waiting for s3. The followers don't know that yet.",
+      "s2 stores the entry and answers [ok 1]: its log matches up to index 1. Now two of three servers have it, so s1 [commits 1:t1] without waiting for s3. The followers don't know that yet.",
     moves: replication,
   },
   {
@@ -105,7 +109,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader is cut off",
     caption:
-      "s1 appends another [new command], but the network fails: [lost append 2:t1 after 1:t1]. Only s1 has this entry, so it is not committed, and the client gets no answer.",
+      "s1 appends another [new command], but the network fails, and each [lost append 2:t1 after 1:t1] goes nowhere. Only s1 has this entry, so it is not committed, and the client gets no answer.",
     moves: [newCommand("s1")],
   },
   {
@@ -119,7 +123,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Each append names the entry before it",
     caption:
-      "Later s3 leads, and the network works again. [append 3:t3 after 2:t2] means: add this entry only if yours at index 2 is of term 2. That is true at s2. The copy for s1 is on its way.",
+      "Later s3 leads, and the network works again. [append 3:t3 after 2:t2] means: add this entry only if yours at index 2 is of term 2.",
     moves: thirdTerm,
     question: {
       text: "What does s1 do when that append arrives?",
@@ -133,8 +137,8 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader goes back until the logs match",
     caption:
-      "s1 has 2:t1, not 2:t2, so it answers [reject]. The leader goes back by one: [append 2:t2 3:t3 after 1:t1]. That matches, so s1 deletes its uncommitted entry and takes the leader's.",
-    moves: [...reachesS1, ...repair],
+      "s2 accepts. But s1 has 2:t1, not 2:t2, so it answers [reject]. The leader goes back by one: [append 2:t2 3:t3 after 1:t1]. That matches, so s1 deletes its uncommitted entry and takes the leader's.",
+    moves: [...thirdAppend, ...repair],
     verdict: "holds",
   },
 ];
@@ -156,7 +160,7 @@ export const raftLogLesson: Lesson = {
   keywords: ["Raft log replication", "AppendEntries", "commit index", "log matching", "replicated log", "consensus"],
   scenario: figure2Scenario,
   parameters: { user: "leader", commands: 2 },
-  property: { id: "StateMachineSafety", name: "all servers must commit the same entry at each index." },
+  property: { id: "StateMachineSafety", name: "All servers commit the same entry at each index" },
   picture: raftLogPicture,
   handlers: [
     handler("propose(s, io, command) {", ({ kind, name }) => kind === "timer" && name === "propose"),
@@ -173,15 +177,15 @@ export const raftLogLesson: Lesson = {
           part: "break",
           title: "s1 accepts the append",
           caption:
-            "Now a follower only checks that its log is long enough. s1 has some entry at index 2, so it accepts [append 3:t3 after 2:t2], and answers [ok to 3].",
-          moves: [...conflict, ...reachesS1],
+            "Now a follower only checks that its log is long enough. s1 has some entry at index 2, so it accepts [append 3:t3 after 2:t2], and answers [ok 3].",
+          moves: [...conflict, ...thirdAppend],
           verdict: "violated",
         },
         {
           part: "why",
           title: "Two commands are committed at one index",
           caption:
-            "The append also said that index 2 is committed. The leader meant 2:t2, but s1 [commits 2:t1]: a command that no other server has. The leader saw [ok to 3], so it will never repair this log.",
+            "The append also said that index 2 is committed. The leader meant 2:t2, but s1 [commits 2:t1]: a command that no other server has. The leader saw [ok 3], so it will never repair this log.",
           moves: [],
           verdict: "violated",
         },
@@ -195,12 +199,7 @@ export const raftLogLesson: Lesson = {
           title: "One matching entry proves the whole log before it",
           caption:
             "s1 answers [reject] again, is repaired, and [commits 2:t2] like the others. Every entry passed this check when it was added. So if two logs agree on one index and term, they agree on everything before it.",
-          moves: [
-            summary("as before: s3 leads, only s1 has 2:t1", conflict[0]!),
-            ...conflict.slice(1),
-            ...reachesS1,
-            ...repair,
-          ],
+          moves: [...conflict, ...thirdAppend, ...repair],
           verdict: "holds",
         },
       ],

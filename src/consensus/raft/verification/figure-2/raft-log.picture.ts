@@ -16,7 +16,7 @@ const messageLabel = ({ data }: TraceEvent): MessageLabel | null => {
   const m = data as Figure2Message<string>;
   const tone = hueOf(m.term);
   if (m.kind === "AppendEntriesReply")
-    return m.success ? { text: `ok to ${m.matchIndex}`, tone } : { text: "reject", tone: "bad" };
+    return m.success ? { text: `ok ${m.matchIndex}`, tone } : { text: "reject", tone: "bad" };
   if (m.kind !== "AppendEntries") return null;
   if (m.entries.length === 0) return { text: `heartbeat, commit ${m.leaderCommit}`, tone };
   const entries = m.entries.map(({ term }, at) => entryText(m.prevLogIndex + 1 + at, term)).join(" ");
@@ -37,12 +37,12 @@ const views = ({ state, entries }: Snapshot): readonly StateView[] => [
     title: "The logs",
     rows: [0, 1, 2].map((node) => {
       const { role, currentTerm, commitIndex } = state<Figure2Spec<string>["state"]>(node, "log");
-      const text = `${role === "leader" ? "♛ " : ""}${role}, term ${currentTerm}`;
+      const text = `${role === "leader" ? "★ " : ""}${role}, term ${currentTerm}`;
       return {
         name: nameOf(node),
         role: { text, tone: role === "leader" ? hueOf(currentTerm) : "plain" },
-        entries: entries<LogEntry<string>>(node, "log", "entries").map(({ term }) => ({
-          text: `t${term}`,
+        entries: entries<LogEntry<string>>(node, "log", "entries").map(({ term }, at) => ({
+          text: entryText(at + 1, term),
           tone: hueOf(term),
         })),
         commitIndex,
