@@ -12,6 +12,7 @@ export {
   type ExpectedCounterexample,
   type Goal,
   integer,
+  type Labels,
   type Limit,
   type Mutant,
   type NotClaimed,

@@ -3,7 +3,7 @@ import { type RaftRules, type ReplicatedLog, raft } from "../consensus/raft/inde
 import type { KnownOptions } from "../model/arguments/unknown-options.ts";
 import { warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
 import { among, type Bound, type NodeId, network, type Sessions, type SystemModel, stack } from "../model/index.ts";
-import { type AnyScenario, type Draw, integer, type Setup, scenario } from "../simulate/index.ts";
+import { type AnyScenario, type Draw, integer, type Labels, type Setup, scenario } from "../simulate/index.ts";
 import { sessionLink } from "../textbook/links/index.ts";
 import { slowdownOf, slowed } from "../textbook/slow-network.setup.ts";
 import type { SnapshotChunk } from "./apply/service-snapshot.ts";
@@ -20,6 +20,7 @@ import type { ServiceMessage } from "./service-messages.ts";
 import type { SessionLimits } from "./sessions/client-sessions.ts";
 import type { StateMachine } from "./state-machine.ts";
 import { checkedMachine } from "./verification/checked-machine.ts";
+import { serviceLabels } from "./verification/labels.ts";
 import { linearizableService, type MachineSpecification } from "./verification/linearizable-service.ts";
 import {
   appliedAtMostOnce,
@@ -46,6 +47,8 @@ export interface ServiceScenario<Command, Query, Answer = unknown, Result = unkn
   readonly id: string;
   readonly title: string;
   readonly about?: string;
+  /** Short labels for your commands, queries and answers in diagrams. */
+  readonly labels?: Labels;
   readonly rows?: readonly number[];
   /** Generates the clients' calls. */
   readonly calls: CallMaker<Command, Query>;
@@ -291,6 +294,7 @@ export const replicate = <State, Command, Answer, Query = never, Result = never>
         rows: about.rows ?? [52],
         title: about.title,
         ...(about.about === undefined ? {} : { about: about.about }),
+        labels: { ...serviceLabels, ...about.labels },
         model: about.model ?? weakest,
         parameters: {
           replicas: integer("replicas", about.replicas ?? 3, 1, 9),
@@ -310,6 +314,7 @@ const scenarioOptions: KnownOptions<ServiceScenario<unknown, unknown>> = {
   id: true,
   title: true,
   about: true,
+  labels: true,
   rows: true,
   calls: true,
   replicas: true,

@@ -23,7 +23,8 @@ export {
 export * from "./view/counted-events.ts";
 export { kindsDrawn } from "./view/diagram-kinds.ts";
 export { eventText } from "./view/event-text.ts";
-export { messageText } from "./view/message-text.ts";
+export { templateError } from "./view/label-template.ts";
+export { LABEL_WIDTH, type LabelContext, messageText } from "./view/message-text.ts";
 export { isForgery, type TraceView, viewOf } from "./view/trace-view.ts";
 export {
   focusOn,

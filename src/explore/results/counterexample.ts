@@ -80,6 +80,7 @@ const traceOf = ({ prepared }: Exploration, events: readonly TraceEvent[], code:
       seed: 0,
       code,
       nodes,
+      ...(scenario.labels === undefined ? {} : { labels: scenario.labels }),
     },
     events,
   };

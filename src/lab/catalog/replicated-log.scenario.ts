@@ -1,10 +1,12 @@
 import { figure2CommandLog, raftCommandLog } from "../../consensus/raft/command-log.ts";
 import { figure2 } from "../../consensus/raft/figure-2/figure-2.ts";
 import { raft } from "../../consensus/raft/raft.ts";
+import { raftLabels } from "../../consensus/raft/verification/labels.ts";
 import { type Bound, majorityOf, network, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, integer, scenario } from "../../simulate/index.ts";
 import { hotStuffLog } from "../../textbook/byzantine/hotstuff/hotstuff.setup.ts";
 import type { CommandLog } from "../../textbook/consensus/log/command-log.ts";
+import { logLabels } from "../../textbook/consensus/log/labels.setup.ts";
 import { commands, logModel, logSetup, withCrashesOf } from "../../textbook/consensus/log/log.setup.ts";
 import { multiPaxos } from "../../textbook/consensus/log/multi-paxos.ts";
 import { viewstampedReplication } from "../../textbook/consensus/log/viewstamped.ts";
@@ -37,6 +39,7 @@ export const replicatedLogScenario: AnyScenario = scenario({
   id: "consensus/log",
   rows: [62, 64, 66, 68, 73],
   title: "One replicated log, six interchangeable protocols",
+  labels: { ...raftLabels, ...logLabels },
   about:
     "The workload, the faults and the properties stay the same, and the parameter protocol picks the log. One exception: Viewstamped Replication keeps its log in memory, so only f of its replicas crash in a run.",
   model: logModel,

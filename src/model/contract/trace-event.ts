@@ -87,7 +87,10 @@ export interface TraceHeader {
   readonly seed: number;
   /** Version of the code that produced the run. */
   readonly code: string;
-  readonly nodes: readonly { readonly id: NodeId; readonly name: string }[];
+  /** If the nodes were renumbered, `idInData` is the id that messages and arguments still use. */
+  readonly nodes: readonly { readonly id: NodeId; readonly name: string; readonly idInData?: NodeId }[];
+  /** The scenario's `labels`, so that a trace file is drawn like its run. */
+  readonly labels?: { readonly [name: string]: string } | undefined;
   readonly edits?: readonly unknown[];
   /** The violation for which the run was saved. */
   readonly violation?: TraceViolation | undefined;

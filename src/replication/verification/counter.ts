@@ -2,6 +2,7 @@ import type { AnyScenario } from "../../simulate/index.ts";
 import { replicate } from "../replicate.ts";
 import type { StateMachine } from "../state-machine.ts";
 import { answersAreKept } from "./answers-are-kept.ts";
+import { counterLabels } from "./labels.ts";
 import type { CallMaker } from "./service-workload.ts";
 
 /** Adds `by` to the counter. `author` and `number` make every command unique. */
@@ -32,6 +33,7 @@ export const additionsAndQueries: CallMaker<Add, null> = (draw, author, number) 
 export const counterScenario: AnyScenario = replicate(counterMachine, { client: { spreadsQueries: true } }).scenario({
   id: "service/counter",
   title: "A replicated counter: no addition is lost or counted twice",
+  labels: counterLabels,
   about:
     "Clients add to a counter that three replicas keep. Replicas crash and recover, leaders change, messages and replies are lost, and clients retry. Each command has a session and a number, so it counts once.",
   calls: additionsAndQueries,

@@ -2,6 +2,7 @@ import type { AnyScenario } from "../../simulate/index.ts";
 import { replicate } from "../replicate.ts";
 import { answersAreKept } from "./answers-are-kept.ts";
 import { additionsAndQueries, counterMachine } from "./counter.ts";
+import { counterLabels } from "./labels.ts";
 import { replicaLimits, sessionLimits } from "./service-limits.ts";
 
 /** Limits low enough for a few clients to reach, but high enough for one message of one client. */
@@ -24,6 +25,7 @@ export const serviceLimitsScenario: AnyScenario = replicate(counterMachine, {
 }).scenario({
   id: "service/limits",
   title: "A service at its limits: too many commands, queries and forwarded requests",
+  labels: counterLabels,
   about:
     "Every queue of a replica has a limit, here a few commands, queries, requests or bytes. Clients make new calls before " +
     "the earlier ones have ended, so that each limit is reached. The replica then refuses more. When there is room again, " +
@@ -50,6 +52,7 @@ export const sessionLimitsScenario: AnyScenario = replicate(counterMachine, {
 }).scenario({
   id: "service/session-limits",
   title: "More clients than sessions: silent ones make room",
+  labels: counterLabels,
   about:
     "A service remembers its clients in sessions, here two at a time, and each may have two commands pending. Three clients " +
     "want one. A client that leaves ends its session. One that stays silent loses it to a client that waits, so that no " +

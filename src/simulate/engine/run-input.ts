@@ -28,6 +28,7 @@ export type WhenOwed = "wait" | "broken" | "open";
 /** Everything that determines one run. */
 export interface RunInput {
   readonly scenario: string;
+  readonly labels?: TraceHeader["labels"];
   readonly setup: Setup;
   readonly model: SystemModel;
   readonly parameters: Parameters;
@@ -111,7 +112,7 @@ export interface RunResult {
 }
 
 export const traceHeaderOf = (
-  { scenario, model, parameters, seed, code }: RunInput,
+  { scenario, model, parameters, seed, code, labels }: RunInput,
   nodes: readonly { readonly id: NodeId; readonly name: string }[],
 ): TraceHeader => ({
   format: traceFormat,
@@ -122,6 +123,7 @@ export const traceHeaderOf = (
   seed,
   code,
   nodes: nodes.map(({ id, name }) => ({ id, name })),
+  ...(labels === undefined ? {} : { labels }),
 });
 
 /** The source of a run's choices: a seed with edits that override single choices, or a path of an exhaustive search. */

@@ -45,6 +45,7 @@ export const runInputOf = (prepared: Prepared, source: RunSource, choices: Choic
   const isHarsh = dials.knobs === "harsh" && choices.forced(harshDecision, 0, 0) === 1;
   return {
     scenario: scenario.id,
+    labels: scenario.labels,
     setup,
     model,
     parameters,

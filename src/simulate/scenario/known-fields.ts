@@ -15,6 +15,7 @@ export const scenarioFields: KnownOptions<ScenarioDefinition> = {
   rows: true,
   title: true,
   about: true,
+  labels: true,
   model: modelFields,
   alsoModels: true,
   notClaimed: true,

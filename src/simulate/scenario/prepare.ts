@@ -2,6 +2,7 @@ import type { Parameters } from "../../check/index.ts";
 import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../model/index.ts";
+import { templateError } from "../../trace/index.ts";
 import { livenessTimeoutMsDefault } from "../engine/liveness.ts";
 import { withTraitorDefaults } from "../faults/traitors/traitor-defaults.ts";
 import { modelFields, scenarioFields, setupFields } from "./known-fields.ts";
@@ -64,6 +65,15 @@ const checkModel = (model: SystemModel): void => {
   }
 };
 
+const checkLabels = ({ id, labels = {} }: Scenario): void => {
+  if (typeof labels !== "object" || labels === null || Array.isArray(labels))
+    throw new UsageError(`scenario ${id}: labels must be an object, such as { prepare: "prepare({ballot})" }`);
+  for (const [name, template] of Object.entries(labels)) {
+    const error = templateError(template);
+    if (error !== undefined) throw new UsageError(`scenario ${id}: the label "${name}" ${error}`);
+  }
+};
+
 /**
  * If the user raises the delays, the liveness timeout grows in proportion. `usual` is the setup without the user's
  * settings: a scenario that derives its timeout from them has grown it already.
@@ -92,6 +102,7 @@ export const prepare = (
   warnOfUnknownOptions("prepare", options, { rules: true, mutant: true });
   const model: SystemModel = { ...definition.model, ...change };
   checkModel(model);
+  checkLabels(definition);
   const values: { [name: string]: number | string | boolean } = {};
   for (const [name, { default: value }] of Object.entries(definition.parameters)) values[name] = value;
   const dialsSet: { [name: string]: number | string } = {};

@@ -269,6 +269,20 @@ export interface StateSearch {
   readonly carries?: "set" | "multiset" | "ordered";
 }
 
+/**
+ * Templates for the labels in diagrams: `{ vote: "vote({term}, {granted:yes/no})" }`.
+ *
+ * A key is the `kind` of a message or value; for an object without one, its field names (`"time, node"`); for the items
+ * of a list, its field (`"gossip[]"`); or `request`, `indication`, `timeout` or `note` with the event's name.
+ *
+ * A placeholder names a field (`{vote.ballot}`) or an argument (`{0}`). `{to:process}` is a process name, `{phase:text}`
+ * a string without quotes, `{digest:id}` the end of a long id, `{granted:yes/no}` a word for a boolean and
+ * `{log:entry/entries}` a count. `{log?}` omits its comma-separated part if the value is missing, null or an empty list.
+ */
+export interface Labels {
+  readonly [name: string]: string;
+}
+
 /** What `scenario` takes: processes, system model, workload, faults and properties. */
 export interface ScenarioDefinition<D extends ParameterDefinitions = ParameterDefinitions, R extends object = object> {
   /** `family/name`. */
@@ -278,6 +292,8 @@ export interface ScenarioDefinition<D extends ParameterDefinitions = ParameterDe
   readonly title: string;
   /** A paragraph that explains what the scenario demonstrates. */
   readonly about?: string;
+  /** Short labels for diagrams, where the general rule shows too much. They never change a run. */
+  readonly labels?: Labels;
   /** The weakest system model in which the properties are claimed to hold. */
   readonly model: SystemModel;
   /** Other weakest models that are incomparable with `model`, such as the other form of partial synchrony. */

@@ -4,6 +4,7 @@ import type { AnyScenario, Draw } from "../../simulate/index.ts";
 import { keyValueMachine } from "../kv/key-value-machine.ts";
 import { type KeyValueOperation, keyValueLimits, type RangeRequest } from "../kv/key-value-types.ts";
 import { keyValueModel } from "./key-value-model.ts";
+import { storeLabels } from "./labels.ts";
 
 const keys = ["a", "b", "c"];
 
@@ -49,6 +50,7 @@ export const keyValueScenario: AnyScenario = replicate(keyValueMachine({ partEnt
   id: "service/key-value",
   rows: [51, 52],
   title: "A replicated key-value store: sessions expire, clients give up",
+  labels: storeLabels,
   about:
     "Sessions expire while commands are in flight, and clients give up early. A command of an expired session is refused, never applied. Every failure says whether its command took effect.",
   calls,

@@ -1,5 +1,6 @@
 import type { EventId } from "../../model/index.ts";
-import { eventOfMessage, nameIn, outcomes, symbols, traits } from "../engine/scene.ts";
+import { shorterLabels } from "../../trace/view/shorter-labels.ts";
+import { eventOfMessage, outcomes, symbols, traits } from "../engine/scene.ts";
 import type { Palette } from "./palette.ts";
 import { type Pen, shortened } from "./pen.ts";
 import { arrowOf, lastVisible, type Picture, type Segment, visibleMessages, visiblePoints } from "./picture.ts";
@@ -37,6 +38,13 @@ const drawStamp = (pen: Pen, { scene }: Picture, event: EventId, x: number, y: n
 export const traitText = (bits: number): string =>
   bits & traits.forged ? "forged" : bits & traits.duplicate ? "duplicate" : bits & traits.held ? "held back" : "";
 
+/** The whole label if it has at most `most` characters, then its name. Only a long label is shown in part. */
+const formsWithin = (whole: string, most: number): readonly string[] => {
+  const forms = shorterLabels(whole);
+  const first = whole.length <= 56 ? whole : forms.find((form) => form.length <= most);
+  return [...(first !== undefined && first.length <= most ? [first] : []), shortened(forms.at(-1)!, 56)];
+};
+
 const labelMessage = (
   pen: Pen,
   { scene }: Picture,
@@ -48,11 +56,8 @@ const labelMessage = (
   const whole = labels[messages.label[row]!]!;
   const trait = traitText(messages.traits[row]!);
   const arrives = messages.outcome[row] === outcomes.delivered;
-  const texts = [
-    ...(arrives && room >= roomForWhole ? [shortened(whole, 80)] : []),
-    ...(room >= roomForContent * (arrives ? 1 : 3) ? [shortened(whole, 34)] : []),
-    shortened(nameIn(whole), 18),
-  ];
+  const hasRoomForContent = room >= roomForContent * (arrives ? 1 : 3);
+  const texts = formsWithin(whole, arrives && room >= roomForWhole ? 80 : hasRoomForContent ? 56 : 18);
   const shares = Math.abs(toY - fromY) > 110 ? [0.75, 0.25, 0.66, 0.34] : [0.5, 0.32, 0.68];
   pen.label({
     texts: texts.map((text) => (trait === "" ? text : `${trait}: ${text}`)),
@@ -149,7 +154,7 @@ const drawPoint = (pen: Pen, picture: Picture, row: number, room: number): void 
   else pen.shape(x, y, corners[symbol]);
   if (selection?.id === event) pen.ink(palette.text, 2).circle(x, y, 10, "stroke");
   const whole = `${symbol === "send" ? "to itself: " : ""}${labels[points.label[row]!]}`;
-  const label = { texts: [shortened(whole, 56), shortened(whole, 18)], places: around(x, y), rank };
+  const label = { texts: formsWithin(whole, 56), places: around(x, y), rank };
   if (marked.has(event) && !inHistory.has(event))
     pen.label({ ...label, colour: palette.violation, rank: 0, style: "badge" });
   if (opacity === dimmed) return;

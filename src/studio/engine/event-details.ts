@@ -5,7 +5,6 @@ import type { MessageControl, MessageLimits } from "./message-control.ts";
 import { outerTrace } from "./outer-trace.ts";
 import type { PerformedRun } from "./perform-run.ts";
 import { partsOfStep } from "./positions.ts";
-import { withProcessName } from "./process-notes.ts";
 import { type ProcessState, StateFollower } from "./process-states.ts";
 
 const textLengthMax = 400;
@@ -39,7 +38,7 @@ const titleOf = ({ kind, node, peer }: TraceEvent, view: TraceView): string => {
 
 /** An event in one line: `s2 receives from s1: ping`. */
 export const eventSentence = (event: TraceEvent, view: TraceView): string =>
-  `${titleOf(event, view)}: ${eventText(withProcessName(event, view.nameOf), view, chainTextLengthMax)}`;
+  `${titleOf(event, view)}: ${eventText(event, view, chainTextLengthMax)}`;
 
 /** Following the states of longer runs would take too long. */
 const eventsFollowedMax = 200_000;
@@ -71,7 +70,7 @@ export class EventBook {
     return {
       id,
       title: titleOf(event, this.#view),
-      text: eventText(withProcessName(event, this.#view.nameOf), this.#view, textLengthMax),
+      text: eventText(event, this.#view, textLengthMax),
       node: event.node,
       atMs: event.at,
       wallMs: event.wall,

@@ -1,17 +1,14 @@
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
-import { eventText, type TraceView } from "../../trace/index.ts";
+import { eventText, LABEL_WIDTH, type TraceView } from "../../trace/index.ts";
 import type { PositionOf } from "./positions.ts";
-import { withProcessName } from "./process-notes.ts";
 import type { LinearizationPoint, Operation } from "./scene.ts";
 
 /** For each request, the indications that complete it. */
 export type Replies = ReadonlyMap<string, readonly string[]>;
 
-const textLengthMax = 40;
-
 /** A local event in few words: `write("4")`. */
 export const localText = (event: TraceEvent, view: TraceView): string =>
-  eventText(withProcessName(event, view.nameOf), view, textLengthMax)
+  eventText(event, view, LABEL_WIDTH)
     .replace(/^(?:request|indication) /, "")
     .replace(/\(\)$/, "");
 

@@ -1,6 +1,5 @@
 import type { NodeId, Trace } from "../../model/index.ts";
 import { TRACE_LINE_LENGTH_MAX, TraceReader } from "../../trace/index.ts";
-import { withProcessName } from "./process-notes.ts";
 
 /** A worker that runs out of memory takes its tab with it, so the limits come first. */
 const bytesMax = 400_000_000;
@@ -27,18 +26,13 @@ const renumbered = (trace: Trace): Trace => {
     return { ...(data as object), left: left.map((id) => rows.get(id)), right: right.map((id) => rows.get(id)) };
   };
   return {
-    header: { ...trace.header, nodes: nodes.map(({ name }, id) => ({ id, name })) },
-    events: trace.events.map((event) =>
-      withProcessName(
-        {
-          ...event,
-          node: rows.get(event.node),
-          peer: rows.get(event.peer),
-          data: event.kind === "fault" ? sides(event.data) : event.data,
-        },
-        (id) => nodes[rows.get(id) ?? -1]?.name ?? String(id),
-      ),
-    ),
+    header: { ...trace.header, nodes: nodes.map(({ id, name, idInData = id }, row) => ({ id: row, name, idInData })) },
+    events: trace.events.map((event) => ({
+      ...event,
+      node: rows.get(event.node),
+      peer: rows.get(event.peer),
+      data: event.kind === "fault" ? sides(event.data) : event.data,
+    })),
   };
 };
 

@@ -4,6 +4,7 @@ import { type AnyScenario, scenario } from "../../simulate/index.ts";
 import { answerBeforeQuestion } from "./answer-before-question.story.ts";
 import { detector, everybodyBroadcasts, group, processes, reliable, timing } from "./broadcasting.setup.ts";
 import { garbageCollectingCausalBroadcast } from "./garbage-collecting-causal-broadcast.ts";
+import { gossipLabels } from "./labels.setup.ts";
 import { type NoWaitingCausalRules, noWaitingCausalBroadcast } from "./no-waiting-causal-broadcast.ts";
 import { causalOrder, reliableBroadcastProperties } from "./properties.ts";
 import { type WaitingCausalRules, waitingCausalBroadcast } from "./waiting-causal-broadcast.ts";
@@ -18,6 +19,7 @@ export const waitingCausalScenario: AnyScenario = scenario({
   about:
     "Each message carries a vector clock of what its sender had delivered. A receiver holds the message back until it has delivered as much.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: gossipLabels,
   parameters: group(3, 3, 2),
   setup: ({ n, messages, f }, model, rules: Partial<WaitingCausalRules>) => ({
     processes: processes(n, stack(waitingCausalBroadcast<string>({ rules }), { reliable: reliable(model) })),
@@ -53,6 +55,7 @@ export const noWaitingCausalScenario: AnyScenario = scenario({
   about:
     "No message is held back, because each one carries all messages that precede it. So messages grow without bound.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: gossipLabels,
   parameters: group(3, 3, 2),
   setup: ({ n, messages, f }, model, rules: Partial<NoWaitingCausalRules>) => ({
     processes: processes(n, stack(noWaitingCausalBroadcast<string>({ rules }), { reliable: reliable(model) })),
@@ -80,6 +83,7 @@ export const garbageCollectingCausalScenario: AnyScenario = scenario({
   about:
     "A message is dropped from the past once every live process has delivered it. If the failure detector suspects a slow process, the past that this process still needs is dropped.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+  labels: gossipLabels,
   parameters: group(3, 3, 2),
   setup: ({ n, messages, f }, model, _rules, settings) => ({
     processes: processes(

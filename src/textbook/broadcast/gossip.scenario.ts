@@ -5,6 +5,7 @@ import { noDuplication } from "../links/properties.ts";
 import { bestEffortBroadcast } from "./best-effort-broadcast.ts";
 import { everybodyBroadcasts, group, processes, timing } from "./broadcasting.setup.ts";
 import { type EagerProbabilisticOptions, eagerProbabilisticBroadcast } from "./eager-probabilistic-broadcast.ts";
+import { gossipLabels } from "./labels.setup.ts";
 import { lazyProbabilisticBroadcast } from "./lazy-probabilistic-broadcast.ts";
 import { broadcastNoCreation, probabilisticValidity } from "./properties.ts";
 import { rumourMongering } from "./rumour-mongering.ts";
@@ -36,6 +37,7 @@ export const eagerGossipScenario: AnyScenario = scenario({
   about:
     "No process sends more than a few messages, and nearly every process is reached. With a fan-out of 1 the rumour dies out. `quorate measure gossip` plots the infection curve of 1,000 processes.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
+  labels: gossipLabels,
   parameters: {
     ...group(10, 1, 1),
     fanOut: integer("others that a process tells", 5, 1, 9),
@@ -71,6 +73,7 @@ export const lazyGossipScenario: AnyScenario = scenario({
   about:
     "An unreliable broadcast reaches most processes. A process that notices a gap asks a few others, one of which has kept the message. After a while it gives up, so a message that arrives later is lost.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "synchronous" },
+  labels: gossipLabels,
   parameters: {
     ...group(8, 2, 1),
     fanOut: integer("others that are asked", 3, 1, 9),
@@ -103,6 +106,7 @@ export const rumourScenario: AnyScenario = scenario({
   about:
     "A process that tells others what they already know loses interest. The sooner it does, the more processes never receive it.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
+  labels: gossipLabels,
   parameters: {
     ...group(10, 1, 1),
     k: integer("interest is lost one time in k", 50, 1, 1_000),

@@ -2,6 +2,7 @@ import { type Bound, type Links, network, stack } from "../../model/index.ts";
 import { type AnyScenario, type Setup, scenario, toggle } from "../../simulate/index.ts";
 import { stubbornLink } from "../links/index.ts";
 import { everybodyBroadcasts, group, processes } from "./broadcasting.setup.ts";
+import { gossipLabels } from "./labels.setup.ts";
 import { loggedBroadcastProperties, loggedUniformAgreement } from "./logged.properties.ts";
 import { relayAfterRestart } from "./logged.story.ts";
 import {
@@ -29,6 +30,7 @@ export const loggedBestEffortScenario: AnyScenario = scenario({
   id: "broadcast/logged-best-effort",
   rows: [42],
   title: "Logged broadcast: deliver once, although receivers restart",
+  labels: gossipLabels,
   about:
     "The sender retransmits forever, so a process that was down still gets the message. Each process keeps what it delivered on disk, so it recognizes duplicates after a restart.",
   model,
@@ -52,6 +54,7 @@ export const loggedUniformScenario: AnyScenario = scenario({
   id: "broadcast/logged-uniform",
   rows: [42],
   title: "Logged uniform broadcast: agreement across restarts",
+  labels: gossipLabels,
   about:
     "Each process stores a message before it relays it, and relays it again after a restart. It delivers once a majority has relayed. All processes may crash at once, if a majority recovers.",
   model,

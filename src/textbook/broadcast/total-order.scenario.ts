@@ -2,6 +2,7 @@ import { properties } from "../../check/index.ts";
 import { many, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, scenario, toggle } from "../../simulate/index.ts";
 import { paxos } from "../consensus/index.ts";
+import { paxosLabels } from "../consensus/labels.setup.ts";
 import {
   bestEffort,
   everybodyBroadcasts,
@@ -35,6 +36,7 @@ export const sequencerScenario: AnyScenario = scenario({
   about:
     "All processes deliver messages in the order of the sequencer's numbers, without gaps. If the sequencer crashes, delivery stops.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: paxosLabels,
   parameters: {
     ...group(3, 2, 1),
     below: choice("the broadcast that carries the numbers", ["reliable", "uniform"]),
@@ -83,6 +85,7 @@ export const lamportTotalOrderScenario: AnyScenario = scenario({
   about:
     "Messages are delivered by timestamp, once a later timestamp has arrived from every process. There is no leader, but one silent process blocks delivery everywhere.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: paxosLabels,
   parameters: group(3, 2, 0),
   setup: ({ n, messages, f }, model, rules: Partial<LamportTotalOrderRules>) => ({
     processes: processes(
@@ -117,6 +120,7 @@ export const consensusTotalOrderScenario: AnyScenario = scenario({
     "Messages are spread by reliable broadcast. Then the processes agree, round by round, on the next batch to deliver. The two problems are equivalent: total-order broadcast also solves consensus.",
   model: { network: "reliable", nodes: "crash-stop", timing: "eventually-synchronous" },
   alsoModels: [{ network: "reliable", nodes: "crash-stop", timing: "unknown-bound" }],
+  labels: paxosLabels,
   parameters: group(3, 2, 1),
   setup: ({ n, messages, f }, model) => ({
     processes: processes(
@@ -145,6 +149,7 @@ export const fifoTotalOrderScenario: AnyScenario = scenario({
   about:
     "FIFO broadcast runs on top of total-order broadcast. What it holds back depends only on the common sequence, so all processes still deliver in the same order.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: paxosLabels,
   parameters: {
     ...group(3, 3, 1),
     fifo: toggle("number the messages of each process; without it total order alone is left", true),

@@ -4,6 +4,7 @@ import { slowdownOf } from "../slow-network.setup.ts";
 import { commander, councilParameters, oneOrder, orders, roundMs, waysOf } from "./council.setup.ts";
 import { heToldMeToRetreat } from "./he-told-me-to-retreat.story.ts";
 import { hexagonRuns } from "./hexagon.story.ts";
+import { byzantineLabels } from "./labels.setup.ts";
 import { oralMessages } from "./oral-messages.ts";
 import { generalsProperties } from "./properties.ts";
 
@@ -15,6 +16,7 @@ export const oralMessagesScenario: AnyScenario = scenario({
   about:
     "With three generals, a lieutenant receives “attack” from the commander and “he told me to retreat” from the other lieutenant. It cannot know which of them lies. With four generals the majority decides.",
   model: { network: "reliable", nodes: "byzantine", timing: "synchronous" },
+  labels: byzantineLabels,
   parameters: councilParameters,
   setup: ({ n, f, m }, _model, { bug }: { readonly bug?: "relay-not-checked" }, settings) => {
     const passings = m < 0 ? f : m;

@@ -1,6 +1,7 @@
 import { type NodeId, network, type Signed, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, numbered, type Setup, scenario } from "../../simulate/index.ts";
 import { byzantineReliableBroadcastProperties } from "./broadcast.properties.ts";
+import { byzantineLabels } from "./labels.setup.ts";
 import {
   type Echoed,
   type SignedEcho,
@@ -69,6 +70,7 @@ export const signedEchoScenario: AnyScenario = scenario({
   about:
     "The sender collects signed echoes, and shows them to all. Each process signs one message only, so no two messages get enough echoes. This needs n > 3f, like broadcast without signatures.",
   model: { network: "reliable", nodes: "byzantine", timing: "asynchronous" },
+  labels: byzantineLabels,
   parameters: {
     n: integer("processes", 4, 2, 10),
     f: integer("traitors that it must bear", 1, 0, 3),

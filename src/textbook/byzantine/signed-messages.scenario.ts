@@ -2,6 +2,7 @@ import { type NodeId, network, stack } from "../../model/index.ts";
 import { type AnyScenario, scenario, toggle } from "../../simulate/index.ts";
 import { slowdownOf } from "../slow-network.setup.ts";
 import { commander, councilParameters, oneOrder, orders, roundMs, waysOf } from "./council.setup.ts";
+import { byzantineLabels } from "./labels.setup.ts";
 import { generalsProperties } from "./properties.ts";
 import { type SignedMessagesRules, type SignedOrder, signedMessages } from "./signed-messages.ts";
 
@@ -19,6 +20,7 @@ export const signedMessagesScenario: AnyScenario = scenario({
   about:
     "A traitor cannot deny or change a signed order. Three generals then tolerate one traitor, if messages arrive in time and orders are relayed in one round more than there are traitors.",
   model: { network: "reliable", nodes: "byzantine", timing: "synchronous" },
+  labels: byzantineLabels,
   parameters: {
     ...councilParameters,
     n: { ...councilParameters.n, default: 3 },

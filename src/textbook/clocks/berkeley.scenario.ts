@@ -3,6 +3,7 @@ import { type Bound, network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { slowdownOf } from "../slow-network.setup.ts";
 import { berkeley, type ClockGroup } from "./berkeley.ts";
+import { clockLabels } from "./labels.setup.ts";
 import { clocksAgree } from "./properties.ts";
 
 /** The scenario `clocks/berkeley`. */
@@ -13,6 +14,7 @@ export const berkeleyScenario: AnyScenario = scenario({
   about:
     "The coordinator reads all clocks, computes the mean, and tells every process, itself included, how to correct its clock.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
+  labels: clockLabels,
   parameters: {
     n: integer("processes", 4, 2, 20),
     offsetMs: integer("largest difference of a wall clock from true time", 5_000, 0, 2_000_000),

@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { conversationTimes, everybodyTalks, stamping } from "./conversation.setup.ts";
+import { clockLabels } from "./labels.setup.ts";
 import { lamportClock } from "./lamport-clock.ts";
 import { strictOrder } from "./properties.ts";
 
@@ -12,6 +13,7 @@ export const happensBeforeScenario: AnyScenario = scenario({
   about:
     "Events of one process are ordered, a message is sent before it is received, and the relation is transitive. Two events that it does not order are concurrent, whatever any clock says.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: clockLabels,
   parameters: {
     n: integer("processes", 3, 2, 10),
     events: integer("events of each process, besides receipts", 3, 1, 50),

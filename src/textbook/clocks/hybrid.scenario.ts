@@ -2,6 +2,7 @@ import { properties } from "../../check/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { conversationTimes, everybodyTalks, stamping } from "./conversation.setup.ts";
 import { compareHybrid, type HybridRules, type HybridStamp, hybridClock } from "./hybrid-clock.ts";
+import { clockLabels } from "./labels.setup.ts";
 import { clockCondition, staysNearTimeOfDay } from "./properties.ts";
 
 /** The scenario `clocks/hybrid`. */
@@ -12,6 +13,7 @@ export const hybridScenario: AnyScenario = scenario({
   about:
     "Timestamps respect happens-before, as Lamport's do, and stay close to the time of day. They are ahead of the local clock by at most the difference between two clocks, as long as the clocks keep the assumed bound.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
+  labels: clockLabels,
   parameters: {
     n: integer("processes", 3, 2, 10),
     events: integer("events of each process, besides receipts", 4, 1, 50),

@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { type Bound, type Nothing, network, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, integer, scenario } from "../../simulate/index.ts";
+import { clockLabels } from "./labels.setup.ts";
 import { type Lease, type LeaseRules, leaseGranter, leaseHolder } from "./lease.ts";
 import { pausedHolder } from "./paused-holder.story.ts";
 import { oneHolder } from "./properties.ts";
@@ -13,6 +14,7 @@ export const leaseScenario: AnyScenario = scenario({
   about:
     "The holder must stop before the granter gives the lease to another process. This works if both measure a duration, starting when the holder sends its request. It fails if the lease ends at a time of day and a clock is set. After a restart the granter waits for one lease, since it has forgotten its grants. Each grant names its request, so that a late grant does not extend the lease.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "synchronous" },
+  labels: clockLabels,
   parameters: {
     holders: integer("processes that want the lease", 4, 2, 10),
     attempts: integer("attempts of each", 8, 1, 100),

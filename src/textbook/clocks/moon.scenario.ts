@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { type AnyScenario, choice, integer, type Script, scenario } from "../../simulate/index.ts";
 import { stamping } from "./conversation.setup.ts";
+import { clockLabels } from "./labels.setup.ts";
 import { clockCondition } from "./properties.ts";
 import { timeOfDayClock } from "./time-of-day-clock.ts";
 import { isVectorBefore, vectorClock } from "./vector-clock.ts";
@@ -32,6 +33,7 @@ export const moonScenario: AnyScenario = scenario({
   about:
     "A asks, B replies, and C receives the reply first. Sorted by time of day the reply may come first as well, since B's clock is behind A's. Sorted by vector clock it never does.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
+  labels: clockLabels,
   parameters: {
     stamps: choice("what messages are stamped with", ["vectors", "time of day"]),
     offsetMs: integer("largest difference of a wall clock from true time", 100, 0, 1_000_000),

@@ -10,6 +10,7 @@ import {
   timingsAreExact,
 } from "./discipline.properties.ts";
 import { type DisciplineRules, disciplinedClock } from "./disciplined-clock.ts";
+import { clockLabels } from "./labels.setup.ts";
 import { timeServer } from "./time-server.ts";
 
 const [server, client] = [0, 1];
@@ -43,6 +44,7 @@ export const ntpDisciplineScenario: AnyScenario = scenario({
       text: "What is timed on the disciplined clock is what passed. A step while the timing runs is measured too: time things on the monotonic clock.",
     },
   ],
+  labels: clockLabels,
   parameters: {
     timings: integer("timings of 50 ms, with five readings each", 8, 1, 100),
     pollMs: integer("time between two requests; the default follows the delays", pollMsUsual, 1, 100_000),

@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { conversationTimes, everybodyTalks, stamping } from "./conversation.setup.ts";
+import { clockLabels } from "./labels.setup.ts";
 import { compareLamport, type LamportStamp } from "./lamport-clock.ts";
 import { clockCondition, totalOrderOfStamps } from "./properties.ts";
 import { tickingLamportClock } from "./ticking-lamport-clock.ts";
@@ -15,6 +16,7 @@ export const tickingScenario: AnyScenario = scenario({
   title: "Lamport clocks that tick at different rates",
   about: "A clock that is behind the timestamp of a received message is set forward, never back.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
+  labels: clockLabels,
   parameters: {
     n: integer("processes", 3, 2, 10),
     events: integer("events of each process, besides receipts", 4, 1, 50),

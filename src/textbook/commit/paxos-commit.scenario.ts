@@ -1,6 +1,7 @@
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { idsFrom, processesOf } from "../roles.setup.ts";
 import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
+import { commitLabels } from "./labels.setup.ts";
 import { newLeaderCommits } from "./paxos-commit.story.ts";
 import { type PaxosCommitOptions, paxosCommit } from "./paxos-commit.ts";
 import { nonBlockingCommitProperties } from "./properties.ts";
@@ -16,6 +17,7 @@ export const paxosCommitScenario: AnyScenario = scenario({
   about:
     "Participants send their votes to a majority of acceptors. If the leader fails, another one reads the votes from a majority, and proposes no for each that is missing. If that vote was only late, Paxos chooses one of the two. Unlike three-phase commit, it stays safe in a partition.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  labels: commitLabels,
   parameters: {
     acceptors: integer("acceptors, each of which can lead", 3, 1, 9),
     participants: integer("participants", 2, 1, 10),

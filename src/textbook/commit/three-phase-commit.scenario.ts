@@ -1,6 +1,7 @@
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { idsFrom, processesOf } from "../roles.setup.ts";
 import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
+import { commitLabels } from "./labels.setup.ts";
 import { nonBlockingCommitProperties } from "./properties.ts";
 import { splitDecision, survivorsDecide } from "./three-phase-commit.story.ts";
 import { type ThreePhaseOptions, threePhaseCommit } from "./three-phase-commit.ts";
@@ -16,6 +17,7 @@ export const threePhaseCommitScenario: AnyScenario = scenario({
   about:
     "No process commits while a live one is still uncertain. So if the coordinator crashes, the survivors can decide: they commit if one of them received the precommit, and abort otherwise. In a partition both sides apply this rule, and one commits while the other aborts.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+  labels: commitLabels,
   parameters: {
     participants: integer("participants", 3, 1, 10),
     transactions: integer("transactions, one each round", 5, 1, 50),

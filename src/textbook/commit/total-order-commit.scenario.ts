@@ -8,6 +8,7 @@ import {
   eagerReliableBroadcast,
 } from "../broadcast/index.ts";
 import { paxos } from "../consensus/index.ts";
+import { commitLabels } from "./labels.setup.ts";
 import { abortValidity, commitAgreement, commitIntegrity, commitValidity, nonBlocking } from "./properties.ts";
 import { type CommitBallot, type TotalOrderCommitRules, totalOrderCommit } from "./total-order-commit.ts";
 import { transactionsOf } from "./two-phase-commit.scenario.ts";
@@ -23,6 +24,7 @@ export const totalOrderCommitScenario: AnyScenario = scenario({
   about:
     "Votes travel by total-order broadcast. A process that suspects a participant votes no on its behalf. If the participant's yes was only late, the first of the two votes in the total order counts, at every process. Without the order (ordered=false) processes count differently.",
   model: { network: "reliable", nodes: "crash-stop", timing: "eventually-synchronous" },
+  labels: commitLabels,
   parameters: {
     participants: integer("participants", 2, 1, 9),
     transactions: integer("transactions", 1, 1, 100),

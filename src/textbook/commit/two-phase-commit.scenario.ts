@@ -9,6 +9,7 @@ import {
   toggle,
 } from "../../simulate/index.ts";
 import { deadCoordinator } from "./dead-coordinator.story.ts";
+import { commitLabels } from "./labels.setup.ts";
 import { abortValidity, commitAgreement, commitTermination, commitValidity, nonBlocking } from "./properties.ts";
 import { type CoordinatorRules, twoPhaseCoordinator } from "./two-phase-coordinator.ts";
 import { type ParticipantRules, twoPhaseParticipant } from "./two-phase-participant.ts";
@@ -86,6 +87,7 @@ const scenarioOf = (id: string, title: string, cooperative: boolean): AnyScenari
         text: "Non-blocking: every correct process that took part eventually decides, whichever others are down. Instead, a participant that voted yes and cannot learn the outcome stays in doubt.",
       },
     ],
+    labels: commitLabels,
     parameters,
     setup: (values, { nodes }, rules: Partial<CoordinatorRules & ParticipantRules>) => {
       const participants = Array.from({ length: values.participants }, (_, at) => at + 1);

@@ -5,6 +5,7 @@ import { increasingTimeout } from "../detectors/index.ts";
 import { monarchicalLeaderDetector } from "../election/index.ts";
 import { type Binary, benOr } from "./ben-or.ts";
 import type { Consensus } from "./consensus.ts";
+import { paxosLabels } from "./labels.setup.ts";
 import { leaderOracle } from "./leader-oracle.ts";
 import { paxos } from "./paxos/paxos.ts";
 import { consensusProperties } from "./properties.ts";
@@ -48,6 +49,7 @@ export const flpScenario: AnyScenario = scenario({
   about:
     "Random schedules decide. The adversary always delivers a message after which both 0 and 1 can still be decided. No process crashes and every message arrives, yet no process decides. Three ways out: a bound on delays, a failure detector, or a coin.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: paxosLabels,
   parameters: { wayOut: choice("what the processes have in addition", waysOut) },
   setup: ({ wayOut }) => {
     const consensus = consensusWith(wayOut as WayOut);

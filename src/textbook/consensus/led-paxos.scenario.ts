@@ -2,6 +2,7 @@ import { network, shared, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, numbered, scenario } from "../../simulate/index.ts";
 import { increasingTimeout } from "../detectors/index.ts";
 import { monarchicalLeaderDetector } from "../election/index.ts";
+import { paxosLabels } from "./labels.setup.ts";
 import { paxos } from "./paxos/paxos.ts";
 import { proposals } from "./paxos.scenario.ts";
 import { consensusProperties } from "./properties.ts";
@@ -15,6 +16,7 @@ export const ledPaxosScenario: AnyScenario = scenario({
     "Only the process that is trusted as leader proposes. While suspicions come and go, two leaders may duel; afterwards one remains and decides. Without any bound on delays there is no reliable leader election, so it may never decide.",
   model: { network: "reliable", nodes: "crash-stop", timing: "unknown-bound" },
   alsoModels: [{ network: "reliable", nodes: "crash-stop", timing: "eventually-synchronous" }],
+  labels: paxosLabels,
   parameters: {
     n: integer("processes", 3, 1, 9),
     f: integer("processes that may stop", 1, 0, 4),

@@ -13,6 +13,7 @@ import {
 import { withFourProcesses } from "../four-processes.setup.ts";
 import { paxosInvariants } from "./invariants/paxos.properties.ts";
 import { withInvariants } from "./invariants/with-invariants.setup.ts";
+import { paxosLabels } from "./labels.setup.ts";
 import { type Acceptor, acceptor } from "./paxos/acceptor.ts";
 import type { Vote } from "./paxos/ballot.ts";
 import { paxos } from "./paxos/paxos.ts";
@@ -133,6 +134,7 @@ export const paxosScenario: AnyScenario = scenario({
   about:
     "Promises keep two ballots from choosing different values. They are on disk, so they survive crashes. Proposers back off for longer each time, so that one of them eventually succeeds.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  labels: paxosLabels,
   parameters,
   setup: (values, model, rules: Partial<PaxosChanges>) => setup(values, model, rules, consensusProperties()),
   // One proposer whose messages all arrive, so it sends each request once.
@@ -175,6 +177,7 @@ export const paxosSafetyScenario: AnyScenario = scenario({
   rows: [57, 61],
   title: "Paxos without timing: it may get stuck but never disagrees",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: paxosLabels,
   parameters: {
     ...parameters,
     learners: integer("number of processes, from the first, that learn what was accepted", 9, 1, 9),

@@ -13,6 +13,7 @@ import { processes } from "../broadcast/broadcasting.setup.ts";
 import { editsTakeEffect, exactSiblings, replicatedMap, stableOrder } from "./data-types.properties.ts";
 import { concurrentEdits, siblings, writeBeatsRemove } from "./data-types.story.ts";
 import { deltaReplication } from "./delta-replication.ts";
+import { convergenceLabels } from "./labels.setup.ts";
 import { lastWriterWinsMap, type MapOptions, type MapUpdate, observedRemoveMap } from "./maps.ts";
 import { type MultiValueOptions, multiValueRegister } from "./multi-value-register.ts";
 import { broadcastOf, type Strength } from "./operation-based.scenario.ts";
@@ -62,6 +63,7 @@ export const multiValueScenario: AnyScenario = scenario({
   about:
     "Each value has a version vector. A merge drops a value only if another vector dominates it, so concurrent writes stay as siblings. The next write replaces the siblings that it has seen.",
   model,
+  labels: convergenceLabels,
   parameters: size,
   setup: (parameters, _model, options: MultiValueOptions) =>
     replicas({
@@ -90,6 +92,7 @@ export const mapScenario: AnyScenario = scenario({
   about:
     "A state lists its current writes and the updates that it has seen. If it has seen a write and no longer lists it, the write was removed. A write wins over a concurrent remove, and concurrent writes are all kept.",
   model,
+  labels: convergenceLabels,
   parameters: size,
   setup: (parameters, _model, options: MapOptions) => mapReplicas(parameters, options),
   tellingRun: writeBeatsRemove,
@@ -104,6 +107,7 @@ export const deltaScenario: AnyScenario = scenario({
   about:
     "Each update of a map yields a small state, its delta. A replica sends the join of the deltas that a peer has not acknowledged, and the whole state only if the peer is far behind. Messages may still be lost, duplicated and reordered.",
   model,
+  labels: convergenceLabels,
   parameters: { ...size, deltasMax: integer("deltas that a replica keeps", 4, 0, 1_000) },
   setup: ({ deltasMax, ...group }, _model, options: { readonly bug?: "assumes-delta-arrives" }) => ({
     ...mapReplicas(group, {}),
@@ -123,6 +127,7 @@ export const operationMapScenario: AnyScenario = scenario({
   about:
     "Each write is broadcast with a timestamp, and each replica keeps the latest write of a key. The order of delivery does not matter, but every operation must arrive.",
   model: { ...model, network: "reliable" },
+  labels: convergenceLabels,
   parameters: { ...size, broadcast: choice("broadcast below", ["reliable", "causal", "best-effort"]) },
   setup: (parameters, _model, options: MapOptions) =>
     byOperations(parameters, lastWriterWinsMap<string>(options), setOrRemove, [replicatedValue(replicatedMap("one"))]),
@@ -143,6 +148,7 @@ export const sequenceScenario: AnyScenario = scenario({
   about:
     "An index means something else after a concurrent edit, so an insert names its left neighbour by id. Timestamps order concurrent inserts at the same place. A removed element stays as a tombstone.",
   model: { ...model, network: "reliable" },
+  labels: convergenceLabels,
   parameters: { ...size, broadcast: choice("broadcast below", ["causal", "reliable", "best-effort"]) },
   setup: (parameters, _model, options: SequenceOptions) =>
     byOperations(parameters, replicatedGrowableArray<string>(options), insertOrRemove, [editsTakeEffect, stableOrder]),

@@ -8,6 +8,7 @@ import {
   waitingCausalBroadcast,
 } from "../broadcast/index.ts";
 import { operationCounter } from "./counters.ts";
+import { convergenceLabels } from "./labels.setup.ts";
 import { operationObservedRemoveSet } from "./observed-remove-set.ts";
 import { operationBasedReplication } from "./operation-based-replication.ts";
 import {
@@ -44,6 +45,7 @@ export const operationBasedScenario: AnyScenario = scenario({
   about:
     "Replicas exchange operations instead of states. Reliable broadcast is enough if all operations commute, as those of a counter do. The remove of a set must come after the addition that it removes, so it needs causal broadcast.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: convergenceLabels,
   parameters: {
     n: integer("replicas", 3, 1, 9),
     updates: integer("updates of each replica", 3, 1, 50),

@@ -4,6 +4,7 @@ import { processes } from "../broadcast/broadcasting.setup.ts";
 import { operationTermination } from "../registers/properties.ts";
 import { manyWriters } from "../registers/register-workload.setup.ts";
 import { setOrRemove } from "./data-types.scenario.ts";
+import { convergenceLabels } from "./labels.setup.ts";
 import { type MerkleOptions, merkleAntiEntropy } from "./merkle-anti-entropy.ts";
 import { type RepairReply, type RepairRequest, readRepairClient, repairedReplica } from "./read-repair.ts";
 import { noRollback, readValuesSpread, replicasConverge } from "./repair.properties.ts";
@@ -19,6 +20,7 @@ export const readRepairScenario: AnyScenario = scenario({
   about:
     "A write waits for W of n replicas, and a read for R. If R + W > n, a client reads its own writes. The reader then sends the latest value to the replicas that missed it. Values that are never read need anti-entropy.",
   model,
+  labels: convergenceLabels,
   parameters: {
     n: size.n,
     f: size.f,
@@ -77,6 +79,7 @@ export const merkleScenario: AnyScenario = scenario({
   about:
     "Replicas compare trees of hashes from the root down, and exchange only the leaves that differ. A deleted key stays as a tombstone. If tombstones expire, a replica that lagged for longer brings the key back.",
   model,
+  labels: convergenceLabels,
   parameters: {
     ...size,
     depth: integer("levels of the tree below its root", 2, 0, 16),

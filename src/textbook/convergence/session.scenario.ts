@@ -9,6 +9,7 @@ import {
   scenario,
 } from "../../simulate/index.ts";
 import { operationTermination } from "../registers/properties.ts";
+import { convergenceLabels } from "./labels.setup.ts";
 import { sessionProperty } from "./session.properties.ts";
 import { sessionStories } from "./session.story.ts";
 import {
@@ -62,6 +63,7 @@ const sessionScenario = (guarantee: SessionGuarantee, title: string, rule: strin
     title,
     about: `Servers propagate writes lazily, and clients move between them. ${rule} The price is availability: the server may have to wait for one that is down.`,
     model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+    labels: convergenceLabels,
     parameters: {
       enforce: choice("guarantees that clients ask for; with all, all are checked", ["this", "none", "others", "all"]),
       servers: integer("servers", 2, 1, 5),

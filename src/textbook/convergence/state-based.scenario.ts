@@ -11,6 +11,7 @@ import {
   scenario,
 } from "../../simulate/index.ts";
 import { type CounterRules, growOnlyCounter, positiveNegativeCounter, signedCounter } from "./counters.ts";
+import { convergenceLabels } from "./labels.setup.ts";
 import { type LastWriterWinsRules, lastWriterWinsRegister } from "./last-writer-wins-register.ts";
 import { lostWrite } from "./lost-write.story.ts";
 import { type ObservedRemoveRules, observedRemoveSet, type SetUpdate } from "./observed-remove-set.ts";
@@ -93,6 +94,7 @@ export const counterScenario: AnyScenario = scenario({
   about:
     "Each replica keeps one count of increments and one of decrements, and merges by taking the maximum for each replica. With one signed count the maximum would lose decrements.",
   model,
+  labels: convergenceLabels,
   parameters: { ...size, counter: choice("how it counts", ["positive and negative", "grow-only", "signed"]) },
   setup: ({ n, updates, f, counter }, _model, rules: Partial<CounterRules>) => {
     const make = (draw: Draw): number => {
@@ -127,6 +129,7 @@ export const lastWriterWinsScenario: AnyScenario = scenario({
   about:
     "Every replica accepts writes at once. All of them keep the write with the highest logical timestamp, with ties broken by process id. They converge, and one of two concurrent writes is silently lost.",
   model,
+  labels: convergenceLabels,
   parameters: { ...size, claim: choice("what is claimed", ["one value", "no write is lost"]) },
   setup: ({ n, updates, f, claim }, _model, rules: Partial<LastWriterWinsRules>) =>
     replicas({
@@ -156,6 +159,7 @@ export const observedRemoveScenario: AnyScenario = scenario({
   about:
     "A remove leaves a tombstone for each addition that it has seen, so that a replica that was offline does not bring the element back. A tombstone may be dropped once every replica has seen the remove, but not earlier.",
   model,
+  labels: convergenceLabels,
   parameters: size,
   setup: ({ n, updates, f }, _model, rules: Partial<ObservedRemoveRules & AntiEntropyRules>) =>
     replicas({

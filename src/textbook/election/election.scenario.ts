@@ -7,6 +7,7 @@ import { type ChangRobertsRules, changRoberts } from "./chang-roberts.ts";
 import { electionProperties } from "./election.properties.ts";
 import { coordinatorCrashes, twoInitiators } from "./election.story.ts";
 import type { Election } from "./election.ts";
+import { electionLabels } from "./labels.setup.ts";
 
 const timeoutMsUsual = 35;
 const initiatorsParameter = choice("which processes start an election", ["some", "lowest", "all"]);
@@ -36,6 +37,7 @@ export const bullyScenario: AnyScenario = scenario({
   about:
     "A process that suspects the coordinator asks all higher processes. If none replies in time, it announces itself. The algorithm takes silence for a crash, so one late or lost message can produce two coordinators.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+  labels: electionLabels,
   parameters: {
     n: integer("processes", 4, 2, 16),
     f: integer("processes that may crash", 2, 0, 15),
@@ -83,6 +85,7 @@ export const changRobertsScenario: AnyScenario = scenario({
   about:
     "Ids travel round a ring, and each process discards those below its own. Only the highest id returns to its sender, however many processes start. The algorithm needs no timeout, but a crash breaks the ring.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: electionLabels,
   parameters: {
     n: integer("processes", 4, 2, 32),
     f: integer("processes that may crash", 0, 0, 31),

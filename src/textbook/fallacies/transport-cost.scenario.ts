@@ -2,6 +2,7 @@ import { type AnyProperty, properties, property } from "../../check/index.ts";
 import { encode, type Links, type Module, network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { completes } from "../completion.properties.ts";
+import { fallacyLabels } from "./labels.setup.ts";
 
 type Mistake = { readonly bug?: "downloads-every-time" };
 type Message =
@@ -62,6 +63,7 @@ export const transportCostScenario: AnyScenario = scenario({
   about:
     "A client polls a file of 1,000 bytes over a metered link. It names the version that it has, so an unchanged file costs a few bytes. If it downloads the file every time, every answer is still correct, but the bill grows with each poll.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+  labels: fallacyLabels,
   parameters: { budgetBytes: integer("bytes that the client can pay for", 2_500, 0, 1_000_000) },
   setup: ({ budgetBytes }, _model, mistake: Mistake) => {
     const bound = stack(conditionalGet(mistake), { links: network() });

@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, integer, scenario } from "../../simulate/index.ts";
+import { linkLabels } from "./labels.setup.ts";
 import { type PacketLinkOptions, packetLink } from "./packet-link.ts";
 import { noCreation, reliableDelivery } from "./properties.ts";
 import { delayMatrix, regions } from "./regions.ts";
@@ -13,6 +14,7 @@ export const packetsScenario: AnyScenario = scenario({
   about:
     "The sender splits a message into packets, and the receiver joins them. If one packet is lost, the whole message is. The sender waits for acknowledgements after a window of packets, so distance limits throughput: quorate measure throughput shows by how much.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+  labels: linkLabels,
   parameters: {
     packets: integer("packets of the message", 3, 1, 1_000),
     payload: integer("bytes of the message in one packet", 3, 1, 1_500),

@@ -2,6 +2,7 @@ import { at, properties } from "../../check/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, type Draw, integer, numbered, type Script, scenario } from "../../simulate/index.ts";
 import { slowdownOf } from "../slow-network.setup.ts";
+import { linkLabels } from "./labels.setup.ts";
 import { fifoDelivery, noCreation, noDuplication, reliableDelivery } from "./properties.ts";
 import { type ResumingLinkRules, resumingLink } from "./resuming-link.ts";
 import { sessionLossIsAnnounced, sessionOrder } from "./session.properties.ts";
@@ -27,6 +28,7 @@ export const sessionScenario: AnyScenario = scenario({
   about:
     "A connection is reliable and ordered until it breaks. Then the last messages may or may not have arrived. A layer above keeps unacknowledged messages and sends them again in the next session. A layer that ignores the break loses messages silently.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
+  labels: linkLabels,
   parameters: {
     n: integer("processes", 3, 2, 10),
     messages: integer("messages of each process", 4, 1, 100),

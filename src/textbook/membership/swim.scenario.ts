@@ -3,6 +3,7 @@ import { type AnyScenario, choice, integer, numbered, scenario, toggle } from ".
 import { strongAccuracy } from "../detectors/properties.ts";
 import { watching } from "../detectors/watching.setup.ts";
 import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
+import { membershipLabels } from "./labels.setup.ts";
 import { departedAreRemoved, liveAreListed, noResurrection, timeBoundedCompleteness } from "./swim.properties.ts";
 import { joinAndLeave, refutedSuspicion } from "./swim.story.ts";
 import { swim } from "./swim.ts";
@@ -23,6 +24,7 @@ export const swimScenario: AnyScenario = scenario({
   about:
     "Every 100 ms a process pings one member, and asks others to try if there is no reply. A suspicion travels on the pings and their replies. A live member refutes it with a higher incarnation number; otherwise it is declared dead. `quorate swim` runs the same code on real processes.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "eventually-synchronous" },
+  labels: membershipLabels,
   parameters: {
     n: integer("processes", 3, 2, 64),
     f: integer("processes that may crash", 1, 0, 63),
@@ -85,6 +87,7 @@ export const gossipMembershipScenario: AnyScenario = scenario({
     "Processes start one after another, and each knows only the one before it. The last ones leave again; others crash and restart with an empty list. SWIM spreads each change. The lists converge, but processes may see the changes in different orders.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
   notClaimed: [{ id: "GM2", text: "Agreement on a sequence of views: that takes consensus, as in membership/group." }],
+  labels: membershipLabels,
   parameters: {
     n: integer("processes", 4, 2, 32),
     leavers: integer("processes that announce that they leave, and then stop", 1, 0, 31),

@@ -7,6 +7,7 @@ import { watching } from "../detectors/watching.setup.ts";
 import { slowdownOf } from "../slow-network.setup.ts";
 import { flushedMessage } from "./flushed-message.story.ts";
 import { type GroupMembershipRules, groupMembership } from "./group-membership.ts";
+import { membershipLabels } from "./labels.setup.ts";
 import { groupMembershipProperties, sameMessagesInView, viewInclusion } from "./view.properties.ts";
 import { type NextView, type ViewSynchronyRules, viewSynchrony } from "./view-synchrony.ts";
 
@@ -28,6 +29,7 @@ export const groupMembershipScenario: AnyScenario = scenario({
   about:
     "Failure detectors report crashes at different times and in different orders. So a process only proposes the next view, and Paxos decides it. If the detector errs, the processes still agree, but they exclude a live member.",
   model,
+  labels: membershipLabels,
   parameters: {
     n: integer("processes", 5, 3, 9),
     f: integer("processes that may crash; Paxos needs a majority", 2, 0, 8),
@@ -55,6 +57,7 @@ export const viewSynchronyScenario: AnyScenario = scenario({
   about:
     "Before a new view, the survivors stop sending and flush: they exchange what they have delivered. So they enter the view with the same messages, and none of them delivers a message from a process that it has already removed.",
   model,
+  labels: membershipLabels,
   parameters: {
     n: integer("processes", 3, 3, 9),
     f: integer("processes that may crash; Paxos needs a majority", 1, 0, 8),

@@ -3,6 +3,7 @@ import { type AnyScenario, choice, integer, scenario } from "../../simulate/inde
 import { bestEffort, processes, reliable } from "../broadcast/broadcasting.setup.ts";
 import { consensusTotalOrderBroadcast } from "../broadcast/index.ts";
 import { paxos } from "../consensus/index.ts";
+import { paxosLabels } from "../consensus/labels.setup.ts";
 import { consensusProperties } from "../consensus/properties.ts";
 import { consensusFromTotalOrder, type ReductionOptions } from "./consensus-from-total-order.ts";
 
@@ -14,6 +15,7 @@ export const reductionScenario: AnyScenario = scenario({
   about:
     "Two processes broadcast a proposal, and every process decides the first one delivered. With total order this solves consensus. So total-order broadcast needs a majority too, and with --timing asynchronous an adversary keeps it from ever delivering. Reliable broadcast needs neither, and does not solve consensus.",
   model: { network: "reliable", nodes: "crash-stop", timing: "eventually-synchronous" },
+  labels: paxosLabels,
   parameters: {
     broadcast: choice("the broadcast that carries the proposals", ["total-order", "reliable"]),
     f: integer("processes that may crash", 1, 0, 2),

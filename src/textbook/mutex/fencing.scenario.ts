@@ -3,6 +3,7 @@ import { type AnyScenario, integer, scenario, toggle } from "../../simulate/inde
 import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { type FencedStorageRules, type FileReply, type FileRequest, fencedStorage } from "./fenced-storage.ts";
 import { noLostUpdate, oldTokensRefused, oneHolderPerToken } from "./fencing.properties.ts";
+import { mutexLabels } from "./labels.setup.ts";
 import { lateWriteAccepted, lateWriteRefused } from "./late-write.story.ts";
 import { lockClient } from "./lock-client.ts";
 import { type LockGrant, type LockRequest, type LockServerRules, lockServer } from "./lock-server.ts";
@@ -22,6 +23,7 @@ export const fencingScenario: AnyScenario = scenario({
     "Clients lock a file, read it, and write it back with one more line. The lock is a lease, so a paused client can lose it without noticing, and write late. Each grant therefore has a higher token, and the storage refuses tokens below the highest that it has seen.",
   model: { network: "reliable", nodes: "crash-recovery", timing: "eventually-synchronous" },
   notClaimed: [{ id: "ME1", text: "Mutual exclusion: two clients may both believe that they hold the lock." }],
+  labels: mutexLabels,
   parameters: {
     clients: integer("clients", 2, 1, 8),
     lines: integer("lines that each client appends", 2, 1, 10),

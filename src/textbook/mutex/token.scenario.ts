@@ -1,6 +1,7 @@
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, scenario } from "../../simulate/index.ts";
 import { contention, contentionParameters, oneCrashBlocks, reliableAndAsynchronous } from "./contention.setup.ts";
+import { mutexLabels } from "./labels.setup.ts";
 import { type SuzukiKasamiRules, suzukiKasami } from "./suzuki-kasami.ts";
 import { type TokenRingRules, tokenRing } from "./token-ring.ts";
 
@@ -15,6 +16,7 @@ export const tokenRingScenario: AnyScenario = scenario({
     "One token goes round, whether a process needs it or not. If the network loses it, no process enters again. If the network duplicates it, two enter at once.",
   model: reliableAndAsynchronous,
   notClaimed,
+  labels: mutexLabels,
   parameters: contentionParameters(),
   setup: (parameters, _model, rules: Partial<TokenRingRules>) =>
     contention(parameters, stack(tokenRing({ rules }), { links: network() })),
@@ -39,6 +41,7 @@ export const suzukiKasamiScenario: AnyScenario = scenario({
     "A process sends a numbered request to all others. The token records which requests were served, so its holder can tell pending requests from old ones. An entry takes n messages, or none at the holder.",
   model: reliableAndAsynchronous,
   notClaimed,
+  labels: mutexLabels,
   parameters: contentionParameters(),
   setup: (parameters, _model, rules: Partial<SuzukiKasamiRules>) =>
     contention(parameters, stack(suzukiKasami({ rules }), { links: network() })),

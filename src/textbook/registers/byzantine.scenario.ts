@@ -14,6 +14,7 @@ import {
   type ByzantineRegisterOptions,
   maskingQuorumRegister,
 } from "./byzantine-registers.ts";
+import { registerLabels } from "./labels.setup.ts";
 import { operationTermination, regularValidity, safeValidity } from "./properties.ts";
 import { maskingQuorums, type Quorums } from "./quorums.ts";
 import { callToAll } from "./register-calls.ts";
@@ -74,6 +75,7 @@ export const maskingRegisterScenario: AnyScenario = scenario({
   about:
     "A liar can invent a value with a high timestamp, so the reader believes only what f + 1 processes report. Quorums must overlap in 2f + 1 processes, which takes n > 4f. A read during a write may find no such value: the register is safe, not regular.",
   model,
+  labels: registerLabels,
   parameters: { ...size, claim: choice("what the register is claimed to be", ["safe", "regular"]) },
   setup: (parameters, _model, { bug }: Bug) => {
     const { f, claim } = parameters;
@@ -110,6 +112,7 @@ export const signedRegisterScenario: AnyScenario = scenario({
   about:
     "The writer signs each value with its timestamp, so a liar can only return an old one. One correct process in the overlap of two quorums is enough, which takes n > 3f.",
   model,
+  labels: registerLabels,
   parameters: { ...size, n: { ...size.n, default: 4 } },
   setup: (parameters, _model, { bug }: Bug) => {
     const isQuorum: Quorums["isRead"] = (members, all) => members.length > (all.length + parameters.f) / 2;

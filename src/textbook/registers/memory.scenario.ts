@@ -13,6 +13,7 @@ import { bestEffort, perfectLinks, processes } from "../broadcast/broadcasting.s
 import { type Broadcast, fifoBroadcast, sequencerBroadcast, waitingCausalBroadcast } from "../broadcast/index.ts";
 import { type BroadcastMemoryOptions, broadcastMemory } from "./broadcast-memory.ts";
 import { type IvyOptions, ivy } from "./ivy.ts";
+import { registerLabels } from "./labels.setup.ts";
 import { memoryModels, memoryProperties } from "./memory.properties.ts";
 import { dekkerFails, invalidation, staleButSequential } from "./memory.story.ts";
 import { operationTermination } from "./properties.ts";
@@ -82,6 +83,7 @@ export const sequentialMemoryScenario: AnyScenario = scenario({
   about:
     "Writes go through total-order broadcast, and reads use the local copy. A read may be stale, but one order explains all results. With causal broadcast the memory is only causally consistent, with FIFO broadcast only PRAM. Litmus tests show the difference.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: registerLabels,
   parameters: {
     ...size,
     fast: choice("operations that never wait; either: each run draws which", ["either", "reads", "writes"]),
@@ -137,6 +139,7 @@ export const ivyScenario: AnyScenario = scenario({
   about:
     "A process fetches a page when it needs it, and then uses it without messages. Before a write, the manager p0 invalidates all other copies. IVY tolerates no crash.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: registerLabels,
   parameters: { ...size, operations: { ...size.operations, default: 6 } },
   setup: (parameters, model, { bug }: Pick<IvyOptions, "bug">) =>
     sharing(parameters, stack(ivy<string>({ manager: 0, bug }), { links: perfectLinks(model) }), "linearizable"),

@@ -5,6 +5,7 @@ import { bestEffortBroadcast } from "../broadcast/index.ts";
 import { excludeOnTimeout } from "../detectors/index.ts";
 import { withFourProcesses } from "../four-processes.setup.ts";
 import { slowdownOf } from "../slow-network.setup.ts";
+import { registerLabels } from "./labels.setup.ts";
 import { majorityVotingRegister } from "./majority-voting-register.ts";
 import { noInversion, operationTermination, regularValidity } from "./properties.ts";
 import { countedQuorums, gridQuorums, majorityQuorums, type Quorums, treeQuorums } from "./quorums.ts";
@@ -24,6 +25,7 @@ export const regularRegisterScenario: AnyScenario = scenario({
   about:
     "A reader takes the latest value of a majority, so it never returns a value older than the last finished write. But during a write one reader may return the new value and a later reader the old one: the register is regular, not atomic.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: registerLabels,
   parameters: {
     n: integer("processes; the first writes, the others read", 3, 2, 9),
     writes: integer("writes", 3, 1, 50),
@@ -80,6 +82,7 @@ export const quorumsScenario: AnyScenario = scenario({
   about:
     "Choose the quorums: R of n processes to read and W of n to write, a grid or a tree. Reads are correct exactly if every read quorum intersects every write quorum. With R + W = n the two can miss each other.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: registerLabels,
   parameters: {
     n: integer("processes; the first writes, the others read", 4, 2, 9),
     quorums: choice("which sets suffice", ["counted", "grid", "tree"]),
@@ -134,6 +137,7 @@ export const readOneWriteAllScenario: AnyScenario = scenario({
   about:
     "A writer waits for every process that has not crashed, and a reader asks one. All processes but one may crash. But after one false suspicion a reader can return an old value.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+  labels: registerLabels,
   parameters: {
     n: integer("processes; the first writes, the others read", 3, 2, 9),
     writes: integer("writes", 3, 1, 50),

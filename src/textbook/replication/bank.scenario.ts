@@ -11,6 +11,7 @@ import {
   toggle,
 } from "../../simulate/index.ts";
 import { operationTermination } from "../registers/properties.ts";
+import { replicationLabels } from "./labels.setup.ts";
 import { faultsOf, type Order, orderStack, orders } from "./order-stacks.setup.ts";
 import { everybodyApplies, sameCommandOrder, sameState } from "./properties.ts";
 import { replicatedStateMachine, type StateMachineRules } from "./replicated-state-machine.ts";
@@ -66,6 +67,7 @@ export const bankScenario: AnyScenario = scenario({
   about:
     "An account holds $1,000. One branch deposits $100 while another adds 1 % interest. In one order the account ends at $1,111, in the other at $1,110. Replicas agree only if all of them apply the same commands in the same order.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: replicationLabels,
   parameters: {
     n: integer("replicas", 3, 2, 9),
     commands: integer("commands of each replica's customer", 3, 1, 50),

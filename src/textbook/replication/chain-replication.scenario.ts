@@ -6,6 +6,7 @@ import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { brokenChain, dirtyRead } from "./chain.story.ts";
 import type { ChainOptions } from "./chain-master.ts";
 import { chainReplication } from "./chain-replication.ts";
+import { replicationLabels } from "./labels.setup.ts";
 import { appendsAndReads, linearizableList, listTermination } from "./list-workload.setup.ts";
 import type { ListUpdate } from "./replicated-list.ts";
 
@@ -47,6 +48,7 @@ const chainScenarioOf = (
     ...lesson,
     rows: [55],
     model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+    labels: replicationLabels,
     parameters: {
       n: integer("servers in the chain", 3, 1, 10),
       spares: integer("servers that join as the tail after a failure", 1, 0, 5),

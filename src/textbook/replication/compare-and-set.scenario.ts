@@ -20,6 +20,7 @@ import {
   type RegisterCommand,
   registerMachine,
 } from "./compare-and-set.ts";
+import { replicationLabels } from "./labels.setup.ts";
 import { faultsOf, type Order, orderStack } from "./order-stacks.setup.ts";
 import { replicatedStateMachine } from "./replicated-state-machine.ts";
 
@@ -73,6 +74,7 @@ export const compareAndSetScenario: AnyScenario = scenario({
   about:
     "If all replicas apply commands in one order, the first compare-and-set wins and the others fail. On an atomic register two processes can both read before either writes, and both win.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: replicationLabels,
   parameters: {
     n: integer("processes", 3, 2, 9),
     operations: integer("operations of each process", 3, 1, 50),
@@ -113,6 +115,7 @@ export const consensusCompareAndSetScenario: AnyScenario = scenario({
     "The total order comes from consensus instead of one sequencer, so no single process is needed. In exchange it needs a majority and a network that eventually delivers in time.",
   model: { network: "reliable", nodes: "crash-stop", timing: "eventually-synchronous" },
   alsoModels: [{ network: "reliable", nodes: "crash-stop", timing: "unknown-bound" }],
+  labels: replicationLabels,
   parameters: {
     n: integer("processes", 3, 2, 9),
     operations: integer("operations of each process", 2, 1, 50),

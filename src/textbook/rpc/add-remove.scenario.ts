@@ -5,6 +5,7 @@ import { atLeastOnceClient } from "./at-least-once-client.ts";
 import { atLeastOnceServer } from "./at-least-once-server.ts";
 import type { Serving } from "./calls.ts";
 import { server, serverAndClients } from "./clients.setup.ts";
+import { rpcLabels } from "./labels.setup.ts";
 import { executedAtLeastOnce } from "./properties.ts";
 import { plainSet, type SharedSet, timestampedSet } from "./services.setup.ts";
 import { type Stub, stub } from "./stub.ts";
@@ -32,6 +33,7 @@ export const addRemoveScenario: AnyScenario = scenario({
   about:
     "Client 1 adds x, and the acknowledgement is lost. Client 2 removes x. Client 1 retries, and x is back, although adding is idempotent. Timestamps and tombstones let the server recognize the old request.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: rpcLabels,
   parameters: {
     crashes: integer("crashes, of the server or of clients", 1, 0, 10),
     set: choice("how the set is kept", ["timestamps and tombstones", "elements only"]),

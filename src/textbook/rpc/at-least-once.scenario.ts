@@ -5,6 +5,7 @@ import { atLeastOnceClient } from "./at-least-once-client.ts";
 import { atLeastOnceServer } from "./at-least-once-server.ts";
 import type { Serving } from "./calls.ts";
 import { everyClientCalls, server, serverAndClients } from "./clients.setup.ts";
+import { rpcLabels } from "./labels.setup.ts";
 import { executedAtLeastOnce } from "./properties.ts";
 import { type Likes, likes } from "./services.setup.ts";
 import { type Stub, stub } from "./stub.ts";
@@ -40,6 +41,7 @@ export const atLeastOnceScenario: AnyScenario = scenario({
   about:
     "12,300 people like a post, and one more presses the button. The acknowledgement is lost, so the client retries. A counter now says 12,302; a set of users says 12,301.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: rpcLabels,
   parameters: {
     clients: integer("clients", 2, 1, 10),
     calls: integer("calls of each client", 2, 1, 100),

@@ -6,6 +6,7 @@ import { atMostOnceServer } from "./at-most-once-server.ts";
 import type { Serving } from "./calls.ts";
 import { everyClientCalls, server, serverAndClients } from "./clients.setup.ts";
 import { remainingTime, timeOfDay } from "./deadline.ts";
+import { rpcLabels } from "./labels.setup.ts";
 import { everyCallEnds, notExecutedLate } from "./properties.ts";
 import { type Likes, likes } from "./services.setup.ts";
 import { type Stub, stub } from "./stub.ts";
@@ -22,6 +23,7 @@ export const deadlinesScenario: AnyScenario = scenario({
   about:
     "A busy server should not work on calls whose client has given up. Any clock can count down a duration, but a time of day differs from machine to machine.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "synchronous" },
+  labels: rpcLabels,
   parameters: {
     clients: integer("clients", 3, 1, 10),
     calls: integer("calls of each client", 3, 1, 100),

@@ -5,6 +5,7 @@ import { atLeastOnceClient, type RetryRules } from "./at-least-once-client.ts";
 import { atLeastOnceServer } from "./at-least-once-server.ts";
 import type { Serving } from "./calls.ts";
 import { everyClientCalls, server, serverAndClients } from "./clients.setup.ts";
+import { rpcLabels } from "./labels.setup.ts";
 import { everyCallEnds, executedAtLeastOnce, executedAtMostOnce } from "./properties.ts";
 import { type Likes, likes } from "./services.setup.ts";
 import { type Stub, stub } from "./stub.ts";
@@ -17,6 +18,7 @@ export const idempotentRetryScenario: AnyScenario = scenario({
   about:
     "The server remembers nothing, so the client retries only idempotent calls. Every other call fails at the first timeout: it may have been executed, but never twice. The network must not duplicate messages.",
   model: { network: "reliable", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: rpcLabels,
   parameters: {
     clients: integer("clients", 2, 1, 10),
     calls: integer("calls of each client", 3, 1, 100),

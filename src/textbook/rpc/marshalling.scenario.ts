@@ -1,6 +1,7 @@
 import { properties } from "../../check/index.ts";
 import { type Bound, type Links, network, type Plain, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, numbered, scenario } from "../../simulate/index.ts";
+import { rpcLabels } from "./labels.setup.ts";
 import { type MarshallingRules, marshalling } from "./marshalling.ts";
 import { codecIsFaithful } from "./properties.ts";
 
@@ -30,6 +31,7 @@ export const marshallingScenario: AnyScenario = scenario({
   about:
     "Every value arrives as it was sent, and data of another version is rejected. JSON would lose maps, sets, bytes and the low bits of integers above 2^53.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: rpcLabels,
   parameters: {
     n: integer("processes", 3, 2, 10),
     messages: integer("messages of each process", 4, 1, 100),

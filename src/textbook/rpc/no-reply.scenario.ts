@@ -6,6 +6,7 @@ import { type AtMostOnceClientOptions, atMostOnceClient } from "./at-most-once-c
 import { atMostOnceServer } from "./at-most-once-server.ts";
 import type { Serving } from "./calls.ts";
 import { server, serverAndClients } from "./clients.setup.ts";
+import { rpcLabels } from "./labels.setup.ts";
 import { everyCallEnds } from "./properties.ts";
 import { type Likes, likes } from "./services.setup.ts";
 import { type Stub, stub } from "./stub.ts";
@@ -58,6 +59,7 @@ export const noReplyScenario: AnyScenario = scenario({
   about:
     "The client sends a request, gets no reply and gives up. Either the request was lost, the server crashed, or the reply was lost. All three look the same to the client, but in the last one the request was executed. quorate measure no-reply shows the three runs side by side.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+  labels: rpcLabels,
   parameters: {
     trouble: choice("why no reply comes", troubles),
     deadlineMs: integer("time that the caller waits; the default follows the delays", deadlineMsUsual, 60, 60_000),

@@ -15,6 +15,7 @@ import { slowdownOf } from "../slow-network.setup.ts";
 import { isolation } from "../transactions/properties.ts";
 import { randomTransactions } from "../transactions/transaction-workload.setup.ts";
 import { clusterOf, replicasOf } from "./cluster.setup.ts";
+import { shardingLabels } from "./labels.setup.ts";
 import { ownersOf, type Placement, placements } from "./placement.ts";
 import { linearizableKeys, requestsComplete, singleOwner } from "./properties.ts";
 import type { ShardingOptions } from "./shard-messages.ts";
@@ -99,6 +100,7 @@ export const movingRangesScenario: AnyScenario = scenario({
   about:
     "Each group replicates its shards with Multi-Paxos, and a replicated controller keeps the shard map. A group stops serving a shard before it hands the shard over. So a client with an old map is refused, fetches the new map and retries. With replicas=1 the diagram shows the sharding alone.",
   model,
+  labels: shardingLabels,
   parameters,
   setup: (values, chosen, bug: Bug, settings) => setupOf(values, 1, chosen, bug, slowdownOf(settings)),
   tellingRun: movingShard,
@@ -122,6 +124,7 @@ export const shardedTransactionsScenario: AnyScenario = scenario({
   about:
     "The first group of a transaction coordinates it. Locks, votes and decisions are in the groups' logs, so the crash of a replica blocks no transaction. A shard moves only after its locks are released. The transaction checker judges each history.",
   model,
+  labels: shardingLabels,
   parameters: {
     ...parameters,
     transactions: { ...parameters.transactions, default: 2 },

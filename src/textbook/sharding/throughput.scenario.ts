@@ -3,6 +3,7 @@ import { idsFrom } from "../roles.setup.ts";
 import { requireDelaysUpTo } from "../slow-network.setup.ts";
 import { transact } from "../transactions/transaction-workload.setup.ts";
 import { clusterOf, replicasOf } from "./cluster.setup.ts";
+import { shardingLabels } from "./labels.setup.ts";
 import { requestsComplete, throughputAtLeast } from "./properties.ts";
 
 /** Clients start when every group has had time to elect a leader. */
@@ -19,6 +20,7 @@ export const throughputScenario: AnyScenario = scenario({
   about:
     "Each replica takes costMs to apply a command, so more replicas add no capacity, but more groups do. The groups must reach three quarters of groups × 1,000 / costMs transactions a second. They fall short if all clients write to one shard, or if transactions span two groups, which takes five commands instead of one. No faults are injected.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
+  labels: shardingLabels,
   parameters: {
     groups: integer("groups, with one shard each", 2, 1, 16),
     replicas: integer("replicas of each group", 3, 1, 5),

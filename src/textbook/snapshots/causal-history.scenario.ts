@@ -3,6 +3,7 @@ import { conversationTimes, everybodyTalks, processName, stamping } from "../clo
 import { characterisesCausality, strictOrder } from "../clocks/properties.ts";
 import { calls, receives } from "../scene-steps.setup.ts";
 import { type CausalHistoryRules, causalHistory, isInHistory } from "./causal-history.ts";
+import { snapshotLabels } from "./labels.setup.ts";
 
 /** The scenario `snapshots/causal-history`. */
 export const causalHistoryScenario: AnyScenario = scenario({
@@ -12,6 +13,7 @@ export const causalHistoryScenario: AnyScenario = scenario({
   about:
     "Every message carries the names of all events that its sender knows of. An event happened before another exactly if it is in the other's history. If neither is in the history of the other, they are concurrent. `quorate happened-before` answers the same question for any trace.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
+  labels: snapshotLabels,
   parameters: {
     n: integer("processes", 3, 2, 10),
     events: integer("events of each process, besides receipts", 3, 1, 20),

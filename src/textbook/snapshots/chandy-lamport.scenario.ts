@@ -2,6 +2,7 @@ import { stack } from "../../model/index.ts";
 import { type AnyScenario, integer, numbered, scenario, toggle } from "../../simulate/index.ts";
 import { orderedNetwork } from "../links/ordered-network.setup.ts";
 import { type ChandyLamportRules, chandyLamport } from "./chandy-lamport.ts";
+import { snapshotLabels } from "./labels.setup.ts";
 import { moneyInTransit } from "./money-in-transit.story.ts";
 import { snapshotProperties } from "./properties.ts";
 
@@ -15,6 +16,7 @@ export const chandyLamportScenario: AnyScenario = scenario({
   about:
     "Each branch starts with 100. A branch records its balance, sends a marker on every channel, and records what arrives before each marker of the others. The result is a consistent cut, although the bank may never have been in this state at one instant.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+  labels: snapshotLabels,
   parameters: {
     n: integer("branches", 3, 2, 10),
     transfers: integer("transfers of each branch", 3, 0, 20),

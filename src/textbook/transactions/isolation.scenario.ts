@@ -10,6 +10,7 @@ import {
 } from "../../simulate/index.ts";
 import { idsFrom, processesOf } from "../roles.setup.ts";
 import { waitOrDie, writeSkew } from "./isolation.story.ts";
+import { transactionLabels } from "./labels.setup.ts";
 import { abortsNeedConcurrency, isolation, transactionsEnd } from "./properties.ts";
 import { type SnapshotIsolationOptions, snapshotIsolation } from "./snapshot-isolation.ts";
 import type { DatabaseRoles } from "./transaction-client.ts";
@@ -48,6 +49,7 @@ export const twoPhaseLockingScenario: AnyScenario = scenario({
   about:
     "A transaction locks what it reads and writes, and releases nothing before it ends. Two transactions could wait for each other at different servers, so the younger one aborts instead of waiting (wait-die). The transaction checker judges each history. No process crashes.",
   model,
+  labels: transactionLabels,
   parameters: { servers: integer("servers", 2, 1, 9), ...load, waitDie: toggle("prevent deadlocks", true) },
   setup: ({ servers, waitDie, ...values }, _model, { bug }: Pick<TwoPhaseLockingOptions, "bug">) =>
     setupOf(twoPhaseLocking({ servers: idsFrom(0, servers), waitDie, bug }), servers, values),
@@ -66,6 +68,7 @@ export const snapshotIsolationScenario: AnyScenario = scenario({
   about:
     "A transaction reads from a snapshot, and of two concurrent writers of a key only the first commits. If each reads the key that the other writes, both commit, and no serial order explains it: see claim=serializable. With validatesReads=true one of them aborts. No process crashes.",
   model,
+  labels: transactionLabels,
   parameters: {
     ...load,
     claim: { ...load.claim, default: "strong-snapshot-isolation" },

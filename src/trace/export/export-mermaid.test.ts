@@ -71,14 +71,14 @@ describe("a sequence diagram for Mermaid", () => {
       Note over p4: (2) request write("x", 3)
       p4->>p0: (3) m1 write(key "x", value 3)
       p4->>p0: (4) m1 again: write(key "x", value 3)
-      Note over p0: m2 to n2, n3, n4: append(term 1, entries [{term: 1, command: {key: "x…
+      Note over p0: m2 to n2, n3, n4: append(term 1, entries [(term 1, command (key "x", value 3))])
       Note over p3: (5) pauses until 8 ms
-      p0--xp1: (6) m2 cut off: append(term 1, entries [{term: 1, command: {key: "x",…
+      p0--xp1: (6) m2 cut off: append(term 1, entries [(term 1, command (key "x", value 3))])
       Note over p0: (7) timeout heartbeat
-      p0--xp2: (8) m2 cut off: append(term 1, entries [{term: 1, command: {key: "x",…
+      p0--xp2: (8) m2 cut off: append(term 1, entries [(term 1, command (key "x", value 3))])
       Note over p3: resumes
       Note over p0,p4: partition ends
-      p0-->>p3: (9) m2 append(term 1, entries [{term: 1, command: {key: "x", value: 3…
+      p0-->>p3: (9) m2 append(term 1, entries [(term 1, command (key "x", value 3))])
       Note over p2: (10) clock-step by 200 ms
       p3-->>p2: (11) forged: vote(7)
       p3-->>p1: (12) of unknown origin: vote(2)

@@ -12,7 +12,7 @@ import { type TraceView, viewOf } from "../view/trace-view.ts";
 
 /** By default, Mermaid rejects sources of more than 50,000 characters. */
 const LENGTH_MAX = 49_000;
-const TEXT_LENGTH_MAX = 70;
+const TEXT_LENGTH_MAX = 100;
 
 /**
  * Matches the characters that must be escaped: all but a safe set. In Mermaid, `#` and `;` end a text, `<` and `&` are

@@ -133,11 +133,15 @@ const parameters: Read<TraceHeader["parameters"]> = (found, path) => {
 const nodes: Read<TraceHeader["nodes"]> = (found, path) => {
   const read = listOf((item, at) => {
     const node = record(item, at);
-    return { id: count(node["id"], `${at}.id`), name: string(node["name"], `${at}.name`) };
+    const renumbered = node["idInData"] === undefined ? {} : { idInData: count(node["idInData"], `${at}.idInData`) };
+    return { id: count(node["id"], `${at}.id`), name: string(node["name"], `${at}.name`), ...renumbered };
   })(found, path);
   if (new Set(read.map(({ id }) => id)).size < read.length) throw malformed(`${path}: two nodes have the same id`);
   return read;
 };
+
+const labels: Read<NonNullable<TraceHeader["labels"]>> = (found, path) =>
+  Object.fromEntries(Object.entries(record(found, path)).map(([name, raw]) => [name, string(raw, `${path}.${name}`)]));
 
 const violation: Read<NonNullable<TraceHeader["violation"]>> = (found, path) => {
   const raw = record(found, path);
@@ -168,6 +172,7 @@ export const readHeader = (raw: RawRecord): TraceHeader => {
   };
   return {
     ...header,
+    ...(raw["labels"] === undefined ? {} : { labels: labels(raw["labels"], "labels") }),
     ...(raw["edits"] === undefined ? {} : { edits: listOf(plain)(raw["edits"], "edits") }),
     ...(raw["violation"] === undefined ? {} : { violation: violation(raw["violation"], "violation") }),
   };
@@ -250,7 +255,8 @@ export const toHeaderRecord = (header: TraceHeader): JsonRecord => ({
   parameters: toJson(header.parameters, "parameters"),
   seed: header.seed,
   code: header.code,
-  nodes: header.nodes.map(({ id, name }) => ({ id, name })),
+  nodes: header.nodes.map(({ id, name, idInData }) => (idInData === undefined ? { id, name } : { id, name, idInData })),
+  labels: header.labels,
   edits: header.edits === undefined ? undefined : toJson(header.edits, "edits"),
   violation: header.violation === undefined ? undefined : toJson(header.violation, "violation"),
 });

@@ -1,9 +1,8 @@
-import { displayWidth, truncate } from "../text/text-line.ts";
+import { displayWidth } from "../text/text-line.ts";
+import { shorterLabels } from "../view/shorter-labels.ts";
 import { type OccupancyGrid, samplePoints } from "./occupancy-grid.ts";
 import { type Colour, direction, type LabelParts, labelWithBackground, type Point, px } from "./svg-shapes.ts";
 
-const ABBREVIATIONS_MAX = 8;
-const SHORTEST_WIDTH = 12;
 /** Font size and average character width of arrow labels. */
 const ARROW_FONT = 11;
 const ARROW_CHARACTER = 5.9;
@@ -13,23 +12,6 @@ const SIDES = [-5, 13];
 const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78];
 /** Minimum distance between a label and the ends of its arrow. */
 const END_CLEARANCE = 10;
-
-const countOf = (text: string, characters: RegExp): number => text.match(characters)?.length ?? 0;
-
-/** Whether a prefix of a message's text has balanced brackets, that is, ends outside any nested value. */
-const isBalanced = (head: string): boolean => countOf(head, /[[{]/g) === countOf(head, /[\]}]/g);
-
-/** Ever shorter forms of a message's text: `accept(ballot 4, value "a")`, `accept(ballot 4, …)`, `accept`. */
-const shorterTexts = (caption: string): readonly string[] => {
-  const open = caption.indexOf("(");
-  const heads = [...caption.matchAll(/, /g)]
-    .map(({ index }) => caption.slice(0, index))
-    .filter((head) => head.length > open && isBalanced(head))
-    .slice(0, ABBREVIATIONS_MAX)
-    .reverse();
-  const name = open > 0 ? caption.slice(0, open) : truncate(caption, SHORTEST_WIDTH);
-  return [caption, ...heads.map((head) => `${head}, …${open > 0 ? ")" : ""}`), name];
-};
 
 /**
  * Places a label along an arrow, greedily. It tries the forms of the text from longest to shortest, each at several
@@ -46,7 +28,7 @@ export const arrowLabel = (
   // Keep the text running left to right, whichever way the arrow points.
   const turn = cos < 0 ? -1 : 1;
   const [right, down] = [cos * turn, sin * turn];
-  for (const shown of shorterTexts(caption)) {
+  for (const shown of shorterLabels(caption)) {
     const half = (displayWidth(shown) * ARROW_CHARACTER) / 2;
     for (const place of POSITIONS) {
       if (half > length * Math.min(place, 1 - place) - END_CLEARANCE) continue;

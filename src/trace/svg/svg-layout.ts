@@ -7,6 +7,7 @@
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
 import { displayWidth, truncate } from "../text/text-line.ts";
 import { eventText } from "../view/event-text.ts";
+import { LABEL_WIDTH } from "../view/message-text.ts";
 import type { TraceView } from "../view/trace-view.ts";
 
 /** All lengths are in pixels. */
@@ -22,7 +23,7 @@ export const CHARACTER_WIDTH = 6.2;
 /** Offsets from a lane to the baselines of its upper and lower labels. */
 export const LABEL_ABOVE = -20;
 export const LABEL_BELOW = 30;
-const LABEL_CHARACTERS_MAX = 40;
+const LABEL_CHARACTERS_MAX = LABEL_WIDTH;
 /** Maximum label length of an event that spans all lanes. */
 const BAND_CHARACTERS_MAX = 90;
 /** Total width of the gaps between instants before they are clamped. */
@@ -117,7 +118,7 @@ class EventPlacer {
    */
   #addLabel(event: TraceEvent, x: number): number {
     const most = event.node === undefined ? BAND_CHARACTERS_MAX : LABEL_CHARACTERS_MAX;
-    const text = truncate(eventText(event, this.#view, most).replace(/^(?:call|answer) /, ""), most);
+    const text = truncate(eventText(event, this.#view, most).replace(/^(?:request|indication) /, ""), most);
     const endOf = (level: Label["level"]): number => this.#labelEnds.get(`${event.node ?? ""} ${level}`) ?? 0;
     const level =
       event.node === undefined || endOf("above") <= x || endOf("above") <= endOf("below") ? "above" : "below";

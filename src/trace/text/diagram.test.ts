@@ -67,17 +67,17 @@ describe("a diagram of 80 columns", () => {
     expect(picture(trace, { marked, only: causalSlice(trace, [...marked]) })).toMatchInlineSnapshot(`
       "
         #     ms   p1     p2     p3
-        1   36.0    │      │      »    request send(0, "m2.2")
-        2   46.0    │      »      │    request send(2, "m1.3")
+        1   36.0    │      │      »    request send(p1, "m2.2")
+        2   46.0    │      »      │    request send(p3, "m1.3")
         3   86.0    │      │      ◇    timeout retransmit
         4   96.0    │      ◇      │    timeout retransmit
         5   97.0    │      ├─────▸●    "m1.3"
-      !     97.0    │      │      «    indication deliver(1, "m1.3")
+      !     97.0    │      │      «    indication deliver(p2, "m1.3")
         6   97.0    │      │      ✕    crashes
         7   97.1    │      │      ▲    recovers as incarnation 1
         8  146.0    │      ◇      │    timeout retransmit
         9  147.0    │      ├─────▸●    "m1.3"
-      !    147.0    │      │      «    indication deliver(1, "m1.3")
+      !    147.0    │      │      «    indication deliver(p2, "m1.3")
       "
     `);
   });
@@ -91,14 +91,15 @@ describe("a diagram of 80 columns", () => {
         3   3    ●◂─────┼──────┼──────┼────m1┤    write(key "x", value 3)
         4   4    ●◂═════╪══════╪══════╪════m1│    again: write(key "x", value 3)
             4    ├─▸    │      │      │      │    m2 to n2, n3, n4: append(term 1,
-                 │      │      │      │      │    entries [{term: 1, command: {key: "…
+                 │      │      │      │      │    entries [(term 1, command (key "x",
+                 │      │      │      │      │    value 3))])
         5   5    │      │      │      ‖      │    pauses until 8 ms
-        6   6    │m2┄┄✕ │      │      ┊      │    cut off: append(term 1, entries [{t…
+        6   6    │m2┄┄✕ │      │      ┊      │    cut off: append(term 1, …)
         7   7    ◇      │      │      ┊      │    timeout heartbeat
-        8   8    │m2┄┄┄┄┼┄┄┄┄✕ │      ┊      │    cut off: append(term 1, entries [{t…
+        8   8    │m2┄┄┄┄┼┄┄┄┄✕ │      ┊      │    cut off: append(term 1, …)
             9    │      │      │      ‖      │    resumes
            10 ═══╪══════╪══════╪══════╪══════╪═══ partition ends
-        9  11    │m2┄┄┄┄┼┄┄┄┄┄┄┼┄┄┄┄┄▸●      │    append(term 1, entries [{term: 1, c…
+        9  11    │m2┄┄┄┄┼┄┄┄┄┄┄┼┄┄┄┄┄▸●      │    append(term 1, …)
        10  12    │      │      ◆      │      │    clock-step by 200 ms
        11  14    │      │      ●◂┄┄┄┄┄│      │    forged: vote(7)
        12  15    │      ●◂┄┄┄┄┄┼┄┄┄┄┄┄│      │    of unknown origin: vote(2)
@@ -123,14 +124,15 @@ describe("a diagram of 80 columns", () => {
         3   3    o<-----|------|------|----m1+    write(key "x", value 3)
         4   4    o<=====|======|======|====m1|    again: write(key "x", value 3)
             4    +->    |      |      |      |    m2 to n2, n3, n4: append(term 1,
-                 |      |      |      |      |    entries [{term: 1, command: {key:...
+                 |      |      |      |      |    entries [(term 1, command (key "x",
+                 |      |      |      |      |    value 3))])
         5   5    |      |      |      P      |    pauses until 8 ms
-        6   6    |m2..x |      |      :      |    cut off: append(term 1, entries [...
+        6   6    |m2..x |      |      :      |    cut off: append(term 1, ...)
         7   7    T      |      |      :      |    timeout heartbeat
-        8   8    |m2....|....x |      :      |    cut off: append(term 1, entries [...
+        8   8    |m2....|....x |      :      |    cut off: append(term 1, ...)
             9    |      |      |      P      |    resumes
            10 ===|======|======|======|======|=== partition ends
-        9  11    |m2....|......|.....>o      |    append(term 1, entries [{term: 1,...
+        9  11    |m2....|......|.....>o      |    append(term 1, ...)
        10  12    |      |      F      |      |    clock-step by 200 ms
        11  14    |      |      o<.....|      |    forged: vote(7)
        12  15    |      o<.....|......|      |    of unknown origin: vote(2)
@@ -160,7 +162,7 @@ describe("a diagram of 80 columns", () => {
             5    ├─▸   │     │   m2 to n1, n2, n3: accept(ballot
                  │     │     │   1, value "a")
         6   6    │m2┄┄▸●     │   accept(ballot 1, value "a")
-        7   7    ●     │     │   m2 to itself: accept(ballot 1, v…
+        7   7    ●     │     │   m2 to itself: accept(ballot 1, …)
         8   8    ●     │     │   to itself: accepted(ballot 1,
                  │     │     │   value "a")
         9   9    ●◂────┤     │   accepted(ballot 1, value "a")
@@ -178,12 +180,12 @@ describe("a diagram of 80 columns", () => {
         #  ms     n1       n 2 ☃
             1      ○         │     boots as incarnation 0
         1   2      »         │     request put("key", bytes(3) 00 7f ff)
-            3      ○         │     send(1, Map{"set" => Set{1, 2n}}) at links
-        2   4      ├m1──────▸●     #map "not a tag", nothing undefined, big
-                   │         │     -12345678901234567890n, odd [NaN, -0, Infinity]
-        3   5      │m1═════✕ │     again: cut: #map "not a tag", nothing undefined, b…
-            6      │         ○     deliver(0, null, true) at links
-            7      │         ○     disk append {term: 1}
+            3      ○         │     send(n 2 ☃, ["set" = [1, 2n]]) at links
+        2   4      ├m1──────▸●     #map "not a tag", big -12345678901234567890n, odd
+                   │         │     [NaN, -0, Infinity]
+        3   5      │m1═════✕ │     again: cut: #map "not a tag", …
+            6      │         ○     deliver(n1, null, true) at links
+            7      │         ○     disk append (term 1)
             8      │         ○     durable 1
             9      │         «     indication got()
         4  10      ◇         │     timeout retry
@@ -205,18 +207,21 @@ describe("a diagram of 80 columns", () => {
         2   2  client »        request write("x", 3)
         3   3  client m1─▸ n1  write(key "x", value 3)
         4   4  client m1═▸ n1  again: write(key "x", value 3)
-            4  n1 ─▸           m2 to n2, n3, n4: append(term 1, e…
+            4  n1 ─▸           m2 to n2, n3, n4: append(term 1,
+                               entries [(term 1, command (key "x",
+                               value 3))])
         5   5  n4 ‖            pauses until 8 ms
-        6   6  n1 m2┄✕ n2      cut off: append(term 1, entries [{…
+        6   6  n1 m2┄✕ n2      cut off: append(term 1, …)
         7   7  n1 ◇            timeout heartbeat
-        8   8  n1 m2┄✕ n3      cut off: append(term 1, entries [{…
+        8   8  n1 m2┄✕ n3      cut off: append(term 1, …)
             9  n4 ‖            resumes
            10  ═══             partition ends
-        9  11  n1 m2┄▸ n4      append(term 1, entries [{term: 1, …
+        9  11  n1 m2┄▸ n4      append(term 1, …)
        10  12  n3 ◆            clock-step by 200 ms
        11  14  n4 ┄▸ n3        forged: vote(7)
        12  15  n4 ┄▸ n2        of unknown origin: vote(2)
-           15  n2 ┄▸           in flight to n1, n3: vote(term 2, …
+           15  n2 ┄▸           in flight to n1, n3: vote(term 2,
+                               granted true)
            15  n3 ┄▸           in flight to itself: own
        13  16  n2 ─▸ n2        to itself: "self"
        14  17  n3 ✕            crashes, 2 unsynced writes lost

@@ -7,6 +7,8 @@ import { condense } from "../view/condense.ts";
 import { kindsDrawn } from "../view/diagram-kinds.ts";
 import { type ArrowRow, type BandRow, type DiagramRow, diagramRows, type SendsRow } from "../view/diagram-rows.ts";
 import { eventText, oneLine } from "../view/event-text.ts";
+import { LABEL_WIDTH } from "../view/message-text.ts";
+import { shorterLabels } from "../view/shorter-labels.ts";
 import { type TraceView, viewOf } from "../view/trace-view.ts";
 import { asciiGlyphs, type Glyphs, unicodeGlyphs } from "./diagram-glyphs.ts";
 import { displayWidth, TextLine, type Tint, truncate, wrap } from "./text-line.ts";
@@ -43,8 +45,9 @@ const SHORT_NAME_WIDTH = 9;
 /** Minimum width of the descriptions. If the lanes leave less, the diagram becomes a list. */
 const TEXT_WIDTH_MIN = 24;
 const TEXT_WIDTH_WANTED = 46;
-const TEXT_LINES_MAX = 3;
-const MESSAGE_LINES_MAX = 2;
+const TEXT_LINES_MAX = 5;
+/** A description gets the lines for this many characters: a full label, and the names of its receivers. */
+const TEXT_LENGTH_WANTED = 2 * LABEL_WIDTH;
 const TIME_WIDTH_MAX = 7;
 const WIDTH_MIN = 40;
 const ROWS_MAX_DEFAULT = 400;
@@ -160,25 +163,33 @@ const tintOf = (row: DiagramRow): Tint => {
 const namesOf = ({ view, glyphs }: Layout, nodes: readonly NodeId[]): string =>
   nodes.map((node) => glyphs.transliterate(oneLine(view.nameOf(node)))).join(", ");
 
-const sendsText = (row: SendsRow, text: string, layout: Layout): string => {
+const sendsPrefix = (row: SendsRow, layout: Layout): string => {
   const names = row.to.every((node) => node === row.from) ? "itself" : namesOf(layout, row.to);
-  return row.label === undefined ? `in flight to ${names}: ${text}` : `${row.label} to ${names}: ${text}`;
+  return row.label === undefined ? `in flight to ${names}: ` : `${row.label} to ${names}: `;
 };
 
 /** Describes a delivery that has no send: the message was forged, or the trace does not record its origin. */
 export const originOf = (row: ArrowRow): string => (row.event.cause === undefined ? "of unknown origin" : "forged");
 
-/** A row's description, wrapped to at most `linesMax` lines. */
-const descriptionOf = (row: DiagramRow, layout: Layout, linesMax: number): readonly string[] => {
+/** What precedes the label of a row. */
+const prefixOf = (row: DiagramRow, layout: Layout): string => {
+  if (row.kind === "sends") return sendsPrefix(row, layout);
+  if (row.kind !== "arrow") return "";
+  if (row.line === "unsent") return `${originOf(row)}: `;
+  return `${row.line === "again" ? "again: " : ""}${row.from === row.to ? `${row.label ?? ""} to itself: `.trimStart() : ""}`;
+};
+
+/** A row's description, wrapped. If it is too long, it omits whole arguments before it cuts inside one. */
+const descriptionOf = (row: DiagramRow, layout: Layout): readonly string[] => {
   const { view, textWidth, glyphs } = layout;
-  const text = glyphs.transliterate(eventText(row.event, view, linesMax * textWidth));
-  const lines = (words: string, most: number): readonly string[] => wrap(words, textWidth, most, glyphs.ellipsis);
-  if (row.kind === "sends") return lines(sendsText(row, text, layout), linesMax);
-  if (row.kind !== "arrow") return lines(text, linesMax);
-  if (row.line === "unsent") return lines(`${originOf(row)}: ${text}`, linesMax);
-  const how = `${row.line === "again" ? "again: " : ""}${row.from === row.to ? `${row.label ?? ""} to itself: `.trimStart() : ""}`;
-  // A late or duplicate message was described on an earlier row, so one line is enough.
-  return lines(how + text, row.line === "direct" ? linesMax : 1);
+  // A late or duplicate message was described on an earlier row, so one line, or even its name, is enough.
+  const isRepeated = row.kind === "arrow" && (row.line === "late" || row.line === "again");
+  const linesMax = isRepeated ? 1 : Math.min(TEXT_LINES_MAX, Math.max(2, Math.ceil(TEXT_LENGTH_WANTED / textWidth)));
+  const text = eventText(row.event, view, Math.max(TEXT_LENGTH_WANTED, linesMax * textWidth));
+  const wrapped = (form: string, count: number): readonly string[] =>
+    wrap(prefixOf(row, layout) + glyphs.transliterate(form), textWidth, count, glyphs.ellipsis);
+  const forms = shorterLabels(text).filter((form) => isRepeated || form === text || form.includes("…"));
+  return wrapped(forms.find((form) => wrapped(form, linesMax + 1).length <= linesMax) ?? text, linesMax);
 };
 
 /** Tracks the state of each lane while the rows are drawn: running, crashed or paused. */
@@ -311,11 +322,7 @@ const headLines = (layout: Layout, columns: ReadonlyMap<NodeId, number>): readon
 };
 
 const rowLines = (row: DiagramRow, lanes: Lanes, layout: Layout): readonly TextLine[] => {
-  const words = descriptionOf(
-    row,
-    layout,
-    row.kind === "arrow" || row.kind === "sends" ? MESSAGE_LINES_MAX : TEXT_LINES_MAX,
-  );
+  const words = descriptionOf(row, layout);
   const tint = row.event.kind === "crash" || row.event.kind === "drop" ? "loss" : "plain";
   return words.map((text, index) => {
     const line = new TextLine();
@@ -358,13 +365,17 @@ const listLines = (rows: readonly DiagramRow[], layout: Layout): TextLine[][] =>
   const widest = actors.reduce((width, text) => Math.max(width, displayWidth(text)), 0);
   const actorsWidth = Math.min(textWidth >> 1, widest);
   const narrower: Layout = { ...layout, textWidth: textWidth - actorsWidth - 2 };
-  return rows.map((row, index) => {
-    const line = new TextLine();
-    drawGutter(line, row, layout);
-    line.put(gutter + 1, truncate(actors[index]!, actorsWidth, glyphs.ellipsis), tintOf(row));
-    line.put(gutter + actorsWidth + 3, descriptionOf(row, narrower, 1)[0]!, "plain");
-    return [line];
-  });
+  return rows.map((row, index) =>
+    descriptionOf(row, narrower).map((text, part) => {
+      const line = new TextLine();
+      if (part === 0) {
+        drawGutter(line, row, layout);
+        line.put(gutter + 1, truncate(actors[index]!, actorsWidth, glyphs.ellipsis), tintOf(row));
+      }
+      line.put(gutter + actorsWidth + 3, text, "plain");
+      return line;
+    }),
+  );
 };
 
 /** A remark on its own line, without lanes. */
@@ -398,8 +409,8 @@ const partsOf = (
 /**
  * Draws a trace as a text diagram whose lines end with newlines. The events that count towards the length of a
  * counterexample are numbered. A message takes one row if that preserves the order of events; otherwise its send and
- * its delivery get separate rows with a shared label. If the lanes do not fit the width, the result is a list with one
- * line per event.
+ * its delivery get separate rows with a shared label. If the lanes do not fit the width, the result is a list of the
+ * events.
  */
 export const drawDiagram = (whole: Trace, options: DiagramOptions = {}): string => {
   const { marked = new Set<EventId>(), kinds = kindsDrawn, rowsMax = ROWS_MAX_DEFAULT, rowsLast = 0 } = options;

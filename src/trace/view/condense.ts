@@ -8,7 +8,8 @@ import type { EventId, Trace, TraceEvent } from "../../model/index.ts";
 import { countedAs } from "./counted-events.ts";
 import { kindsDrawn } from "./diagram-kinds.ts";
 import { selectedEvents } from "./diagram-rows.ts";
-import { eventText } from "./event-text.ts";
+import { comparedText, eventText } from "./event-text.ts";
+import { LABEL_WIDTH } from "./message-text.ts";
 import { type TraceView, viewOf } from "./trace-view.ts";
 
 /** The part of a trace to show. */
@@ -33,8 +34,6 @@ const OCCURRENCES_MIN = 4;
 const STRETCH_MIN = 6;
 /** Number of events before a marked one that are never collapsed. */
 const CONTEXT_EVENTS = 6;
-/** Characters per value that are compared to detect a repetition. */
-const TEXT_COMPARED = 60;
 /** Maximum number of event names in a note. */
 const NAMED_MAX = 3;
 
@@ -47,13 +46,13 @@ const isSelfMessage = (event: TraceEvent, view: TraceView): boolean => {
 /** A key for an event that ignores numbers, so that heartbeats with different counters match. */
 const patternOf = (event: TraceEvent, view: TraceView): string => {
   const { kind, node, peer } = event;
-  return `${kind} ${node} ${peer} ${eventText(event, view, TEXT_COMPARED).replace(/\d+(?:\.\d+)?/g, "0")}`;
+  return `${kind} ${node} ${peer} ${comparedText(event, view).replace(/\d+(?:\.\d+)?/g, "0")}`;
 };
 
 /** An event's name without its arguments: `heartbeat`, `timeout tick`, `lost heartbeat`. */
 const shortName = (event: TraceEvent, view: TraceView): string => {
   const { kind } = event;
-  const text = eventText(kind === "drop" ? (view.sendOf(event) ?? event) : event, view, TEXT_COMPARED);
+  const text = eventText(kind === "drop" ? (view.sendOf(event) ?? event) : event, view, LABEL_WIDTH);
   const name = /^(?:(?:timeout|request|indication) )?[^ (,]+/.exec(text)?.[0] ?? text;
   return kind === "drop" ? `lost ${name}` : name;
 };
@@ -78,7 +77,7 @@ const lateIn = (steps: readonly TraceEvent[], view: TraceView): ReadonlySet<Trac
     const send = event.kind === "deliver" ? view.sendOf(event) : undefined;
     if (send === undefined) continue;
     const link = `${send.node} ${event.node}`;
-    const text = eventText(event, view, TEXT_COMPARED);
+    const text = comparedText(event, view);
     const before = newest.get(link);
     if (before === undefined || send.id > before.sent) newest.set(link, { sent: send.id, text });
     else if (text !== before.text) late.add(event);

@@ -6,7 +6,7 @@
  */
 import type { EventId, NodeId, TraceEvent, TraceKind } from "../../model/index.ts";
 import { countedAs } from "./counted-events.ts";
-import { eventText } from "./event-text.ts";
+import { comparedText } from "./event-text.ts";
 import { isForgery, type TraceView } from "./trace-view.ts";
 
 /** The delivery or loss of a message. */
@@ -59,9 +59,6 @@ export interface Selection {
   readonly marked: ReadonlySet<EventId>;
 }
 
-/** Characters per value that are compared to decide whether two messages are equal. */
-const TEXT_COMPARED = 200;
-
 const isLanding = ({ kind }: TraceEvent): boolean => kind === "deliver" || kind === "drop";
 
 /** The events to draw. Selecting a delivery or a loss also selects its send. */
@@ -104,7 +101,7 @@ const isSameBroadcast = (a: TraceEvent, b: TraceEvent, view: TraceView): boolean
   a.kind === "send" && b.kind === "send" && a.node === b.node && sameText(a, b, view);
 
 const sameText = (a: TraceEvent, b: TraceEvent, view: TraceView): boolean =>
-  a.data === b.data || eventText(a, view, TEXT_COMPARED) === eventText(b, view, TEXT_COMPARED);
+  a.data === b.data || comparedText(a, view) === comparedText(b, view);
 
 /** Groups consecutive sends of one broadcast. Every other event forms its own group. */
 const broadcastsOf = (drawn: readonly TraceEvent[], view: TraceView): readonly (readonly TraceEvent[])[] => {

@@ -1,5 +1,5 @@
-import { describe, type TraceEvent } from "../../model/index.ts";
-import { messageText } from "./message-text.ts";
+import type { TraceEvent } from "../../model/index.ts";
+import { inParentheses, type LabelContext, messageText, writeLabel } from "./message-text.ts";
 import { isForgery, type TraceView } from "./trace-view.ts";
 
 /** Control and format characters (including bidirectional overrides), line separators and lone surrogates. */
@@ -9,26 +9,76 @@ const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 export const oneLine = (text: string): string =>
   text.replace(/[\n\r\t]+/g, " ").replace(UNPRINTABLE, (found) => `\\u{${found.codePointAt(0)?.toString(16)}}`);
 
-/** Maximum characters for each argument after the first, which is usually the most informative. */
-const laterArgumentMax = 48;
+const contextOf = ({ wall }: TraceEvent, { header: { nodes, labels } }: TraceView): LabelContext => ({
+  nodes,
+  labels,
+  wall,
+});
 
-const listed = (values: readonly unknown[], limit: number): string =>
-  values.map((value, at) => describe(value, at === 0 ? limit : Math.min(limit, laterArgumentMax))).join(", ");
+/** Trailing arguments that are undefined were not given. */
+const argumentsOf = (data: unknown): readonly unknown[] => {
+  const all: readonly unknown[] = Array.isArray(data) ? data : [data];
+  return all.slice(0, all.findLastIndex((value) => value !== undefined) + 1);
+};
+
+/** The events of the textbook's links, broadcasts and detectors whose first argument is a process. */
+const startsWithProcess = (key: string, count: number): boolean =>
+  /^(?:request send|indication deliver)$/.test(key)
+    ? count > 1
+    : /^indication (?:suspect|restore|crash|trust|leader)$/.test(key);
 
 /** `propose(3, "a")`: a request, an indication or a timer with its arguments. */
-const callText = ({ name = "", data }: TraceEvent, limit: number): string =>
-  `${name}(${Array.isArray(data) ? listed(data, limit) : data === undefined ? "" : describe(data, limit)})`;
+const callText = (role: string, event: TraceEvent, view: TraceView, limit: number): string => {
+  const { name = "", data } = event;
+  const key = `${role} ${name}`;
+  const hasProcess = Array.isArray(data) && startsWithProcess(key, data.length);
+  const values: readonly unknown[] = hasProcess ? data : argumentsOf(data);
+  return writeLabel(
+    contextOf(event, view),
+    limit,
+    (writer) =>
+      writer.declared(key, values) ??
+      name +
+        inParentheses(values.map((value, at) => writer.value(value, hasProcess && at === 0 ? "process" : undefined))),
+  );
+};
 
 /** `timeout retry(3)`. The prefix is omitted if the timer itself is named "timeout". */
-const timeoutText = (event: TraceEvent, limit: number): string => {
-  const text = callText(event, limit).replace(/\(\)$/, "");
+const timeoutText = (event: TraceEvent, view: TraceView, limit: number): string => {
+  const text = callText("timeout", event, view, limit).replace(/\(\)$/, "");
   return event.name === "timeout" ? text : `timeout ${text}`;
 };
 
 /** A name, followed by its data if there is any. */
-const nameWithData = (name: string, data: unknown, limit: number): string => {
-  if (data === undefined || (Array.isArray(data) && data.length === 0)) return name;
-  return `${name} ${Array.isArray(data) ? listed(data, limit) : describe(data, limit)}`.trimStart();
+const nameWithData = (name: string, data: unknown, limit: number, context: LabelContext = {}): string =>
+  writeLabel(context, limit, (writer) => {
+    const values = argumentsOf(data);
+    const listed = (): string => values.map((value) => writer.value(value)).join(", ");
+    return writer.declared(`note ${name}`, values) ?? `${name} ${listed()}`.trim();
+  });
+
+/** Notes of the library's links and of Raft whose first detail is a process. They appear in users' stacks too. */
+const notesAboutProcess: ReadonlySet<string> = new Set([
+  "no open session with",
+  "session ended with",
+  "rejects a message forged in the name of",
+  "rejects a message addressed to",
+  "neither log nor snapshot available for",
+  "from a transfer that is over",
+  "a reply to no pending request",
+  "candidate ignored: there is a current leader",
+]);
+
+const noteText = (event: TraceEvent, view: TraceView, limit: number): string => {
+  const { name = "", data } = event;
+  const [first, ...rest] = argumentsOf(data);
+  const context = contextOf(event, view);
+  const isAboutProcess = notesAboutProcess.has(name) || /^(?:ignores|refuses|rejects) .* from$/.test(name);
+  if (!isAboutProcess || typeof first !== "number" || view.header.labels?.[`note ${name}`] !== undefined)
+    return nameWithData(name, data, limit, context);
+  const link = / (?:with|from|of|to|for)$/.test(name) ? "" : "; sent by";
+  const process = writeLabel(context, limit, (writer) => writer.value(first, "process"));
+  return nameWithData(`${name}${link} ${process}${rest.length > 0 ? "," : ""}`, rest, limit, context);
 };
 
 const groupText = (nodes: unknown, view: TraceView): string | undefined => {
@@ -55,11 +105,11 @@ const phrases: { readonly [detail: string]: (value: string) => string } = {
   behaviour: (behaviour) => `(${behaviour})`,
 };
 
-const detailsText = (details: { readonly [field: string]: unknown }, limit: number): string => {
+const detailsText = (details: { readonly [field: string]: unknown }, limit: number, context: LabelContext): string => {
   const parts = Object.entries(details).map(([name, value]) =>
     typeof value === "number" || typeof value === "string" ? phrases[name]?.(`${value}`) : undefined,
   );
-  return parts.includes(undefined) ? describe(details, limit) : parts.join(", ");
+  return parts.includes(undefined) ? messageText(details, limit, context) : parts.join(", ");
 };
 
 /** Describes a fault, omitting the kind, time and node fields, which the diagram already shows. */
@@ -70,7 +120,7 @@ const faultText = ({ name = "fault", data }: TraceEvent, view: TraceView, limit:
   const { kind: _kind, at: _at, node: _node, ...details } = data as { readonly [field: string]: unknown };
   const groups = groupsText(details, view);
   if (groups !== undefined) return `${faultName} ${groups}`;
-  return Object.keys(details).length === 0 ? faultName : `${faultName} ${detailsText(details, limit)}`;
+  return Object.keys(details).length === 0 ? faultName : `${faultName} ${detailsText(details, limit, view.header)}`;
 };
 
 const crashText = (lost: unknown): string =>
@@ -79,15 +129,16 @@ const crashText = (lost: unknown): string =>
 const incarnationText = ({ incarnation }: TraceEvent): string =>
   incarnation === undefined ? "" : ` as incarnation ${incarnation}`;
 
-/** Captures the call's name from a channel path such as `paxos/accepted/callee`. */
-const channelName = /([^/]+)\/call(?:er|ee)$/;
+/** Captures the call's name from a channel path such as `paxos/accepted/callee` or `accepted/callee[0]`. */
+const channelName = /([^/]+)\/call(?:er|ee)(?:\[[^/]*\])?$/;
 
 /** Describes an event's message. If the message has no `kind`, the name from its channel is used. */
 const messageOf = (event: TraceEvent, view: TraceView, limit: number): string => {
-  const { data, path = "" } = event.data === undefined ? (view.sendOf(event) ?? event) : event;
+  const source = event.data === undefined ? (view.sendOf(event) ?? event) : event;
+  const { data, path = "" } = source;
   const [, kind] = channelName.exec(path) ?? [];
   const isUnnamed = kind !== undefined && typeof data === "object" && data !== null && !("kind" in data);
-  return messageText(isUnnamed ? { kind, ...data } : data, limit);
+  return messageText(isUnnamed ? { kind, ...data } : data, limit, contextOf(source, view));
 };
 
 const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
@@ -99,14 +150,14 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
     case "drop":
       return `${name ?? "lost"}: ${messageOf(event, view, limit)}`;
     case "call":
-      return `request ${callText(event, limit)}`;
+      return `request ${callText("request", event, view, limit)}`;
     case "answer":
-      return `indication ${callText(event, limit)}`;
+      return `indication ${callText("indication", event, view, limit)}`;
     case "timer":
-      return timeoutText(event, limit);
+      return timeoutText(event, view, limit);
     case "request":
     case "indication":
-      return `${callText(event, limit)}${path === undefined ? "" : ` at ${path}`}`;
+      return `${callText(kind, event, view, limit)}${path === undefined ? "" : ` at ${path}`}`;
     case "boot":
       return `boots${incarnationText(event)}`;
     case "recover":
@@ -117,10 +168,10 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
       return name?.endsWith(" end") ? "resumes" : faultText({ ...event, name: "pauses" }, view, limit);
     case "fault":
       return isForgery(event)
-        ? `forged to ${view.nameOf(event.peer!)}: ${messageText(data, limit)}`
+        ? `forged to ${view.nameOf(event.peer!)}: ${messageText(data, limit, contextOf(event, view))}`
         : faultText(event, view, limit);
     case "note":
-      return nameWithData(name ?? "", data, limit);
+      return noteText(event, view, limit);
     case "settled":
     case "durable":
     case "disk":
@@ -134,3 +185,10 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
  */
 export const eventText = (event: TraceEvent, view: TraceView, limit: number): string =>
   oneLine(textOf(event, view, limit));
+
+/** Long enough for any difference between two messages that a diagram could show. */
+const TEXT_COMPARED = 200;
+
+/** A text for comparing events. It ignores declared labels, which may omit the field in which two messages differ. */
+export const comparedText = (event: TraceEvent, view: TraceView): string =>
+  textOf(event, { ...view, header: { ...view.header, labels: undefined } }, TEXT_COMPARED);

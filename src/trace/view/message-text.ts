@@ -1,105 +1,197 @@
 /*
- * Formats a message for people: `prepare(3)`, `vote yes`, `"m1"`. Each layer of a stack wraps the message from the
- * layer above in an envelope with its own sequence numbers and ids. Envelopes are recognized by their field names and
- * stripped, so that the protocol's own message remains.
+ * Formats messages and arguments for people: `prepare(3)`, `vote yes`, `deliver(p1, "m1")`. A scenario's label is used
+ * where it has one, and the general rule everywhere else.
  */
 
-import { describe } from "../../model/index.ts";
-import { prototypeOf } from "../../model/plain/realm.ts";
+import { describe, type NodeId, type TraceHeader } from "../../model/index.ts";
+import { encodedIn } from "../../model/plain/describe.ts";
+import { type Fields, fieldsOf, payloadFields, shownFields, unwrapped } from "./envelopes.ts";
+import { filled } from "./label-template.ts";
+import { idText, numberText, stringText } from "./scalar-text.ts";
 
-interface Fields {
-  readonly [field: string]: unknown;
+/** What a label needs to know about its run. */
+export interface LabelContext extends Partial<Pick<TraceHeader, "nodes" | "labels">> {
+  /** The wall clock at the event. */
+  readonly wall?: number | undefined;
 }
 
-/** Fields in which an envelope holds the message of the layer above. */
-const payloadFields: readonly string[] = ["message", "body", "relayed", "numbered", "invocation", "question", "answer"];
-
-/** Bookkeeping fields of envelopes. They are hidden only in an object that also has a payload field. */
-const bookkeepingFields: ReadonlySet<string> = new Set([
-  ..."origin sequence session life incarnation binding call id doneBelow deadline signer proof to".split(" "),
-]);
-
-/** Kinds that always denote an envelope. */
-const envelopeKinds: ReadonlySet<unknown> = new Set([undefined, "data", "message"]);
-/** Kinds that denote an envelope only if the payload has its own kind. */
-const conditionalEnvelopeKinds: ReadonlySet<unknown> = new Set(["request", "reply"]);
+/** The number of characters that diagrams have for a label. Lists in declared labels are shortened to fit. */
+export const LABEL_WIDTH: number = 56;
 
 const DEPTH_MAX = 8;
-const ITEMS_MAX = 20;
+/** Bounds the work for one label, whatever the size of the message and of the templates. */
+const VALUES_MAX = 400;
+/** The number of items that a list shows, in the order of the attempts to fit a label. */
+const ITEMS_SHOWN = [20, 3, 2, 1, 0] as const;
+/** A list of up to this many numbers may be a vector clock, which means nothing in part. */
+const VECTOR_LENGTH_MAX = 8;
 /** A field is named like its message if this many first letters match: `decide {decision: "commit"}`. */
 const STEM_LENGTH = 4;
 
-const fieldsOf = (value: unknown): Fields | undefined => {
-  if (typeof value !== "object" || value === null) return undefined;
-  const prototype = prototypeOf(value);
-  return prototype === Object.prototype ? (value as Fields) : undefined;
-};
+/** Fields that hold a process, or a list of them. `from`, `to` and `owner` are as often ranges or accounts. */
+const processField =
+  /^(?:node|process(?:es)?|peer|origin|sender|receiver|leader|candidate|votedFor|writer|signer|proposer|acceptor|coordinator|participant|primary|backup|server|replica|member|voter|learner)(?:Id)?$/;
 
-const payloadFieldOf = (fields: Fields): string | undefined => payloadFields.find((name) => fields[name] !== undefined);
-
-/** The fields of an envelope other than its payload, kind and bookkeeping. */
-const extraFields = (fields: Fields, name: string): Fields =>
-  Object.fromEntries(
-    Object.entries(fields).filter(([field]) => field !== name && field !== "kind" && !bookkeepingFields.has(field)),
-  );
-
-/** Strips envelopes recursively. Any other fields of an envelope are appended to its payload. */
-const unwrapped = (value: unknown, depth = 0): unknown => {
-  if (depth === DEPTH_MAX) return value;
-  if (Array.isArray(value)) {
-    const items = value.slice(0, ITEMS_MAX).map((item: unknown) => unwrapped(item, depth + 1));
-    return [...items, ...value.slice(ITEMS_MAX)];
-  }
-  const fields = fieldsOf(value);
-  if (fields === undefined) return value;
-  const name = payloadFieldOf(fields);
-  if (name === undefined)
-    return Object.fromEntries(Object.entries(fields).map(([field, inner]) => [field, unwrapped(inner, depth + 1)]));
-  const { kind } = fields;
-  const content = unwrapped(fields[name], depth + 1);
-  const inner = fieldsOf(content);
-  const extras = extraFields(fields, name);
-  const isEnvelope =
-    envelopeKinds.has(kind) || (conditionalEnvelopeKinds.has(kind) && typeof inner?.["kind"] === "string");
-  if (!isEnvelope) return { kind, [name]: content, ...extras };
-  if (Object.keys(extras).length === 0) return content;
-  return inner === undefined ? { [name]: content, ...extras } : { ...inner, ...extras };
-};
+/** The format of a field without one in a template. For `log[]`, see `#item`. */
+const formatOf = (name: string, value: unknown): string =>
+  processField.test(Array.isArray(value) || value instanceof Set ? name.replace(/s$/, "") : name)
+    ? "process"
+    : `${name}[]`;
 
 const isNamedAlike = (kind: string, field: string): boolean =>
   kind.slice(0, STEM_LENGTH).toLowerCase() === field.slice(0, STEM_LENGTH).toLowerCase();
 
-/** Lists fields: `ballot 3, value "a"`. A string payload is shown without its field name. */
-const listed = (fields: Fields, limit: number): string =>
-  Object.entries(fields)
-    .map(([name, value]) =>
-      payloadFields.includes(name) && typeof value === "string"
-        ? describe(value, limit)
-        : `${name} ${describe(value, limit)}`,
-    )
-    .join(", ");
+const countOf = (value: unknown): number | undefined => {
+  if (value instanceof Map || value instanceof Set) return value.size;
+  const content = value instanceof Uint8Array ? (encodedIn(value) ?? value) : value;
+  const hasLength = Array.isArray(content) || typeof content === "string" || content instanceof Uint8Array;
+  return hasLength ? content.length : undefined;
+};
 
-/** Formats the fields of a message. A single field is shown without its name, and flattened if it is an object. */
-const argumentsText = (kind: string, fields: Fields, limit: number): string => {
-  const entries = Object.entries(fields);
-  const [only] = entries;
-  if (only === undefined) return "";
-  if (entries.length > 1) return `(${listed(fields, limit)})`;
-  const [name, value] = only;
-  if (typeof value === "string" && isNamedAlike(kind, name) && /^\w+$/.test(value)) return ` ${value}`;
-  const inner = fieldsOf(value);
-  return inner === undefined || Object.keys(inner).length === 0
-    ? `(${describe(value, limit)})`
-    : typeof inner["kind"] === "string"
-      ? `(${messageText(inner, limit)})`
-      : `(${listed(inner, limit)})`;
+/** `yes/no` for a boolean; `entry/entries` counts a list. */
+const wordFor = (value: unknown, format: string): string => {
+  const [one = "", other = ""] = format.split("/");
+  const count = countOf(value);
+  return count === undefined ? (value ? one : other) : `${count} ${count === 1 ? one : other}`;
+};
+
+/** Writes one attempt at a label. */
+class LabelWriter {
+  /** Whether any of the text is from a scenario's label. */
+  isDeclared = false;
+  /** Whether the text has a list that another attempt could shorten. */
+  hasList = false;
+  readonly #context: LabelContext;
+  readonly #limit: number;
+  readonly #itemsMax: number;
+  #depth = 0;
+  #values = 0;
+
+  constructor(context: LabelContext, limit: number, itemsMax: number) {
+    this.#context = context;
+    this.#limit = limit;
+    this.#itemsMax = itemsMax;
+  }
+
+  /** Fills the template with this key, if there is one and the subject has its fields. */
+  declared(key: string, subject: unknown): string | undefined {
+    const { labels } = this.#context;
+    if (labels === undefined || !Object.hasOwn(labels, key)) return undefined;
+    const text = filled(labels[key]!, subject, (value, format) => this.value(value, format));
+    this.isDeclared ||= text !== undefined;
+    return text;
+  }
+
+  /** A whole message: its fields need no parentheses. */
+  message(body: unknown): string {
+    const content = unwrapped(body);
+    const fields = fieldsOf(content);
+    if (fields !== undefined) return this.#record(fields, false);
+    const isEncoded = content instanceof Uint8Array && encodedIn(content) !== undefined;
+    return `${isEncoded ? `${content.length} bytes: ` : ""}${this.value(content)}`;
+  }
+
+  /** A value inside a label, in a format of the templates. */
+  value(value: unknown, format?: string): string {
+    if (this.#depth === DEPTH_MAX || this.#values++ >= VALUES_MAX) return "…";
+    this.#depth++;
+    const text =
+      format?.includes("/") && !format.endsWith("[]")
+        ? wordFor(value, format)
+        : this.#content(unwrapped(value), format);
+    this.#depth--;
+    return text.length <= this.#limit ? text : `${text.slice(0, this.#limit - 1).replace(/\p{Cs}$/u, "")}…`;
+  }
+
+  #content(value: unknown, format: string | undefined): string {
+    if (value === undefined) return "nothing";
+    if (format === "id" && (typeof value === "number" || typeof value === "string")) return idText(value);
+    if (typeof value === "number")
+      return (format === "process" ? this.#nameOf(value) : undefined) ?? numberText(value, this.#context.wall);
+    if (typeof value === "string")
+      return format === "text" && value.length <= this.#limit && /^[\w .-]+$/.test(value)
+        ? value
+        : stringText(value, this.#limit);
+    if (Array.isArray(value) || value instanceof Set) return this.#list([...value], (one) => this.#item(one, format));
+    if (value instanceof Map) return this.#list([...value], ([key, one]) => `${this.value(key)} = ${this.value(one)}`);
+    const encoded = value instanceof Uint8Array ? encodedIn(value) : undefined;
+    if (encoded !== undefined) return this.value(encoded, format);
+    const fields = fieldsOf(value);
+    return fields === undefined ? describe(value, this.#limit) : this.#record(fields, true);
+  }
+
+  /** Tuples have no field names, so their template has the name of their list: `gossip[]`. */
+  #item(item: unknown, format: string | undefined): string {
+    if (!format?.endsWith("[]")) return this.value(item, format);
+    return (typeof item === "object" ? this.declared(format, item) : undefined) ?? this.value(item);
+  }
+
+  #nameOf(node: NodeId): string | undefined {
+    return this.#context.nodes?.find(({ id, idInData = id }) => idInData === node)?.name;
+  }
+
+  #list<T>(items: readonly T[], textOf: (item: T) => string): string {
+    const isVector = items.length <= VECTOR_LENGTH_MAX && items.every((item) => typeof item === "number");
+    this.hasList ||= !isVector;
+    const shown = (isVector ? items : items.slice(0, this.#itemsMax)).map(textOf);
+    const rest = items.length - shown.length;
+    if (rest === 0) return `[${shown.join(", ")}]`;
+    return shown.length === 0 ? `[${wordFor(items, "item/items")}]` : `[${shown.join(", ")}, ${rest} more]`;
+  }
+
+  #record(fields: Fields, isNested: boolean): string {
+    const { kind } = fields;
+    const shown = shownFields(fields);
+    const key = typeof kind === "string" ? kind : shown.map(([name]) => name).join(", ");
+    const declared = this.declared(key, fields);
+    if (declared !== undefined) return declared;
+    if (typeof kind === "string") return kind + this.#arguments(kind, shown);
+    return isNested || shown.length === 0 ? `(${this.#listed(shown)})` : this.#listed(shown);
+  }
+
+  /** A single field is shown without its name, and flattened if it is an object. */
+  #arguments(kind: string, shown: ReturnType<typeof shownFields>): string {
+    const [only] = shown;
+    if (only === undefined) return "";
+    if (shown.length > 1) return `(${this.#listed(shown)})`;
+    const [name, value] = only;
+    if (typeof value === "string" && isNamedAlike(kind, name) && /^\w+$/.test(value)) return ` ${value}`;
+    return inParentheses([this.value(value, formatOf(name, value))]);
+  }
+
+  /** `ballot 3, value "a"`. A payload needs no field name, and neither does `participant 2`. */
+  #listed(shown: ReturnType<typeof shownFields>): string {
+    const texts = shown.slice(0, VALUES_MAX).map(([name, value]) => {
+      const text = this.value(value, formatOf(name, value));
+      const isPayload = payloadFields.includes(name) && typeof unwrapped(value) === "string";
+      return isPayload || text.startsWith(`${name} `) ? text : `${name} ${text}`;
+    });
+    return texts.join(", ");
+  }
+}
+
+/** Arguments in parentheses. A single object has its own already. */
+export const inParentheses = (texts: readonly string[]): string => {
+  const text = texts.join(", ");
+  return texts.length === 1 && /^\(.*[)…]$/.test(text) ? text : `(${text})`;
+};
+
+/**
+ * Writes a label with at most `limit` characters for each value. While the whole is longer than that, or than
+ * `LABEL_WIDTH` if it is declared, its lists show fewer items.
+ */
+export const writeLabel = (context: LabelContext, limit: number, write: (writer: LabelWriter) => string): string => {
+  let shortest: string | undefined;
+  for (const itemsMax of ITEMS_SHOWN) {
+    const writer = new LabelWriter(context, Math.max(1, limit), itemsMax);
+    const text = write(writer);
+    const width = writer.isDeclared ? Math.min(limit, LABEL_WIDTH) : limit;
+    if (!writer.hasList || (text.length <= width && !text.includes("…"))) return text;
+    if (shortest === undefined || text.length < shortest.length) shortest = text;
+  }
+  return shortest!;
 };
 
 /** Formats a message, truncating each value to `limit` characters. */
-export const messageText = (body: unknown, limit: number): string => {
-  const content = unwrapped(body);
-  const fields = fieldsOf(content);
-  if (fields === undefined || Object.keys(fields).length === 0) return describe(content, limit);
-  const { kind, ...rest } = fields;
-  return typeof kind === "string" ? kind + argumentsText(kind, rest, limit) : listed(fields, limit);
-};
+export const messageText = (body: unknown, limit: number, context: LabelContext = {}): string =>
+  writeLabel(context, limit, (writer) => writer.message(body));

@@ -5,6 +5,7 @@ import { type AnyScenario, type Call, type Draw, integer, scenario } from "../..
 import { slowdownOf } from "../../../textbook/slow-network.setup.ts";
 import { coordinator } from "../../coordinator/coordinator.ts";
 import { type CoordinationRules, coordinationSetup, countMs } from "../coordination/cluster.ts";
+import { storeLabels } from "../labels.ts";
 import { clientsFollowModel, replicasFollowModel, watchesFollowModel } from "./answer-properties.ts";
 import { clientsCatchUp, leasesOutlastClaims, locksFollowQueue } from "./claim-properties.ts";
 import { anyRequestClient } from "./client.ts";
@@ -69,6 +70,7 @@ export const storeScenario: AnyScenario = scenario({
   about:
     "Clients put, delete, read, compact, watch, and take leases and locks, all on the same few keys. They also revoke each other's leases and delete keys from the queues of locks. A model that shares no code with the store follows the log, and every answer and event is compared with it.",
   model: weakest,
+  labels: storeLabels,
   parameters: {
     replicas: integer("replicas", 3, 1, 7),
     clients: integer("clients", 3, 1, 10),

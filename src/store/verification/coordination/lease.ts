@@ -4,6 +4,7 @@ import { type AnyScenario, integer, scenario } from "../../../simulate/index.ts"
 import { slowdownOf, timeoutOf } from "../../../textbook/slow-network.setup.ts";
 import { coordinator } from "../../coordinator/coordinator.ts";
 import type { Coordinator } from "../../coordinator/coordinator-port.ts";
+import { storeLabels } from "../labels.ts";
 import { type CoordinationRules, coordinationSetup, coordinatorIgnored } from "./cluster.ts";
 import { guarantee, type Observations, requestsEnd } from "./observations.ts";
 
@@ -72,6 +73,7 @@ export const leaseScenario: AnyScenario = scenario({
   about:
     "Each client takes a lease, renews it once, and uses it until it is refused. The leader counts the time and writes it into the log, so all replicas expire the lease at the same entry.",
   model: weakest,
+  labels: storeLabels,
   parameters: {
     replicas: integer("replicas", 3, 1, 7),
     clients: integer("clients", 2, 1, 10),

@@ -5,6 +5,7 @@ import { slowdownOf, timeoutOf } from "../../../textbook/slow-network.setup.ts";
 import { coordinator } from "../../coordinator/coordinator.ts";
 import type { Coordinator, Grant } from "../../coordinator/coordinator-port.ts";
 import { fenceOf } from "../../coordinator/locks.ts";
+import { storeLabels } from "../labels.ts";
 import {
   type CoordinationRules,
   coordinationSetup,
@@ -99,6 +100,7 @@ export const lockScenario: AnyScenario = scenario({
   about:
     "Clients queue up for a lock, and some give up. A holder that is cut off loses the lock, and knows it before the next one acquires it. It writes nevertheless, and the store refuses its token.",
   model: weakest,
+  labels: storeLabels,
   parameters: {
     replicas: integer("replicas", 3, 1, 7),
     clients: integer("clients", 3, 1, 10),

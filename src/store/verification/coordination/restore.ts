@@ -6,6 +6,7 @@ import { coordinator } from "../../coordinator/coordinator.ts";
 import type { Coordinator, Grant } from "../../coordinator/coordinator-port.ts";
 import { fenceOf } from "../../coordinator/locks.ts";
 import type { StoreAnswer } from "../../index.ts";
+import { storeLabels } from "../labels.ts";
 import { type CoordinationRules, coordinationSetup, coordinatorIgnored } from "./cluster.ts";
 import { type Observations, requestsEnd } from "./observations.ts";
 import { type Observation, restoreProperties } from "./restore-properties.ts";
@@ -116,6 +117,7 @@ export const restoreScenario: AnyScenario = scenario({
   about:
     "The disks of all replicas are restored from an earlier copy, while clients hold sessions, locks and watches. The log reuses its indexes, but no client may mistake a new session, lease or revision for an old one.",
   model: weakest,
+  labels: storeLabels,
   parameters: {
     replicas: integer("replicas", 3, 1, 7),
     clients: integer("clients", 3, 1, 10),

@@ -7,6 +7,7 @@ import { coordinator } from "../../coordinator/coordinator.ts";
 import type { Coordinator } from "../../coordinator/coordinator-port.ts";
 import { bytesOf } from "../../kv/bytes.ts";
 import { prefixKeys } from "../../kv/prefix-keys.ts";
+import { storeLabels } from "../labels.ts";
 import { type CoordinationRules, coordinationSetup, coordinatorIgnored } from "./cluster.ts";
 import { guarantee, type Observations, requestsEnd } from "./observations.ts";
 
@@ -84,6 +85,7 @@ export const watchScenario: AnyScenario = scenario({
   about:
     "Clients write keys and watch some of them. The store remembers only six changes, so a watch that falls behind must end with an error instead of skipping events. Its client then starts a new one.",
   model: weakest,
+  labels: storeLabels,
   parameters: {
     replicas: integer("replicas", 3, 1, 7),
     clients: integer("clients", 2, 1, 10),

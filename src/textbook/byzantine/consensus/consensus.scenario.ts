@@ -5,6 +5,7 @@ import { processes } from "../../broadcast/broadcasting.setup.ts";
 import { retryingProposer } from "../../consensus/log/retrying-proposer.ts";
 import { consensusWithoutValidity } from "../../consensus/properties.ts";
 import { hotStuffLog } from "../hotstuff/hotstuff.setup.ts";
+import { byzantineLabels } from "../labels.setup.ts";
 import { type ByzantineConsensusOptions, byzantineConsensus } from "./byzantine-consensus.ts";
 import { strongValidity, weakValidity } from "./properties.ts";
 
@@ -47,6 +48,7 @@ export const weakConsensusScenario: AnyScenario = scenario({
     "The first proposal that HotStuff commits is the decision. Weak validity demands a sensible value only if no process is faulty. A liar can impose its value even on processes that are unanimous.",
   model,
   notClaimed: [{ id: "BC2", text: "Strong validity: a value that only a liar proposed may be decided." }],
+  labels: byzantineLabels,
   parameters: { ...group, strong: toggle("also check strong validity, which it does not promise", false) },
   setup: ({ n, f, strong }, _model, rules) =>
     setupOf(n, f, { ...rules, validity: "weak" }, [weakValidity(), ...(strong ? [strongValidity()] : [])]),
@@ -67,6 +69,7 @@ export const strongConsensusScenario: AnyScenario = scenario({
   about:
     "HotStuff orders the signed proposals. A value needs f + 1 proposers, so one of them is honest. If the first 2f + 1 proposals have no such value, the honest processes disagree, and all decide null.",
   model,
+  labels: byzantineLabels,
   parameters: group,
   setup: ({ n, f }, _model, rules) => setupOf(n, f, rules, [strongValidity()]),
   counterexamples: [{ change: "n = 3f: three processes tolerate no liar", parameters: { n: 3 }, violates: "BC2" }],

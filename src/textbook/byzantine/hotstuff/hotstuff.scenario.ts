@@ -1,6 +1,7 @@
 import { network, stack } from "../../../model/index.ts";
 import { type AnyScenario, choice, integer, type Setup, scenario, UsageError } from "../../../simulate/index.ts";
 import { logModel, logSetup } from "../../consensus/log/log.setup.ts";
+import { byzantineLabels } from "../labels.setup.ts";
 import { noObstruction } from "./duties.properties.ts";
 import { hotStuffLog } from "./hotstuff.setup.ts";
 import { threeChain } from "./hotstuff.story.ts";
@@ -23,6 +24,7 @@ export const hotStuffScenario: AnyScenario = scenario({
   notClaimed: [
     { id: "LOG3", text: "Validity: a liar may propose any command. To tell them apart, clients sign theirs." },
   ],
+  labels: byzantineLabels,
   parameters: {
     n: integer("replicas", 4, 2, 13),
     f: integer("replicas that may be faulty", 1, 0, 4),

@@ -1,5 +1,6 @@
 import { network, stack } from "../../../model/index.ts";
 import { type AnyScenario, choice, integer, numbered, scenario, toggle } from "../../../simulate/index.ts";
+import { byzantineLabels } from "../labels.setup.ts";
 import { doubleSpender } from "./double-spender.ts";
 import { longestChain } from "./longest-chain.ts";
 import { difficulty } from "./mining.ts";
@@ -22,6 +23,7 @@ export const proofOfWorkScenario: AnyScenario = scenario({
       text: "Finality: with any share of the work, the attacker sometimes undoes a confirmed block. With the defaults it does in about one run of 9,000.",
     },
   ],
+  labels: byzantineLabels,
   parameters: {
     miners: integer("honest miners, each with one name", 2, 1, 9),
     sybils: integer("names of the attacker", 20, 1, 1_000),

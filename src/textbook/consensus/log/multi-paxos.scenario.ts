@@ -5,6 +5,7 @@ import { countedQuorums } from "../../registers/quorums.ts";
 import { slowdownOf } from "../../slow-network.setup.ts";
 import { multiPaxosInvariants } from "../invariants/paxos.properties.ts";
 import { withInvariants } from "../invariants/with-invariants.setup.ts";
+import { logLabels } from "./labels.setup.ts";
 import { drawnCommands, logModel, logSetup } from "./log.setup.ts";
 import { disjointQuorums, holeInTheLog } from "./multi-paxos.story.ts";
 import { multiPaxos } from "./multi-paxos.ts";
@@ -17,6 +18,7 @@ export const multiPaxosScenario: AnyScenario = scenario({
   about:
     "The leader runs phase 1 once for all slots. Each command then costs one round trip. Slots are chosen in any order, so a crashed leader may leave holes. The next leader fills them with no-ops.",
   model: logModel,
+  labels: logLabels,
   parameters: {
     n: integer("replicas", 3, 1, 9),
     f: integer("replicas that may stop for good", 1, 0, 4),
@@ -45,6 +47,7 @@ export const flexiblePaxosScenario: AnyScenario = scenario({
   about:
     "Only quorums of different phases must intersect: q1 + q2 > n. Here two of four replicas commit a command, and three elect a leader. The smaller the quorum for commands, the fewer crashes an election tolerates.",
   model: logModel,
+  labels: logLabels,
   parameters: {
     n: integer("replicas", 4, 1, 9),
     q1: integer("replicas in a quorum of phase 1, which elects a leader", 3, 1, 9),

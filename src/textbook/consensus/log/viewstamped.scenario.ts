@@ -6,6 +6,7 @@ import { viewstampedInvariants } from "../invariants/viewstamped.properties.ts";
 import { withInvariants } from "../invariants/with-invariants.setup.ts";
 import { withAgreementBrokenIn } from "../known-limit.setup.ts";
 import { withCrashesOfAnyReplica } from "./any-replica-crashes.setup.ts";
+import { logLabels } from "./labels.setup.ts";
 import { drawnCommands, logModel, logSetup, withCrashesOf } from "./log.setup.ts";
 import { forgottenViewChange, primaryRecovers } from "./viewstamped.story.ts";
 import { viewstampedReplication } from "./viewstamped.ts";
@@ -25,6 +26,7 @@ export const viewstampedScenario: AnyScenario = scenario({
       text: "Agreement with diskless=true. Random runs rarely break it; the story forgotten-view-change does.",
     },
   ],
+  labels: logLabels,
   parameters: {
     n: integer("replicas", 3, 3, 9),
     f: integer("replicas that may be down or recovering at a time", 1, 0, 9),

@@ -1,6 +1,7 @@
 import { type AnyScenario, integer, scenario } from "../../../../simulate/index.ts";
 import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { clients, hurried, processesOf, raftGuarantees, raftServer } from "./cluster.ts";
 
 /** The scenario `consensus/raft-datagrams`. */
@@ -11,6 +12,7 @@ export const raftDatagramsScenario: AnyScenario = scenario({
   about:
     "There are no sessions: messages, snapshots among them, arrive late, twice and out of order. At the end one server may receive nothing while all others receive its messages. If it is the leader, it must notice and step down, because its followers have no reason to replace it.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 3, 1, 9),
     f: integer("servers that may stop for good, or stay deaf", 1, 0, 4),

@@ -2,6 +2,7 @@ import { type AnyScenario, type Draw, integer, type Script, scenario } from "../
 import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import { spaceIsTrue } from "../invariants/disk-space.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { clients, hurried, processesOf, raftGuarantees, raftServer } from "./cluster.ts";
 
 /**
@@ -35,6 +36,7 @@ export const raftDiskSpaceScenario: AnyScenario = scenario({
   about:
     "A leader without disk space cannot write, so it transfers its leadership to a voter that has space. If all disks are full, the leader stays. Servers without space let others start an election first.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 3, 1, 9),
     f: integer("servers that may stop for good", 1, 0, 4),

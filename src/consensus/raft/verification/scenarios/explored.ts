@@ -4,6 +4,7 @@ import type { RaftMessage } from "../../messages.ts";
 import { figure2Rules } from "../../raft-rules.ts";
 import { raftViews } from "../invariants/state-views.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { oneAtATime } from "../scripted/single-server.ts";
 import { bareSessions } from "./bare-sessions.ts";
 import { changedRaft } from "./cluster.ts";
@@ -26,6 +27,7 @@ export const raftExploredScenario: AnyScenario = scenario({
   about:
     "The rules of Figure 2 of the Raft paper, over links that lose, duplicate and reorder messages, for `quorate explore`. Terms and log lengths are limited. Heartbeats are off unless asked for, since these links can deliver an old message again at any time.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 3, 1, 5),
     terms: integer("terms", 2, 1, 9),

@@ -19,6 +19,7 @@ import { figure8Story, splitVote, staleLeader } from "../figure-2/figure-8.story
 import { oneVote, raftProperties } from "../invariants/figure-3.ts";
 import { raftInvariants } from "../invariants/log-safety.ts";
 import { raftViews } from "../invariants/state-views.ts";
+import { raftLabels } from "../labels.ts";
 import { limitsOf } from "./explored.ts";
 import { figure8, nameOf } from "./explored-goals.ts";
 import { proposingLeader } from "./proposing-leader.ts";
@@ -67,6 +68,7 @@ export const figure2Scenario: AnyScenario = scenario({
   about:
     "Figure 2 of the Raft paper, line by line, and nothing else. A majority elects a leader; the leader appends commands to its log, copies the log to the others, and commits what a majority has.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 3, 1, 7),
     f: integer("servers that may stop for good", 1, 0, 3),

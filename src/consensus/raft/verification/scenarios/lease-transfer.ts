@@ -1,6 +1,7 @@
 import { type AnyScenario, type Draw, integer, type Script, scenario } from "../../../../simulate/index.ts";
 import { slowdownOf, timeoutOf } from "../../../../textbook/slow-network.setup.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { clients, processesOf, raftGuarantees, raftServer } from "./cluster.ts";
 
 /** Every process is asked, now and then, to have another one lead. */
@@ -27,6 +28,7 @@ export const raftLeaseTransferScenario: AnyScenario = scenario({
   about:
     "After a leadership transfer another server may win an election within the lease of the old leader, so the old leader must stop answering reads alone. The lease counts from the request to the followers, not from their reply, and a reply to an earlier request does not extend it.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 3, 1, 9),
     operations: integer("operations of each process", 14, 1, 100),

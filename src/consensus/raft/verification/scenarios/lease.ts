@@ -1,6 +1,7 @@
 import { type AnyScenario, integer, scenario } from "../../../../simulate/index.ts";
 import { slowdownOf, timeoutOf } from "../../../../textbook/slow-network.setup.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { clients, processesOf, raftGuarantees, raftServer } from "./cluster.ts";
 
 const electionTimeoutMsDefault = 200;
@@ -13,6 +14,7 @@ export const raftLeaseScenario: AnyScenario = scenario({
   about:
     "Followers that have heard from the leader vote for no other candidate for one election timeout. For that long the leader may answer reads alone. This needs clocks that never step and whose rates differ by less than a stated bound. A follower must keep this promise when its connection to the leader ends, and after a crash.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 3, 1, 9),
     operations: integer("operations of each process", 14, 1, 100),

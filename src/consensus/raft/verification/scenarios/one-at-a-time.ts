@@ -4,6 +4,7 @@ import type { Configuration, MembershipChange } from "../../configuration.ts";
 import { figure2Rules } from "../../raft-rules.ts";
 import { indicationsAreCurrent, membershipInvariants } from "../invariants/membership.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { clients, processesOf, raftSafety, raftServer } from "./cluster.ts";
 import { oneAtATimeStateSearches } from "./state-searches.ts";
 
@@ -35,6 +36,7 @@ export const raftOneAtATimeScenario: AnyScenario = scenario({
   about:
     "If two sets of servers differ in one server, any two majorities of them intersect. So one server may be added or removed without joint consensus. Before it starts a change, a new leader must commit an entry of its own term, because it cannot know how the previous change ended.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("processes", 5, 1, 9),
     voters: integer("voters at first", 4, 1, 9),

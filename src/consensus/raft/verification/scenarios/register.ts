@@ -1,6 +1,7 @@
 import { type AnyScenario, integer, scenario } from "../../../../simulate/index.ts";
 import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { clients, hurried, processesOf, raftGuarantees, raftServer } from "./cluster.ts";
 
 /** The scenario `consensus/raft`. */
@@ -11,6 +12,7 @@ export const raftScenario: AnyScenario = scenario({
   about:
     "A majority elects a leader, and the leader replicates its log. Servers crash and lose what was not synced, disks are slow, and connections break. Every few writes a server saves a snapshot and truncates its log. A follower that has fallen behind receives the snapshot in chunks and resumes after a broken connection.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 3, 1, 9),
     f: integer("servers that may stop for good", 1, 0, 4),

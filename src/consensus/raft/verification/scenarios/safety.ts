@@ -2,6 +2,7 @@ import { type AnyScenario, integer, scenario } from "../../../../simulate/index.
 import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import { figure2Rules } from "../../raft-rules.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { clients, processesOf, raftSafety, raftServer } from "./cluster.ts";
 import { raftStateSearches } from "./state-searches.ts";
 
@@ -13,6 +14,7 @@ export const raftSafetyScenario: AnyScenario = scenario({
   about:
     "Election timeouts are as short as message delays, and there are no sessions. So leaders change all the time, and their messages arrive late, twice and out of order. Committed entries stay, and reads are never stale.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 3, 1, 9),
     f: integer("servers that may stop for good", 1, 0, 4),

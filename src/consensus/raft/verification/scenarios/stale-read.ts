@@ -4,6 +4,7 @@ import { operationTermination } from "../../../../textbook/registers/properties.
 import { readCall, writeCall } from "../../../../textbook/registers/register-workload.setup.ts";
 import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { processesOf, raftServer } from "./cluster.ts";
 
 /** Time of the first call, when a leader is usually elected, and between two calls. */
@@ -29,6 +30,7 @@ export const raftStaleReadScenario: AnyScenario = scenario({
   about:
     "The network separates the first server from the others. If it was the leader, the others elect a new one, but it still considers itself the leader. It may answer a read only after a majority has confirmed that it leads. Without that it returns values that were overwritten.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "synchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 5, 3, 9),
     operations: integer("operations of each client", 20, 1, 1_000),

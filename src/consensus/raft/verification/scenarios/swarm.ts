@@ -3,6 +3,7 @@ import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import type { RaftOptions } from "../../raft-options.ts";
 import { figure2Rules, type RaftRules } from "../../raft-rules.ts";
 import type { RaftChanges } from "../known-bugs.ts";
+import { raftLabels } from "../labels.ts";
 import { clients, processesOf, raftSafety, raftServer } from "./cluster.ts";
 import { raftStateSearches } from "./state-searches.ts";
 
@@ -45,6 +46,7 @@ export const raftSwarmScenario: AnyScenario = scenario({
   about:
     "Each run draws its own timeouts, message sizes, snapshots, crashes and delays. In some runs a second copy of a message arrives long after sender and receiver have forgotten the first.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  labels: raftLabels,
   parameters: {
     n: integer("servers", 3, 1, 9),
     f: integer("servers that may stop for good", 1, 0, 4),

@@ -4,6 +4,7 @@ import { raft } from "../../raft.ts";
 import { figure2Rules } from "../../raft-rules.ts";
 import type { RaftState } from "../../raft-state.ts";
 import { raftProperties } from "../invariants/figure-3.ts";
+import { raftLabels } from "../labels.ts";
 import { bareSessions } from "../scenarios/bare-sessions.ts";
 
 /**
@@ -81,6 +82,7 @@ export const logsScenario = (id: string, title: string, picture: LogPicture): An
     title,
     about: `A question of MIT's lectures: could these logs be? The first entry of a term is its leader's own. \`npx quorate explore ${id} ${stages} --timeouts 7\` looks for a run that leads to the picture, and draws it.`,
     model: { network: "reliable", nodes: "crash-recovery", timing: "asynchronous" },
+    labels: raftLabels,
     parameters: {},
     setup: () => {
       const one = stack(raft<string, string>({ rules: figure2Rules }), {

@@ -10,6 +10,7 @@ import {
 import { readCall, writeCall } from "../../../../../textbook/registers/register-workload.setup.ts";
 import type { RaftOptions } from "../../../raft-options.ts";
 import type { RaftChanges } from "../../known-bugs.ts";
+import { raftLabels } from "../../labels.ts";
 import { raftGuarantees, raftServer } from "../../scenarios/cluster.ts";
 import type { RegisterOnLogOptions } from "../../scenarios/register-on-log.ts";
 
@@ -99,6 +100,7 @@ export const lesson = (given: Lesson): AnyScenario => {
     rows: [63, 64, 65],
     title,
     model,
+    labels: raftLabels,
     parameters: {},
     setup: (_parameters, _model, rules: Partial<RaftChanges>) => ({
       processes: Array.from({ length: servers }, (_, node) => ({

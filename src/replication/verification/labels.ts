@@ -1,0 +1,27 @@
+import { raftMessageLabels } from "../../consensus/raft/verification/labels.ts";
+import type { Labels } from "../../simulate/index.ts";
+
+/** Diagram labels for clients and replicas. */
+export const serviceLabels: Labels = {
+  ...raftMessageLabels,
+  command: "{command.kind}",
+  results: "results({results})",
+  "queries refused": "queries refused({why})",
+  "open refused": "open refused({why})",
+  "commands refused": "commands refused({why})",
+  opened: "opened(session {session:id})",
+  close: "close(session {session:id})",
+  execute: "execute({run.commands})",
+  executed: "executed({ends})",
+  answer: "{answer}",
+  redirect: "redirect({leader:process})",
+  "index, hash": "hash({index}, {hash:id})",
+  part: "part({number}, index {index})",
+  "indication result": "result({0}, {1.result})",
+  "indication applied": "applied({0}, {2})",
+  query: "query({queries})",
+  held: "held({holdMs} ms)",
+};
+
+/** Diagram labels for the replicated counter, whose commands carry an author only for the checker. */
+export const counterLabels: Labels = { "by, author, number": "add({by})" };

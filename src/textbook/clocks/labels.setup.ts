@@ -1,0 +1,18 @@
+import type { Labels } from "../../simulate/index.ts";
+
+/** Diagram labels for timestamps and clock readings. */
+export const clockLabels: Labels = {
+  "time, node": "({time}, {node:process})",
+  "time, counter": "({time}, {counter})",
+  "message, stamp": "{message}, stamp {stamp}",
+  "indication local": "local({0}), stamp {1}",
+  "indication sent": "sent({1}), stamp {2}",
+  "timeout answer": "answer({0:process})",
+  "indication estimate": "{1:text}: offset {0.offset} ms, delay {0.delay} ms",
+  adjust: "adjust({byMs} ms)",
+  "indication adjust": "adjust({0} ms, error at most {1} ms)",
+  grant: "grant({term} ms)",
+  tell: "tell({told?}, t2 {t2?}, t3 {t3?})",
+  ask: "ask({asked?}, t1 {t1?})",
+  "indication deliver": "deliver({1}), stamp {2}",
+};

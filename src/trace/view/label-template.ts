@@ -1,0 +1,59 @@
+/*
+ * The templates in a scenario's `labels`, such as `vote({term}, {granted:yes/no})`. They are text, not functions, so
+ * that a trace file can carry them.
+ */
+
+import { encodedIn } from "../../model/plain/describe.ts";
+import { fieldsOf, unwrapped } from "./envelopes.ts";
+
+const TEMPLATE_LENGTH_MAX = 200;
+const PLACEHOLDER = /\{(\w+(?:\.\w+)*)(?::(process|id|text|[^{}/?]*\/[^{}/?]*))?(\?)?\}/g;
+/** Stands for an empty optional value until its argument is removed. Values cannot contain it: they are escaped. */
+const OMITTED = "\u0000";
+const OMITTED_ARGUMENT = new RegExp(`, [^,()]*${OMITTED}[^,()]*|[^,()]*${OMITTED}[^,()]*(?:, )?`, "g");
+
+/** Why a template is invalid; undefined if it is valid. */
+export const templateError = (template: unknown): string | undefined => {
+  if (typeof template !== "string") return 'must be a string, such as "prepare({ballot})"';
+  if (template.length > TEMPLATE_LENGTH_MAX) return `must have at most ${TEMPLATE_LENGTH_MAX} characters`;
+  const [invalid] = /\{[^{}]*\}?|\}/.exec(template.replace(PLACEHOLDER, "")) ?? [];
+  return invalid === undefined
+    ? undefined
+    : `has the invalid placeholder ${invalid}; write {field}, {field?}, {field:process}, {field:text}, {field:id} or {field:yes/no}`;
+};
+
+/** Follows one name of a path. In a list, a number selects an item, and a name selects that field of every item. */
+const fieldAt = (value: unknown, name: string, isInList = false): unknown => {
+  const content = value instanceof Uint8Array ? encodedIn(value) : value;
+  if (Array.isArray(content)) {
+    if (/^\d+$/.test(name)) return content[Number(name)];
+    return isInList ? undefined : content.map((item) => fieldAt(item, name, true));
+  }
+  if (content === null) return null;
+  const fields = [fieldsOf(content), fieldsOf(unwrapped(content))].find((one) => one && Object.hasOwn(one, name));
+  return fields?.[name];
+};
+
+const isEmpty = (value: unknown): boolean =>
+  value === undefined || value === null || (Array.isArray(value) && value.length === 0);
+
+/**
+ * Fills a template with the fields of a message, or the arguments of a call. Returns undefined if a required field is
+ * missing, as in a forged message or in another protocol's message of the same kind.
+ */
+export const filled = (
+  template: string,
+  subject: unknown,
+  textOf: (value: unknown, format: string | undefined) => string,
+): string | undefined => {
+  if (template.length > TEMPLATE_LENGTH_MAX) return undefined;
+  let isComplete = true;
+  const text = template.replace(PLACEHOLDER, (_, path: string, format?: string, optional?: string) => {
+    const value = path.split(".").reduce((inner, name) => fieldAt(inner, name), subject);
+    if (optional !== undefined && isEmpty(value)) return OMITTED;
+    isComplete &&= value !== undefined;
+    return textOf(value, format ?? (/(?:^|\.)kind$/.test(path) ? "text" : `${path}[]`));
+  });
+  if (!isComplete) return undefined;
+  return text.includes(OMITTED) ? text.replace(OMITTED_ARGUMENT, "").replace(/\(\)$/, "") : text;
+};
