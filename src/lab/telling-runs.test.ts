@@ -25,6 +25,26 @@ describe("scripted example runs", () => {
       ]);
   });
 
+  it("a message that a caption calls lost, caught or cut off is dropped, or a partition is drawn", () => {
+    const saysLost =
+      /\b(?:(?:message|messages|ping|request|copy|copies|m1|accepts|heartbeats)\b[^.]* (?:is|are) lost|loses (?:it|the messages)|is caught|cuts? (?:it )?off)\b/i;
+    const untrue = scenarios.flatMap((scenario) => {
+      const { id, tellingRun, moreTellingRuns = [] } = scenario as unknown as Scenario;
+      return [...(tellingRun === undefined ? [] : [tellingRun]), ...moreTellingRuns]
+        .filter(({ title, scenes }) =>
+          [title, ...scenes.map(({ caption }) => caption)].some((text) => saysLost.test(text)),
+        )
+        .filter(
+          (story) =>
+            !runStory(scenario, story).trace.events.some(
+              ({ kind, name }) => kind === "drop" || name?.startsWith("partition"),
+            ),
+        )
+        .map(({ title }) => `${id}: ${title}`);
+    });
+    expect(untrue).toEqual([]);
+  });
+
   it("example runs end as their captions say", () => {
     expect(answersOf("generals/two")).toEqual(["general 1 stay []", "general 2 attack []"]);
     expect(answersOf("broadcast/causal-waiting")).toEqual([

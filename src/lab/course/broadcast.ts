@@ -29,7 +29,7 @@ export const broadcast: Chapter = {
     },
     {
       name: "FIFO broadcast",
-      text: "Messages of one sender arrive in the order in which it sent them.",
+      text: "Messages of one sender are delivered in the order in which it sent them.",
       scenarios: ["broadcast/fifo"],
       command: "run broadcast/fifo --bug delivers-over-gaps",
       violates: "FRB5",

@@ -9,11 +9,15 @@ const strengthOfRun = ({ verdict, checks, sentence }: RunVerdict): string => {
   return `${verdict === "violated" ? "Violated" : "Undecided"}. ${sentence}`;
 };
 
-const strengthOfSearch = ({ verdict, strength, exercised, clause = "", notTried, adversaryIn }: Verdict): string => {
+const strengthOfSearch = (
+  { verdict, strength, exercised, clause = "", notTried, adversaryIn }: Verdict,
+  scenario?: string,
+): string => {
   const runs = counted(strength.runs ?? 0, "random run");
   if (verdict === "violated") return `Violated: counterexample with ${counted(strength.events ?? 0, "event")}.`;
   if (verdict === "unknown") return `Undecided after ${runs}: ${clause}`;
-  const adversary = adversaryIn === undefined ? "" : ` An adversary can violate it: see ${adversaryIn}.`;
+  const where = adversaryIn === scenario ? "choose “Adversary”" : `see ${adversaryIn}`;
+  const adversary = adversaryIn === undefined ? "" : ` An adversary can violate it: ${where}.`;
   return `No violation in ${runs} (${counted(exercised, "case")}).${adversary}${notTried === undefined ? "" : ` Not tried: ${notTried}`}`;
 };
 
@@ -35,7 +39,7 @@ export const PropertyList = ({ store }: StoreProps): JSX.Element => {
               <details>
                 <summary>
                   <b>{titleOf(one)}</b>
-                  <small>{"strength" in one ? strengthOfSearch(one) : strengthOfRun(one)}</small>
+                  <small>{"strength" in one ? strengthOfSearch(one, store.card.value?.id) : strengthOfRun(one)}</small>
                 </summary>
                 {one.text} <small>({one.kind})</small>
               </details>

@@ -2,7 +2,7 @@ import type { TellingRun } from "../../simulate/index.ts";
 
 /** Causal broadcast: a process receives an answer before its question. */
 export const answerBeforeQuestion: TellingRun = {
-  title: "The answer arrives before its question",
+  title: "The answer arrives first, and is delivered second",
   scenes: [
     {
       caption: "p0 asks a question. The message to p2 is slow.",

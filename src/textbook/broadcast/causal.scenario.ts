@@ -15,7 +15,7 @@ const causalProperties: readonly AnyProperty[] = properties(...reliableBroadcast
 export const waitingCausalScenario: AnyScenario = scenario({
   id: "broadcast/causal-waiting",
   rows: [38],
-  title: "Causal broadcast: a reply never arrives before its question",
+  title: "Causal broadcast: a reply is never delivered before its question",
   about:
     "Each message carries a vector clock of what its sender had delivered. A receiver holds the message back until it has delivered as much.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },

@@ -9,7 +9,7 @@ import { fifoOrder, reliableBroadcastProperties } from "./properties.ts";
 export const fifoScenario: AnyScenario = scenario({
   id: "broadcast/fifo",
   rows: [37],
-  title: "FIFO broadcast: each sender's messages arrive in order",
+  title: "FIFO broadcast: each sender's messages are delivered in order",
   about: "Each sender numbers its messages. A receiver holds back a message that arrives too early.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: group(3, 3, 2),

@@ -1,3 +1,4 @@
+import { processNames } from "../../check/properties/process-names.ts";
 import { type AnyProperty, type PropertyEvent, property } from "../../check/properties/property.ts";
 import { describe, type NodeId } from "../../model/index.ts";
 
@@ -25,7 +26,7 @@ const everyLieutenantObeys = (commander: NodeId): AnyProperty =>
     },
     pending({ obeyed }, { correct }) {
       const idle = correct.filter((node) => node !== commander && !obeyed.includes(node));
-      return idle.length === 0 ? null : `loyal lieutenant ${idle.join(", ")} obeys no order`;
+      return idle.length === 0 ? null : `loyal lieutenant ${processNames(...idle)} obeys no order`;
     },
   });
 
@@ -46,7 +47,7 @@ const sameOrder = (): AnyProperty =>
       const { first } = s;
       if (first.order !== obedience.order)
         report.violated(
-          `lieutenant ${first.node} obeys ${first.order} and lieutenant ${obedience.node} obeys ${obedience.order}`,
+          `lieutenant ${processNames(first.node)} obeys ${first.order} and lieutenant ${processNames(obedience.node)} obeys ${obedience.order}`,
           first.event,
           obedience.event,
         );
@@ -73,7 +74,7 @@ const loyalOrder = (commander: NodeId): AnyProperty =>
       report.premise();
       if (obedience.order !== s.given.order)
         report.violated(
-          `the loyal commander ordered ${s.given.order} and loyal lieutenant ${obedience.node} obeys ${obedience.order}`,
+          `the loyal commander ordered ${s.given.order} and loyal lieutenant ${processNames(obedience.node)} obeys ${obedience.order}`,
           s.given.event,
           obedience.event,
         );

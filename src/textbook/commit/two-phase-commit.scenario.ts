@@ -72,7 +72,7 @@ const parameters = {
 } as const;
 
 const about =
-  "A participant that has voted yes may neither commit nor abort until it learns the outcome. If the coordinator is down, the participant is in doubt and keeps its locks. Participants always agree, but they finish only once every process is up again. With nonBlocking=true a process may stay down forever, and the others block.";
+  "A participant that has voted yes may neither commit nor abort until it learns the outcome. If the coordinator is down, the participant is in doubt and keeps its locks. Participants always agree, but they finish only once every process is up again. If the coordinator stays down forever, the participants in doubt block. Set nonBlocking=true to check for that: it adds the property that they decide anyway, which two-phase commit violates.";
 
 const scenarioOf = (id: string, title: string, cooperative: boolean): AnyScenario =>
   scenario({

@@ -1,13 +1,14 @@
 import type { TellingRun } from "../../simulate/index.ts";
 import { passes } from "../message-path.setup.ts";
-import { calls, receives, timesOut } from "../scene-steps.setup.ts";
+import { calls, losses, receives, timesOut } from "../scene-steps.setup.ts";
 
 /** A read finds a stale replica. */
 export const staleReplica: TellingRun = {
   title: "A replica misses a write, and a reader repairs it",
+  decisions: losses(5, [3, 2, 0]),
   scenes: [
     {
-      caption: "Two of three replicas acknowledge a write. r2 never gets it.",
+      caption: "Two of three replicas acknowledge a write. The message to r2 is lost.",
       steps: [calls(0, "c0", "write", "new"), ...passes(1, "c0", "r0", "c0"), ...passes(3, "c0", "r1", "c0")],
     },
     {

@@ -1,4 +1,5 @@
 import type { TellingRun } from "../../simulate/index.ts";
+import { losses } from "../scene-steps.setup.ts";
 
 const generals = ["general 1", "general 2"] as const;
 const evening = (ms: number): TellingRun["scenes"][number]["steps"] =>
@@ -7,16 +8,17 @@ const evening = (ms: number): TellingRun["scenes"][number]["steps"] =>
 /** Two generals: the messenger with the answer is caught. */
 export const lostAcknowledgement: TellingRun = {
   title: "The acknowledgement is lost",
+  decisions: losses(2, [1, 0, 0]),
   model: { network: "fair-loss" },
   parameters: { messengers: 2 },
   scenes: [
     {
-      caption: "General 1 sends a messenger: “We attack together.” He arrives.",
-      steps: [{ ms: 10, step: "receive", process: "general 2", from: "general 1" }],
+      caption: "General 1 sends a messenger: “We attack together.”",
+      steps: [],
     },
     {
-      caption: "General 2 sends one back: “Agreed.” He is caught.",
-      steps: evening(20),
+      caption: "He arrives. General 2 sends one back: “Agreed.” That messenger is caught.",
+      steps: [{ ms: 10, step: "receive", process: "general 2", from: "general 1" }, ...evening(20)],
     },
     {
       caption:

@@ -1,5 +1,5 @@
 import type { TellingRun } from "../../simulate/index.ts";
-import { calls, crashes, receives, type Step, timesOut } from "../scene-steps.setup.ts";
+import { calls, crashes, lossesWithSender, receives, type Step, timesOut } from "../scene-steps.setup.ts";
 
 const survivors = ["p0", "p1"];
 const timeouts = (ms: number): readonly Step[] => survivors.map((name) => timesOut(ms, name, "detector.timeout"));
@@ -17,6 +17,7 @@ const learns = (ms: number, process: string): readonly Step[] =>
 /** View synchrony: the last message of a crashed process reaches all survivors before the new view. */
 export const flushedMessage: TellingRun = {
   title: "A sender crashes, and its message still precedes the new view",
+  decisions: lossesWithSender(3, [2, 0, 0]),
   scenes: [
     {
       caption: "p2 broadcasts c1 and crashes. Only p1 receives the message.",
@@ -41,8 +42,9 @@ export const flushedMessage: TellingRun = {
       ],
     },
     {
-      caption: "p0 delivers c1 first, so both install view 1 with the same messages.",
-      steps: [...learns(91, "p0"), ...learns(92, "p1")],
+      caption:
+        "p0 delivers c1 first, so both install view 1 with the same messages. The copy that p2 sent to p0 is lost.",
+      steps: [...learns(91, "p0"), ...learns(92, "p1"), receives(93, "p0", "p2")],
     },
   ],
 };

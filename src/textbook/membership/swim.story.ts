@@ -1,9 +1,10 @@
 import type { TellingRun } from "../../simulate/index.ts";
-import { calls, receives, timesOut } from "../scene-steps.setup.ts";
+import { calls, losses, receives, timesOut } from "../scene-steps.setup.ts";
 
 /** SWIM: an indirect probe, a suspicion, and its refutation. */
 export const refutedSuspicion: TellingRun = {
   title: "A slow member is suspected, and refutes the rumor",
+  decisions: losses(3, [0, 1, 0]),
   scenes: [
     {
       caption: "p0 pings p1, and the ping is lost. p0 asks p2 to try.",

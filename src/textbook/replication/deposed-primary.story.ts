@@ -1,12 +1,13 @@
 import type { TellingRun } from "../../simulate/index.ts";
 import { partitions, passes } from "../message-path.setup.ts";
-import { calls, timesOut } from "../scene-steps.setup.ts";
+import { calls, losses, timesOut } from "../scene-steps.setup.ts";
 
 const [service, first, second] = ["view service", "server 1", "server 2"];
 
 /** Two servers believe that they are primary, and only one can answer. */
 export const deposedPrimary: TellingRun = {
   title: "The old primary is alive, but cannot answer",
+  decisions: losses(5, [3, 1, 0]),
   parameters: { n: 2, clients: 2 },
   scenes: [
     {

@@ -1,5 +1,6 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { TellingRun } from "../../../simulate/index.ts";
+import { lossesWithSender } from "../../scene-steps.setup.ts";
 import { crashes, proposes, receives, receivesExactly, type Steps, scenes, timesOut } from "../story-steps.setup.ts";
 
 /** The detector of a process asks all, and reports those that do not reply. */
@@ -24,6 +25,7 @@ export const smallestWins: TellingRun = {
 /** Regular agreement holds, and uniform agreement does not. */
 export const decidesAlone: TellingRun = {
   title: "Regular, not uniform: the first process decides alone and crashes",
+  decisions: lossesWithSender(3, [0, 1, 0], [0, 2, 0]),
   parameters: { uniform: true },
   scenes: scenes(
     ["p0 is first in rank, so it decides its own value at once.", proposes(0, "z"), proposes(1, "x"), proposes(2, "y")],
@@ -34,6 +36,8 @@ export const decidesAlone: TellingRun = {
       receives(2, "decided", 1),
       startsDetector(2),
       detects(2, [1, 2]),
+      receives(1, "decided", 0),
+      receives(2, "decided", 0),
     ],
   ),
 };
@@ -42,6 +46,7 @@ export const decidesAlone: TellingRun = {
 export const overlappingRounds: TellingRun = {
   name: "overlapping-rounds",
   title: "One crash loses the messages of two rounds, and early decisions differ",
+  decisions: lossesWithSender(5, [2, 0, 2], [2, 0, 3]),
   parameters: { n: 5, f: 3 },
   scenes: scenes(
     ["p4 crashes, and p2 detects it.", crashes(4), startsDetector(2), detects(2, [0, 1, 2, 3])],
@@ -64,6 +69,7 @@ export const overlappingRounds: TellingRun = {
     [
       "Each has the same senders in both rounds, so each decides. Only p1 knows a. Uniform flooding does not decide early.",
       ...[0, 1].map((node) => receives(node, "proposal", 0, 1)),
+      receives(0, "proposal", 2, 2),
     ],
   ),
 };

@@ -1,5 +1,6 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { TellingRun } from "../../../simulate/index.ts";
+import { losses } from "../../scene-steps.setup.ts";
 import {
   crashes,
   proposes,
@@ -26,10 +27,11 @@ export const accepts = (node: NodeId, leader: NodeId): Steps =>
 /** A leader crashes after slot 2 was chosen, and before slot 1 was. */
 export const holeInTheLog: TellingRun = {
   title: "A leader leaves a hole, and the next one fills it",
+  decisions: losses(3, [0, 1, 2], [0, 2, 2], [0, 2, 4]),
   scenes: scenes(
     ["p0 runs phase 1 once, for all slots. With the promise of p1 it leads.", elects(0, 1)],
     [
-      "It proposes a for slot 1 and b for slot 2, without another phase 1.",
+      "It proposes a for slot 1 and b for slot 2, without another phase 1. Three of the four accepts are lost.",
       proposes(0, "a"),
       syncs(0),
       proposes(0, "b"),

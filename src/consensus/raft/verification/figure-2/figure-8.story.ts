@@ -1,4 +1,5 @@
 import type { TellingRun } from "../../../../simulate/index.ts";
+import { losses } from "../../../../textbook/scene-steps.setup.ts";
 import type { Figure2Message } from "../../figure-2/figure-2-types.ts";
 
 type Message = Figure2Message<string>;
@@ -88,16 +89,20 @@ export const splitVote: TellingRun = {
   ],
 };
 
+const cutOff = { kind: "partition", at: 76, until: 165, form: "full", left: [0], right: [1, 2] } as const;
+
 /** Section 5.1: a leader that was cut off learns of its successor by the higher term. */
 export const staleLeader: TellingRun = {
   name: "stale-leader",
   title: "The stale leader: two leaders at once, in different terms",
+  decisions: losses(3, [0, 2, 0], [0, 1, 1], [0, 2, 1]),
   parameters,
   scenes: [
     scene(
-      "s1 is elected for term 1. Then the network cuts it off.",
+      "s1 is elected for term 1. Its first heartbeats are lost, and then a partition cuts it off.",
       hasBegun,
       isElected(70, "s1", "s2", requestVote(1)),
+      [{ ms: cutOff.at, step: "fault", fault: cutOff }],
     ),
     scene(
       "s2 receives nothing from the leader, starts an election, and wins term 2 with the vote of s3. Now there are two leaders.",
@@ -105,14 +110,18 @@ export const staleLeader: TellingRun = {
     ),
     scene("s1 appends a client's command. No other server receives it, so s1 never commits it.", proposes(150, "s1")),
     scene(
-      "s2 appends a command too. s3 confirms it: that is a majority, and s2 commits it.",
+      "s2 appends a command too. s3 confirms it: that is a majority, and s2 commits it. Then the partition ends.",
       proposes(152, "s2"),
       stores(154, "s3", "s2", appendEntries(2, 0, 0, [2])),
       receives(156, "s2", "s3", appendReply(2, true, 1)),
     ),
     scene(
-      "The network works again. s1 sees the higher term and becomes a follower. Its own entry conflicts with the leader's, and is replaced.",
-      stores(170, "s1", "s2", appendEntries(2, 0, 0, [2])),
+      "s2 sends a heartbeat. s1 sees the higher term and becomes a follower. Its own entry conflicts with the leader's, and is replaced.",
+      [
+        { ms: cutOff.until, step: "fault ends", fault: cutOff },
+        { ms: 168, step: "timer", process: "s2", timer: "log.heartbeat", args: [] },
+      ],
+      stores(170, "s1", "s2", { ...appendEntries(2, 0, 0, [2]), leaderCommit: 1 } as Message),
     ),
   ],
 };
@@ -121,17 +130,18 @@ export const staleLeader: TellingRun = {
 export const figure8Story: TellingRun = {
   name: "figure-8",
   title: "Figure 8: an entry on a majority that is not committed",
+  decisions: losses(3, [0, 1, 2], [0, 2, 2], [2, 0, 3], [2, 1, 2]),
   parameters: { ...parameters, terms: 4 },
   scenes: [
     scene(
-      "s1 leads in term 1 and appends an entry. No other server receives it.",
+      "s1 leads in term 1 and appends an entry. Both copies are lost.",
       hasBegun,
       isElected(70, "s1", "s2", requestVote(1)),
       stores(76, "s3", "s1", appendEntries(1, 0, 0, [])),
       proposes(80, "s1"),
     ),
     scene(
-      "s3 leads in term 2, elected by s2, and appends another entry at the same index.",
+      "s3 leads in term 2, elected by s2, and appends another entry at the same index. Its copies are lost too.",
       isElected(140, "s3", "s2", requestVote(2)),
       proposes(150, "s3"),
     ),

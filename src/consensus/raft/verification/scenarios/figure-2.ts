@@ -66,7 +66,7 @@ export const figure2Scenario: AnyScenario = scenario({
   rows: [63, 64],
   title: "Raft on one page: leader election and log replication",
   about:
-    "Figure 2 of the Raft paper, line by line, and nothing else. A majority elects a leader; the leader appends commands to its log, copies the log to the others, and commits what a majority has.",
+    "Figure 2 of the Raft paper, line by line, and nothing else. A majority elects a leader; the leader appends commands to its log, copies the log to the others, and commits an entry of its own term once a majority has it. That commits all earlier entries too.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
   labels: raftLabels,
   parameters: {
