@@ -30,7 +30,7 @@ export const CodePanel = ({
         The code that just ran <small>{handler.file}</small>
       </h2>
       {lesson.changes[bug ?? ""]?.map(({ correct, wrong }) => (
-        <pre key={wrong} class="change">
+        <pre key={wrong} class="bug-lines">
           <del>− {correct.text}</del>
           <ins>+ {wrong}</ins>
         </pre>

@@ -81,7 +81,7 @@ export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
   const embedded = `<iframe src="${urlOf(walk.hashFor("embed"))}" title="${lesson.title}" width="100%" height="500"></iframe>`;
   const slide = (): Blob => new Blob([slideOf(lesson, frame.value)], { type: "image/svg+xml" });
   return (
-    <div class="tools">
+    <div class="lecture">
       <Button onClick={() => walk.go(at.value, "present")}>Present</Button>
       <Menu label="Share">
         <Field label="Link to this step" text={urlOf(walk.hashFor("page"))} />

@@ -113,7 +113,7 @@ export const LessonView = ({ walk }: WalkProps): JSX.Element => {
       <p class="problem">{lesson.problem}</p>
       <Caption frame={frame} />
       <Pager walk={walk} />
-      <div class="card figure">
+      <div class="card space-time">
         <DrawingView
           label={figureWords(frame.figure)}
           scale={scale}

@@ -1,0 +1,120 @@
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { extname, join } from "node:path";
+import axe from "axe-core";
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { lessons } from "../../src/lab/course/lessons.ts";
+import { click, open, quorate, serve } from "./browser.ts";
+
+const types: Record<string, string> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
+const folder = mkdtempSync(join(tmpdir(), "quorate-lessons-"));
+const server = createServer(({ url = "" }, response) => {
+  readFile(join(folder, url)).then(
+    (body) => response.writeHead(200, { "Content-Type": types[extname(url)]! }).end(body),
+    () => response.writeHead(404).end(),
+  );
+});
+const urls = { served: "", static: "" };
+
+beforeAll(async () => {
+  urls.served = await serve();
+  expect(quorate(["studio", "--out", join(folder, "course")]).status).toBe(0);
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  urls.static = `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/index.html`;
+});
+afterAll(() => {
+  server.close();
+  rmSync(folder, { recursive: true });
+});
+
+const seriousFindings = async (page: Page): Promise<unknown> => {
+  await page.evaluate(axe.source);
+  return page.evaluate(
+    'axe.run().then(({ violations }) => violations.filter(({ impact }) => impact === "serious" || impact === "critical").map(({ id, nodes }) => id + ": " + nodes[0].html))',
+  );
+};
+
+const titleOf = (page: Page) => page.locator(".caption h2").textContent();
+
+describe.each([
+  { site: "served", viewport: { width: 1440, height: 900 }, colorScheme: "light" },
+  { site: "static", viewport: { width: 390, height: 844 }, colorScheme: "dark" },
+] as const)("the $site site at $viewport.width pixels", ({ site, viewport, colorScheme }) => {
+  it.each(lessons)("walks through $id, with caption and picture on the first screen", async ({ id, runs, rule }) => {
+    const page = await open(`${urls[site]}#lesson/${id}`, { viewport, colorScheme });
+    for (const [at, { title, question, verdict }] of runs.flatMap(({ steps }) => steps).entries()) {
+      if (at > 0) await page.locator(".pager .primary").click();
+      await page.locator(`main[data-step="${at + 1}"] .space-time svg`).waitFor();
+      expect([await titleOf(page), new URL(page.url()).hash]).toEqual([
+        title,
+        `#lesson/${id}${at > 0 ? `/${at + 1}` : ""}`,
+      ]);
+      const picture = (await page.locator(".space-time").boundingBox())!;
+      expect(picture.y + picture.height, title).toBeLessThan(viewport.height);
+      expect(await page.evaluate("document.documentElement.scrollWidth"), title).toBe(viewport.width);
+      expect(await page.locator(".outcome.violated").count()).toBe(Number(verdict === "violated"));
+      expect(await page.locator(".code mark").textContent()).not.toBe("");
+      if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
+      if (question !== undefined || verdict === "violated") expect(await seriousFindings(page)).toEqual([]);
+    }
+    expect(await page.locator(".rule").textContent()).toContain(rule);
+  });
+});
+
+it("a question stops the arrow key until it is answered, and says why an answer is wrong", async () => {
+  const page = await open(`${urls.served}#lesson/lamport-clocks/2`);
+  const title = await titleOf(page);
+  await page.keyboard.press("ArrowRight");
+  expect(await titleOf(page)).toBe(title);
+  await click(page, "2");
+  expect(await page.locator(".question p").textContent()).toMatch(/No\. .*before its own send/);
+  await page.keyboard.press("ArrowRight");
+  await page.locator('main[data-step="3"]').waitFor();
+});
+
+it("a presentation has larger type, and goes past questions with the keys", async () => {
+  const page = await open(`${urls.served}#lesson/lamport-clocks/2`, { viewport: { width: 1920, height: 1080 } });
+  await click(page, "Present");
+  await page.keyboard.press("PageDown");
+  await page.locator('main.present[data-step="3"]').waitFor();
+  expect(page.url()).toMatch(/\/3\/present$/);
+  expect(
+    await page.evaluate('parseInt(getComputedStyle(document.querySelector(".caption")).fontSize)'),
+  ).toBeGreaterThan(24);
+  await page.keyboard.press("Escape");
+  await page.locator("main.page").waitFor();
+});
+
+it("a frame of 500 pixels shows the caption, the picture and the way on", async () => {
+  const page = await open(`${urls.static}#lesson/paxos/9/embed`, { viewport: { width: 760, height: 500 } });
+  for (const part of [".caption", ".space-time svg", ".pager"]) {
+    const { y, height } = (await page.locator(part).boundingBox())!;
+    expect(y + height, part).toBeLessThanOrEqual(500);
+  }
+});
+
+it("a step is saved as an SVG with its caption", async () => {
+  const page = await open(`${urls.served}#lesson/paxos/8`);
+  await page.getByText("Share").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), click(page, "Save this step as SVG")]);
+  const svg = readFileSync(await download.path(), "utf8");
+  expect(download.suggestedFilename()).toBe("paxos-8.svg");
+  for (const words of ["Two values are decided", "Acceptors check only the ballot", ">dog in 4<"])
+    expect(svg).toContain(words);
+  await page.goto(`data:image/svg+xml,${encodeURIComponent(svg)}`);
+  expect(await page.locator("parsererror").count()).toBe(0);
+});
+
+it.each([
+  ["paxxos", 'There is no lesson "paxxos"'],
+  ["paxos/99", "has 9 steps, and no step 99"],
+  ["paxos/2/slides", 'This link ends in "slides"'],
+])("the wrong link #lesson/%s gives a sentence", async (rest, sentence) => {
+  const page = await open(`${urls.served}#lesson/${rest}`);
+  expect(await page.getByRole("alert").textContent()).toContain(sentence);
+});
