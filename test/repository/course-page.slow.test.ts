@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { commandOf, coursePage } from "../../scripts/docs/course-page.ts";
 import { course } from "../../src/lab/course/index.ts";
+import { lessons as allLessons } from "../../src/lab/course/lessons.ts";
 import { findScenario } from "../../src/lab/index.ts";
 import { searchAndReport } from "../../src/search/campaign-report.ts";
 import { bugNamed } from "../../src/search/find-bug.ts";
@@ -69,7 +70,11 @@ describe("docs/guides/course.md", () => {
   it("names every concept, and says which are missing", () => {
     const concepts = course.flatMap((chapter) => chapter.concepts);
     expect(concepts.filter(({ name }) => !page.includes(`\n| ${name} | `))).toEqual([]);
-    expect(commands.length + page.split("not in the lab yet").length - 1).toBe(concepts.length + 1);
+    expect(commands.length + page.split("not in the lab yet").length - 1).toBe(allLessons.length + concepts.length + 1);
+  });
+
+  it("leads with the command of each lesson", () => {
+    expect(commands.slice(0, allLessons.length)).toEqual(allLessons.map(({ id }) => `studio lesson/${id}`));
   });
 
   // `models` runs in course/minimum-models.long.test.ts. The other slow commands run only in the campaign.

@@ -28,3 +28,14 @@ it("quorate studio ID --set opens a run with these parameters", async () => {
   const command = await page.getByLabel("Command").inputValue();
   expect(parseReplay(command.split(" ")[3]!).parameters).toEqual({ n: 4, loss: 0.3 });
 });
+
+it("the search leads first to the lesson, which quorate studio lesson/ID opens too", async () => {
+  const url = await serve("lesson/paxos");
+  const page = await open(url.replace(/#.*/, "#lab"));
+  await page.getByRole("searchbox").fill("Paxos protocol");
+  await page.getByRole("region", { name: "Lessons" }).waitFor();
+  const first = page.locator(".chapter a").first();
+  expect(await first.getAttribute("href")).toBe(new URL(url).hash);
+  await first.click();
+  await page.getByRole("heading", { level: 1, name: "Paxos" }).waitFor();
+});

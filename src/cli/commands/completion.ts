@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import { Argument } from "commander";
+import { lessons } from "../../lab/course/lessons.ts";
 import { scenarios } from "../../lab/index.ts";
 import { usage } from "../../runners/cli-error.ts";
 import { referenceIds } from "../../search/reference-models.ts";
@@ -21,6 +22,7 @@ const withScenario: ReadonlySet<string> = new Set(["run", "lab", "matrix"]);
 const labIds: readonly string[] = (scenarios as unknown as readonly Scenario[]).map(({ id }) => id);
 
 const idsFor = (command: string): readonly string[] => {
+  if (command === "studio") return [...lessons.map(({ id }) => `lesson/${id}`), ...labIds];
   if (command === "explore") return [...labIds, ...referenceIds];
   return withScenario.has(command) ? labIds : [];
 };

@@ -33,7 +33,7 @@ export const commandGroups: readonly CommandGroup[] = [
       },
       {
         name: "lab",
-        summary: "list the scenarios, or describe one",
+        summary: "find lessons and scenarios, or describe one",
         load: async () => (await import("./learn/lab/lab.ts")).declareLab,
       },
       {

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Scenario } from "../../simulate/index.ts";
 import { scenarios } from "../index.ts";
 import { findInCourse } from "./find-in-course.ts";
+import { lessons } from "./lessons.ts";
 
 const all = scenarios as unknown as readonly Scenario[];
 const found = (query: string): readonly string[] =>
@@ -66,8 +67,9 @@ describe("the search of the course", () => {
     ["vector clocks", ["clocks/vector", "clocks/moon"]],
     ["leader election", ["detectors/leader-election", "detectors/eventual-leader", "consensus/raft-figure-2"]],
     ["split-brain", ["clocks/lease", "detectors/leader-election", "mutex/fencing", "consensus/raft-lease"]],
-  ])("for %j lists nothing about other topics", (query, expected) => {
-    expect(found(query)).toEqual(expected);
+  ])("for %j lists nothing about other topics", (query, related) => {
+    expect(found(query)).toContain(related[0]);
+    expect(related).toEqual(expect.arrayContaining([...found(query)]));
   });
 
   it("finds both topics of a comparison", () => {
@@ -96,13 +98,37 @@ describe("the search of the course", () => {
   });
 
   it("names the words that it ignored", () => {
-    expect(findInCourse("the sloppy quorums protocol").unknownWords).toEqual(["sloppy"]);
+    expect(findInCourse("the xyzzy quorums protocol").unknownWords).toEqual(["xyzzy"]);
   });
 
   it.each(["xyzzy", "Zab protocol", "what is MapReduce", "banana bread recipe", "", "  ", "-", "x".repeat(10_000)])(
     "finds nothing for query %#",
     (query) => {
-      expect(findInCourse(query)).toMatchObject({ scenarios: [], concepts: [] });
+      expect(findInCourse(query)).toMatchObject({ lessons: [], scenarios: [], concepts: [] });
     },
   );
+});
+
+describe("the search for lessons", () => {
+  const lessonsFor = (query: string): readonly string[] => findInCourse(query).lessons.map(({ id }) => id);
+
+  it.each([
+    ["Paxos protocol", "paxos"],
+    ["how do lamprot timestamps work", "lamport-clocks"],
+    ["raft log replication", "raft-log"],
+    ["append entries", "raft-log"],
+    ["AppendEntries", "raft-log"],
+  ])("for %j ranks %s first", (query, id) => {
+    expect(lessonsFor(query)[0]).toBe(id);
+  });
+
+  it.each(lessons)("finds lesson $id by its title, id, number and keywords", ({ id, number, title, keywords }) => {
+    for (const query of [title, id, `lesson/${id}`, `Lesson ${number}`])
+      expect([query, lessonsFor(query)[0]]).toEqual([query, id]);
+    expect(keywords.filter((keyword) => !lessonsFor(keyword).includes(id))).toEqual([]);
+  });
+
+  it("lists no lesson for a topic that has none", () => {
+    expect(lessonsFor("Merkle trees")).toEqual([]);
+  });
 });

@@ -1,11 +1,14 @@
+import type { Lesson } from "../../lesson/index.ts";
 import type { AnyScenario, Scenario } from "../../simulate/index.ts";
 import { raftExercises, scenarios } from "../index.ts";
 import { type Concept, course } from "./index.ts";
+import { lessons } from "./lessons.ts";
 import { RankedSearch, type SearchEntry, type WeightedText } from "./ranked-search.ts";
 import { plainWords, typosIn } from "./search-words.ts";
 
 /** What a search of the course found. In each list, the best match comes first. */
 export interface Found {
+  readonly lessons: readonly Lesson[];
   readonly scenarios: readonly AnyScenario[];
   /** Concepts that no scenario shows. */
   readonly concepts: readonly Concept[];
@@ -14,6 +17,7 @@ export interface Found {
 }
 
 type Hit =
+  | { readonly kind: "lesson"; readonly lesson: Lesson }
   | { readonly kind: "scenario"; readonly scenario: AnyScenario }
   | { readonly kind: "concept"; readonly concept: Concept };
 
@@ -41,6 +45,8 @@ const weights = { name: 1, keyword: 0.85, id: 0.7, subtitle: 0.5, description: 0
 const laterShare = 0.85;
 /** The course doesn't name the variants of a scenario, which repeat its title. */
 const variantShare = 0.5;
+/** A lesson covers only a part of its scenario, which several lessons may share. */
+const scenarioShare = 0.6;
 
 const scaled = (texts: readonly WeightedText[], share: number): readonly WeightedText[] =>
   texts.map(([text, weight]) => [text, weight * share]);
@@ -66,7 +72,19 @@ const scenarioEntry = (scenario: AnyScenario): SearchEntry<Hit> => {
   return { item: { kind: "scenario", scenario }, texts };
 };
 
+const lessonEntry = (lesson: Lesson): SearchEntry<Hit> => ({
+  item: { kind: "lesson", lesson },
+  texts: [
+    ...titleTexts(lesson.title),
+    [lesson.id, weights.id],
+    ...lesson.keywords.map((keyword): WeightedText => [keyword, weights.keyword]),
+    [lesson.problem, weights.description],
+    ...scaled(scenarioEntry(lesson.scenario).texts, scenarioShare),
+  ],
+});
+
 const entries = (): readonly SearchEntry<Hit>[] => [
+  ...lessons.map(lessonEntry),
   ...inCourseOrder(scenarios).map(scenarioEntry),
   ...concepts
     .filter((concept) => shownBy(concept).length === 0)
@@ -91,15 +109,29 @@ const withId = (query: string): readonly AnyScenario[] => {
   return all.filter((_, at) => fewest < Infinity && typos[at] === fewest);
 };
 
+/** The lessons that a query names outright: `lessons`, `lesson 9`, `lesson/paxos`. */
+const namedLessons = (query: string): readonly Lesson[] => {
+  const plain = plainWords(query);
+  if (plain === "lesson" || plain === "lessons") return lessons;
+  const isNamed = ({ id, number }: Lesson): boolean =>
+    plain === `lesson ${number}` || query.trim().toLowerCase() === `lesson/${id}`;
+  return lessons.filter(isNamed);
+};
+
+const nothing: Found = { lessons: [], scenarios: [], concepts: [], unknownWords: [] };
+
 /** Searches the course, for the studio and for `quorate lab`. A query is a few words, a folder or an id. */
 export const findInCourse = (query: string): Found => {
+  const asked = namedLessons(query);
+  if (asked.length > 0) return { ...nothing, lessons: asked };
   const folder = inFolder(query);
   const named = !query.includes("/") ? [] : folder.length > 0 ? folder : withId(query);
-  if (named.length > 0) return { scenarios: named, concepts: [], unknownWords: [] };
+  if (named.length > 0) return { ...nothing, scenarios: named };
   search ??= new RankedSearch(entries());
   const { items, unknownWords } = search.find(query);
   const ranked = items.flatMap((hit) => (hit.kind === "scenario" ? [hit.scenario] : []));
   return {
+    lessons: items.flatMap((hit) => (hit.kind === "lesson" ? [hit.lesson] : [])),
     scenarios: [...new Set([...ranked, ...folder])],
     concepts: items.flatMap((hit) => (hit.kind === "concept" ? [hit.concept] : [])),
     unknownWords,

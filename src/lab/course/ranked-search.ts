@@ -1,4 +1,4 @@
-import { type Term, termsOf, type Vocabulary, vocabularyOf } from "./search-terms.ts";
+import { type Term, termsOf, type Vocabulary, vocabularyOf, withCompounds } from "./search-terms.ts";
 import { isFiller, wordsOf } from "./search-words.ts";
 
 /** A text about an item, and how well it identifies the item: 1 for its name, less for a description. */
@@ -71,9 +71,10 @@ export class RankedSearch<Item> {
   readonly #vocabulary: Vocabulary;
 
   constructor(entries: readonly SearchEntry<Item>[]) {
+    const known = new Set(entries.flatMap(({ texts }) => texts.flatMap(([text]) => wordsOf(text))));
     this.#entries = entries.map(({ item, texts }) => ({
       item,
-      fields: texts.map(([text, weight]) => ({ words: wordsOf(text), weight })),
+      fields: texts.map(([text, weight]) => ({ words: withCompounds(wordsOf(text), known), weight })),
     }));
     this.#vocabulary = vocabularyOf(this.#entries.flatMap(({ fields }) => fields.map(({ words }) => words)));
   }

@@ -16,10 +16,24 @@ export interface Term {
   readonly meanings: ReadonlyMap<string, number>;
 }
 
+type KnownWords = Pick<ReadonlySet<string>, "has">;
+
 const queryLengthMax = 200;
 const phraseWordsMax = 3;
 const prefixLengthMin = 3;
 const likeness = { same: 1, stem: 0.85, prefix: 0.9, typo: 0.9 } as const;
+
+/** Whether two words are one that is known: `time out`, but not `a round`. */
+const isCompound = (first: string, second: string | undefined, known: KnownWords): boolean =>
+  second !== undefined && !isFiller(first) && known.has(first + second);
+
+/** Joins two words wherever another text writes them as one, so that both spellings find both texts. */
+export const withCompounds = (words: readonly string[], known: KnownWords): readonly string[] => {
+  const joined: string[] = [];
+  for (let at = 0; at < words.length; at++)
+    joined.push(isCompound(words[at]!, words[at + 1], known) ? words[at]! + words[++at]! : words[at]!);
+  return joined;
+};
 
 /** Collects the words of texts. */
 export const vocabularyOf = (texts: readonly (readonly string[])[]): Vocabulary => {
@@ -61,19 +75,11 @@ const split = (word: string, { stems, phrases }: Vocabulary): readonly string[] 
 /** Reads a query. Spaces may be missing or extra, and the last word may be unfinished. */
 export const termsOf = (query: string, vocabulary: Vocabulary): readonly Term[] => {
   const typed = plainWords(query.slice(0, queryLengthMax)).split(" ");
-  const terms = new Map<string, Term>();
-  for (let at = 0; at < typed.length; at++) {
-    const pair = typed.slice(at, at + 2).join(" ");
-    const [joined = ""] = wordsOf(pair.replace(" ", ""));
-    const isOneWord =
-      pair.includes(" ") && vocabulary.stems.has(joined) && !vocabulary.phrases.has(wordsOf(pair).join(""));
-    const text = isOneWord ? pair : typed[at]!;
-    if (isOneWord) at++;
-    for (const word of (isOneWord ? [joined] : wordsOf(text)).flatMap((one) => split(one, vocabulary))) {
-      const meanings = meaningsOf(word, at === typed.length - 1, vocabulary);
-      const isMisspelledFiller = meanings.size > 0 && [...meanings.keys()].every(isFiller);
-      terms.set(word, { typed: text, isFiller: isFiller(word) || isMisspelledFiller, meanings });
-    }
-  }
-  return [...terms.values()];
+  const spelled = typed.flatMap(wordsOf);
+  const words = withCompounds(spelled, vocabulary.stems).flatMap((word) => split(word, vocabulary));
+  return [...new Set(words)].map((word) => {
+    const meanings = meaningsOf(word, word === words.at(-1), vocabulary);
+    const isMisspelledFiller = meanings.size > 0 && [...meanings.keys()].every(isFiller);
+    return { typed: typed[spelled.indexOf(word)] ?? word, isFiller: isFiller(word) || isMisspelledFiller, meanings };
+  });
 };

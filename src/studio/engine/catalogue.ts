@@ -4,6 +4,7 @@ import { scenariosByChapter } from "../../lab/course/chapters.ts";
 import { findInCourse } from "../../lab/course/find-in-course.ts";
 import type { Concept } from "../../lab/course/index.ts";
 import { findScenario } from "../../lab/index.ts";
+import type { Lesson } from "../../lesson/index.ts";
 import type { SystemModel } from "../../model/index.ts";
 import {
   type AnyScenario,
@@ -32,6 +33,7 @@ export interface ListedChapter {
 
 /** What a search of the lab found. In each list, the best match comes first. */
 export interface SearchResults {
+  readonly lessons: readonly Pick<Lesson, "id" | "number" | "title" | "problem">[];
   readonly scenarios: readonly ListedScenario[];
   /** Concepts that have a command, but no scenario. */
   readonly concepts: readonly Concept[];
@@ -78,7 +80,8 @@ export const catalogue = (): readonly ListedChapter[] =>
 /** Searches the lab, as `quorate lab WORDS` does. */
 export const searchLab = (query: string): SearchResults => {
   const found = findInCourse(query);
-  return { ...found, scenarios: found.scenarios.map(known).map(listed) };
+  const lessons = found.lessons.map(({ id, number, title, problem }) => ({ id, number, title, problem }));
+  return { ...found, lessons, scenarios: found.scenarios.map(known).map(listed) };
 };
 
 const breaksOf = (scenario: Scenario): readonly Break[] => {

@@ -28,8 +28,27 @@ const Chapter = ({ title, scenarios }: ListedChapter): JSX.Element | null =>
     </Panel>
   );
 
-const Results = ({ scenarios, concepts }: SearchResults): JSX.Element => (
+const Lessons = ({ lessons }: Pick<SearchResults, "lessons">): JSX.Element | null =>
+  lessons.length === 0 ? null : (
+    <Panel label="Lessons">
+      <ul class="chapter">
+        {lessons.map(({ id, number, title, problem }) => (
+          <li key={id}>
+            <a class="scenario" href={`#lesson/${id}`}>
+              <b>
+                {number}. {title}
+              </b>{" "}
+              <small>{problem}</small>
+            </a>
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  );
+
+const Results = ({ lessons, scenarios, concepts }: SearchResults): JSX.Element => (
   <>
+    <Lessons lessons={lessons} />
     <Chapter title="Scenarios" scenarios={scenarios} />
     {concepts.length > 0 && (
       <Panel label="On the command line">
@@ -58,14 +77,14 @@ export const LabPage = ({ store }: StoreProps): JSX.Element => {
       chapters.value = await store.simulator.ask("list", {});
     }, "Loading the lab");
   }, [store, chapters]);
-  const count = results === null ? 0 : results.scenarios.length + results.concepts.length;
+  const count = results === null ? 0 : results.lessons.length + results.scenarios.length + results.concepts.length;
   return (
     <main>
       <header>
         <h1>The lab</h1>
         <p>
-          Protocols in the order of a course. Watch one, step through it, or break it. To open your own, run{" "}
-          <code>npx quorate studio FILE.ts</code>.
+          Protocols in the order of a course. Watch one, step through it, or break it. If you are new to the subject,
+          start with the <a href="#lessons">lessons</a>. To open your own, run <code>npx quorate studio FILE.ts</code>.
         </p>
       </header>
       <SearchField query={query} results={results} count={count} />

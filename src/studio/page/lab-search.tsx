@@ -29,7 +29,7 @@ export const useSearch = (store: RunStore, query: ReadonlySignal<string>): Reado
 const summaryOf = (count: number, unknownWords: readonly string[]): string => {
   if (count === 0) return "Nothing was found. Try another name of the topic, or clear the search to see everything.";
   const ignored = unknownWords.map((word) => `“${word}”`).join(", ");
-  return `${counted(count, "result")}.${ignored === "" ? "" : ` Nothing mentions ${ignored}.`}`;
+  return `${counted(count, "result")}.${ignored === "" ? "" : ` Ignored: ${ignored}.`}`;
 };
 
 interface SearchFieldProps {
@@ -41,7 +41,7 @@ interface SearchFieldProps {
 
 /** The search field, and a line about its results that screen readers announce. */
 export const SearchField = ({ query, results, count }: SearchFieldProps): JSX.Element => (
-  <search>
+  <search style={{ display: "flex", flexWrap: "wrap", alignItems: "center", gap: "0 12px" }}>
     <input
       type="search"
       class="filter"
@@ -51,7 +51,7 @@ export const SearchField = ({ query, results, count }: SearchFieldProps): JSX.El
       onInput={(event) => {
         query.value = event.currentTarget.value;
       }}
-    />{" "}
+    />
     <small aria-live="polite">{results === null ? "" : summaryOf(count, results.unknownWords)}</small>
   </search>
 );

@@ -43,6 +43,19 @@ describe("quorate lab", () => {
     expect((await quorateHere(["lab", "two", "generals"])).stdout).toContain("generals/two");
   });
 
+  it("puts lessons first, in text and in JSON", async () => {
+    const { stdout } = await quorateHere(["lab", "Paxos", "protocol"]);
+    expect(stdout).toMatch(/^Lessons\n.*Paxos\n +npx quorate studio lesson\/paxos\n[\s\S]*consensus\/paxos/);
+    expect((await json<{ lessons: object[] }>("lab")).lessons).toContainEqual({
+      id: "paxos",
+      number: 17,
+      title: "Paxos",
+      problem: expect.any(String),
+      keywords: expect.any(Array),
+      scenario: "consensus/paxos",
+    });
+  });
+
   it("lists every scenario as JSON", async () => {
     const { scenarios: listed } = await json<{ scenarios: Listed[] }>("lab");
     expect(listed.map(({ id }) => id)).toEqual((scenarios as unknown as readonly Scenario[]).map(({ id }) => id));

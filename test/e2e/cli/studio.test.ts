@@ -74,6 +74,8 @@ describe("quorate studio", () => {
     ["a directory below a file", ["--out", join(file, "site")], /a part of its path is not a directory/],
     ["parameters without a scenario", ["--set", "n=5"], /--set needs the id of a scenario/],
     ["an unknown parameter", ["consensus/paxos", "--set", "m=5"], /has no parameter "m"/],
+    ["a misspelled lesson", ["lesson/paxso"], /no lesson "paxso"\. Did you mean lesson\/paxos/],
+    ["an unknown lesson", ["lesson/xyzzy"], /no lesson "xyzzy"\. `quorate lab lessons` lists/],
     ["a misspelled scenario", ["consensus/paxs"], /Did you mean consensus\/paxos\?/],
   ])("refuses %s", async (_, args, sentence) => {
     expect(await quorateHere(["studio", ...args])).toMatchObject({

@@ -1,6 +1,8 @@
 import type { Command } from "commander";
 import { findInCourse } from "../../../../lab/course/find-in-course.ts";
+import { lessons } from "../../../../lab/course/lessons.ts";
 import { findScenario, scenarios } from "../../../../lab/index.ts";
+import type { Lesson } from "../../../../lesson/index.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { usage } from "../../../../runners/cli-error.ts";
 import { describeScenario, type ScenarioDescription } from "../../../../runners/tasks/scenario-description.ts";
@@ -43,18 +45,31 @@ const scenarioJson = (scenario: ScenarioDescription): object => {
   };
 };
 
+const lessonJson = ({ id, number, title, problem, keywords, scenario }: Lesson): object => ({
+  id,
+  number,
+  title,
+  problem,
+  keywords,
+  scenario: scenario.id,
+});
+
+const printAsJson = (some: readonly Lesson[], described: readonly ScenarioDescription[]): void =>
+  printJson({ lessons: some.map(lessonJson), scenarios: described.map(scenarioJson) });
+
 const noSettings: Settings = {};
 
 const showAll = (json: boolean): void => {
   const { paint, width } = terminalOf();
-  if (json) printJson({ scenarios: describeAll(scenarios).map(scenarioJson) });
+  if (json) printAsJson(lessons, describeAll(scenarios));
   else print(courseText(paint, width));
 };
 
 const showOne = async (reference: ScenarioReference, { json, stepSeconds }: LabFlags): Promise<void> => {
   const { paint, width } = terminalOf();
   const description = await describeReference(reference, noSettings, stepSeconds);
-  if (json === true) printJson({ scenarios: [scenarioJson(description)] });
+  const own = lessons.filter(({ scenario }) => scenario.id === description.id);
+  if (json === true) printAsJson(own, [description]);
   else print(scenarioText(description, paint, width));
 };
 
@@ -64,15 +79,15 @@ const showMeant = async (words: string, flags: LabFlags): Promise<void> => {
   const results = findInCourse(words);
   const { scenarios: found, concepts, unknownWords } = results;
   const [first] = found as unknown as readonly Scenario[];
-  if (first === undefined && concepts.every(({ command }) => command === undefined)) {
+  if (first === undefined && results.lessons.length === 0 && concepts.every(({ command }) => command === undefined)) {
     const [missing] = concepts;
     const cause =
       missing === undefined ? `there is no scenario about ${quoteBack(words)}` : `${missing.name}: not in the lab yet`;
     throw usage(`${cause}. \`quorate lab\` lists all ${scenarios.length} scenarios.`);
   }
-  if (first !== undefined && found.length === 1 && concepts.length + unknownWords.length === 0)
+  if (first !== undefined && found.length === 1 && results.lessons.length + concepts.length + unknownWords.length === 0)
     return showOne({ kind: "id", id: first.id }, flags);
-  if (flags.json === true) printJson({ scenarios: describeAll(found).map(scenarioJson) });
+  if (flags.json === true) printAsJson(results.lessons, describeAll(found));
   else print(foundText(results, paint, width));
 };
 
@@ -89,7 +104,7 @@ export const lab = async (text: string | undefined, flags: LabFlags): Promise<nu
 export const declareLab = (command: Command, finish: Finish): void => {
   command
     .description(
-      "Lists the scenarios of the lab in the order of a course. With an id or a few words, describes the scenario that is meant, or lists those that fit.",
+      "Lists the lessons and the scenarios in the order of a course. With an id, describes that scenario. With a few words, searches both, and lists the best matches first.",
     )
     .argument("[ID|WORDS|FILE.ts...]", 'id of a scenario, words such as "two generals", or a file that exports one')
     .addOption(stepOption())

@@ -1,10 +1,11 @@
 import { scenariosByChapter } from "../../../../lab/course/chapters.ts";
 import type { Found } from "../../../../lab/course/find-in-course.ts";
 import type { Concept } from "../../../../lab/course/index.ts";
+import { lessons as allLessons } from "../../../../lab/course/lessons.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { type Paint, wrapText } from "../../../../search/text/terminal-text.ts";
 import type { AnyScenario, Scenario } from "../../../../simulate/index.ts";
-import { commandText } from "./scenario-text.ts";
+import { commandText, lessonsText } from "./scenario-text.ts";
 
 const plain = (scenarios: readonly AnyScenario[]): readonly Scenario[] => scenarios as unknown as readonly Scenario[];
 
@@ -15,12 +16,13 @@ const foot = `Describe one: npx quorate lab ID, or a few words such as "two gene
 Run one: npx quorate run ID
 Exercises on Raft: npx quorate lab raft/course, npx quorate play`;
 
-/** All scenarios, by the chapters of the course. */
+/** All lessons, then all scenarios by the chapters of the course. */
 export const courseText = (paint: Paint, width: number): string => {
   const texts = scenariosByChapter().map(
     ({ title, scenarios }) => `${paint(title, "bold")}\n${entriesText(scenarios, paint, width)}`,
   );
-  return `${texts.join("\n\n")}\n\n${paint(foot, "dim")}\n`;
+  const first = `${paint("Lessons", "bold")}\n${lessonsText(allLessons, paint, width)}`;
+  return `${[first, ...texts].join("\n\n")}\n\n${paint(foot, "dim")}\n`;
 };
 
 const conceptText = ({ name, text, command }: Concept, paint: Paint, width: number): string => {
@@ -29,10 +31,15 @@ const conceptText = ({ name, text, command }: Concept, paint: Paint, width: numb
 };
 
 /** The results of a search, with the best ones first. */
-export const foundText = ({ scenarios, concepts, unknownWords }: Found, paint: Paint, width: number): string => {
+export const foundText = (
+  { lessons, scenarios, concepts, unknownWords }: Found,
+  paint: Paint,
+  width: number,
+): string => {
   const section = (title: string, text: string): string => (text === "" ? "" : `${paint(title, "bold")}\n${text}`);
   const parts = [
-    unknownWords.length === 0 ? "" : wrapText(`Nothing mentions ${unknownWords.map(quoteBack).join(", ")}.`, width),
+    unknownWords.length === 0 ? "" : wrapText(`The search ignored ${unknownWords.map(quoteBack).join(", ")}.`, width),
+    section("Lessons", lessonsText(lessons, paint, width)),
     section("Scenarios", entriesText(plain(scenarios), paint, width)),
     section("Other commands", concepts.map((concept) => conceptText(concept, paint, width)).join("\n")),
     scenarios.length === 0 ? "" : paint("Describe one: npx quorate lab ID", "dim"),

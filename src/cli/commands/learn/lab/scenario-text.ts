@@ -1,6 +1,8 @@
 import { bugsOf } from "../../../../lab/catalog/bugs.ts";
 import { claimedModels } from "../../../../lab/catalog/claimed-models.ts";
+import { lessons } from "../../../../lab/course/lessons.ts";
 import { findScenario } from "../../../../lab/index.ts";
+import type { Lesson } from "../../../../lesson/index.ts";
 import { grouped } from "../../../../model/text/numbers.ts";
 import type { DescribedParameters, ScenarioDescription } from "../../../../runners/tasks/scenario-description.ts";
 import { propertyTitle } from "../../../../search/text/property-title.ts";
@@ -45,6 +47,15 @@ export const commandText = (command: string, width: number, indent: string): str
   }
   return lines.map((line) => indent + line).join(" \\\n");
 };
+
+/** Lessons, each with the command that opens it. */
+export const lessonsText = (some: readonly Lesson[], paint: Paint, width: number): string =>
+  some
+    .map(({ id, number, title }) => {
+      const command = paint(commandText(`studio lesson/${id}`, width, "    "), "cyan");
+      return `${wrapText(`${number}. ${title}`, width, "  ")}\n${command}`;
+    })
+    .join("\n");
 
 const claimText = (description: ScenarioDescription, width: number): string =>
   claimedModels(description)
@@ -110,6 +121,14 @@ export const scenarioText = (scenario: ScenarioDescription, paint: Paint, width:
   return [
     `${paint(wrapText(title, width), "bold")}\n${paint(id, "cyan")}\n`,
     about === undefined ? "" : `\n${wrapText(about, width)}\n`,
+    section(
+      "Lessons",
+      lessonsText(
+        lessons.filter((one) => one.scenario.id === id),
+        paint,
+        width,
+      ),
+    ),
     section("Run it", paint(commandText(scenario.command, width, "  "), "cyan")),
     section("Explained step by step", storiesText(scenario, paint, width)),
     section("Holds in the system model", claimText(scenario, width)),

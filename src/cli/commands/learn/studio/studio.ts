@@ -2,6 +2,7 @@ import { closeSync, existsSync, openSync, readSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { type Command, Option } from "commander";
 import { findInCourse } from "../../../../lab/course/find-in-course.ts";
+import { lessons } from "../../../../lab/course/lessons.ts";
 import { findScenario } from "../../../../lab/index.ts";
 import { traceFormat } from "../../../../model/index.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
@@ -100,6 +101,16 @@ const suggestionsMax = 3;
 const didYouMean = (ids: readonly string[]): string =>
   ids.length === 0 ? "" : ` Did you mean ${ids.slice(0, suggestionsMax).join(" or ")}?`;
 
+/** `lesson/ID`, or `lesson/NUMBER`. A step and a mode may follow, which the page checks. */
+const lessonStart = (text: string): Start => {
+  const [, name = "", ...rest] = text.split("/");
+  if (name === "") return { hash: "lessons" };
+  const lesson = lessons.find(({ id, number }) => name === id || name === `${number}`);
+  if (lesson !== undefined) return { hash: ["lesson", lesson.id, ...rest].join("/") };
+  const meant = findInCourse(name).lessons.map(({ id }) => `lesson/${id}`);
+  throw usage(`there is no lesson ${quoteBack(name)}.${didYouMean(meant)} \`quorate lab lessons\` lists them all.`);
+};
+
 const startOf = async (text: string | undefined, file: string | undefined): Promise<Start> => {
   if (text === undefined) return { hash: "" };
   if (text.startsWith("q1:")) return replayStart(text.trim(), file);
@@ -108,8 +119,12 @@ const startOf = async (text: string | undefined, file: string | undefined): Prom
   if (findScenario(text) !== undefined) return { hash: text };
   const reference = scenarioArgument(text);
   if (reference.kind === "file" && isModulePath(reference.path)) return fileStart(text, "file");
+  // A course's directory may well have a folder `lessons`, with traces in it.
+  const isFile = existsSync(text) && !statSync(text).isDirectory();
+  if (!isFile && /^lessons?(?:\/[^.]*)?$/.test(text)) return lessonStart(text);
   if (existsSync(text)) return traceStart(text);
-  const meant = reference.kind === "file" || text.includes(".") ? [] : findInCourse(text).scenarios.map(({ id }) => id);
+  const found = findInCourse(reference.kind === "file" || text.includes(".") ? "" : text);
+  const meant = [...found.lessons.map(({ id }) => `lesson/${id}`), ...found.scenarios.map(({ id }) => id)];
   throw usage(
     `${quoteBack(text)} is not a scenario of the lab, a replay string or a file.${didYouMean(meant)} \`quorate lab\` lists the scenarios.`,
   );
@@ -159,11 +174,11 @@ export const studio = async (
 export const declareStudio = (command: Command, finish: Finish): void => {
   command
     .description(
-      "Serves a web page on this machine. It shows a scenario of the lab or of your own file, the run of a replay string, or a trace file as a space-time diagram.",
+      "Serves a web page on this machine. It shows a lesson, a scenario of the lab or of your own file, the run of a replay string, or a trace file as a space-time diagram.",
     )
     .argument(
       "[ID|FILE|STRING]",
-      "a scenario, a scenario file, a trace file, or a replay string; without it, a guided tour",
+      "a lesson as lesson/ID, a scenario, a scenario file, a trace file, or a replay string; without it, a guided tour",
     )
     .argument("[FILE]", "the scenario file that the replay string is of")
     .addOption(
