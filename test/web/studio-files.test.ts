@@ -81,6 +81,17 @@ describe("a scenario file", () => {
     expect(await page.locator(".violation").textContent()).toContain("(receive.mts:3)");
   });
 
+  it.each([
+    ["while it loads", "setup: nope"],
+    ["in its setup", "setup: () => nope"],
+  ])("an unknown name in a scenario file %s is reported as it is written, with its line", async (_when, setup) => {
+    const model = '{ network: "reliable", nodes: "crash-stop", timing: "synchronous" }';
+    const source = `import { scenario } from "quorate";\nexport const mine = scenario({ id: "my/own", title: "Mine", parameters: {}, model: ${model},\n${setup} });`;
+    const page = await open(await serve(write("mine.mts", source)));
+    await click(page, run);
+    expect(await page.getByRole("alert").textContent()).toMatch(/^(?=.*mine\.mts:3).*nope is not defined/);
+  });
+
   it("a scenario file that loops is stopped, and the previous run stays usable", async () => {
     const page = await open(await serve(scenarioWith("while (odd);")));
     await click(page, run);

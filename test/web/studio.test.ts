@@ -15,6 +15,8 @@ const paxos = async (): Promise<Page> => {
   return page;
 };
 
+const figure8 = "Figure 8: an entry on a majority that is not committed";
+
 const pixels = (page: Page): Promise<string> => page.evaluate('document.querySelector("canvas").toDataURL()');
 
 describe("the story", () => {
@@ -41,7 +43,9 @@ describe("the story", () => {
     expect((await link.boundingBox())!.y).toBeLessThan(200);
     await link.click();
     expect(await page.locator(".violation").textContent()).not.toContain("may exceed");
-    expect(await page.getByLabel("Break it").textContent()).toMatch(/In this run: the leader[^:]*$/);
+    expect(await page.getByLabel("Break it").textContent()).toMatch(
+      /The change: the leader.*Faults in this run: .*1 partition/,
+    );
     await page.getByLabel("Find events").fill("open session");
     expect(await page.locator(".outline").textContent()).toMatch(/session with s\d/);
     await click(page, /^Compare/);
@@ -166,6 +170,38 @@ describe("a run", () => {
     expect(await page.locator(".cell.violated").first().textContent()).toMatch(/violates .+ \(.+\)/);
     await page.locator(".cell a").first().click();
     expect(await page.locator(".violation").textContent()).toContain("is violated");
+  });
+});
+
+describe("an example", () => {
+  it("keys walk through it, the states follow, its link opens the same part, and Undo returns to it", async () => {
+    const page = await open(`${url}#consensus/raft-figure-2`);
+    await click(page, "State");
+    await page.getByLabel("Example", { exact: true }).selectOption({ label: figure8 });
+    await idle(page);
+    await page.getByLabel("Labels").selectOption("lamport");
+    await click(page, "Walk through it");
+    for (const key of ["ArrowRight", "PageDown", "ArrowLeft"]) await page.keyboard.press(key);
+    await page.locator(".states", { hasText: /After part 2.*votedFor logs1s3s3/ }).waitFor();
+    await page.waitForURL(/example=\d&part=2&labels=lamport$/);
+    const [hash, link] = [await hashOf(page), page.url()];
+    await page.reload();
+    expect(await hashOf(page)).toBe(hash);
+    await page.locator(".captions li:nth-child(2) [aria-pressed=true]").waitFor();
+    expect(await page.getByLabel("Labels").inputValue()).toBe("lamport");
+    await click(page, "Step by step", /Undo/);
+    expect(await hashOf(page)).toBe(hash);
+    await page.goto(link.replace("part=2", "part=99"));
+    expect(await page.getByRole("alert").textContent()).toMatch(/part "99".*from 1 to \d/);
+  });
+
+  it("its picture and its caption share the first screen of a phone", async () => {
+    const page = await open(`${url}#commit/two-phase?part=2`, { viewport: { width: 390, height: 700 } });
+    await page.getByText(/^Part 2 of/).waitFor();
+    for (const part of ["canvas", ".caption"]) {
+      const { y, height } = (await page.locator(part).boundingBox())!;
+      expect(y + height).toBeLessThan(700);
+    }
   });
 });
 

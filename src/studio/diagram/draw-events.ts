@@ -1,11 +1,20 @@
 import type { EventId } from "../../model/index.ts";
 import { shorterLabels } from "../../trace/view/shorter-labels.ts";
 import { eventOfMessage, outcomes, symbols, traits } from "../engine/scene.ts";
+import { abridged } from "./abridged.ts";
 import type { Palette } from "./palette.ts";
-import { type Pen, shortened } from "./pen.ts";
-import { arrowOf, lastVisible, type Picture, type Segment, visibleMessages, visiblePoints } from "./picture.ts";
-import { namesWidth, positionAt, xOf } from "./viewport.ts";
-import { contains } from "./visible-rows.ts";
+import type { Pen } from "./pen.ts";
+import {
+  arrowOf,
+  lastVisible,
+  type Picture,
+  rowsMax,
+  type Segment,
+  visibleMessages,
+  visiblePoints,
+} from "./picture.ts";
+import { positionAt, xOf } from "./viewport.ts";
+import { contains, firstFrom } from "./visible-rows.ts";
 
 type Ink = readonly [colour: string, width: number, opacity: number];
 
@@ -28,21 +37,35 @@ const inkOf = ({ selection, highlighted, marked }: Picture, palette: Palette, fi
 const around = (x: number, y: number): readonly (readonly [number, number])[] =>
   [-18, 18, -34, 34].map((by) => [x, y + by]);
 
-const drawStamp = (pen: Pen, { scene }: Picture, event: EventId, x: number, y: number): void => {
-  const stamp = scene.stamps.get(event);
-  if (stamp !== undefined)
-    pen.label({ texts: [stamp], places: around(x, y).slice(0, 2), colour: pen.palette.text, rank: 3 });
+const drawStamps = (pen: Pen, picture: Picture): void => {
+  const { scene, lanes, viewport, stampPositions } = picture;
+  const [first, last] = [firstFrom(stampPositions, viewport.from), firstFrom(stampPositions, lastVisible(picture))];
+  for (const { event, node, at, text } of last - first > rowsMax ? [] : scene.stamps.slice(first, last)) {
+    const [x, y] = [xOf(viewport, at), lanes.processes.get(node)];
+    if (y === undefined) continue;
+    const colour = inkOf(picture, pen.palette, event, event)[2] === dimmed ? pen.palette.faint : pen.palette.text;
+    pen.ink(colour).circle(x, y, 3.5);
+    pen.label({ texts: [text], places: around(x, y).slice(0, 2), colour, rank: 1, style: "bold" });
+  }
 };
 
+const traitTexts = [
+  [traits.forged, "forged"],
+  [traits.lie, "lie"],
+  [traits.duplicate, "duplicate"],
+  [traits.held, "held back"],
+] as const;
+
 /** What is special about a message, in a word; empty if nothing is. */
-export const traitText = (bits: number): string =>
-  bits & traits.forged ? "forged" : bits & traits.duplicate ? "duplicate" : bits & traits.held ? "held back" : "";
+export const traitText = (bits: number): string => traitTexts.find(([bit]) => bits & bit)?.[1] ?? "";
+
+const isFalse = (bits: number): boolean => (bits & (traits.forged | traits.lie)) !== 0;
 
 /** The whole label if it has at most `most` characters, then its name. Only a long label is shown in part. */
 const formsWithin = (whole: string, most: number): readonly string[] => {
   const forms = shorterLabels(whole);
   const first = whole.length <= 56 ? whole : forms.find((form) => form.length <= most);
-  return [...(first !== undefined && first.length <= most ? [first] : []), shortened(forms.at(-1)!, 56)];
+  return [...(first !== undefined && first.length <= most ? [first] : []), abridged(forms.at(-1)!, 56)];
 };
 
 const labelMessage = (
@@ -57,13 +80,14 @@ const labelMessage = (
   const trait = traitText(messages.traits[row]!);
   const arrives = messages.outcome[row] === outcomes.delivered;
   const hasRoomForContent = room >= roomForContent * (arrives ? 1 : 3);
-  const texts = formsWithin(whole, arrives && room >= roomForWhole ? 80 : hasRoomForContent ? 56 : 18);
+  const isLie = isFalse(messages.traits[row]!);
+  const texts = formsWithin(whole, isLie || (arrives && room >= roomForWhole) ? 80 : hasRoomForContent ? 56 : 18);
   const shares = Math.abs(toY - fromY) > 110 ? [0.75, 0.25, 0.66, 0.34] : [0.5, 0.32, 0.68];
   pen.label({
     texts: texts.map((text) => (trait === "" ? text : `${trait}: ${text}`)),
     places: shares.map((share) => [fromX + (toX - fromX) * share, fromY + (toY - fromY) * share]),
-    colour: arrives ? pen.palette.text : pen.palette.faint,
-    rank: room === Number.POSITIVE_INFINITY ? 1 : arrives ? 4 : 6,
+    colour: isLie ? pen.palette.violation : arrives ? pen.palette.text : pen.palette.faint,
+    rank: room === Number.POSITIVE_INFINITY ? 1 : isLie ? 2 : arrives ? 4 : 6,
   });
 };
 
@@ -82,15 +106,15 @@ const drawMessage = (pen: Pen, picture: Picture, row: number, room: number): voi
   const [outcome, bits] = [messages.outcome[row], messages.traits[row]!];
   const [fromX, fromY, toX, toY] = arrow;
   const hasEnded = messages.endsAt[row]! <= picture.playhead;
-  pen.ink(bits & traits.forged ? pen.palette.violation : colour, width, opacity);
+  pen.ink(isFalse(bits) ? pen.palette.violation : colour, isFalse(bits) ? Math.max(2, width) : width, opacity);
   pen.line(arrow, outcome === outcomes.pending || bits & traits.held ? [5, 4] : undefined);
   if (room >= roomForName) pen.circle(fromX, fromY, 2.5);
   if (bits & traits.duplicate) pen.head(arrow, 9);
-  if (outcome === outcomes.dropped && hasEnded) pen.ink(pen.palette.violation, 1.75, opacity).cross(toX, toY, 3.5);
-  else if (room > 3) pen.head(arrow);
+  if (outcome === outcomes.dropped && hasEnded) {
+    pen.ink(pen.palette.violation, 1.75, opacity).cross(toX, toY, 3.5);
+    if (layout.labels === "messages") pen.keepClear(toX, toY);
+  } else if (room > 3) pen.head(arrow);
   if (opacity === dimmed || !hasEnded) return;
-  drawStamp(pen, picture, send, fromX, fromY);
-  if (outcome === outcomes.delivered) drawStamp(pen, picture, event, toX, toY);
   if (layout.labels !== "messages") return;
   if (picture.selection?.id === event) labelMessage(pen, picture, row, arrow, Number.POSITIVE_INFINITY);
   else if (room >= roomForName && !repeatsLabel(picture, row)) labelMessage(pen, picture, row, arrow, room);
@@ -101,6 +125,7 @@ const barWidth = 4;
 /** How many messages each process sent: what is left of a million arrows. */
 const drawDensity = (pen: Pen, picture: Picture): void => {
   const { sends, lanes, viewport } = picture;
+  const { namesWidth } = viewport;
   const length = Math.floor((xOf(viewport, lastVisible(picture)) - namesWidth) / barWidth);
   const rows = [...lanes.processes].map(([node, y]) => {
     const before = (bar: number): number => sends.countBefore(node, positionAt(viewport, namesWidth + bar * barWidth));
@@ -158,7 +183,6 @@ const drawPoint = (pen: Pen, picture: Picture, row: number, room: number): void 
   if (marked.has(event) && !inHistory.has(event))
     pen.label({ ...label, colour: palette.violation, rank: 0, style: "badge" });
   if (opacity === dimmed) return;
-  drawStamp(pen, picture, event, x, y);
   if (layout.labels !== "messages" || inHistory.has(event) || marked.has(event)) return;
   if (rank <= 3) pen.label({ ...label, colour: palette.text, style: "bold" });
   else if (room >= (symbol === "note" ? roomForName : roomForContent))
@@ -171,5 +195,6 @@ export const drawEvents = (pen: Pen, picture: Picture): void => {
   const room = rows === null ? 0 : picture.viewport.width / (rows.length + 1);
   if (rows === null) drawDensity(pen, picture);
   for (const row of rows ?? []) drawMessage(pen, picture, row, room);
+  drawStamps(pen, picture);
   for (const row of visiblePoints(picture)) drawPoint(pen, picture, row, room);
 };

@@ -1,7 +1,8 @@
 import type { Operation } from "../engine/scene.ts";
-import { type Pen, shortened } from "./pen.ts";
+import { abridged } from "./abridged.ts";
+import type { Pen } from "./pen.ts";
 import { lastVisible, type Picture, rowsMax } from "./picture.ts";
-import { namesWidth, xOf } from "./viewport.ts";
+import { xOf } from "./viewport.ts";
 import { firstFrom } from "./visible-rows.ts";
 
 const characterWidth = 8;
@@ -18,14 +19,14 @@ const drawOperation = (pen: Pen, { scene, viewport, playhead, lanes, marked }: P
     Math.min(viewport.width, xOf(viewport, Math.min(until, playhead))) + 4,
   ];
   pen.ink(isAtFault ? palette.violation : palette.past, 1, isAtFault ? 1 : isOver ? 0.4 : 0.16).bar(left, right, y, 12);
-  const called = `${isAtFault && answer === scene.marks.at(-1)?.event ? "✘ " : ""}${shortened(text, 40)}`;
-  const returned = isOver ? `→ ${shortened(result, 30)}` : "…";
+  const called = `${isAtFault && answer === scene.marks.at(-1)?.event ? "✘ " : ""}${abridged(text, 40)}`;
+  const returned = isOver ? `→ ${abridged(result, 30)}` : "…";
   const look = isAtFault
     ? ({ colour: palette.violation, rank: 0, style: "badge" } as const)
     : { colour: palette.text, rank: 2 };
   const write = (words: string, x: number): void =>
     pen.label({ ...look, texts: [words], places: [[x, y - 17]], isLeft: true });
-  const [start, end] = [Math.max(left - 4, namesWidth), right - returned.length * characterWidth];
+  const [start, end] = [Math.max(left - 4, viewport.namesWidth), right - returned.length * characterWidth];
   // The result stands where the operation returns, unless the bar is too short for two labels.
   const isSplit = isOver && end - start > (called.length + 2) * characterWidth;
   write(isSplit ? called : `${called} ${returned}`, start);

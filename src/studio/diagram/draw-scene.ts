@@ -1,13 +1,15 @@
 import type { Span } from "../engine/scene.ts";
+import { abridged } from "./abridged.ts";
 import { positionText } from "./axis.ts";
 import { drawEvents } from "./draw-events.ts";
 import { drawHistory } from "./draw-history.ts";
 import { drawCut, drawDrag } from "./draw-tools.ts";
+import { linesOfName } from "./lane-names.ts";
 import { axisHeight } from "./lanes.ts";
 import { colourOfTerm, type Palette } from "./palette.ts";
-import { Pen, shortened } from "./pen.ts";
+import { Pen } from "./pen.ts";
 import { lastVisible, type Picture } from "./picture.ts";
-import { namesWidth, spanOf, xOf } from "./viewport.ts";
+import { spanOf, xOf } from "./viewport.ts";
 
 const tickWidthMin = 84;
 
@@ -32,12 +34,14 @@ const placeOf = (
   const left = xOf(viewport, Math.max(from, viewport.from));
   const right = xOf(viewport, Math.min(until, lastVisible(picture)));
   const y = lanes.processes.get(node);
-  return y === undefined || right - left < 0.5 ? null : [left, right, y];
+  // A walk stops at the very event that elects a leader or crashes a process.
+  const beginsNow = from === picture.playhead && until > from;
+  return y === undefined || (right - left < 0.5 && !beginsNow) ? null : [left, right, y];
 };
 
 const drawBands = (pen: Pen, picture: Picture): void => {
   const { violation, future, faint, past } = pen.palette;
-  const colours = { down: faint, paused: past, "cut off": violation, "held back": future };
+  const colours = { down: faint, paused: past, "cut off": violation, "held back": future, traitor: violation };
   for (const band of picture.scene.bands) {
     const place = placeOf(picture, band);
     if (place === null) continue;
@@ -49,7 +53,7 @@ const drawBands = (pen: Pen, picture: Picture): void => {
       for (let x = left; x < right - 10; x += 8) pen.ink(colour, 1, 0.35).line([x, y + 11, x + 10, y - 11]);
     if (right - left > 30)
       pen.label({
-        texts: [shortened(band.text, 40), band.kind],
+        texts: [abridged(band.text, 40), band.kind],
         places: [
           [left + 6, y + (band.kind === "held back" ? 20 : -20)],
           [left + 125, y - 20],
@@ -63,33 +67,48 @@ const drawBands = (pen: Pen, picture: Picture): void => {
 
 const drawLanes = (pen: Pen, picture: Picture): void => {
   const { scene, lanes, viewport } = picture;
-  for (const y of lanes.processes.values()) pen.ink(pen.palette.lane, 2).line([namesWidth, y, viewport.width, y]);
+  for (const y of lanes.processes.values())
+    pen.ink(pen.palette.lane, 2).line([viewport.namesWidth, y, viewport.width, y]);
   for (const span of scene.terms) {
     const place = placeOf(picture, span);
     if (place === null || span.term === 0) continue;
     const [left, right, y] = place;
     const colour = colourOfTerm(pen.palette, span.term);
     pen.ink(colour, span.leads ? 6 : 2).line([left, y, right, y]);
-    const label = { places: [[left, y - 19]], colour, isLeft: true } as const;
-    if (span.leads) pen.label({ ...label, texts: [`♛ leader, term ${span.term}`], rank: 0, style: "badge" });
+    const label = {
+      places: [
+        [left, y - 19],
+        [left, y + 19],
+      ],
+      colour,
+      isLeft: true,
+    } as const;
+    if (span.leads)
+      pen.label({ ...label, texts: [`♛ leader, term ${span.term}`, `♛ ${span.term}`], rank: 0, style: "badge" });
     else if (right - left > 90) pen.label({ ...label, texts: [`term ${span.term}`], rank: 3 });
   }
 };
 
 const drawNames = (pen: Pen, { scene, lanes, viewport }: Picture): void => {
   const { background, text, faint, shade } = pen.palette;
-  const nameOf = (node: number): string => shortened(scene.processes[node] ?? "", 12);
+  const { namesWidth } = viewport;
+  const write = (name: string, y: number, font: string): void => {
+    const lines = linesOfName(name, namesWidth);
+    for (const [at, line] of lines.entries())
+      pen.ink(text).text(line, 10, y + 14 * (at - (lines.length - 1) / 2), font, namesWidth - 16);
+  };
   pen.ink(background).context.fillRect(0, 0, namesWidth - 6, lanes.height);
-  for (const [node, y] of lanes.processes) pen.ink(text).text(nameOf(node), 12, y, "600 13px", namesWidth - 18);
+  for (const [node, y] of lanes.processes) write(scene.processes[node]!, y, "600 13px");
   if (lanes.clients.size === 0) return;
   pen.ink(shade).context.fillRect(0, lanes.historyTop, viewport.width, 1);
-  pen.ink(faint).text("CLIENTS", 12, lanes.historyTop + 14, "600 10px");
-  for (const [node, y] of lanes.clients) pen.ink(text).text(`at ${nameOf(node)}`, 12, y, "400 12px", namesWidth - 18);
+  pen.ink(faint).text("CLIENTS", 10, lanes.historyTop + 14, "600 10px");
+  for (const [node, y] of lanes.clients) write(`at ${scene.processes[node]}`, y, "400 12px");
 };
 
 /** Tints the run from a position on, and says why. */
 const drawRest = (pen: Pen, { viewport, lanes }: Picture, from: number | null, text: string, colour: string): void => {
   if (from === null) return;
+  const { namesWidth } = viewport;
   const x = Math.max(namesWidth, xOf(viewport, from) - 14);
   pen.ink(colour, 1, 0.07).context.fillRect(x, axisHeight, viewport.width, lanes.height);
   if (x > namesWidth) pen.ink(colour).line([x, axisHeight, x, lanes.height], [4, 4]);
@@ -116,5 +135,5 @@ export const drawScene = (context: CanvasRenderingContext2D, picture: Picture, p
     pen.ink(palette.past, 1, 0.5).context.fillRect(xOf(viewport, playhead), axisHeight, 1.5, lanes.height);
   for (const draw of [drawAxis, drawBands, drawLanes, drawEvents, drawHistory, drawMarks, drawDrag, drawCut, drawNames])
     draw(pen, picture);
-  pen.finish(viewport.width);
+  pen.finish(viewport);
 };

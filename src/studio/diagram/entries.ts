@@ -8,6 +8,8 @@ export interface Entry {
   readonly event: EventId;
   readonly node: NodeId;
   readonly at: number;
+  /** Its own virtual time. Events that share a column of the diagram may differ in it. */
+  readonly timeMs: number;
   readonly text: string;
   /** The row of its message, if it has one. */
   readonly message: number | null;
@@ -29,14 +31,20 @@ export const pointEntry = ({ points, processes, labels }: Scene, row: number): E
           : ":";
   const label = labels[points.label[row]!];
   const text = `${processes[node]}${symbol === "send" ? ` sends ${label} to itself: ${pending}` : `${verb} ${label}`}`;
-  return { event: points.event[row]!, node, at: points.at[row]!, text, message: null };
+  return { event: points.event[row]!, node, at: points.at[row]!, timeMs: points.timeMs[row]!, text, message: null };
 };
 
 /** A message at its receiver, or at its sender if it does not arrive. */
 export const messageEntry = ({ messages, processes, labels }: Scene, row: number): Entry => {
   const [from, to, outcome] = [messages.from[row]!, messages.to[row]!, messages.outcome[row]];
-  const what = `${traitText(messages.traits[row]!)} ${labels[messages.label[row]!]}`.trimStart();
-  const entry = { event: eventOfMessage(messages, row), at: messages.endsAt[row]!, message: row };
+  const what =
+    `${traitText(messages.traits[row]!).replace(/^lie$/, "the lie")} ${labels[messages.label[row]!]}`.trimStart();
+  const entry = {
+    event: eventOfMessage(messages, row),
+    at: messages.endsAt[row]!,
+    timeMs: messages.timeMs[row]!,
+    message: row,
+  };
   if (outcome === outcomes.delivered)
     return { ...entry, node: to, text: `${processes[to]} receives ${what} from ${processes[from]}` };
   const fate = outcome === outcomes.dropped ? "dropped" : pending;

@@ -1,6 +1,7 @@
+import { abridged } from "./abridged.ts";
 import type { Palette } from "./palette.ts";
 import type { Segment } from "./picture.ts";
-import { namesWidth } from "./viewport.ts";
+import type { Viewport } from "./viewport.ts";
 
 /** A text that is drawn where it covers no other. */
 export interface Label {
@@ -26,15 +27,12 @@ const labelHeight = 16;
 const labelsMax = 160;
 const fonts = { plain: "400 11.5px", bold: "600 12px", italic: "italic 11px", badge: "600 12px" } as const;
 
-/** A text of at most so many characters. */
-export const shortened = (text: string, lengthMax: number): string =>
-  text.length > lengthMax ? `${text.slice(0, lengthMax - 1)}…` : text;
-
 /** Draws the shapes of one frame, and its labels on top of them. */
 export class Pen {
   readonly context: CanvasRenderingContext2D;
   readonly palette: Palette;
   readonly #labels: Label[] = [];
+  readonly #clear: Box[] = [];
 
   constructor(context: CanvasRenderingContext2D, palette: Palette) {
     this.context = context;
@@ -112,22 +110,33 @@ export class Pen {
     this.#labels.push(label);
   }
 
-  /** Draws the labels that find a place within a width. */
-  finish(width: number): void {
-    const taken: Box[] = [];
-    for (const label of this.#labels.sort((a, b) => a.rank - b.rank).slice(0, labelsMax))
-      this.#place(label, taken, width);
+  /** Keeps labels off a symbol. */
+  keepClear(x: number, y: number): void {
+    if (this.#clear.length < labelsMax) this.#clear.push({ x: x - 2, y, width: 4 });
   }
 
-  #place({ texts, places, colour, style, isLeft }: Label, taken: Box[], right: number): void {
+  /** Draws the labels that find a place within the viewport. */
+  finish(viewport: Viewport): void {
+    const taken = [...this.#clear];
+    for (const label of this.#labels.sort((a, b) => a.rank - b.rank).slice(0, labelsMax))
+      this.#place(label, taken, viewport);
+  }
+
+  #place({ texts, places, colour, style, isLeft }: Label, taken: Box[], viewport: Viewport): void {
+    const { namesWidth, width: right } = viewport;
     const { background, font } = this.palette;
     const isFree = ({ x, y, width }: Box): boolean =>
       taken.every(
         (other) => Math.abs(other.y - y) >= labelHeight || x >= other.x + other.width || other.x >= x + width,
       );
     this.context.font = `${fonts[style ?? "plain"]} ${font}`;
-    for (const text of texts) {
-      const width = this.context.measureText(text).width + 10;
+    const widthOf = (text: string): number => this.context.measureText(text).width + 10;
+    // In a narrow window even the shortest text may be wider than the lanes.
+    const last = texts.at(-1) ?? "";
+    const fitting = Math.floor((0.9 * last.length * (right - namesWidth)) / widthOf(last));
+    for (const text of fitting < last.length ? [...texts, abridged(last, fitting)] : texts) {
+      const width = widthOf(text);
+      if (width > right - namesWidth) continue;
       const box = places
         .filter(([x]) => x >= namesWidth && x <= right)
         .map(([x, y]) => ({ x: Math.max(namesWidth, Math.min(right - width, isLeft ? x : x - width / 2)), y, width }))

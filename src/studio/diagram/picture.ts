@@ -20,6 +20,7 @@ export interface SceneIndex {
   readonly sends: SendIndex;
   readonly operationEnds: EndIndex;
   readonly operationStarts: Float64Array;
+  readonly stampPositions: Float64Array;
   /** Calls and replies of operations: the history names them. */
   readonly inHistory: ReadonlySet<EventId | null>;
 }
@@ -30,6 +31,7 @@ export const indexOf = (scene: Scene): SceneIndex => ({
   sends: new SendIndex(scene),
   operationEnds: new EndIndex(Float64Array.from(scene.operations, ({ until }) => until)),
   operationStarts: Float64Array.from(scene.operations, ({ from }) => from),
+  stampPositions: Float64Array.from(scene.stamps, ({ at }) => at),
   inHistory: new Set(scene.operations.flatMap(({ call, answer }) => [call, answer])),
 });
 

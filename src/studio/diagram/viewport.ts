@@ -5,27 +5,26 @@ export interface Viewport {
   /** Pixels for one unit of the axis. */
   readonly scale: number;
   readonly width: number;
+  /** Pixels left of the lanes, for the names of the processes. */
+  readonly namesWidth: number;
 }
-
-/** Pixels left of the lanes, for the names of the processes. */
-export const namesWidth = 72;
 
 const scaleMin = 1e-7;
 const scaleMax = 2_000;
 
 /** The horizontal place of a position. */
-export const xOf = ({ from, scale }: Viewport, at: number): number => namesWidth + (at - from) * scale;
+export const xOf = ({ from, scale, namesWidth }: Viewport, at: number): number => namesWidth + (at - from) * scale;
 
 /** The position at a horizontal place. */
-export const positionAt = ({ from, scale }: Viewport, x: number): number => from + (x - namesWidth) / scale;
+export const positionAt = ({ from, scale, namesWidth }: Viewport, x: number): number => from + (x - namesWidth) / scale;
 
 /** How much of the axis is visible. */
-export const spanOf = ({ width, scale }: Viewport): number => (width - namesWidth) / scale;
+export const spanOf = ({ width, scale, namesWidth }: Viewport): number => (width - namesWidth) / scale;
 
 /** Zooms around a point that stays where it is. */
 export const zoomed = (viewport: Viewport, factor: number, x: number = viewport.width / 2): Viewport => {
   const scale = Math.min(scaleMax, Math.max(scaleMin, viewport.scale * factor));
-  return { ...viewport, scale, from: positionAt(viewport, x) - (x - namesWidth) / scale };
+  return { ...viewport, scale, from: positionAt(viewport, x) - (x - viewport.namesWidth) / scale };
 };
 
 /** Scrolls by a number of pixels. */
@@ -38,7 +37,7 @@ export const moved = (viewport: Viewport, pixels: number): Viewport => ({
 export const fitted = (viewport: Viewport, from: number, until: number): Viewport => ({
   ...viewport,
   from,
-  scale: Math.max(scaleMin, (viewport.width - namesWidth - 24) / Math.max(1, until - from)),
+  scale: Math.max(scaleMin, (viewport.width - viewport.namesWidth - 24) / Math.max(1, until - from)),
 });
 
 /** Scrolls as little as needed to show a position with a margin, which is a share of the width. */

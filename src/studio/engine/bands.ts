@@ -1,5 +1,6 @@
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
 import { eventText, type TraceView } from "../../trace/index.ts";
+import { isTreason } from "./lies.ts";
 import type { PositionOf } from "./positions.ts";
 import type { Band } from "./scene.ts";
 
@@ -22,6 +23,7 @@ const bandsAt = (event: TraceEvent, { nameOf }: TraceView): readonly Beginning[]
   const { kind, node } = event;
   if (node !== undefined && (kind === "crash" || kind === "recover")) return [{ kind: "down", node, text: "down" }];
   if (node !== undefined && kind === "pause") return [{ kind: "paused", node, text: "paused" }];
+  if (isTreason(event)) return [{ kind: "traitor", node: node!, text: "traitor" }];
   const sides = sidesOf(event);
   if (sides === null) return [];
   const { left, right, isOneWay } = sides;
@@ -30,7 +32,7 @@ const bandsAt = (event: TraceEvent, { nameOf }: TraceView): readonly Beginning[]
   return few.map((one) => ({ kind: "cut off", node: one, text: `${verb} ${many.map(nameOf).join(", ")}` }));
 };
 
-/** When each process is down, paused or cut off. */
+/** When each process is down, paused, cut off or a traitor. */
 export const faultBandsOf = (view: TraceView, positionOf: PositionOf, end: number): readonly Band[] => {
   const bands: Band[] = [];
   const open = new Map<string, number[]>();

@@ -98,5 +98,5 @@ it("rewinding to an event offers the same choices as before that event", async (
     seen.push(await after(seen.at(-1)!.next!.steps.findLast(({ whyNot }) => whyNot === "")!.path));
   const { request } = seen.pop()!;
   for (const { events, next } of seen)
-    expect((await after(await answers.rewind({ request: request!, id: events }))).next).toEqual(next);
+    expect((await after((await answers.rewind({ request: request!, id: events })).path)).next).toEqual(next);
 });

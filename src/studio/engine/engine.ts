@@ -5,7 +5,7 @@ import { EventBook } from "./event-details.ts";
 import { faultFree } from "./fault-free.ts";
 import { findViolation, minimized } from "./find-violation.ts";
 import { layOut } from "./lay-out.ts";
-import { pathBefore, pathWithFate } from "./manual-steps.ts";
+import { firstPath, pathBefore, pathWithFate } from "./manual-steps.ts";
 import { nearestPassing } from "./nearest-passing.ts";
 import { type PerformedRun, performRun } from "./perform-run.ts";
 import { performStory } from "./perform-story.ts";
@@ -72,6 +72,7 @@ export class Engine {
     adversary: async ({ request }) =>
       (await import("./perform-schedule.ts")).adversaryRequest(await this.#prepare(request), request),
     faultFree: async ({ request }) => faultFree(await this.#prepare(request), request),
+    firstStep: async ({ request }) => firstPath(await this.#prepare(request)),
     rewind: async ({ request, id }) => pathBefore(await this.#prepare(request), request.steps!, id),
     minimize: async ({ request }) => minimized(await this.#prepare(request), request, this.#timeout(searchMsMax)),
     compare: () => nearestPassing((request) => this.#prepare(request), this.#present.run, this.#timeout(searchMsMax)),

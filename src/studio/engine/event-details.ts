@@ -1,11 +1,13 @@
 import type { Edit, EventId, NodeId, Trace, TraceEvent } from "../../model/index.ts";
 import type { MessageFate } from "../../simulate/index.ts";
 import { type Causality, causalityOf, eventText, type TraceView, viewOf } from "../../trace/index.ts";
+import { type Clocks, type LogicalClocks, logicalClocksOf } from "./logical-clocks.ts";
 import type { MessageControl, MessageLimits } from "./message-control.ts";
 import { outerTrace } from "./outer-trace.ts";
 import type { PerformedRun } from "./perform-run.ts";
 import { partsOfStep } from "./positions.ts";
 import { type ProcessState, StateFollower } from "./process-states.ts";
+import { stateTextOf } from "./state-text.ts";
 
 const textLengthMax = 400;
 const chainTextLengthMax = 60;
@@ -50,6 +52,7 @@ export class EventBook {
   readonly #view: TraceView;
   readonly #outer: Trace;
   #causality: Causality | undefined;
+  #clocks: LogicalClocks | undefined;
 
   constructor({ trace, messages, listen }: Pick<PerformedRun, "trace" | "messages" | "listen">) {
     this.#messages = messages;
@@ -66,7 +69,13 @@ export class EventBook {
     // No process learns of what the network does.
     const isUnnoticed = event.node === undefined || event.kind === "drop" || event.kind === "fault";
     const outer = this.#outerOf(id);
-    const past = causality.causalPast(outer);
+    this.#clocks ??= logicalClocksOf(this.#view);
+    const { dots, clocksOf } = this.#clocks;
+    const past = [...causality.causalPast(outer)];
+    const later = isUnnoticed ? [] : this.#outer.events.filter((other) => causality.happensBefore(outer, other.id));
+    const future = later.map((one) => one.id);
+    const otherDots = (ids: readonly EventId[]): number =>
+      new Set(ids.map((one) => dots.get(one)).filter((dot) => dot !== undefined && dot !== dots.get(outer))).size;
     return {
       id,
       title: titleOf(event, this.#view),
@@ -74,13 +83,11 @@ export class EventBook {
       node: event.node,
       atMs: event.at,
       wallMs: event.wall,
-      lamport: causality.lamport(outer),
-      vector: causality.vector(outer),
+      clocks: clocksOf(outer),
       past: Float64Array.from(past).sort(),
-      future: Float64Array.from(
-        isUnnoticed ? [] : this.#outer.events.filter((other) => causality.happensBefore(outer, other.id)),
-        (one) => one.id,
-      ),
+      future: Float64Array.from(future),
+      dotsBefore: otherDots(past),
+      dotsAfter: otherDots(future),
       message: this.#messages?.limits(id) ?? null,
     };
   }
@@ -132,7 +139,7 @@ export class EventBook {
     const isDown = (node: number): boolean =>
       this.#view.events.findLast((one) => one.id <= id && one.node === node && /^(?:crash|recover)$/.test(one.kind))
         ?.kind === "crash";
-    return follower.states(isDown);
+    return follower.states(isDown, stateTextOf(this.#view));
   }
 }
 
@@ -146,11 +153,14 @@ export interface EventDetails {
   readonly atMs: number;
   /** The wall clock of its process. */
   readonly wallMs: number | undefined;
-  readonly lamport: number;
-  readonly vector: readonly number[];
+  /** Null if it is not a step of a process. */
+  readonly clocks: Clocks | null;
   /** Events that could have influenced it, and those that it could have influenced, in ascending order. */
   readonly past: Float64Array;
   readonly future: Float64Array;
+  /** The sizes of both in dots, as the logical clocks count. */
+  readonly dotsBefore: number;
+  readonly dotsAfter: number;
   /** What may happen to its message; null if it has none. */
   readonly message: MessageLimits | null;
 }

@@ -1,9 +1,11 @@
 import type { EventId, TraceEvent } from "../../model/index.ts";
 import { sliceOf } from "../../simulate/index.ts";
-import { causalityOf, focusOn, isForgery, type TraceView, viewOf } from "../../trace/index.ts";
+import { focusOn, isForgery, type TraceView, viewOf } from "../../trace/index.ts";
+import { awaitedMessages } from "./awaited-messages.ts";
 import { faultBandsOf, holdBackBandsOf, sendsAcrossPartitions } from "./bands.ts";
+import { isTreason, liesOf } from "./lies.ts";
+import { logicalClocksOf } from "./logical-clocks.ts";
 import { linearizationOf, localText, operationsOf } from "./operations.ts";
-import { outerTrace } from "./outer-trace.ts";
 import type { PerformedRun } from "./perform-run.ts";
 import { type PositionOf, positionsByOrder, positionsByTime } from "./positions.ts";
 import {
@@ -17,6 +19,7 @@ import {
   symbols,
   traits,
 } from "./scene.ts";
+import { stampsOf } from "./stamps.ts";
 import { termsOf } from "./terms.ts";
 import { type Transmission, transmissionsOf } from "./transmissions.ts";
 
@@ -51,9 +54,11 @@ const messagesOf = (
   labels: Labels,
 ): MessageColumns => {
   const across = sendsAcrossPartitions(view);
+  const lies = liesOf(view);
   const traitsOf = ({ send, end, isDuplicate }: Transmission): number =>
     (isDuplicate ? traits.duplicate : 0) |
     (across.has(send.id) && end?.kind !== "drop" ? traits.held : 0) |
+    (lies.has(send.id) ? traits.lie : 0) |
     (isForgery(send) ? traits.forged : 0);
   return {
     count: rows.length,
@@ -65,6 +70,7 @@ const messagesOf = (
     traits: Uint8Array.from(rows, traitsOf),
     send: Float64Array.from(rows, ({ send }) => send.id),
     end: Float64Array.from(rows, ({ end }) => end?.id ?? -1),
+    timeMs: Float64Array.from(rows, ({ send, end = send }) => end.at),
     label: Int32Array.from(rows, ({ text }) => labels.numberOf(text)),
   };
 };
@@ -82,43 +88,50 @@ const pointsOf = (
   node: Uint16Array.from(events, ({ node }) => node!),
   symbol: Uint8Array.from(events, symbolOf),
   event: Float64Array.from(events, ({ id }) => id),
+  timeMs: Float64Array.from(events, ({ at }) => at),
   label: Int32Array.from(events, (event) => labels.numberOf(localText(event, view))),
 });
 
 interface Drawn {
   readonly arrows: readonly Transmission[];
   readonly locals: readonly TraceEvent[];
+  /** Sends of the messages that explain a timeout. */
+  readonly awaited?: ReadonlySet<EventId>;
 }
 
 /** All that can be drawn, or what led to the violation. */
-const drawable = (view: TraceView, isFocused: boolean, isTimed: boolean, marked: ReadonlySet<EventId>): Drawn => {
+const drawable = (view: TraceView, isFocused: boolean, isCrowded: boolean, marked: ReadonlySet<EventId>): Drawn => {
   const { violation } = view.header;
   const arrows = transmissionsOf(view);
   // In a long random run, the messages of a process to itself would crowd its lane.
-  const showsOwn = !isTimed || arrows.length <= unfoldedMessagesMax;
+  const showsOwn = !isCrowded || arrows.length <= unfoldedMessagesMax;
   const delivered = new Set(
     showsOwn ? view.events.filter(({ kind }) => kind === "deliver").map(({ cause }) => cause) : [],
   );
   const isLocal = (event: TraceEvent): boolean =>
     event.kind === "deliver" || event.kind === "send"
       ? showsOwn && event.node === event.peer && !delivered.has(event.id)
-      : symbolOf(event) >= 0 && !isForgery(event);
+      : symbolOf(event) >= 0 && !isForgery(event) && !isTreason(event);
   const locals = view.events.filter((event) => event.node !== undefined && isLocal(event));
   if (!isFocused || violation === undefined || marked.size === 0) return { arrows, locals };
-  const slice = sliceOf(view, [...marked], violation.kind);
+  const awaited = awaitedMessages(view, arrows, sliceOf(view, [...marked], violation.kind), marked);
+  const slice = sliceOf(view, [...marked, ...awaited], violation.kind);
   return {
-    arrows: arrows.filter(({ end }) => end !== undefined && slice.has(end.id)),
+    arrows: arrows.filter(({ send, end }) => awaited.has(send.id) || (end !== undefined && slice.has(end.id))),
     locals: locals.filter(({ id }) => slice.has(id)),
+    awaited,
   };
 };
 
 /** Leaves out routine messages, and the timers and notes that belong to nothing else. */
-const folded = ({ arrows, locals }: Drawn, marked: ReadonlySet<EventId>): Drawn => {
+const folded = ({ arrows, locals, awaited }: Drawn, marked: ReadonlySet<EventId>): Drawn => {
   const causes = new Set(locals.filter(({ kind }) => kind === "answer").map(({ cause }) => cause));
   for (const id of marked) causes.add(id);
   for (const { send, isRoutine } of arrows) if (!isRoutine) causes.add(send.cause);
   causes.delete(undefined);
-  const kept = arrows.filter(({ send, end, isRoutine }) => !isRoutine || causes.has(end?.id) || marked.has(send.id));
+  const kept = arrows.filter(
+    ({ send, end, isRoutine }) => !isRoutine || causes.has(end?.id) || marked.has(send.id) || awaited?.has(send.id),
+  );
   const gone = new Set(arrows.flatMap(({ end, isRoutine }) => (isRoutine && end !== undefined ? [end.id] : [])));
   const isKept = ({ id, kind, cause = -1 }: TraceEvent): boolean =>
     causes.has(id) || (kind !== "timer" && (kind !== "note" || causes.has(cause) || !gone.has(cause)));
@@ -129,16 +142,6 @@ const eventsIn = ({ arrows, locals }: Drawn): readonly TraceEvent[] => [
   ...locals,
   ...arrows.flatMap(({ send, end }) => (end?.kind === "deliver" ? [send, end] : [send])),
 ];
-
-const stampsOf = (view: TraceView, drawn: Drawn, { labels }: Layout): Scene["stamps"] => {
-  if (labels === "messages" || labels === "none" || view.events.length > labelledEventsMax) return new Map();
-  const causality = causalityOf(outerTrace(view));
-  const stampOf = ({ id, wall, at }: TraceEvent): string => {
-    if (labels === "lamport") return String(causality.lamport(id));
-    return labels === "vector" ? `[${causality.vector(id)}]` : `${(((wall ?? at) % 60_000) / 1_000).toFixed(3)} s`;
-  };
-  return new Map(eventsIn(drawn).map((event) => [event.id, stampOf(event)]));
-};
 
 const markedIn = (view: TraceView): ReadonlySet<EventId> => {
   const { violation } = view.header;
@@ -152,17 +155,22 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
   const view = viewOf(trace);
   const marked = markedIn(view);
   const isFocused = marked.size > 0 && (chosen.isFocused ?? captions.length === 0);
-  const all = drawable(view, isFocused, isTimed, marked);
+  const { labels: labelling = "messages" } = chosen;
+  const isStamped = labelling !== "messages" && labelling !== "none" && view.events.length <= labelledEventsMax;
+  const clocks = isStamped ? logicalClocksOf(view) : undefined;
+  const all = drawable(view, isFocused, isTimed && !isStamped, marked);
   const few = folded(all, marked);
   const { isFolded = all.arrows.length > Math.max(unfoldedMessagesMax, few.arrows.length) && captions.length === 0 } =
     chosen;
   const drawn = isFolded ? few : all;
   const { axis = drawn.arrows.length * 2 + drawn.locals.length > orderedEventsMax ? "time" : "order" } = chosen;
-  const layout: Layout = { axis: isTimed ? axis : "order", isFocused, isFolded, labels: chosen.labels ?? "messages" };
+  const layout: Layout = { axis: isTimed ? axis : "order", isFocused, isFolded, labels: labelling };
+  // A timeout is drawn after the message that it waited for.
+  const breaks = new Set([...captions.map(({ last }) => last), ...(all.awaited ?? [])]);
   const { positions, timesMs } =
     layout.axis === "time"
       ? positionsByTime(view)
-      : positionsByOrder(view, new Set(eventsIn(drawn).map(({ id }) => id)), new Set(captions.map(({ last }) => last)));
+      : positionsByOrder(view, new Set(eventsIn(drawn).map(({ id }) => id)), breaks, clocks?.dots);
   const [start, end] = [positions[0] ?? 0, (positions.at(-1) ?? 0) + 1];
   const positionOf: PositionOf = (id) => positions[view.indexOf(id)] ?? start;
   const labels = new Labels(trace.events.length > labelledEventsMax);
@@ -179,10 +187,10 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
     messages: messagesOf(view, drawn.arrows, positionOf, labels),
     points: pointsOf(view, drawn.locals, positionOf, labels),
     labels: labels.texts,
-    stamps: stampsOf(view, drawn, layout),
+    stamps: clocks === undefined ? [] : stampsOf(eventsIn(drawn), clocks, labelling, positionOf),
     operations,
     linearization: linearizationOf(operations, run.linearization ?? [], end),
-    terms: termsOf(trace, positionOf, end),
+    terms: termsOf(view, positionOf, end),
     bands: [...faultBandsOf(view, positionOf, end), ...holdBackBandsOf(view, positionOf)],
     foldable: all.arrows.length - few.arrows.length,
     marks: [...marked].map((event) => ({
@@ -191,6 +199,6 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
       at: positionOf(event),
     })),
     loopFrom: loop === undefined ? null : positionOf(loop),
-    captions: captions.map(({ text, last }) => ({ text, until: positionOf(last) })),
+    captions: captions.map(({ text, last }) => ({ text, until: positionOf(last), last })),
   };
 };

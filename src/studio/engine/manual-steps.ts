@@ -26,6 +26,8 @@ export interface NextStep {
   readonly whyNot: string;
   /** The run up to here, with this step. */
   readonly path: readonly number[];
+  /** The events of that run. */
+  readonly taken: number;
   /** What else the network may do with its message. */
   readonly fates: readonly StepFate[];
 }
@@ -121,7 +123,7 @@ const walk = (
   prepared: Prepared,
   steps: StepPath,
   choices: ListedChoices,
-  stops: (possible: readonly Item[], taken: number) => boolean,
+  stops: (possible: readonly Item[], taken: number, isChoice: boolean) => boolean,
 ): Walk => {
   const { model, dials } = prepared;
   const { made } = choices;
@@ -129,13 +131,9 @@ const walk = (
   const decisions = new Map<Item, number>();
   let atHand: readonly PendingEvent[] | null = null;
   const listen = (present: readonly PendingEvent[]): void => {
-    if (
-      !stops(
-        present.flatMap(({ item, whyNot }) => (whyNot === "" ? [item] : [])),
-        taken.length,
-      )
-    )
-      return;
+    const possible = present.flatMap(({ item, whyNot }) => (whyNot === "" ? [item] : []));
+    // Even if only one message can arrive, the user may drop it.
+    if (!stops(possible, taken.length, possible.length > 1 || possible.some((item) => decisions.has(item)))) return;
     atHand = present;
     throw new AgendaFullError("stops where the user chooses");
   };
@@ -152,13 +150,19 @@ const walk = (
     if (item !== undefined) taken.push(keyOf(item));
     return item;
   };
-  const { trace } = runWith(prepared, { ...steps, kind: "path" }, choices, { trace: true, agenda });
+  const { path, crashesMax, lossesMax } = steps;
+  const { trace } = runWith(prepared, { kind: "path", path, crashesMax, lossesMax }, choices, { trace: true, agenda });
   return { trace: trace!, made, taken, atHand, decisions };
 };
 
 const walkPath = (prepared: Prepared, steps: StepPath): Walk => {
   const choices = new ListedChoices((_name, place) => steps.path[place] ?? 0);
-  return walk(prepared, steps, choices, (possible) => choices.made.length >= steps.path.length && possible.length > 1);
+  return walk(
+    prepared,
+    steps,
+    choices,
+    (_possible, taken, isChoice) => isChoice && choices.made.length >= steps.path.length && taken >= (steps.taken ?? 0),
+  );
 };
 
 const fatesOf = ({ dials }: Prepared, decision: number | undefined): readonly StepFate[] => {
@@ -173,13 +177,14 @@ const fatesOf = ({ dials }: Prepared, decision: number | undefined): readonly St
 export const nextStepsOf = (prepared: Prepared, chosen: StepPath): NextSteps | null => {
   const { processes } = prepared.setup;
   const nameOf = (node: NodeId): string => processes[node]!.name;
-  const { trace, made, atHand, decisions } = walkPath(prepared, chosen);
+  const { trace, made, taken, atHand, decisions } = walkPath(prepared, chosen);
   if (atHand === null) return null;
   const possible = atHand.filter(({ whyNot }) => whyNot === "");
   const steps = atHand.map((one) => ({
     text: textOf(one.item, nameOf),
     whyNot: one.whyNot,
-    path: [...padded(chosen.path, made.length), possible.indexOf(one)],
+    path: [...padded(chosen.path, made.length), ...(possible.length > 1 ? [possible.indexOf(one)] : [])],
+    taken: taken.length + 1,
     fates: fatesOf(prepared, decisions.get(one.item)),
   }));
   const last = made.at(-1);
@@ -193,6 +198,7 @@ export const nextStepsOf = (prepared: Prepared, chosen: StepPath): NextSteps | n
     text: `${name} crashes`,
     whyNot: victims.includes(node) ? "" : "The scenario does not allow this crash now.",
     path: paths[victims.indexOf(node)] ?? [],
+    taken: taken.length,
     fates: [],
   }));
   return { events: trace.events.length, steps, crashes };
@@ -217,15 +223,39 @@ export const pathWithFate = (prepared: Prepared, steps: StepPath, fate: StepFate
 };
 
 /** The path that stops at the last choice before an event. */
-export const pathBefore = (prepared: Prepared, steps: StepPath, event: EventId): readonly number[] => {
-  const { made } = walk(prepared, steps, new ListedChoices((_name, place) => steps.path[place] ?? 0), () => false);
-  const lengths = [0, ...made.flatMap(({ name }, place) => (name === "schedule" ? [place] : []))];
-  let [low, high] = [0, lengths.length];
+export const pathBefore = (prepared: Prepared, steps: StepPath, event: EventId): StepPath => {
+  const choices = new ListedChoices((_name, place) => steps.path[place] ?? 0);
+  const places = [{ length: 0, taken: 0 }];
+  walk(prepared, steps, choices, (_possible, taken, isChoice) => {
+    if (isChoice) places.push({ length: choices.made.length, taken });
+    return false;
+  });
+  const upTo = (at: number): StepPath => ({
+    ...steps,
+    path: padded(steps.path, places[at]!.length),
+    taken: places[at]!.taken,
+  });
+  let [low, high] = [0, places.length];
   while (high - low > 1) {
     const middle = (low + high) >>> 1;
-    const { trace } = walkPath(prepared, { ...steps, path: padded(steps.path, lengths[middle]!) });
-    if (trace.events.length <= event) low = middle;
+    if (walkPath(prepared, upTo(middle)).trace.events.length <= event) low = middle;
     else high = middle;
   }
-  return padded(steps.path, lengths[low]!);
+  return upTo(low);
+};
+
+const startupStepsMax = 200;
+const isStartup = ({ kind }: Item): boolean => kind === "sync" || kind === "notice" || kind === "settle";
+
+/** The path to the first choice. The writes that processes make when they start have reached their disks by then. */
+export const firstPath = (prepared: Prepared): StepPath => {
+  // The scenario still limits the crashes.
+  const steps = { path: [], crashesMax: 9, lossesMax: 1_000 };
+  let next = 0;
+  const choices = new ListedChoices((name) => (name === "schedule" ? next : 0));
+  const { made, taken } = walk(prepared, steps, choices, (possible, count) => {
+    next = possible.findIndex(isStartup);
+    return next < 0 || count >= startupStepsMax;
+  });
+  return taken.length === 0 ? steps : { ...steps, path: made.map(({ value }) => value), taken: taken.length };
 };

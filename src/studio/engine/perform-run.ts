@@ -12,6 +12,7 @@ import {
   type Setup,
 } from "../../simulate/index.ts";
 import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
+import { faultsIn } from "./fault-counts.ts";
 import { callText, type NextSteps, nextStepsOf } from "./manual-steps.ts";
 import { MessageControl, NotingAgenda } from "./message-control.ts";
 import type { Replies } from "./operations.ts";
@@ -35,6 +36,8 @@ export interface RunSummary {
   readonly verdicts: readonly RunVerdict[];
   /** The property whose violation the diagram marks. */
   readonly violated: string | undefined;
+  /** The faults that it has: `2 lost messages`. */
+  readonly faults: readonly string[];
   /** Faults of the model that this run does not have. */
   readonly untried: readonly string[];
   /** For a run whose order the user chooses: what can happen next. */
@@ -145,6 +148,7 @@ export const performRun = (prepared: Prepared, request: RunRequest, code: string
       removedCalls: removedCallsOf(prepared, request, seen.scripts),
       verdicts: verdictsOf(prepared, result, next === null ? "" : "The run is not over."),
       violated,
+      faults: faultsIn(trace),
       untried: declaredFaults(prepared).filter((fault) => !result.struck.has(fault)),
       next,
     },

@@ -25,14 +25,17 @@ export const positionsByOrder = (
   { events, indexOf }: TraceView,
   drawn: ReadonlySet<EventId>,
   breaksAfter: ReadonlySet<EventId>,
+  /** If the dots get stamps: the dot of each event. Two dots of a process then never share a column. */
+  dots?: ReadonlyMap<EventId, EventId>,
 ): Positions => {
   const positions = new Float64Array(events.length);
   const timesMs = [events[0]?.at ?? 0];
   const busy = new Set<NodeId | undefined>();
   const answering = new Set<NodeId | undefined>();
   let isClosed = true;
-  const needsColumn = ({ kind, node, cause }: TraceEvent): boolean => {
-    if (kind === "answer") return answering.has(node);
+  const needsColumn = ({ id, kind, node, cause }: TraceEvent): boolean => {
+    if (dots?.get(id) === id && busy.has(node)) return true;
+    if (kind === "answer") return dots === undefined && answering.has(node);
     if (partsOfStep.has(kind) || kind === "drop") return false;
     if (kind === "deliver" && positions[indexOf(cause!)] === timesMs.length - 1) return true;
     return isClosed || busy.has(node) || (kind !== "deliver" && kind !== "timer");

@@ -1,5 +1,6 @@
-import { clone, describe, type EventId, equal, type NodeId } from "../../model/index.ts";
+import { clone, type EventId, equal, type NodeId } from "../../model/index.ts";
 import type { AfterStep, ProcessContents } from "../../simulate/index.ts";
+import type { StateText } from "./state-text.ts";
 
 /** A field of a process's state. */
 export interface StateField {
@@ -31,7 +32,6 @@ interface Value {
 
 type Fields = Map<string, Value>;
 
-const textLengthMax = 160;
 const separator = "\u0000";
 
 const keyOf = (isDurable: boolean, module: string, name: string): string =>
@@ -71,7 +71,7 @@ export class StateFollower {
   };
 
   /** The state of each process that has taken a step. */
-  states(isDown: (node: NodeId) => boolean): readonly ProcessState[] {
+  states(isDown: (node: NodeId) => boolean, textOf: StateText): readonly ProcessState[] {
     return [...this.#fields]
       .sort(([a], [b]) => a - b)
       .map(([node, fields]) => ({
@@ -84,9 +84,9 @@ export class StateFollower {
             return {
               module,
               name,
-              text: describe(value, textLengthMax),
+              text: textOf(name, value),
               isDurable: place === "disk",
-              before: since === this.#until ? (before === undefined ? "" : describe(before, textLengthMax)) : null,
+              before: since === this.#until ? (before === undefined ? "" : textOf(name, before)) : null,
               since,
             };
           }),

@@ -1,5 +1,6 @@
 import type { Trace } from "../../model/index.ts";
 import { sentenceOf } from "../../trace/index.ts";
+import { faultsIn } from "./fault-counts.ts";
 import type { PerformedRun } from "./perform-run.ts";
 import type { RunVerdict } from "./run-verdicts.ts";
 
@@ -20,6 +21,7 @@ export const recordedRun = (trace: Trace, title: string): PerformedRun => ({
     events: trace.events.length,
     verdicts: verdictOf(trace),
     violated: trace.header.violation?.property,
+    faults: faultsIn(trace),
     untried: [],
     next: null,
   },

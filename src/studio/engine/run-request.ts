@@ -9,6 +9,11 @@ export interface StepPath {
   readonly path: readonly number[];
   readonly crashesMax: number;
   readonly lossesMax: number;
+  /**
+   * The events that the user has gone past. An event without an alternative has no number in the path, so the path
+   * alone can't say whether the user is before or after it. This doesn't change the run.
+   */
+  readonly taken?: number | undefined;
 }
 
 /** A run that the page asks for: the same information as in a replay string. */
@@ -37,7 +42,9 @@ export const plainRequest = (scenario: string): RunRequest => ({ scenario, set: 
 
 /** Where the choices of a run come from. */
 export const sourceOf = ({ seed, edits, steps }: RunRequest): RunSource =>
-  steps === undefined ? { kind: "seed", seed, edits } : { kind: "path", ...steps };
+  steps === undefined
+    ? { kind: "seed", seed, edits }
+    : { kind: "path", path: steps.path, crashesMax: steps.crashesMax, lossesMax: steps.lossesMax };
 
 /** The same settings with other choices. */
 export const withSource = (request: RunRequest, source: RunSource): RunRequest =>

@@ -8,7 +8,7 @@ import type { EventId, NodeId } from "../../model/index.ts";
 export const outcomes = { delivered: 0, dropped: 1, pending: 2 } as const;
 
 /** What is special about a message, as bits. */
-export const traits = { duplicate: 1, held: 2, forged: 4 } as const;
+export const traits = { duplicate: 1, held: 2, forged: 4, lie: 8 } as const;
 
 /** Local events that have a symbol. A message of a process to itself is a `deliver`, or a `send` if it has not arrived. */
 export const symbols = [
@@ -51,6 +51,8 @@ export interface MessageColumns {
   /** Ids of the send, and of the delivery or drop; -1 if there is none. */
   readonly send: Float64Array;
   readonly end: Float64Array;
+  /** The virtual time of the delivery or drop, or else of the send. */
+  readonly timeMs: Float64Array;
   readonly label: Int32Array;
 }
 
@@ -61,6 +63,7 @@ export interface PointColumns {
   readonly node: Uint16Array;
   readonly symbol: Uint8Array;
   readonly event: Float64Array;
+  readonly timeMs: Float64Array;
   readonly label: Int32Array;
 }
 
@@ -73,7 +76,7 @@ export interface Span {
 
 /** A fault that lasts, or a received message that the protocol does not deliver yet. */
 export interface Band extends Span {
-  readonly kind: "down" | "paused" | "cut off" | "held back";
+  readonly kind: "down" | "paused" | "cut off" | "held back" | "traitor";
   readonly text: string;
 }
 
@@ -99,6 +102,14 @@ export interface LinearizationPoint {
   readonly at: number;
 }
 
+/** The reading of a clock at a dot of a lane. */
+export interface Stamp {
+  readonly event: EventId;
+  readonly node: NodeId;
+  readonly at: number;
+  readonly text: string;
+}
+
 /** All that the diagram draws of a run. */
 export interface Scene {
   readonly layout: Layout;
@@ -113,7 +124,7 @@ export interface Scene {
   readonly messages: MessageColumns;
   readonly points: PointColumns;
   readonly labels: readonly string[];
-  readonly stamps: ReadonlyMap<EventId, string>;
+  readonly stamps: readonly Stamp[];
   readonly operations: readonly Operation[];
   readonly linearization: readonly LinearizationPoint[];
   readonly terms: readonly Term[];
@@ -124,8 +135,8 @@ export interface Scene {
   readonly marks: readonly { readonly event: EventId; readonly node: NodeId; readonly at: number }[];
   /** From here on the run repeats forever. */
   readonly loopFrom: number | null;
-  /** What a telling run says, and up to where. */
-  readonly captions: readonly { readonly text: string; readonly until: number }[];
+  /** What a telling run says, up to which position and which event. */
+  readonly captions: readonly { readonly text: string; readonly until: number; readonly last: EventId }[];
 }
 
 /** The event that stands for a message: its delivery says more than its send. */

@@ -72,6 +72,13 @@ const mapStackTraces = (sourceLines: ScenarioFile["sourceLines"]): void => {
   );
 };
 
+/** The line of the user's file that an error or its cause comes from, as `file.ts:12`; undefined if there is none. */
+export const userLineOf = (thrown: unknown): string | undefined => {
+  if (!(thrown instanceof Error)) return undefined;
+  const stacks = `${thrown.cause instanceof Error ? thrown.cause.stack : ""}\n${thrown.stack}`;
+  return /^ +at .*\/file\/(?!node_modules\/|\/)([^\s:()]+:\d+)/m.exec(stacks)?.[1];
+};
+
 const isScenario = (value: unknown): value is AnyScenario =>
   typeof value === "object" && value !== null && ["id", "setup", "model", "parameters"].every((key) => key in value);
 
@@ -82,7 +89,8 @@ export const loadUserScenario = async ({ path, id, url, name, sourceLines }: Sce
   isLoading = true;
   const module: { readonly default?: unknown } = await import(url)
     .catch((thrown: unknown) => {
-      throw new Error(`${path} cannot be loaded: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
+      const [message, line] = [thrown instanceof Error ? thrown.message : String(thrown), userLineOf(thrown)];
+      throw new Error(`${path} cannot be loaded: ${message}${line === undefined ? "" : ` (${line})`}`);
     })
     .finally(() => {
       isLoading = false;

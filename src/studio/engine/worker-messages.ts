@@ -9,7 +9,7 @@ import type { ModelCell } from "./model-cell.ts";
 import type { NearestPassing } from "./nearest-passing.ts";
 import type { RunSummary } from "./perform-run.ts";
 import type { ProcessState } from "./process-states.ts";
-import type { RunRequest } from "./run-request.ts";
+import type { RunRequest, StepPath } from "./run-request.ts";
 import type { Layout, Scene } from "./scene.ts";
 import type { ListedLesson, ShownLesson } from "./show-lesson.ts";
 import type { ScenarioFile } from "./user-scenario.ts";
@@ -49,7 +49,9 @@ export interface Questions {
   readonly find: Exchange<{ readonly request: RunRequest }, Search>;
   readonly faultFree: Exchange<{ readonly request: RunRequest }, RunRequest>;
   /** The path that stops at the last choice before an event. */
-  readonly rewind: Exchange<{ readonly request: RunRequest; readonly id: EventId }, readonly number[]>;
+  readonly rewind: Exchange<{ readonly request: RunRequest; readonly id: EventId }, StepPath>;
+  /** The path that stops at the first choice of a run. */
+  readonly firstStep: Exchange<{ readonly request: RunRequest }, StepPath>;
   readonly adversary: Exchange<{ readonly request: RunRequest }, RunRequest>;
   readonly minimize: Exchange<{ readonly request: RunRequest }, RunRequest>;
   /** A run without the violation of the present one that differs in one decision. */

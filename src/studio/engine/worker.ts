@@ -2,6 +2,7 @@
 import { sentenceOf } from "../../trace/index.ts";
 import { Engine } from "./engine.ts";
 import { transferableIn } from "./scene.ts";
+import { userLineOf } from "./user-scenario.ts";
 import type { Question, Reply, ShownRun } from "./worker-messages.ts";
 
 // Bound now: both globals are removed before code from a file runs. The worker's name is the version of the code.
@@ -14,6 +15,8 @@ self.addEventListener("message", async ({ data: { kind, ask } }: MessageEvent<Qu
     const scene = (answer as Partial<ShownRun> | null)?.scene;
     post({ answer }, { transfer: scene === undefined ? [] : transferableIn(scene) });
   } catch (thrown) {
-    post({ error: sentenceOf(thrown instanceof Error ? thrown.message : String(thrown)) });
+    const [message, line] = [thrown instanceof Error ? thrown.message : String(thrown), userLineOf(thrown)];
+    // The message may begin with an identifier of the user's, which must keep its case.
+    post({ error: sentenceOf(line === undefined || message.includes(line) ? message : `${line}: ${message}`) });
   }
 });

@@ -6,11 +6,12 @@ import type { RunStore } from "./run-store.ts";
 const includes = (all: object = {}, part: object = {}): boolean =>
   Object.entries(part).every(([name, value]) => Reflect.get(all, name) === value);
 
-/** Whether the present run has a change, and goes wrong as expected. */
+/** Whether the present run has a change, and goes wrong as expected. An example has its own captions. */
 const isShown = (
-  { request: { value: present }, violation }: RunStore,
+  { request: { value: present }, violation, summary }: RunStore,
   { bug, set, model, violates }: RunRequest,
 ): boolean =>
+  summary.value?.origin !== "story" &&
   violation.value?.property === violates &&
   present?.bug === bug &&
   includes(present?.set, set) &&
@@ -27,9 +28,15 @@ export const BreakList = ({ store }: StoreProps): JSX.Element | null => {
         .filter((one) => !offered.includes(one))
         .map(({ text }) => (
           <p key={text}>
-            <b>In this run:</b> {text}
+            <b>The change:</b> {text}
           </p>
         ))}
+      {offered.length < breaks.length && (
+        // Minimizing keeps the violated property, but not always the faults that the description of the change names.
+        <p>
+          <b>Faults in this run:</b> {store.summary.value?.faults.join(", ") || "none besides delays"}
+        </p>
+      )}
       {offered.length > 0 && <small>Pick a change. The studio searches for a run in which it goes wrong.</small>}
       <ul class="choices">
         {offered.map(({ text, request }) => (

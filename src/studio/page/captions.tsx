@@ -1,35 +1,46 @@
-import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { Button, Choice, Panel, type StoreProps } from "./controls.tsx";
-import { whole } from "./view.ts";
+
+const WalkButtons = ({ store }: StoreProps): JSX.Element => {
+  const [part, { captions }] = [store.view.part.value, store.view.scene.value!];
+  return (
+    <div class="row">
+      <Button class="primary" onClick={() => store.showPart(part + 1)}>
+        {part < 0 ? "Walk through it" : part < captions.length - 1 ? "Next" : "Finish"}
+      </Button>
+      {part > 0 && <Button onClick={() => store.showPart(part - 1)}>Back</Button>}
+    </div>
+  );
+};
+
+/** The present caption, directly below the diagram. Only narrow windows show it: their list of captions is out of sight. */
+export const PresentCaption = ({ store }: StoreProps): JSX.Element => {
+  const [part, { captions }] = [store.view.part.value, store.view.scene.value!];
+  return (
+    <div class="bar present">
+      <WalkButtons store={store} />
+      <small>{part < 0 ? `${captions.length} parts` : `Part ${part + 1} of ${captions.length}`}</small>
+      <p class="caption" aria-live="polite">
+        {captions[part]?.text ?? store.summary.value!.title}
+      </p>
+    </div>
+  );
+};
 
 /** What a telling run says, part by part. */
 export const Captions = ({ store }: StoreProps): JSX.Element => {
-  const { view } = store;
-  const { captions } = view.scene.value!;
+  const { captions } = store.view.scene.value!;
   const { title } = store.summary.value!;
   const stories = store.card.value?.stories ?? [];
-  // Several captions may end at one position.
-  const chosen = useSignal(-1);
-  const playhead = view.playhead.value;
-  const present =
-    captions[chosen.value]?.until === playhead ? chosen.value : captions.findIndex(({ until }) => until >= playhead);
-  const go = (at: number): void => {
-    chosen.value = at;
-    view.stopAt(captions[at]?.until ?? whole);
-  };
   return (
     <Panel label={title}>
-      <div class="row">
-        <Button class="primary" onClick={() => go(present + 1)}>
-          {present < 0 ? "Walk through it" : present < captions.length - 1 ? "Next" : "Finish"}
-        </Button>
-        {present > 0 && <Button onClick={() => go(present - 1)}>Back</Button>}
+      <div class="walk">
+        <WalkButtons store={store} />
       </div>
       <ol class="captions">
         {captions.map(({ text }, at) => (
           <li key={text}>
-            <Button isPressed={at === present} onClick={() => go(at)}>
+            <Button isPressed={at === store.view.part.value} onClick={() => store.showPart(at)}>
               {text}
             </Button>
           </li>

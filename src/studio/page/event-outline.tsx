@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { positionText } from "../diagram/axis.ts";
+import { msText, positionText } from "../diagram/axis.ts";
 import { Button, counted, type StoreProps } from "./controls.tsx";
 
 const pageLength = 100;
@@ -19,10 +19,11 @@ export const EventOutline = ({ store }: StoreProps): JSX.Element => {
   return (
     <>
       <ol class="outline" aria-label="Events">
-        {entries.slice(first, first + pageLength).map(({ event, at, text }) => (
+        {entries.slice(first, first + pageLength).map(({ event, at, timeMs, text }) => (
           <li key={event}>
             <Button isPressed={store.selected.value?.id === event} onClick={() => store.goTo(event)}>
-              <small>{positionText(scene, at)}</small> {marked.has(event) ? <b class="violated">✘ {text}</b> : text}
+              <small>{scene.isTimed ? msText(timeMs) : positionText(scene, at)}</small>{" "}
+              {marked.has(event) ? <b class="violated">✘ {text}</b> : text}
             </Button>
           </li>
         ))}

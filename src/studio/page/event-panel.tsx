@@ -42,7 +42,7 @@ export const EventPanel = ({ store }: StoreProps): JSX.Element | null => {
   const event = store.selected.value;
   if (event === null) return null;
   const { origin, events } = store.summary.value!;
-  const { title, text, atMs, wallMs, lamport, vector, past, future, message, node } = event;
+  const { title, text, atMs, wallMs, clocks, dotsBefore, dotsAfter, message, node } = event;
   const { processes } = store.view.scene.value!;
   return (
     <Panel label={title}>
@@ -60,14 +60,18 @@ export const EventPanel = ({ store }: StoreProps): JSX.Element | null => {
         <dd>{msText(atMs)}</dd>
         <dt>Wall clock</dt>
         <dd>{new Date(wallMs ?? Number.NaN).toJSON()?.slice(11, 23) ?? "not recorded"}</dd>
-        <dt>Lamport clock</dt>
-        <dd>{lamport}</dd>
-        <dt>Vector clock</dt>
-        <dd>{vector.map((count, at) => `${processes[at]}: ${count}`).join(", ")}</dd>
+        {clocks !== null && (
+          <>
+            <dt>Lamport clock</dt>
+            <dd>{clocks.lamport}</dd>
+            <dt>Vector clock</dt>
+            <dd>{clocks.vector.map((count, at) => `${processes[at]}: ${count}`).join(", ")}</dd>
+          </>
+        )}
         <dt class="past">← Causal past</dt>
-        <dd>{counted(past.length - 1, "event")}</dd>
+        <dd>{counted(dotsBefore, "event")}</dd>
         <dt class="future">→ Causal future</dt>
-        <dd>{counted(future.length, "event")}</dd>
+        <dd>{counted(dotsAfter, "event")}</dd>
       </dl>
       <RelationText store={store} />
       {message !== null && <MessageButtons store={store} message={message} atMs={atMs} />}

@@ -2,7 +2,7 @@ import { positionOfTime, timeOf } from "../diagram/axis.ts";
 import { reordered } from "../diagram/lanes.ts";
 import { pickCut, pickHead, pickLane } from "../diagram/pick-event.ts";
 import type { Picture } from "../diagram/picture.ts";
-import { moved, namesWidth, positionAt } from "../diagram/viewport.ts";
+import { moved, positionAt } from "../diagram/viewport.ts";
 import type { RunStore } from "./run-store.ts";
 
 /** What a drag in the diagram does. */
@@ -52,7 +52,7 @@ export const gestureAt = (
 ): Gesture => {
   const { view } = store;
   const { viewport } = picture;
-  const lane = fromX < namesWidth ? pickLane(picture, fromY) : null;
+  const lane = fromX < viewport.namesWidth ? pickLane(picture, fromY) : null;
   const order = view.order.value;
   if (lane !== null)
     return {

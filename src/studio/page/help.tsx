@@ -9,6 +9,7 @@ const actions = [
   ["Shift + click", "did one event happen before the other?"],
   ["Drag", "move the diagram, a lane by its name, or a delivery by its arrow head"],
   ["Ctrl + wheel", "zoom"],
+  ["← →, Page Up, Down", "in an example: previous or next part"],
   ["← → ↑ ↓", "in the diagram: along a lane, to another lane"],
   ["Page Up, Down", "in the diagram: scroll"],
   ["Space", "in the diagram: play or pause"],

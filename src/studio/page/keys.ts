@@ -64,6 +64,22 @@ const anywhere: Actions = {
   "/": () => document.querySelector<HTMLElement>("input[type=search]")?.focus(),
 };
 
+/** Presenters' remote controls send the page keys. */
+const walkSteps: { readonly [key: string]: 1 | -1 } = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
+
+/** In an example these keys walk through its parts, except on a slider, or in the diagram with a selected event. */
+const walkAction = (
+  { view, selected }: RunStore,
+  { key, target, shiftKey }: KeyboardEvent,
+): Actions[string] | undefined => {
+  const by = walkSteps[key];
+  const isInDiagram = target instanceof HTMLCanvasElement && selected.value !== null;
+  const isOnSlider = target instanceof HTMLInputElement && target.type === "range";
+  if (by === undefined || shiftKey || isInDiagram || isOnSlider || view.scene.value!.captions.length === 0)
+    return undefined;
+  return (store) => store.showPart(view.part.value + by);
+};
+
 /** Whether a key belongs to a field, a dialog or the browser. */
 export const isTaken = ({ target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
   metaKey ||
@@ -75,7 +91,9 @@ export const onKey = (store: RunStore, event: KeyboardEvent): void => {
   if (isTaken(event) || store.view.scene.value === null) return;
   if (event.key === "Escape") return store.deselect();
   const action =
-    anywhere[event.key.toLowerCase()] ?? (event.target instanceof HTMLCanvasElement ? inDiagram[event.key] : undefined);
+    anywhere[event.key.toLowerCase()] ??
+    walkAction(store, event) ??
+    (event.target instanceof HTMLCanvasElement ? inDiagram[event.key] : undefined);
   if (action === undefined) return;
   event.preventDefault();
   action(store);

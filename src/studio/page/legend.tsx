@@ -25,7 +25,8 @@ export const Legend = ({
     [has("recover"), "▲", "recovery"],
     [operations.length > 0, "▬", "operation", "past"],
     [linearization.length > 0, "●", "linearization point", "holds"],
-    [marks.length > 0, "◯", "at fault", "violated"],
+    [messages.traits.some((bits) => bits & traits.lie), "→", "lie of a traitor", "violated"],
+    [marks.length > 0, "◯", "shows the violation", "violated"],
   ];
   return (
     <ul class="legend" aria-label="Legend">

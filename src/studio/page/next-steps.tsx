@@ -13,7 +13,11 @@ const choose = async (store: RunStore, step: NextStep, fate?: StepFate): Promise
   const request = store.request.value!;
   await store.attempt(async () => {
     const path = fate === undefined ? step.path : await store.simulator.ask("stepFate", { request, fate });
-    await store.fork({ steps: { ...request.steps!, path } }, fate === undefined ? step.text : `${fate.kind} a message`);
+    const taken = fate === undefined ? step.taken : request.steps!.taken;
+    await store.fork(
+      { steps: { ...request.steps!, path, taken } },
+      fate === undefined ? step.text : `${fate.kind} a message`,
+    );
   });
 };
 

@@ -4,6 +4,7 @@ import { plainRequest, type RunRequest } from "../engine/run-request.ts";
 import type { ScenarioFile } from "../engine/user-scenario.ts";
 import type { Address } from "./address.ts";
 import { replayOf } from "./link.ts";
+import { applyOptions, exampleIn } from "./link-options.ts";
 import type { RunStore } from "./run-store.ts";
 
 /** A file whose code waits for the user's consent. */
@@ -31,10 +32,16 @@ const showFaultFree = async (store: RunStore, id: string): Promise<void> => {
     store.notice.value = "This first run has no random faults. “Random run” adds them.";
 };
 
-const show = async (store: RunStore, id: string, request?: RunRequest, notice = ""): Promise<void> => {
+const showRun = async (
+  store: RunStore,
+  id: string,
+  options: URLSearchParams,
+  request?: RunRequest,
+  notice = "",
+): Promise<void> => {
   store.card.value = await store.simulator.ask("describe", { id });
   if (request !== undefined) await store.start({ ...request, scenario: id }, "from the link");
-  else if (store.card.value.stories.length > 0) await store.tell(0);
+  else if (store.card.value.stories.length > 0) await store.tell(exampleIn(store, options));
   else if (store.file.value === null) return showFaultFree(store, id);
   else await store.start(plainRequest(id), "seed 1");
   const isRepaired =
@@ -46,7 +53,17 @@ const show = async (store: RunStore, id: string, request?: RunRequest, notice = 
     : notice;
 };
 
-const offerFile = async (store: RunStore, request?: RunRequest, notice?: string): Promise<Offer | null> => {
+const show: typeof showRun = async (store, id, options, request, notice) => {
+  await showRun(store, id, options, request, notice);
+  await applyOptions(store, options);
+};
+
+const offerFile = async (
+  store: RunStore,
+  options: URLSearchParams,
+  request?: RunRequest,
+  notice?: string,
+): Promise<Offer | null> => {
   const otherwise = "This run needs a scenario file. Start the studio with it: npx quorate studio FILE.ts";
   const file = (await (await served("file", otherwise)).json()) as ScenarioFile;
   const isChanged = request?.scenario.startsWith("file:") === true && request.scenario !== file.id;
@@ -58,6 +75,7 @@ const offerFile = async (store: RunStore, request?: RunRequest, notice?: string)
     await show(
       store,
       file.id,
+      options,
       request,
       isChanged ? `${file.path} has changed since this run. This is the same seed on the new code.` : notice,
     );
@@ -69,16 +87,19 @@ const offerFile = async (store: RunStore, request?: RunRequest, notice?: string)
 
 /** Shows the run of an address. If that needs consent to run a file, it runs nothing and returns an offer. */
 export const openAddress = async (store: RunStore, address: Address): Promise<Offer | null> => {
-  if (address.kind === "file") return offerFile(store);
-  if (address.kind === "scenario") await show(store, address.id);
+  const text = address.kind === "scenario" ? address.id : address.kind === "run" ? address.link : address.kind;
+  const [place = "", query] = text.split("?");
+  const options = new URLSearchParams(query);
+  if (place === "file") return offerFile(store, options);
+  if (address.kind === "scenario") await show(store, place, options);
   if (address.kind === "trace") {
     const file = address.file ?? (await servedTrace());
     store.present(await store.simulator.ask("read", { file, name: file.name }));
   }
   if (address.kind !== "run") return null;
-  const { request, isOfLab, isOtherCode } = await store.simulator.ask("open", { replay: await replayOf(address.link) });
+  const { request, isOfLab, isOtherCode } = await store.simulator.ask("open", { replay: await replayOf(place) });
   const notice = isOtherCode ? "This link was made by another version of quorate, so the run may differ." : "";
-  if (!isOfLab) return offerFile(store, request, notice);
-  await show(store, request.scenario, request, notice);
+  if (!isOfLab) return offerFile(store, options, request, notice);
+  await show(store, request.scenario, options, request, notice);
   return null;
 };

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect } from "preact/hooks";
 import type { Address } from "./address.ts";
 import { Branches } from "./branches.tsx";
 import { BreakList, BugPanel } from "./break-list.tsx";
-import { Captions } from "./captions.tsx";
+import { Captions, PresentCaption } from "./captions.tsx";
 import { Comparison } from "./comparison.tsx";
 import { Button, counted, Messages, Panel, type StoreProps } from "./controls.tsx";
 import { CutBar } from "./cut-bar.tsx";
@@ -13,6 +13,7 @@ import { EventOutline } from "./event-outline.tsx";
 import { EventPanel } from "./event-panel.tsx";
 import { Legend } from "./legend.tsx";
 import { linkOf } from "./link.ts";
+import { optionsOf } from "./link-options.ts";
 import { NextSteps } from "./next-steps.tsx";
 import { type Offer, openAddress } from "./open-address.ts";
 import { PlaybackBar } from "./playback-bar.tsx";
@@ -32,16 +33,17 @@ const useLink = (store: RunStore): ReadonlySignal<string> => {
   const link = useSignal(location.href);
   const { replay = "", request } = store.summary.value ?? {};
   const place = request == null ? "" : replay || (store.file.value === null ? request.scenario : "file");
+  const options = optionsOf(store);
   useLayoutEffect(() => {
     let isCurrent = place !== "";
     void linkOf(place).then((hash) => {
-      if (isCurrent) history.replaceState(history.state, "", `#${hash}`);
+      if (isCurrent) history.replaceState(history.state, "", `#${hash}${options}`);
       link.value = location.href;
     });
     return () => {
       isCurrent = false;
     };
-  }, [place, link]);
+  }, [place, options, link]);
   return link;
 };
 
@@ -57,7 +59,7 @@ const Header = ({ store }: StoreProps): JSX.Element => {
     <header>
       <h1>{title}</h1>
       {summary !== null && <Share store={store} link={link.value} />}
-      <p>{summary?.origin === "trace" ? aboutTraces : card?.about}</p>
+      <p class="about">{summary?.origin === "trace" ? aboutTraces : card?.about}</p>
     </header>
   );
 };
@@ -108,6 +110,7 @@ const Workspace = ({ store }: StoreProps): JSX.Element => {
           canFork={origin === "seed"}
           label="Space-time diagram. Arrow keys select events; the list “Events” has them as text."
         />
+        {origin === "story" && <PresentCaption store={store} />}
         {nearest.value !== null && <Comparison store={store} nearest={nearest.value} />}
         <div class="row key">
           <Legend scene={view.scene.value!} />

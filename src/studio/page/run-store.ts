@@ -14,9 +14,14 @@ import type { ShownRun } from "../engine/worker-messages.ts";
 import type { Simulator } from "./simulator.ts";
 import { View, whole } from "./view.ts";
 
-/** A run that the user made from another one. */
+/** A run, or an example of the scenario by its number. */
+type BranchRun =
+  | { readonly kind: "run"; readonly request: RunRequest }
+  | { readonly kind: "example"; readonly story: number };
+
+/** A run that the user has seen on this page. */
 export interface Branch {
-  readonly request: RunRequest;
+  readonly run: BranchRun;
   /** What was changed: `s1 → s2 later`. */
   readonly label: string;
   /** The place of the run that was changed; null for the first one. */
@@ -98,7 +103,7 @@ export class RunStore {
     return this.attempt(async () => {
       const layout = request.steps !== undefined && request.violates === undefined ? { isFolded: false } : {};
       this.present(await this.simulator.ask("run", { request, layout }));
-      this.#remember(request, label);
+      this.#remember({ kind: "run", request }, label);
     });
   }
 
@@ -107,7 +112,7 @@ export class RunStore {
     return this.attempt(async () => {
       const request = { ...this.request.value!, violates: undefined, ...change };
       await this.#showInPlace(request);
-      this.#remember(request, label);
+      this.#remember({ kind: "run", request }, label);
     });
   }
 
@@ -124,25 +129,26 @@ export class RunStore {
     });
   }
 
-  #remember(request: RunRequest, label: string): void {
+  #remember(run: BranchRun, label: string): void {
     const { value: branches } = this.branches;
     if (branches.length >= branchesMax)
       throw new Error("There are too many branches. Reload the page to go on from here.");
-    this.branches.value = [...branches, { request, label, parent: this.branch.value }];
+    this.branches.value = [...branches, { run, label, parent: this.branch.value }];
     this.branch.value = branches.length;
   }
 
   showBranch(at: number): Promise<void> {
     return this.attempt(async () => {
-      const { request } = this.branches.value[at]!;
-      const isNear =
-        this.summary.value?.origin !== "story" &&
-        request.violates === undefined &&
-        request.seed === this.request.value?.seed;
-      if (isNear) await this.#showInPlace(request);
-      else this.present(await this.simulator.ask("run", { request, layout: {} }));
+      const { run } = this.branches.value[at]!;
+      if (run.kind === "example") await this.#showExample(run.story);
+      else if (this.#isNear(run.request)) await this.#showInPlace(run.request);
+      else this.present(await this.simulator.ask("run", { request: run.request, layout: {} }));
       this.branch.value = at;
     });
+  }
+
+  #isNear({ violates, seed }: RunRequest): boolean {
+    return this.summary.value?.origin !== "story" && violates === undefined && seed === this.request.value?.seed;
   }
 
   async undo(): Promise<void> {
@@ -150,8 +156,26 @@ export class RunStore {
     if (parent != null) await this.showBranch(parent);
   }
 
+  /** Shows an example of the scenario. */
   tell(story: number): Promise<void> {
-    return this.attempt(async () => this.present(await this.simulator.ask("tell", { id: this.card.value!.id, story })));
+    return this.attempt(async () => {
+      await this.#showExample(story);
+      const { run } = this.branches.value[this.branch.value ?? -1] ?? {};
+      if (run?.kind !== "example" || run.story !== story)
+        this.#remember({ kind: "example", story }, this.summary.value!.title);
+    });
+  }
+
+  async #showExample(story: number): Promise<void> {
+    this.present(await this.simulator.ask("tell", { id: this.card.value!.id, story }));
+  }
+
+  /** Walks to a part of the example. The states then follow the walk, not an event that was selected before. */
+  showPart(part: number): void {
+    batch(() => {
+      this.deselect();
+      this.view.showPart(part);
+    });
   }
 
   /** Searches random runs for a violation, and shows the shortest one. Without one it shows the first run. */
@@ -166,11 +190,16 @@ export class RunStore {
   layOut(change: Partial<Layout>): Promise<void> {
     return this.attempt(async () => {
       const { view } = this;
-      const { scene } = await this.simulator.ask("layOut", { layout: { ...view.scene.value!.layout, ...change } });
+      // A stamp can be computed by hand only if all earlier events are drawn.
+      const unfolded = change.labels === "lamport" || change.labels === "vector" ? { isFolded: false } : {};
+      const layout = { ...view.scene.value!.layout, ...unfolded, ...change };
+      const { scene } = await this.simulator.ask("layOut", { layout });
+      const [part, before] = [view.part.value, view.scene.value!];
       batch(() => {
         view.show(scene);
-        if (change.labels !== undefined) return;
-        view.stopAt(whole);
+        // Stamps can add columns.
+        if (change.labels !== undefined && scene.end === before.end) return;
+        view.showPart(part);
         view.frame();
       });
     }, "Drawing");
@@ -188,8 +217,8 @@ export class RunStore {
   rewind(id: EventId): Promise<void> {
     return this.attempt(async () => {
       const request = this.request.value!;
-      const path = await this.simulator.ask("rewind", { request, id });
-      await this.fork({ steps: { ...request.steps!, path } }, "an earlier choice");
+      const steps = await this.simulator.ask("rewind", { request, id });
+      await this.fork({ steps }, "an earlier choice");
     });
   }
 

@@ -10,9 +10,6 @@ const dials = [
   ["timing", "Timing", timingModels],
 ] as const;
 
-/** The scenario still limits the crashes. */
-const firstStep = { path: [], crashesMax: 9, lossesMax: 1_000 } as const;
-
 interface ParameterProps {
   readonly label: string;
   readonly definition: ParameterDefinition;
@@ -35,8 +32,12 @@ export const Settings = ({ store }: StoreProps): JSX.Element | null => {
   const { set, model = card.model, bug, seed } = store.request.value ?? plainRequest(card.id);
   // Edits and faults belong to one run: with other settings they would mean something else.
   const fresh: RunRequest = { ...plainRequest(card.id), set, model, bug, seed };
+  const stepThrough = (request: RunRequest, label: string): Promise<void> =>
+    store.attempt(async () =>
+      store.start({ ...request, steps: await store.simulator.ask("firstStep", { request }) }, label),
+    );
   const change = (part: Partial<RunRequest>, label: string): Promise<void> =>
-    store.start({ ...fresh, steps: origin === "steps" ? firstStep : undefined, ...part }, label);
+    origin === "steps" ? stepThrough({ ...fresh, ...part }, label) : store.start({ ...fresh, ...part }, label);
   const showSeed = (other: number): Promise<void> => store.start({ ...fresh, seed: other }, `seed ${other}`);
   const attack = async (): Promise<void> =>
     store.start(await store.simulator.ask("adversary", { request: fresh }), "adversary");
@@ -51,7 +52,7 @@ export const Settings = ({ store }: StoreProps): JSX.Element | null => {
         <Button isPressed={origin === "seed"} onClick={() => showSeed(origin === "seed" ? seed + 1 : seed)}>
           Random run{origin === "seed" && " ↻"}
         </Button>
-        <Button isPressed={origin === "steps"} onClick={() => change({ steps: firstStep }, "step by step")}>
+        <Button isPressed={origin === "steps"} onClick={() => stepThrough(fresh, "step by step")}>
           Step by step
         </Button>
         {card.hasAdversary && (

@@ -21,18 +21,21 @@ const Value = ({ field, store }: StoreProps & { readonly field: StateField | und
   );
 };
 
-/** The states after the selected event, or a sentence about why there are none. */
+/** The states after the selected event or at the playhead, or a sentence about why there are none. */
 const useStates = ({ store }: StoreProps): readonly ProcessState[] | string => {
   const found = useSignal<readonly ProcessState[] | string>("Replaying the run …");
-  const [id, summary] = [store.selected.value?.id, store.summary.value];
+  const { selected, view, summary } = store;
+  // Each answer takes a replay, so the states wait for the playback to stop.
+  const id = selected.value?.id ?? (view.isPlaying.value ? null : view.lastShown.value);
   useEffect(() => {
+    if (id === null) return;
     void store.simulator
       .ask("states", { id })
       .catch(({ message }: Error) => message)
       .then((answer) => {
         found.value = answer;
       });
-  }, [store, id, summary, found]);
+  }, [store, id, summary.value, found]);
   return found.value;
 };
 
@@ -54,6 +57,14 @@ export const StateChanges = ({ store }: StoreProps): JSX.Element | null => {
   );
 };
 
+const momentOf = ({ selected, view }: StoreProps["store"]): string => {
+  if (selected.value !== null) return "After the selected event.";
+  if (view.isPlaying.value) return "The states are updated when the playback stops.";
+  const part = view.part.value;
+  if (view.scene.value!.captions[part]?.until === view.playhead.value) return `After part ${part + 1}.`;
+  return view.lastShown.value === undefined ? "After the last event." : "At the playhead.";
+};
+
 /** The state of each process after the selected event, side by side. */
 export const StateTable = ({ store }: StoreProps): JSX.Element => {
   const value = useStates({ store });
@@ -63,10 +74,7 @@ export const StateTable = ({ store }: StoreProps): JSX.Element => {
   return (
     <div class="states">
       <table>
-        <caption>
-          {store.selected.value === null ? "After the last event." : "After the selected event."} Click a value to see
-          when it became true.
-        </caption>
+        <caption>{momentOf(store)} Click a value to see when it became true.</caption>
         <thead>
           <tr>
             <th scope="col">Field</th>

@@ -1,7 +1,8 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import type { NodeId } from "../../model/index.ts";
+import type { EventId, NodeId } from "../../model/index.ts";
 import { type Cut, straightCut } from "../diagram/cut.ts";
 import { type Entry, entriesOf } from "../diagram/entries.ts";
+import { namesWidthOf } from "../diagram/lane-names.ts";
 import type { Drag } from "../diagram/picture.ts";
 import { matcherOf } from "../diagram/query.ts";
 import { fitted, revealing, spanOf, type Viewport } from "../diagram/viewport.ts";
@@ -44,12 +45,31 @@ export class View {
   readonly matches: ReadonlySignal<readonly Entry[] | null> = computed(() =>
     this.query.value.trim() === "" ? null : this.entries.value.filter(matcherOf(this.scene.value!, this.query.value)),
   );
+  /** Several captions may end at one position. */
+  readonly #chosenPart: Signal<number> = signal(-1);
+  /** The part of an example that the playhead is in; -1 if the whole run is shown. */
+  readonly part: ReadonlySignal<number> = computed(() => {
+    const [captions, playhead, chosen] = [
+      this.scene.value?.captions ?? [],
+      this.playhead.value,
+      this.#chosenPart.value,
+    ];
+    return captions[chosen]?.until === playhead ? chosen : captions.findIndex(({ until }) => until >= playhead);
+  });
+  /** The last event up to the playhead; undefined if the whole run is shown. */
+  readonly lastShown: ReadonlySignal<EventId | undefined> = computed(() => {
+    const playhead = this.playhead.value;
+    if (playhead === whole) return undefined;
+    const caption = this.scene.value?.captions[this.part.value];
+    if (caption?.until === playhead) return caption.last;
+    return this.entries.value.findLast(({ at }) => at <= playhead)?.event ?? 0;
+  });
   /** The viewport as `frame` left it. Until the user moves it, it follows the width of the window. */
   #framed: Viewport | null = null;
 
   /** @param twin A view that shares its viewport and lanes. */
   constructor(twin?: View) {
-    this.viewport = twin?.viewport ?? signal({ from: 0, scale: columnWidth.usual, width: 1_000 });
+    this.viewport = twin?.viewport ?? signal({ from: 0, scale: columnWidth.usual, width: 1_000, namesWidth: 0 });
     this.order = twin?.order ?? signal([]);
     this.hidden = twin?.hidden ?? signal([]);
   }
@@ -57,9 +77,26 @@ export class View {
   show(scene: Scene): void {
     this.scene.value = scene;
     this.cut.value = null;
+    this.#measure(this.viewport.value.width);
     if (scene.processes.length === this.order.value.length) return;
     this.order.value = scene.processes.map((_, node) => node);
     this.hidden.value = [];
+  }
+
+  #measure(width: number): void {
+    const { processes = [], operations = [] } = this.scene.value ?? {};
+    const clients = [...new Set(operations.map(({ node }) => node))].map((node) => `at ${processes[node]}`);
+    const namesWidth = namesWidthOf([...processes, ...clients], width);
+    const { value } = this.viewport;
+    if (value.width !== width || value.namesWidth !== namesWidth) this.viewport.value = { ...value, width, namesWidth };
+  }
+
+  /** Stops at the end of a part of an example. Beyond its first and last part, it shows the whole run. */
+  showPart(part: number): void {
+    batch(() => {
+      this.#chosenPart.value = part;
+      this.stopAt(this.scene.value!.captions[part]?.until ?? whole);
+    });
   }
 
   /** Moves the viewport, but not away from the run. */
@@ -71,7 +108,7 @@ export class View {
   resize(width: number): void {
     if (width === this.viewport.value.width) return;
     const isFramed = this.#framed === this.viewport.value;
-    this.viewport.value = { ...this.viewport.value, width };
+    this.#measure(width);
     if (isFramed) this.frame();
     else if (this.playhead.value !== whole) this.reveal(this.playhead.value);
   }

@@ -119,7 +119,8 @@ const scenarioOf = (id: string, title: string, cooperative: boolean): AnyScenari
         violates: "NBAC1",
       },
       {
-        change: "non-blocking, which is not claimed: the coordinator crashes for good after all have voted yes",
+        change:
+          "non-blocking, which is not claimed: the coordinator crashes for good, and a participant stays in doubt",
         model: { nodes: "crash-stop" },
         parameters: { nonBlocking: true, transactions: 1, noOneIn: 0, doubtMs: 4_000 },
         violates: "NBAC1",

@@ -72,7 +72,7 @@ export const atLeastOnceScenario: AnyScenario = scenario({
   },
   counterexamples: [
     {
-      change: "likes are counted: a like whose acknowledgement was lost counts twice",
+      change: "likes are counted: a request that arrives twice counts twice",
       parameters: { service: "counter" },
       violates: "one-like-each",
       eventsMax: 6,

@@ -1,0 +1,24 @@
+/** Pixels of an average character of a name, and around the names. */
+const characterWidth = 7.6;
+const padding = 20;
+const namesWidthMin = 48;
+const namesWidthMax = 180;
+/** The share of a narrow diagram that names may take. */
+const shareMax = 0.27;
+
+/** The room that the names of the processes need, in a diagram of a width. */
+export const namesWidthOf = (names: readonly string[], width: number): number => {
+  const wanted = Math.max(0, ...names.map(({ length }) => length)) * characterWidth + padding;
+  return Math.round(Math.max(namesWidthMin, Math.min(wanted, namesWidthMax, width * shareMax)));
+};
+
+/** A name on one line, or on two if it is too long. Names differ at their ends, so only the middle is ever left out. */
+export const linesOfName = (name: string, namesWidth: number): readonly string[] => {
+  // The canvas condenses a line that is a little too long.
+  const lengthMax = Math.floor((1.15 * (namesWidth - padding)) / characterWidth);
+  if (name.length <= lengthMax) return [name];
+  const afterWord = name.slice(0, lengthMax + 1).search(/[ /-][^ /-]*$/) + 1;
+  const split = afterWord > 0 && name.length - afterWord <= lengthMax ? afterWord : lengthMax;
+  const rest = name.slice(split);
+  return [name.slice(0, split).trimEnd(), rest.length <= lengthMax ? rest : `…${rest.slice(1 - lengthMax)}`];
+};

@@ -1,0 +1,42 @@
+import { describe } from "../../model/index.ts";
+import type { TraceView } from "../../trace/index.ts";
+
+/** The text of a field of a process's state. */
+export type StateText = (field: string, value: unknown) => string;
+
+const textLengthMax = 160;
+const depthMax = 4;
+/** A text has no room for more items than characters. */
+const itemsMax = textLengthMax;
+
+const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
+
+// In a state, a process looks like any other number. These fields have one meaning in the lab.
+const oneProcess = words("votedFor leader node primary master writer successor sequencer");
+const processLists = words("votes votesGranted voters votersOutgoing learners crashed suspected alive members");
+const byProcess = words("nextIndex matchIndex");
+
+const isRecord = (value: unknown): value is object =>
+  typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+
+/** Names are put in ‹ ›, so that their quotes can be told from those of strings. */
+const named = (field: string, value: unknown, names: readonly string[], depth: number): unknown => {
+  const nameOf = (item: unknown): unknown => (typeof item === "number" && item in names ? `‹${names[item]}›` : item);
+  const inner = (key: string, item: unknown): unknown => (depth < depthMax ? named(key, item, names, depth + 1) : item);
+  if (oneProcess.has(field) && typeof value === "number") return nameOf(value);
+  if (value instanceof Set && processLists.has(field)) return new Set([...value].map(nameOf));
+  if (isRecord(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, inner(key, item)]));
+  if (!Array.isArray(value)) return value;
+  if (byProcess.has(field) && value.length === names.length)
+    return Object.fromEntries(names.map((name, node) => [name, value[node]]));
+  return value.map((item, at) => (at >= itemsMax ? item : inner("", processLists.has(field) ? nameOf(item) : item)));
+};
+
+/** Describes fields with the names of processes in place of their ids. */
+export const stateTextOf = ({ header: { scenario, nodes } }: TraceView): StateText => {
+  // The fields of a user's file may mean anything, and the `leader` of Paxos Commit is a place in its list of acceptors.
+  if (scenario.startsWith("file:") || scenario.startsWith("commit/paxos"))
+    return (_field, value) => describe(value, textLengthMax);
+  const names = nodes.map(({ name }) => name);
+  return (field, value) => describe(named(field, value, names, 0), textLengthMax).replace(/"‹|›"?/g, "");
+};

@@ -1,0 +1,45 @@
+// What a link says besides its run: `consensus/raft-figure-2?example=3&part=2&labels=vector`. Numbers start at 1.
+import type { Layout } from "../engine/scene.ts";
+import type { RunStore } from "./run-store.ts";
+
+const labellings: readonly Layout["labels"][] = ["messages", "lamport", "vector", "physical", "none"];
+
+/** The options of what a page shows now, with their `?`. Defaults are left out. */
+export const optionsOf = ({ branches, branch, view }: RunStore): string => {
+  const { run } = branches.value[branch.value ?? -1] ?? {};
+  const labels = view.scene.value?.layout.labels ?? "messages";
+  const options = [
+    ...(run?.kind === "example" && run.story > 0 ? [`example=${run.story + 1}`] : []),
+    ...(view.part.value >= 0 ? [`part=${view.part.value + 1}`] : []),
+    ...(labels === "messages" ? [] : [`labels=${labels}`]),
+  ];
+  return options.length === 0 ? "" : `?${options.join("&")}`;
+};
+
+/** The place that a link names in a list; undefined if it names none. */
+const placeIn = (options: URLSearchParams, name: string, count: number): number | undefined => {
+  const text = options.get(name);
+  if (text === null) return undefined;
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= count) return Number(text) - 1;
+  const remedy = count === 0 ? "Remove it from the address." : `Choose one from 1 to ${count}.`;
+  throw new Error(`This link names ${name} "${text}", which does not exist here. ${remedy}`);
+};
+
+/** The example that a link names, or else the first one. If the link is wrong, `applyOptions` says so. */
+export const exampleIn = ({ card }: RunStore, options: URLSearchParams): number => {
+  const story = Number(options.get("example")) - 1;
+  return card.value?.stories[story] === undefined ? 0 : story;
+};
+
+/** Shows the present run as its link says. */
+export const applyOptions = async (store: RunStore, options: URLSearchParams): Promise<void> => {
+  if (store.summary.value === null) return;
+  placeIn(options, "example", store.card.value?.stories.length ?? 0);
+  const wanted = options.get("labels");
+  const labels = labellings.find((one) => one === wanted);
+  if (labels !== undefined) await store.layOut({ labels });
+  const part = placeIn(options, "part", store.view.scene.value!.captions.length);
+  if (part !== undefined) store.showPart(part);
+  if (wanted !== null && labels === undefined)
+    throw new Error(`This link names the labels "${wanted}". Choose one of: ${labellings.join(", ")}.`);
+};
