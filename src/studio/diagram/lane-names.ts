@@ -18,7 +18,8 @@ export const linesOfName = (name: string, namesWidth: number): readonly string[]
   const lengthMax = Math.floor((1.15 * (namesWidth - padding)) / characterWidth);
   if (name.length <= lengthMax) return [name];
   const afterWord = name.slice(0, lengthMax + 1).search(/[ /-][^ /-]*$/) + 1;
-  const split = afterWord > 0 && name.length - afterWord <= lengthMax ? afterWord : lengthMax;
-  const rest = name.slice(split);
-  return [name.slice(0, split).trimEnd(), rest.length <= lengthMax ? rest : `…${rest.slice(1 - lengthMax)}`];
+  if (afterWord > 0 && name.length - afterWord <= lengthMax + 2)
+    return [name.slice(0, afterWord).trimEnd(), name.slice(afterWord)];
+  const rest = name.slice(lengthMax);
+  return [name.slice(0, lengthMax), rest.length <= lengthMax ? rest : `…${rest.slice(1 - lengthMax)}`];
 };

@@ -27,7 +27,8 @@ const dotsOf = ({ events, indexOf }: TraceView): ReadonlyMap<EventId, EventId> =
   const steps = new Map<EventId | undefined, EventId>();
   const latest = new Map<NodeId, { readonly step: EventId; readonly dot: EventId }>();
   const dots = new Map<EventId, EventId>();
-  for (const { id, kind, node, cause } of events) {
+  const delivered = new Set(events.filter(({ kind }) => kind === "deliver").map(({ cause }) => cause));
+  for (const { id, kind, node, peer, cause } of events) {
     if (node === undefined || outside.has(kind)) continue;
     const before = latest.get(node);
     // The completion of a write is a step of its own: the outputs that waited for it leave later.
@@ -36,6 +37,8 @@ const dotsOf = ({ events, indexOf }: TraceView): ReadonlyMap<EventId, EventId> =
     const step = causing !== undefined && causing >= (before?.step ?? causing) ? causing : id;
     steps.set(id, step);
     if (!kindsDrawn.has(kind)) continue;
+    // A message of a process to itself is drawn only where it arrives.
+    if (before?.step !== step && kind === "send" && peer === node && delivered.has(id)) continue;
     if (before?.step !== step) latest.set(node, { step, dot: id });
     dots.set(id, latest.get(node)!.dot);
   }

@@ -82,7 +82,8 @@ it("the time of an event does not depend on the axis", async () => {
 
 describe("step by step", () => {
   const stepping = async (id: string, steps?: StepPath): Promise<ShownRun["summary"]> => {
-    const request = plainRequest(id);
+    // The page keeps the settings of the example.
+    const request = (await answers.tell({ id, story: 0 })).summary.request!;
     return (await run({ ...request, steps: steps ?? (await answers.firstStep({ request })) })).summary;
   };
 
