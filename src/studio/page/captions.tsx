@@ -20,7 +20,7 @@ export const PresentCaption = ({ store }: StoreProps): JSX.Element => {
     <div class="bar present">
       <WalkButtons store={store} />
       <small>{part < 0 ? `${captions.length} parts` : `Part ${part + 1} of ${captions.length}`}</small>
-      <p class="caption" aria-live="polite">
+      <p class="present-text" aria-live="polite">
         {captions[part]?.text ?? store.summary.value!.title}
       </p>
     </div>
