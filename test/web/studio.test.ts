@@ -198,7 +198,7 @@ describe("an example", () => {
   it("its picture and its caption share the first screen of a phone", async () => {
     const page = await open(`${url}#commit/two-phase?part=2`, { viewport: { width: 390, height: 700 } });
     await page.getByText(/^Part 2 of/).waitFor();
-    for (const part of ["canvas", ".present-text"]) {
+    for (const part of ["canvas", ".walk-text"]) {
       const { y, height } = (await page.locator(part).boundingBox())!;
       expect(y + height).toBeLessThan(700);
     }

@@ -2,6 +2,7 @@ import type { EventId } from "../../model/index.ts";
 import { shorterLabels } from "../../trace/view/shorter-labels.ts";
 import { eventOfMessage, outcomes, symbols, traits } from "../engine/scene.ts";
 import { abridged } from "./abridged.ts";
+import { traitText } from "./entries.ts";
 import type { Palette } from "./palette.ts";
 import type { Pen } from "./pen.ts";
 import {
@@ -48,16 +49,6 @@ const drawStamps = (pen: Pen, picture: Picture): void => {
     pen.label({ texts: [text], places: around(x, y).slice(0, 2), colour, rank: 1, style: "bold" });
   }
 };
-
-const traitTexts = [
-  [traits.forged, "forged"],
-  [traits.lie, "lie"],
-  [traits.duplicate, "duplicate"],
-  [traits.held, "held back"],
-] as const;
-
-/** What is special about a message, in a word; empty if nothing is. */
-export const traitText = (bits: number): string => traitTexts.find(([bit]) => bits & bit)?.[1] ?? "";
 
 const isFalse = (bits: number): boolean => (bits & (traits.forged | traits.lie)) !== 0;
 

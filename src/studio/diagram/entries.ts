@@ -1,7 +1,6 @@
 // The drawn events as sentences: for the outline, the keyboard, the search, and the comparison of runs.
 import type { EventId, NodeId } from "../../model/index.ts";
-import { eventOfMessage, outcomes, type Scene, symbols } from "../engine/scene.ts";
-import { traitText } from "./draw-events.ts";
+import { eventOfMessage, outcomes, type Scene, symbols, traits } from "../engine/scene.ts";
 
 /** A drawn event. */
 export interface Entry {
@@ -14,6 +13,16 @@ export interface Entry {
   /** The row of its message, if it has one. */
   readonly message: number | null;
 }
+
+const traitTexts = [
+  [traits.forged, "forged"],
+  [traits.lie, "lie"],
+  [traits.duplicate, "duplicate"],
+  [traits.held, "held back"],
+] as const;
+
+/** What is special about a message, in a word; empty if nothing is. */
+export const traitText = (bits: number): string => traitTexts.find(([bit]) => bits & bit)?.[1] ?? "";
 
 const pending = "not delivered";
 

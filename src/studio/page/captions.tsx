@@ -17,10 +17,10 @@ const WalkButtons = ({ store }: StoreProps): JSX.Element => {
 export const PresentCaption = ({ store }: StoreProps): JSX.Element => {
   const [part, { captions }] = [store.view.part.value, store.view.scene.value!];
   return (
-    <div class="bar present">
+    <div class="bar walk-bar">
       <WalkButtons store={store} />
       <small>{part < 0 ? `${captions.length} parts` : `Part ${part + 1} of ${captions.length}`}</small>
-      <p class="present-text" aria-live="polite">
+      <p class="walk-text" aria-live="polite">
         {captions[part]?.text ?? store.summary.value!.title}
       </p>
     </div>
@@ -34,7 +34,7 @@ export const Captions = ({ store }: StoreProps): JSX.Element => {
   const stories = store.card.value?.stories ?? [];
   return (
     <Panel label={title}>
-      <div class="walk">
+      <div class="walk-buttons">
         <WalkButtons store={store} />
       </div>
       <ol class="captions">
