@@ -24,7 +24,7 @@ const paragraph = (content: string, style: TextStyle): Drawing => {
   return { width, height: lines.length * pitch, shapes };
 };
 
-export const captionText = ({ caption }: Frame): string => caption.map((phrase) => phrase.text).join("");
+const captionText = ({ caption }: Frame): string => caption.map((phrase) => phrase.text).join("");
 
 /** One step as an SVG file: its title, caption, figure, state and verdict. */
 export const slideOf = (lesson: PerformedLesson, frame: Frame): string => {
