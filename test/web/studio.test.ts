@@ -44,7 +44,7 @@ describe("the story", () => {
     await link.click();
     expect(await page.locator(".violation").textContent()).not.toContain("may exceed");
     expect(await page.getByLabel("Break it").textContent()).toMatch(
-      /The change: the leader.*Faults in this run: .*1 partition/,
+      /The change: the leader.*Faults injected in this run: .*1 partition/,
     );
     await page.getByLabel("Find events").fill("open session");
     expect(await page.locator(".outline").textContent()).toMatch(/session with s\d/);

@@ -32,6 +32,14 @@ const bandsAt = (event: TraceEvent, { nameOf }: TraceView): readonly Beginning[]
   return few.map((one) => ({ kind: "cut off", node: one, text: `${verb} ${many.map(nameOf).join(", ")}` }));
 };
 
+/** A minimized run may lack the event that ends a pause. The pause then ends at the first event after its time is up. */
+const plannedEndOf = ({ id, kind, data }: TraceEvent, { events, indexOf }: TraceView): EventId | undefined => {
+  const { until } = Object(data) as { readonly until?: unknown };
+  if (kind !== "pause" || typeof until !== "number") return undefined;
+  for (let row = indexOf(id) + 1; row < events.length; row++) if (events[row]!.at >= until) return events[row]!.id;
+  return undefined;
+};
+
 /** When each process is down, paused, cut off or a traitor. */
 export const faultBandsOf = (view: TraceView, positionOf: PositionOf, end: number): readonly Band[] => {
   const bands: Band[] = [];
@@ -43,7 +51,10 @@ export const faultBandsOf = (view: TraceView, positionOf: PositionOf, end: numbe
       open.set(key, rows);
       const row = isEnd(event) ? rows.pop() : undefined;
       if (row !== undefined) bands[row] = { ...bands[row]!, until: positionOf(event.id) };
-      if (!isEnd(event)) rows.push(bands.push({ ...band, from: positionOf(event.id), until: end }) - 1);
+      if (isEnd(event)) continue;
+      const planned = plannedEndOf(event, view);
+      const until = planned === undefined ? end : positionOf(planned);
+      rows.push(bands.push({ ...band, from: positionOf(event.id), until }) - 1);
     }
   }
   return bands;

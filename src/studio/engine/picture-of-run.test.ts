@@ -2,7 +2,10 @@
 import { describe, expect, it } from "vitest";
 // Load the lab up front. Otherwise loading it would count against the first test's timeout.
 import "./catalogue.ts";
+import type { Trace } from "../../model/index.ts";
+import { viewOf } from "../../trace/index.ts";
 import { entriesOf } from "../diagram/entries.ts";
+import { faultBandsOf } from "./bands.ts";
 import { Engine } from "./engine.ts";
 import { plainRequest, type RunRequest, type StepPath } from "./run-request.ts";
 import { type Layout, traits } from "./scene.ts";
@@ -72,6 +75,17 @@ describe("a counterexample", () => {
   it("lists the faults that are left after minimizing", async () => {
     expect((await broken("rpc/at-least-once", "counts twice")).summary.faults).toEqual(["1 duplicate"]);
   });
+});
+
+it("a pause ends when its time is up, also in a run that lacks the event of its end", () => {
+  const view = viewOf({
+    header: { nodes: [{ id: 0, name: "a" }] } as unknown as Trace["header"],
+    events: [
+      { id: 0, at: 0, kind: "pause", node: 0, name: "pause begin", data: { until: 5 } },
+      { id: 1, at: 5, kind: "timer", node: 0 },
+    ],
+  });
+  expect(faultBandsOf(view, (id) => id, 9)).toMatchObject([{ kind: "paused", from: 0, until: 1 }]);
 });
 
 it("the time of an event does not depend on the axis", async () => {

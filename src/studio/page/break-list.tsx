@@ -34,7 +34,7 @@ export const BreakList = ({ store }: StoreProps): JSX.Element | null => {
       {offered.length < breaks.length && (
         // Minimizing keeps the violated property, but not always the faults that the description of the change names.
         <p>
-          <b>Faults in this run:</b> {store.summary.value?.faults.join(", ") || "none besides delays"}
+          <b>Faults injected in this run:</b> {store.summary.value?.faults.join(", ") || "none"}
         </p>
       )}
       {offered.length > 0 && <small>Pick a change. The studio searches for a run in which it goes wrong.</small>}
