@@ -73,9 +73,26 @@ it("folding keeps equal messages that belong to different operations", async () 
   expect((await run("registers/abd")).scene.foldable).toBe(0);
 });
 
-it("a fault-free run satisfies every property, and a scenario's description mentions no command-line option", async () => {
-  const id = "broadcast/best-effort";
-  const { summary } = await run(id, await answers.faultFree({ request: plainRequest(id) }));
+it.each([
+  ["detectors/perfect", /^crash\(p\d\)$/],
+  ["registers/quorums", /^readReturn/],
+  ["broadcast/fifo", /^deliver\(p\d, /],
+])("%s opens on a short run that shows its subject", async (id, label) => {
+  const request = await answers.openingRun({ request: plainRequest(id) });
+  const { scene, summary } = await answers.run({ request, layout: {} });
+  expect(scene.labels).toContainEqual(expect.stringMatching(label));
+  expect(scene.messages.count + scene.points.count).toBeLessThanOrEqual(40);
+  expect(new Set(summary.verdicts.map(({ verdict }) => verdict))).toEqual(new Set(["holds"]));
+});
+
+it("FLP opens on the schedule that never decides", async () => {
+  const request = await answers.openingRun({ request: plainRequest("consensus/flp") });
+  expect((await run("consensus/flp", request)).summary.violated).toBe("C1");
+});
+
+it("an opening run satisfies every property, and a scenario's description mentions no command-line option", async () => {
+  const id = "broadcast/fifo";
+  const { summary } = await run(id, await answers.openingRun({ request: plainRequest(id) }));
   expect(summary.untried).toContain("crash");
   expect(new Set(summary.verdicts.map(({ verdict }) => verdict))).toEqual(new Set(["holds"]));
   const [chapter] = await answers.list({});

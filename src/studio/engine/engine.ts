@@ -2,11 +2,11 @@ import { raftStaleReadScenario } from "../../consensus/raft/verification/scenari
 import { type AnyScenario, type Prepared, parseReplay, prepare, withFaults } from "../../simulate/index.ts";
 import { exportTrace, writeTrace } from "../../trace/index.ts";
 import { EventBook } from "./event-details.ts";
-import { faultFree } from "./fault-free.ts";
 import { findViolation, minimized } from "./find-violation.ts";
 import { layOut } from "./lay-out.ts";
 import { firstPath, pathBefore, pathWithFate } from "./manual-steps.ts";
 import { nearestPassing } from "./nearest-passing.ts";
+import { openingRun } from "./opening-run.ts";
 import { type PerformedRun, performRun } from "./perform-run.ts";
 import { performStory } from "./perform-story.ts";
 import { readTraceFile } from "./read-trace-file.ts";
@@ -71,7 +71,12 @@ export class Engine {
       ),
     adversary: async ({ request }) =>
       (await import("./perform-schedule.ts")).adversaryRequest(await this.#prepare(request), request),
-    faultFree: async ({ request }) => faultFree(await this.#prepare(request), request),
+    openingRun: async ({ request }) => {
+      const prepared = await this.#prepare(request);
+      // Random schedules decide, which is the opposite of what a scenario about the adversary says.
+      const isAboutAdversary = prepared.setup.adversaryIn === prepared.scenario.id;
+      return isAboutAdversary ? this.answers.adversary({ request }) : openingRun(prepared, request);
+    },
     firstStep: async ({ request }) => firstPath(await this.#prepare(request)),
     rewind: async ({ request, id }) => pathBefore(await this.#prepare(request), request.steps!, id),
     minimize: async ({ request }) => minimized(await this.#prepare(request), request, this.#timeout(searchMsMax)),

@@ -26,10 +26,10 @@ const servedTrace = async (): Promise<File> => {
   return new File([await response.blob()], decodeURIComponent(response.headers.get("File-Name") ?? "trace"));
 };
 
-const showFaultFree = async (store: RunStore, id: string): Promise<void> => {
-  await store.start(await store.simulator.ask("faultFree", { request: plainRequest(id) }), "no random faults");
-  if (store.summary.value?.untried.length)
-    store.notice.value = "This first run has no random faults. “Random run” adds them.";
+const showOpeningRun = async (store: RunStore, id: string): Promise<void> => {
+  await store.start(await store.simulator.ask("openingRun", { request: plainRequest(id) }), "first run");
+  if (store.summary.value?.origin === "seed")
+    store.notice.value = "This first run is kept simple. “Random run” has all calls and random faults.";
 };
 
 const showRun = async (
@@ -42,7 +42,7 @@ const showRun = async (
   store.card.value = await store.simulator.ask("describe", { id });
   if (request !== undefined) await store.start({ ...request, scenario: id }, "from the link");
   else if (store.card.value.stories.length > 0) await store.tell(exampleIn(store, options));
-  else if (store.file.value === null) return showFaultFree(store, id);
+  else if (store.file.value === null) return showOpeningRun(store, id);
   else await store.start(plainRequest(id), "seed 1");
   const isRepaired =
     request?.violates !== undefined && store.summary.value !== null && store.violation.value === undefined;

@@ -50,7 +50,7 @@ export const VerdictBanner = ({ store }: StoreProps): JSX.Element | null => {
         {removedCalls.length > 0 && (
           <small>
             {" "}
-            Minimizing removed {counted(removedCalls.length, "call")} of the workload:{" "}
+            This run omits {counted(removedCalls.length, "call")} of the workload:{" "}
             {removedCalls.slice(0, callsNamedMax).join(", ")}
             {removedCalls.length > callsNamedMax ? " …" : "."}
           </small>

@@ -13,12 +13,12 @@ export const lostAcknowledgement: TellingRun = {
   parameters: { messengers: 2 },
   scenes: [
     {
-      caption: "General 1 sends a messenger: “We attack together.”",
-      steps: [],
+      caption: "General 1 sends a messenger: “We attack together.” He arrives.",
+      steps: [{ ms: 10, step: "receive", process: "general 2", from: "general 1" }],
     },
     {
-      caption: "He arrives. General 2 sends one back: “Agreed.” That messenger is caught.",
-      steps: [{ ms: 10, step: "receive", process: "general 2", from: "general 1" }, ...evening(20)],
+      caption: "General 2 sends one back: “Agreed.” He is caught.",
+      steps: evening(20),
     },
     {
       caption:
