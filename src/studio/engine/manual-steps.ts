@@ -8,7 +8,7 @@ import {
   type Prepared,
   runWith,
 } from "../../simulate/index.ts";
-import { messageText } from "../../trace/index.ts";
+import { LABEL_WIDTH, type LabelContext, messageText } from "../../trace/index.ts";
 import type { StepPath } from "./run-request.ts";
 
 /** Another value for the decision whether a message is lost or duplicated. */
@@ -40,7 +40,7 @@ export interface NextSteps {
   readonly crashes: readonly NextStep[];
 }
 
-const textLengthMax = 60;
+const textLengthMax = LABEL_WIDTH;
 
 interface Decision {
   readonly name: string;
@@ -79,10 +79,10 @@ const padded = (path: readonly number[], length: number): readonly number[] =>
 export const callText = ({ request, args }: Call): string =>
   `${request}(${args.map((arg) => describe(arg, 20)).join(", ")})`;
 
-const textOf = (item: Item, nameOf: (node: NodeId) => string): string => {
+const textOf = (item: Item, nameOf: (node: NodeId) => string, context: LabelContext = {}): string => {
   switch (item.kind) {
     case "message":
-      return `${nameOf(item.to)} receives ${messageText(item.body, textLengthMax)} from ${nameOf(item.from)}`;
+      return `${nameOf(item.to)} receives ${messageText(item.body, textLengthMax, context)} from ${nameOf(item.from)}`;
     case "timer":
       return `${nameOf(item.node)}: timeout ${item.box.name}`;
     case "call":
@@ -181,7 +181,7 @@ export const nextStepsOf = (prepared: Prepared, chosen: StepPath): NextSteps | n
   if (atHand === null) return null;
   const possible = atHand.filter(({ whyNot }) => whyNot === "");
   const steps = atHand.map((one) => ({
-    text: textOf(one.item, nameOf),
+    text: textOf(one.item, nameOf, trace.header),
     whyNot: one.whyNot,
     path: [...padded(chosen.path, made.length), ...(possible.length > 1 ? [possible.indexOf(one)] : [])],
     taken: taken.length + 1,

@@ -11,6 +11,8 @@ const seedsMax = 10;
 const eventsMax = 20_000;
 /** Rows that a reader can follow on one screen. */
 const rowsWanted = 36;
+/** In a longer run, a reader would not find the fault. */
+const faultyRowsMax = 500;
 /** Each omitted call makes the link longer. */
 const callsMax = 60;
 
@@ -94,7 +96,7 @@ const withFault = (prepared: Prepared, plain: RunRequest, calm: Candidate): Cand
   // Without clients, more indications mean that the crash mattered: it hit the leader, for example.
   const effectOf = ({ indications }: Candidate): number => (isIdle ? indications : 0);
   return trySeeds(prepared, plain, [{ name: "swarm", which: faultKinds.indexOf(kind), count: 0, value: 1 }])
-    .filter(({ faults, unshown }) => faults > calm.faults && unshown <= unshownMax)
+    .filter(({ faults, unshown, rows }) => faults > calm.faults && unshown <= unshownMax && rows <= faultyRowsMax)
     .sort((a, b) => a.unshown - b.unshown || a.faults - b.faults || effectOf(b) - effectOf(a) || a.rows - b.rows)[0];
 };
 

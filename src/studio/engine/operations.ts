@@ -40,7 +40,7 @@ export const operationsOf = (
       operations.push({ node, call: id, answer: null, from: positionOf(id), until: end, text, result: "" });
     } else if (open !== undefined && (kind === "crash" || (kind === "answer" && open.names.includes(name)))) {
       const text = localText(event, view);
-      const result = open.names.length > 1 ? text : (/\((.*)\)$/s.exec(text)?.[1] ?? "ok");
+      const result = open.names.length > 1 ? text : (/\((.*)\)$/s.exec(text)?.[1] ?? (text === name ? "ok" : text));
       const reply = kind === "crash" ? {} : { answer: id, result };
       operations[open.row] = { ...operations[open.row]!, until: positionOf(id), ...reply };
       pending.delete(node);

@@ -30,7 +30,7 @@ export const raftLabels: Labels = {
   "request transferLeadership": "transferLeadership({0:process})",
   removed: "(remove {removed:process})",
   "indication membership": "membership({0.voters:process}, learners {0.learners:process?})",
-  "indication leadership": "leadership({0:text}, t{1}, leader {2:process?})",
+  "indication leadership": "leadership({0:text}, t{1}, {2:process?})",
   "term, command": "t{term} {command}",
   "id, value": "op({value?})",
   "indication refused": "refused({0}, {1}, leader {2:process?})",

@@ -21,7 +21,7 @@ describe("the search for a run that produces given logs", () => {
       [1, 4],
       [2, 5],
     ]);
-    expect(drawDiagram(run!.trace, { ascii: true })).toContain('indication leadership("leader", 5, 2)');
+    expect(drawDiagram(run!.trace, { ascii: true })).toContain("indication leadership(leader, t5, s3)");
   });
 
   it("finds no run for logs with the terms [1, 2], [2] and [], since term 2 cannot start at two indexes", () => {
