@@ -1,8 +1,8 @@
 const indentOf = (line: string): number => line.length - line.trimStart().length;
 
 /**
- * The lines of the block whose first line contains `anchor`, counted from 0. The block ends at the next line that is not
- * indented further. Undefined unless exactly one line has the anchor.
+ * The lines of the block whose first line contains `anchor`, counted from 0. The block ends at its closing bracket, or is
+ * one line. Undefined unless exactly one line has the anchor.
  */
 export const blockAt = (
   lines: readonly string[],
@@ -12,5 +12,5 @@ export const blockAt = (
   if (first < 0 || lines.findLastIndex((line) => line.includes(anchor)) !== first) return undefined;
   const indent = indentOf(lines[first]!);
   const last = lines.findIndex((line, at) => at > first && line.trim() !== "" && indentOf(line) <= indent);
-  return { first, last: last < 0 ? first : last };
+  return { first, last: /^\s*[)}\]]/.test(lines[last] ?? "") && last > first + 1 ? last : first };
 };

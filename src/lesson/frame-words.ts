@@ -20,7 +20,8 @@ export const figureWords = ({ lanes, arrows, points }: Figure): string =>
     .map(({ words }) => words)
     .join(" ");
 
-const listed = (cells: readonly Cell[]): string => cells.map(({ text }) => text).join(", ") || "empty";
+const listed = (cells: readonly Cell[]): string =>
+  cells.map(({ text, detail = "" }) => `${text} ${detail}`.trim()).join(", ") || "empty";
 
 const rowWords = (view: StateView): readonly string[] => {
   switch (view.kind) {

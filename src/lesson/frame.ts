@@ -57,8 +57,8 @@ export interface Frame {
   /** The views after the previous step of the same run, to mark what changed. */
   readonly viewsBefore: readonly StateView[];
   readonly verdict: { readonly outcome: "holds" | "violated"; readonly sentence: string } | undefined;
-  /** The block of code that ran last. */
-  readonly handler: { readonly file: string; readonly anchor: string } | undefined;
+  /** The block of code that the step is about. */
+  readonly handler: { readonly file: string; readonly anchor: string };
 }
 
 export interface PerformedLesson extends Pick<Lesson, "id" | "number" | "title" | "problem" | "rule"> {

@@ -2,77 +2,86 @@ import type { EventId, TraceEvent } from "../model/index.ts";
 import type { Arrow, Figure, Point } from "./frame.ts";
 import type { Picture } from "./lesson.ts";
 import type { Move } from "./moves.ts";
+import type { ScriptedRun } from "./run-script.ts";
 
-/** A run up to the end of one step. */
-export interface RunSoFar {
-  readonly lanes: readonly string[];
-  readonly moves: readonly Move[];
-  /** The index of the step's first move. */
-  readonly firstMove: number;
-  readonly events: readonly TraceEvent[];
-  readonly eventsByMove: readonly (readonly TraceEvent[])[];
-  /** The sends whose messages arrive in this step or any other of the run. */
-  readonly arriving: ReadonlySet<EventId>;
-  readonly atFault: ReadonlySet<EventId>;
-}
+type Sent = Omit<Arrow, "endRow" | "fate">;
 
 /** Collects the marks of a figure, row by row. */
 class FigureBuilder {
   readonly arrows: Arrow[] = [];
   readonly points: Point[] = [];
   readonly summaries: { row: number; text: string }[] = [];
-  readonly #inTransit = new Map<EventId, Omit<Arrow, "endRow" | "fate">>();
+  /** A message stays here after its delivery, because it may arrive again. */
+  readonly #sent = new Map<EventId, Sent>();
+  readonly #inTransit = new Set<EventId>();
   readonly #picture: Picture;
-  readonly #run: RunSoFar;
+  readonly #run: ScriptedRun;
   rows = 0;
 
-  constructor(picture: Picture, run: RunSoFar) {
+  constructor(picture: Picture, run: ScriptedRun) {
     this.#picture = picture;
     this.#run = run;
   }
 
   addInputs(events: readonly TraceEvent[], isCurrent: boolean): void {
+    const { atFault, events: all } = this.#run.snapshot;
     // A fan of arrows needs the height of two rows for its labels.
     const sentRows = events.flatMap(({ kind, cause }) =>
-      kind === "deliver" ? (this.#inTransit.get(cause!)?.sentRow ?? []) : [],
+      kind === "deliver" ? (this.#sent.get(cause!)?.sentRow ?? []) : [],
     );
     const row = Math.max(this.rows, sentRows.length > 1 ? Math.max(...sentRows) + 2 : 0);
-    const isAtFault = events.some(({ id }) => this.#run.atFault.has(id));
+    const isAtFault = events.some(({ id }) => atFault.has(id));
     for (const event of events) {
-      if (event.kind === "send") this.#send(event, row, isCurrent);
+      if (event.kind === "send" && this.#send(event, row, isCurrent)) this.#inTransit.add(event.id);
       if (event.kind === "deliver") this.#end(event.cause!, row, "delivered", isCurrent);
-      const label = this.#picture.event(event, this.#run.events.slice(0, this.#run.events.indexOf(event)));
+      const label = this.#picture.event(event, all.slice(0, all.indexOf(event)));
       if (label === null) continue;
       this.points.push({ ...label, lane: label.lane ?? event.node!, row, isCurrent, isAtFault });
       this.#use(row);
     }
-    for (const { id } of events) if (!this.#run.arriving.has(id)) this.#end(id, row + 1, "lost", isCurrent);
   }
 
-  addSummary(text: string, events: readonly TraceEvent[]): void {
-    for (const { kind, cause } of events) if (kind === "deliver") this.#inTransit.delete(cause!);
-    this.summaries.push({ row: this.rows++, text });
+  addLosses(sends: readonly EventId[], isCurrent: boolean): void {
+    for (const id of sends.filter((one) => this.#inTransit.has(one)))
+      this.#end(id, this.#sent.get(id)!.sentRow + 1, "lost", isCurrent);
   }
 
+  /** A message that is sent in a summary is drawn only if it arrives after it. */
+  addSummary(text: string, events: readonly TraceEvent[], lost: readonly EventId[]): void {
+    const row = this.rows++;
+    for (const event of events) {
+      if (event.kind === "send") this.#send(event, row, false);
+      if (event.kind === "deliver") this.#inTransit.delete(event.cause!);
+    }
+    for (const id of lost) this.#inTransit.delete(id);
+    this.summaries.push({ row, text });
+  }
+
+  /** A message that is on its way reaches down to the present. */
   endPending(): void {
-    for (const [id, { sentRow, isCurrent }] of this.#inTransit)
-      this.#end(id, sentRow + (isCurrent ? 2 : 1), "in transit", isCurrent);
+    const last = this.rows - 1;
+    for (const id of this.#inTransit) {
+      const { sentRow, isCurrent } = this.#sent.get(id)!;
+      this.#end(id, Math.max(last, sentRow + 2), "in transit", isCurrent);
+    }
   }
 
   #use(row: number): void {
     this.rows = Math.max(this.rows, row + 1);
   }
 
-  #send(event: TraceEvent, sentRow: number, isCurrent: boolean): void {
+  /** Returns whether the message is drawn. */
+  #send(event: TraceEvent, sentRow: number, isCurrent: boolean): boolean {
     const label = this.#picture.message(event);
-    if (label === null) return;
+    if (label === null) return false;
     const { text, tone, from = event.node!, to = event.peer! } = label;
-    this.#inTransit.set(event.id, { text, tone, from, to, sentRow, isCurrent });
+    this.#sent.set(event.id, { text, tone, from, to, sentRow, isCurrent });
     this.#use(sentRow);
+    return true;
   }
 
   #end(send: EventId, endRow: number, fate: Arrow["fate"], isCurrent: boolean): void {
-    const sent = this.#inTransit.get(send);
+    const sent = this.#sent.get(send);
     if (sent === undefined) return;
     this.#inTransit.delete(send);
     this.arrows.push({ ...sent, endRow, fate, isCurrent });
@@ -80,17 +89,23 @@ class FigureBuilder {
   }
 }
 
-/** Gives each move that is drawn a row. A message that does not arrive ends just below its send. */
-export const layOutFigure = (picture: Picture, run: RunSoFar): Figure => {
+/** Gives each move that is drawn a row. The moves from `firstMove` on are the current step. */
+export const layOutFigure = (
+  picture: Picture,
+  run: ScriptedRun,
+  moves: readonly Move[],
+  firstMove: number,
+): Omit<Figure, "lanes"> => {
   const builder = new FigureBuilder(picture, run);
   let firstRow: number | undefined;
-  for (const [index, move] of run.moves.entries()) {
-    if (index === run.firstMove) firstRow = builder.rows;
-    const events = run.eventsByMove[index]!;
-    if (move.kind === "summary") builder.addSummary(move.text, events);
-    else builder.addInputs(events, index >= run.firstMove);
+  for (const [index, move] of moves.entries()) {
+    if (index === firstMove) firstRow = builder.rows;
+    const { events, lost } = run.effects[index]!;
+    if (move.kind === "summary") builder.addSummary(move.text, events, lost);
+    else if (move.kind === "loss") builder.addLosses(lost, index >= firstMove);
+    else builder.addInputs(events, index >= firstMove);
   }
   builder.endPending();
   const { rows, arrows, points, summaries } = builder;
-  return { lanes: run.lanes, rows, firstRow: firstRow ?? rows - 1, arrows, points, summaries };
+  return { rows, firstRow: Math.min(firstRow ?? rows, rows - 1), arrows, points, summaries };
 };

@@ -25,11 +25,13 @@ export interface LessonStep {
   readonly part: LessonPart;
   readonly title: string;
   /**
-   * Events are named in brackets by their labels, such as `[prepare(3)]`. The run must have each of them.
-   * `[lost prepare(3)]` and `[delayed prepare(3)]` also say what became of a message.
+   * Brackets name an event of this step by its label: `[prepare(3)]`, `[lost prepare(3)]`, `[delayed prepare(3)]`.
+   * `[^prepare(3)]` names one of an earlier step. The run must have each of them.
    */
   readonly caption: string;
   readonly moves: readonly Move[];
+  /** The name of the handler that the step is about. It must run in this step. */
+  readonly handler: string;
   readonly question?: Question;
   /** What the checker must say about the lesson's property after this step. The page then shows it. */
   readonly verdict?: "holds" | "violated";
@@ -112,6 +114,6 @@ export interface Lesson {
   /** The property that the lesson breaks: its id in the scenario, and a short sentence that states it. */
   readonly property: { readonly id: string; readonly name: string };
   readonly picture: Picture;
-  readonly handlers: readonly Handler[];
+  readonly handlers: { readonly [name: string]: Handler };
   readonly runs: readonly LessonRun[];
 }

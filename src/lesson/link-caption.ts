@@ -3,19 +3,20 @@ import type { Arrow, Figure, Phrase, Point } from "./frame.ts";
 
 type Mark = Arrow | Point;
 
-const prefixes = { delivered: "", lost: "lost ", "in transit": "delayed " } as const;
+const namesOf = (mark: Mark): readonly string[] => {
+  if (!("fate" in mark) || mark.fate === "delivered") return [mark.text];
+  return mark.fate === "lost" ? [`lost ${mark.text}`] : [mark.text, `delayed ${mark.text}`];
+};
 
-/** The marks that a name means: those of this step, or else the earlier ones. A prefix asks for a message's fate. */
-const marksNamed = (name: string, { arrows, points }: Figure): readonly Mark[] => {
-  const marks: readonly Mark[] = [...arrows, ...points];
-  const named = marks.filter(
-    (mark) => mark.text === name || ("fate" in mark && `${prefixes[mark.fate]}${mark.text}` === name),
-  );
-  if (named.length === 0) {
-    const labels = [...new Set(marks.map(({ text }) => text))].join("; ");
-    throw new UsageError(`the caption names [${name}], but the run has no such event. Its labels are: ${labels}`);
-  }
-  return named.some(({ isCurrent }) => isCurrent) ? named.filter(({ isCurrent }) => isCurrent) : named;
+/** A message of an earlier step that is still on its way is a part of this step too. */
+const marksNamed = (name: string, isEarlier: boolean, { arrows, points }: Figure): readonly Mark[] => {
+  const isNow = (mark: Mark): boolean => mark.isCurrent || ("fate" in mark && mark.fate === "in transit");
+  const marks = [...arrows, ...points].filter((mark) => isNow(mark) !== isEarlier);
+  const named = marks.filter((mark) => namesOf(mark).includes(name));
+  if (named.length > 0) return named;
+  const labels = [...new Set(marks.flatMap(namesOf))].join("; ") || "none";
+  const where = isEarlier ? "the earlier steps have" : "this step has";
+  throw new UsageError(`the caption names [${name}], but ${where} no such event. The labels are: ${labels}`);
 };
 
 /**
@@ -29,9 +30,10 @@ export const linkCaption = (
   const named = new Set<Mark>();
   const caption = text.split(/\[([^\]]+)\]/).map((part, at): Phrase => {
     if (at % 2 === 0) return { text: part };
-    const marks = marksNamed(part, figure);
+    const name = part.replace(/^\^/, "");
+    const marks = marksNamed(name, name !== part, figure);
     for (const mark of marks) named.add(mark);
-    return { text: part, tone: marks[0]!.tone };
+    return { text: name, tone: marks.some((mark) => "isAtFault" in mark && mark.isAtFault) ? "bad" : marks[0]!.tone };
   });
   const current = <One extends Mark>(mark: One): One => (named.has(mark) ? { ...mark, isCurrent: true } : mark);
   const firstRow = Math.min(figure.firstRow, ...[...named].map((mark) => ("row" in mark ? mark.row : mark.endRow)));

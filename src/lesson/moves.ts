@@ -4,6 +4,7 @@ import type { SavedStep } from "../simulate/index.ts";
 export type Move =
   /** Inputs that share one row of the picture. Their times are set when the lesson runs. */
   | { readonly kind: "inputs"; readonly steps: readonly SavedStep[] }
+  | { readonly kind: "loss"; readonly from: string; readonly to: string }
   /** Moves that run, but are drawn as one line of text. */
   | { readonly kind: "summary"; readonly text: string; readonly moves: readonly Move[] };
 
@@ -17,12 +18,12 @@ export const calls = (process: string, request: string, ...args: readonly unknow
 export const fires = (process: string, timer: string): Move =>
   inputs({ ms: 0, step: "timer", process, timer, args: [] });
 
-/**
- * A message arrives: the equal one, else the oldest of the same `kind`, or without `message` the oldest of all. A message
- * that never arrives is lost.
- */
+/** A message arrives: the equal one, or else the oldest of its `kind`, which must have the given fields. */
 export const arrives = (from: string, process: string, message?: unknown): Move =>
   inputs({ ms: 0, step: "receive", process, from, ...(message === undefined ? {} : { message }) });
+
+/** All messages that are on their way from one process to another are lost. */
+export const loses = (from: string, to: string): Move => ({ kind: "loss", from, to });
 
 /** Several inputs in one row. */
 export const together = (...moves: readonly Move[]): Move => inputs(...moves.flatMap(stepsOf));
@@ -30,5 +31,7 @@ export const together = (...moves: readonly Move[]): Move => inputs(...moves.fla
 /** Moves that the lesson is not about, or has shown before. */
 export const summary = (text: string, ...moves: readonly Move[]): Move => ({ kind: "summary", text, moves });
 
-export const stepsOf = (move: Move): readonly SavedStep[] =>
-  move.kind === "inputs" ? move.steps : move.moves.flatMap(stepsOf);
+export const stepsOf = (move: Move): readonly SavedStep[] => {
+  if (move.kind === "loss") return [];
+  return move.kind === "inputs" ? move.steps : move.moves.flatMap(stepsOf);
+};

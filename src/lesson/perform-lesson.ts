@@ -10,6 +10,13 @@ import { runMoves } from "./run-script.ts";
 /** The rules that a known bug of the lesson's scenario changes, by the bug's name. */
 export type RulesOfBug = (name: string) => object;
 
+/** A bug may break other properties on the way to the lesson's. No run may throw. */
+const refuseOtherFailures = ({ setup }: Prepared, { violations }: RunResult, mayViolate: boolean): void => {
+  const isStated = (id: string): boolean => setup.properties.some((one) => one.id === id);
+  const failure = violations.find(({ property }) => !mayViolate || !isStated(property));
+  if (failure !== undefined) throw new UsageError(`the run fails (${failure.property}): ${failure.clause}`);
+};
+
 /** The checker decides. A lesson only says what it expects, and fails if it is wrong. */
 const verdictOf = ({ property }: Lesson, { verdict }: LessonStep, result: RunResult): Frame["verdict"] => {
   const isViolated = result.violations.some((one) => one.property === property.id);
@@ -22,10 +29,15 @@ const verdictOf = ({ property }: Lesson, { verdict }: LessonStep, result: RunRes
   return { outcome: verdict, sentence: `In this run the checker found no violation of “${property.name}”.` };
 };
 
-const handlerOf = ({ handlers }: Lesson, events: readonly TraceEvent[]): Frame["handler"] => {
-  const last = events.findLast((event) => handlers.some((handler) => handler.handles(event)));
-  const handler = last && handlers.find((one) => one.handles(last));
-  return handler && { file: handler.file, anchor: handler.anchor };
+const handlerOf = (
+  { handlers }: Lesson,
+  { handler: name }: LessonStep,
+  events: readonly TraceEvent[],
+): Frame["handler"] => {
+  const handler = Object.hasOwn(handlers, name) ? handlers[name] : undefined;
+  if (handler === undefined || !events.some((event) => handler.handles(event)))
+    throw new UsageError(`no handler "${name}" ran in this step: name one that did`);
+  return { file: handler.file, anchor: handler.anchor };
 };
 
 const movesOf = (steps: readonly LessonStep[]): readonly Move[] => steps.flatMap(({ moves }) => moves);
@@ -38,40 +50,36 @@ const inStep = <Result>({ id }: Lesson, { title }: LessonStep, action: () => Res
   }
 };
 
-/** Each step is a run of its own from the start, so its state and verdict know nothing of later steps. */
+/** Each step is a run of its own from the start, so its picture and verdict know nothing of later steps. */
 const framesOf = (lesson: Lesson, { steps, action, bug }: LessonRun, prepared: Prepared): readonly Frame[] => {
   const { picture, property } = lesson;
-  const runs = steps.map((step, at) =>
-    inStep(lesson, step, () => runMoves(prepared, movesOf(steps.slice(0, at + 1)), property.id)),
-  );
-  const views = runs.map(({ snapshot }) => picture.views(snapshot));
-  const arriving = new Set(runs.at(-1)?.snapshot.events.flatMap((one) => (one.kind === "deliver" ? one.cause! : [])));
   const lanes = picture.lanes ?? prepared.setup.processes.map(({ name }) => name);
+  let views = picture.views(runMoves(prepared, [], property.id).snapshot);
   return steps.map((step, at) =>
     inStep(lesson, step, (): Frame => {
-      const { result, snapshot, eventsByMove } = runs[at]!;
-      const { events, atFault } = snapshot;
       const moves = movesOf(steps.slice(0, at + 1));
-      const run = {
-        lanes,
-        moves,
-        firstMove: moves.length - step.moves.length,
-        events,
-        eventsByMove,
-        arriving,
-        atFault,
-      };
+      const firstMove = moves.length - step.moves.length;
+      const run = runMoves(prepared, moves, property.id);
+      refuseOtherFailures(
+        prepared,
+        run.result,
+        step.verdict === "violated" || (bug !== undefined && step.verdict === undefined),
+      );
+      const viewsBefore = views;
+      views = picture.views(run.snapshot);
+      // A step without moves looks back at the run so far.
+      const events = run.effects.slice(step.moves.length === 0 ? 0 : firstMove).flatMap((effect) => effect.events);
       return {
         part: step.part,
         title: step.title,
-        ...linkCaption(step.caption, layOutFigure(picture, run)),
+        ...linkCaption(step.caption, { lanes, ...layOutFigure(picture, run, moves, firstMove) }),
         action: at === 0 ? action : undefined,
         bug,
         question: step.question,
-        views: views[at]!,
-        viewsBefore: views[at - 1] ?? views[at]!,
-        verdict: verdictOf(lesson, step, result),
-        handler: handlerOf(lesson, events),
+        views,
+        viewsBefore,
+        verdict: verdictOf(lesson, step, run.result),
+        handler: handlerOf(lesson, step, events),
       };
     }),
   );
@@ -83,5 +91,6 @@ export const performLesson = (lesson: Lesson, rulesOf: RulesOfBug): PerformedLes
   const frames = lesson.runs.flatMap((run) =>
     framesOf(lesson, run, prepare(scenario, parameters, {}, run.bug === undefined ? {} : { rules: rulesOf(run.bug) })),
   );
-  return { id, number, title, problem, rule, scenario: scenario.id, legend: picture.legend, frames };
+  const legend = `Time goes down. ${picture.legend} A dashed message is on its way, and × marks a lost one.`;
+  return { id, number, title, problem, rule, scenario: scenario.id, legend, frames };
 };

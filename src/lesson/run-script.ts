@@ -2,14 +2,15 @@ import { clone, type DiskImage, type NodeId, type TraceEvent } from "../model/in
 import { type AfterStep, type Prepared, type RunResult, type SavedStep, UsageError } from "../simulate/index.ts";
 import { runSteps } from "../simulate/replay/scripted-run.ts";
 import type { Snapshot } from "./lesson.ts";
+import { effectsOf, type MoveEffect } from "./move-effects.ts";
 import { type Move, stepsOf } from "./moves.ts";
 
 /** The run of some moves. */
 export interface ScriptedRun {
   readonly result: RunResult;
   readonly snapshot: Snapshot;
-  /** The events of each move. */
-  readonly eventsByMove: readonly (readonly TraceEvent[])[];
+  /** One for each move. */
+  readonly effects: readonly MoveEffect[];
 }
 
 interface Contents {
@@ -57,8 +58,7 @@ export const runMoves = (prepared: Prepared, moves: readonly Move[], property: s
     throw new UsageError(`the move ${JSON.stringify(input)} is not possible: no such message or timer is pending`);
   }
   const { events } = result.trace!;
-  const moveOfInput = moves.flatMap((move, index) => stepsOf(move).map(() => index));
-  const eventsByMove = moves.map((_, index) => events.filter(({ at }) => moveOfInput[Math.floor(at) - 1] === index));
+  const names = prepared.setup.processes.map(({ name }) => name);
   const atFault = new Set(result.violations.find((one) => one.property === property)?.events);
-  return { result, snapshot: snapshotOf(events, atFault, contents), eventsByMove };
+  return { result, snapshot: snapshotOf(events, atFault, contents), effects: effectsOf(moves, events, names) };
 };

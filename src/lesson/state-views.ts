@@ -9,6 +9,8 @@ export const hueOf = (number: number): Tone => hues[(number + hues.length - 1) %
 export interface Cell {
   readonly text: string;
   readonly tone?: Tone;
+  /** A second line. Only the entries of a log have room for it. */
+  readonly detail?: string;
 }
 
 export interface TableView {

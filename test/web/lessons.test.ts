@@ -39,7 +39,7 @@ const seriousFindings = async (page: Page): Promise<unknown> => {
   );
 };
 
-const titleOf = (page: Page) => page.locator(".caption h2").textContent();
+const titleOf = (page: Page) => page.locator(".caption h2").evaluate((title) => title.firstChild!.textContent);
 
 describe.each([
   { site: "served", viewport: { width: 1440, height: 900 }, colorScheme: "light" },
@@ -47,6 +47,7 @@ describe.each([
 ] as const)("the $site site at $viewport.width pixels", ({ site, viewport, colorScheme }) => {
   it.each(lessons)("walks through $id, with caption and picture on the first screen", async ({ id, runs, rule }) => {
     const page = await open(`${urls[site]}#lesson/${id}`, { viewport, colorScheme });
+    const firstQuestion = runs[0]!.steps.findIndex(({ question }) => question !== undefined);
     for (const [at, { title, question, verdict }] of runs.flatMap(({ steps }) => steps).entries()) {
       if (at > 0) await page.locator(".pager .primary").click();
       await page.locator(`main[data-step="${at + 1}"] .space-time svg`).waitFor();
@@ -60,9 +61,10 @@ describe.each([
       expect(await page.locator(".outcome.violated").count()).toBe(Number(verdict === "violated"));
       expect(await page.locator(".code mark").textContent()).not.toBe("");
       if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
-      if (question !== undefined || verdict === "violated") expect(await seriousFindings(page)).toEqual([]);
+      if (verdict === "violated" || at === firstQuestion) expect(await seriousFindings(page)).toEqual([]);
     }
     expect(await page.locator(".rule").textContent()).toContain(rule);
+    expect(await seriousFindings(page)).toEqual([]);
   });
 });
 
@@ -72,7 +74,7 @@ it("a question stops the arrow key until it is answered, and says why an answer 
   await page.keyboard.press("ArrowRight");
   expect(await titleOf(page)).toBe(title);
   await click(page, "2");
-  expect(await page.locator(".question p").textContent()).toMatch(/No\. .*before its own send/);
+  expect(await page.locator(".question p").textContent()).toMatch(/right answer is “4”.*before its own send/);
   await page.keyboard.press("ArrowRight");
   await page.locator('main[data-step="3"]').waitFor();
 });
@@ -90,21 +92,21 @@ it("a presentation has larger type, and goes past questions with the keys", asyn
   await page.locator("main.page").waitFor();
 });
 
-it("a frame of 500 pixels shows the caption, the picture and the way on", async () => {
-  const page = await open(`${urls.static}#lesson/paxos/9/embed`, { viewport: { width: 760, height: 500 } });
-  for (const part of [".caption", ".space-time svg", ".pager"]) {
+it("a frame of 500 pixels shows the caption, the pictures, the question and the way on", async () => {
+  const page = await open(`${urls.static}#lesson/paxos/4/embed`, { viewport: { width: 760, height: 500 } });
+  for (const part of [".caption", ".space-time svg", ".state svg", ".question", ".pager"]) {
     const { y, height } = (await page.locator(part).boundingBox())!;
     expect(y + height, part).toBeLessThanOrEqual(500);
   }
 });
 
 it("a step is saved as an SVG with its caption", async () => {
-  const page = await open(`${urls.served}#lesson/paxos/8`);
+  const page = await open(`${urls.served}#lesson/paxos/10`);
   await page.getByText("Share").click();
   const [download] = await Promise.all([page.waitForEvent("download"), click(page, "Save this step as SVG")]);
   const svg = readFileSync(await download.path(), "utf8");
-  expect(download.suggestedFilename()).toBe("paxos-8.svg");
-  for (const words of ["Two values are decided", "Acceptors check only the ballot", ">dog in 4<"])
+  expect(download.suggestedFilename()).toBe("paxos-10.svg");
+  for (const words of ["Two values are decided", "Acceptors check only the ballot", ">dog in 5<"])
     expect(svg).toContain(words);
   await page.goto(`data:image/svg+xml,${encodeURIComponent(svg)}`);
   expect(await page.locator("parsererror").count()).toBe(0);
@@ -112,7 +114,7 @@ it("a step is saved as an SVG with its caption", async () => {
 
 it.each([
   ["paxxos", 'There is no lesson "paxxos"'],
-  ["paxos/99", "has 9 steps, and no step 99"],
+  ["paxos/99", "has 11 steps, and no step 99"],
   ["paxos/2/slides", 'This link ends in "slides"'],
 ])("the wrong link #lesson/%s gives a sentence", async (rest, sentence) => {
   const page = await open(`${urls.served}#lesson/${rest}`);

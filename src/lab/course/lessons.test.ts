@@ -5,7 +5,7 @@ import { drawFigure } from "../../lesson/draw/draw-figure.ts";
 import { printPalette } from "../../lesson/draw/palette.ts";
 import { overlapOf } from "../../lesson/draw/place-labels.ts";
 import type { Box, Shape } from "../../lesson/draw/shapes.ts";
-import { arrives, type Lesson, type LessonStep, lessonParts, performLesson } from "../../lesson/index.ts";
+import { arrives, type Lesson, type LessonStep, lessonParts, loses, performLesson } from "../../lesson/index.ts";
 import { paxosLesson } from "../../textbook/consensus/paxos.lesson.ts";
 import { bugsOf } from "../catalog/bugs.ts";
 import { lessons } from "./lessons.ts";
@@ -51,24 +51,52 @@ describe.each(lessons)("the lesson $id", (lesson) => {
     }
   });
 
-  it("marks a block of the real code in every step", () => {
-    for (const { title, handler } of perform(lesson).frames) {
-      const block = blockAt(readFileSync(handler!.file, "utf8").split("\n"), handler!.anchor);
-      expect(block && block.last - block.first, title).toBeGreaterThan(1);
-    }
+  it("finds each of its handlers in the real code", () => {
+    for (const { file, anchor } of Object.values(lesson.handlers))
+      expect(blockAt(readFileSync(file, "utf8").split("\n"), anchor), anchor).toBeDefined();
   });
 });
 
-describe("a lesson fails with a sentence", () => {
-  const withFirstStep = (change: Partial<LessonStep>): Lesson => ({
-    ...paxosLesson,
-    runs: [{ steps: [{ ...paxosLesson.runs[0]!.steps[0]!, ...change }] }],
-  });
+const firstStep = paxosLesson.runs[0]!.steps[0]!;
+const start = firstStep.moves[0]!;
+const prepare = (ballot: number) => arrives("p0", "p2", { kind: "prepare", ballot });
+const withFirstStep = (change: Partial<LessonStep>): Lesson => ({
+  ...paxosLesson,
+  runs: [{ steps: [{ ...firstStep, ...change }] }],
+});
 
+it("draws each copy of a duplicated message, and a message that is not lost as on its way", () => {
+  const { arrows } = perform(withFirstStep({ moves: [start, prepare(3), prepare(3)] })).frames[0]!.figure;
+  expect(arrows.filter(({ text }) => text === "prepare(3)").map(({ to, fate }) => [to, fate])).toEqual([
+    [3, "delivered"],
+    [3, "delivered"],
+    [1, "in transit"],
+    [2, "in transit"],
+  ]);
+});
+
+it("a lesson fails if a handler throws, also in a run with a bug", () => {
+  const mayPromise = () => {
+    throw new Error("broken");
+  };
+  const lesson = { ...paxosLesson, runs: [{ bug: "throws", steps: [{ ...firstStep, moves: [start, prepare(3)] }] }] };
+  expect(() => performLesson(lesson, () => ({ mayPromise }))).toThrow(/the run fails.*broken/);
+});
+
+describe("a lesson fails with a sentence", () => {
   it.each<[string, Partial<LessonStep>, string]>([
-    ["its caption names an event that the run lacks", { caption: "[prepare(4)]" }, "the run has no such event"],
-    ["its caption calls a delivered message lost", { caption: "[lost prepare(3)]" }, "the run has no such event"],
+    ["its caption names an event that the run lacks", { caption: "[prepare(4)]" }, "this step has no such event"],
+    ["its caption calls a delivered message lost", { caption: "[lost prepare(3)]" }, "this step has no such event"],
     ["a message arrives that was not sent", { moves: [arrives("p0", "p1")] }, "no such message or timer is pending"],
+    [
+      "its caption takes an event of this step for an earlier one",
+      { caption: "[^wants cat]" },
+      "earlier steps have no",
+    ],
+    ["a message lacks a named field", { moves: [start, prepare(99)] }, "from p0 to p2 is on its way"],
+    ["a lost message arrives", { moves: [start, loses("p0", "p2"), prepare(3)] }, "from p0 to p2 is on its way"],
+    ["it loses a message that was not sent", { moves: [loses("p0", "p2")] }, "none can be lost"],
+    ["it names a handler that did not run", { handler: "accept" }, 'no handler "accept" ran'],
     ["it claims a violation that the checker does not find", { verdict: "violated" }, "C4 is not violated here"],
     ["it claims a property that was never checked", { verdict: "holds" }, "C4 was never checked"],
   ])("if %s", (_what, change, sentence) => {

@@ -71,7 +71,7 @@ const segmentOf = (arrow: Arrow, { points }: Figure, grid: Grid): Segment => {
   return { x1, y1, x2: x, y2: y };
 };
 
-const drawArrow = ({ fate, tone, isCurrent }: Arrow, segment: Segment, palette: Palette): Shape => {
+const drawArrow = ({ fate, tone, isCurrent }: Arrow, segment: Segment, showsSend: boolean, palette: Palette): Shape => {
   const { x1, y1, x2, y2 } = segment;
   const stroke = palette[tone];
   const [cos, sin] = [(x2 - x1) / lengthOf(segment), (y2 - y1) / lengthOf(segment)];
@@ -84,7 +84,7 @@ const drawArrow = ({ fate, tone, isCurrent }: Arrow, segment: Segment, palette: 
     "g",
     { opacity: isCurrent ? 1 : contextOpacity },
     shape("line", { ...segment, stroke, "stroke-width": 2, ...dashes }),
-    shape("circle", { cx: x1, cy: y1, r: 3.5, fill: stroke }),
+    ...(showsSend ? [shape("circle", { cx: x1, cy: y1, r: 3.5, fill: stroke })] : []),
     end,
   );
 };
@@ -132,7 +132,7 @@ const sizeOf = (content: string, { fontSize }: Grid): readonly [number, number] 
 ];
 
 const pointLabel = (point: Point, grid: Grid, placer: LabelPlacer, palette: Palette): Label => {
-  const content = point.detail === undefined ? point.text : `${point.text}: ${point.detail}`;
+  const content = point.detail === undefined ? point.text : `${point.text} · ${point.detail}`;
   const [width, height] = sizeOf(content, grid);
   const [x, y, r] = [grid.xOf(point.lane), grid.yOf(point.row), radiusOf(point, grid) + 6];
   const sides = x <= grid.width / 2 ? [-1, 1] : [1, -1];
@@ -159,17 +159,14 @@ const arrowLabel = (arrow: Arrow, segment: Segment, grid: Grid, placer: LabelPla
   return { text: arrow.text, colour: palette[arrow.tone], look, box: placer.place(boxes, segment) };
 };
 
-/** Equal messages that fan out of one event, or into one, share the label of the longest arrow. */
-const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean =>
-  !arrows.some(
-    (other) =>
-      other.text === arrow.text &&
-      other.isCurrent === arrow.isCurrent &&
-      ((other.from === arrow.from && other.sentRow === arrow.sentRow) ||
-        (other.to === arrow.to && other.endRow === arrow.endRow)) &&
-      other.fate === arrow.fate &&
-      Math.abs(other.to - other.from) > Math.abs(arrow.to - arrow.from),
-  );
+/** Equal messages from one event share the label of the longest arrow. So do three or more to one event. */
+const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean => {
+  const alike = arrows.filter(({ text, isCurrent }) => text === arrow.text && isCurrent === arrow.isCurrent);
+  const fanIn = alike.filter(({ to, endRow }) => to === arrow.to && endRow === arrow.endRow);
+  const fanOut = alike.filter(({ from, sentRow }) => from === arrow.from && sentRow === arrow.sentRow);
+  const lanesOf = ({ from, to }: Arrow): number => Math.abs(to - from);
+  return [...fanOut, ...(fanIn.length > 2 ? fanIn : [])].every((other) => lanesOf(other) <= lanesOf(arrow));
+};
 
 const summaryBox = (row: number, grid: Grid): Box =>
   boxAround(grid.width / 2, grid.yOf(row), grid.width - 4, grid.fontSize + 10);
@@ -201,11 +198,11 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
   ];
   const shapes = [
     ...drawLanes(figure, grid, palette),
+    ...arrows.map((arrow, at) => drawArrow(arrow, segments[at]!, arrow.sentRow >= firstRow, palette)),
     ...summaries.flatMap(({ row, text: content }) => [
       rectangle(summaryBox(row, grid), { fill: palette.shade }),
       text(`⋯ ${content} ⋯`, width / 2, grid.yOf(row), { size: fontSize, fill: palette.text }),
     ]),
-    ...arrows.map((arrow, at) => drawArrow(arrow, segments[at]!, palette)),
     ...points.flatMap((point) => drawDot(point, grid, palette)),
     ...labels.map((label) => drawLabel(label, fontSize, palette)),
   ];

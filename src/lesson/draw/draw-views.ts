@@ -14,6 +14,7 @@ const heightOfCell = ({ size }: Pen): number => size * 2.4;
 /** A cell is filled if `isMarked`, and outlined otherwise. */
 const drawCell = (cell: Cell, box: Box, isMarked: boolean, { size, palette }: Pen): readonly Shape[] => {
   const colour = palette[cell.tone ?? "plain"];
+  const lines = cell.detail === undefined ? [cell.text] : [cell.text, cell.detail];
   const style = { size, fill: isMarked ? palette.surface : colour, isBold: true };
   return [
     rectangle(box, {
@@ -21,7 +22,9 @@ const drawCell = (cell: Cell, box: Box, isMarked: boolean, { size, palette }: Pe
       "fill-opacity": isMarked ? 1 : 0.07,
       stroke: cell.tone === undefined ? palette.lane : colour,
     }),
-    text(cell.text, box.x + box.width / 2, box.y + box.height / 2, style),
+    ...lines.map((line, at) =>
+      text(line, box.x + box.width / 2, box.y + box.height / 2 + (at - (lines.length - 1) / 2) * size * 1.25, style),
+    ),
   ];
 };
 
@@ -103,15 +106,26 @@ const conflictsOf = (rows: LogsView["rows"]): readonly number[] => [
   ),
 ];
 
+const replacedNote = (entry: Cell, old: Cell | undefined, { x, y, width, height }: Box, pen: Pen): readonly Shape[] =>
+  old === undefined || equal(old, entry)
+    ? []
+    : [
+        text(`was ${old.text}`, x + width / 2, y + height + 9, {
+          size: pen.size - 1,
+          fill: pen.palette.bad,
+          isBold: true,
+        }),
+      ];
+
 /** Committed entries are filled, and a bar stands at the commit index. */
-const drawLogs = ({ rows }: LogsView, pen: Pen): Drawing => {
+const drawLogs = ({ rows }: LogsView, before: LogsView | undefined, pen: Pen): Drawing => {
   const { size, palette, width } = pen;
   const slots = Math.max(slotsMin, ...rows.map(({ entries }) => entries.length));
   const left = widthOf("★ follower, term 1", size);
   const [pitch, height] = [(width - left - 2) / slots, size * 3];
   const boxOf = (row: number, at: number): Box => ({
     x: left + at * pitch + 3,
-    y: size * 1.8 + row * (height + 12),
+    y: size * 1.8 + row * (height + 20),
     width: pitch - 6,
     height,
   });
@@ -124,7 +138,10 @@ const drawLogs = ({ rows }: LogsView, pen: Pen): Drawing => {
       ...Array.from({ length: slots - entries.length }, (_, at) =>
         rectangle(boxOf(row, entries.length + at), { fill: "none", stroke: palette.shade }),
       ),
-      ...entries.flatMap((entry, at) => drawCell(entry, boxOf(row, at), at < commitIndex, pen)),
+      ...entries.flatMap((entry, at) => [
+        ...drawCell(entry, boxOf(row, at), at < commitIndex, pen),
+        ...replacedNote(entry, before?.rows[row]?.entries[at], boxOf(row, at), pen),
+      ]),
       shape("line", { x1: x - 3, x2: x - 3, y1: y - 4, y2: y + height + 4, stroke: palette.text, "stroke-width": 3 }),
     ];
   });
@@ -137,8 +154,8 @@ const drawLogs = ({ rows }: LogsView, pen: Pen): Drawing => {
     const { x, y, width: inner } = boxOf(0, at);
     return [
       rectangle(
-        { x: x - 3, y: y - 6, width: inner + 6, height: bottom - y + size * 1.4 },
-        { fill: "none", stroke: palette.bad, "stroke-width": 2.5, "stroke-dasharray": "6 4" },
+        { x: x - 3, y: y - 8, width: inner + 6, height: bottom - y + size * 1.6 },
+        { fill: palette.bad, "fill-opacity": 0.16 },
       ),
       text("differ", x + inner / 2, bottom + size * 0.2, { size, fill: palette.bad, isBold: true }),
     ];
@@ -148,7 +165,7 @@ const drawLogs = ({ rows }: LogsView, pen: Pen): Drawing => {
     text("index", left - 6, size * 0.7, { ...faint, anchor: "end" }),
     text("filled: committed   ┃ commit index", width, keyY, { ...faint, anchor: "end" }),
   ];
-  return { width, height: keyY + size * 0.7, shapes: [...indexes, ...key, ...shapes, ...conflicts] };
+  return { width, height: keyY + size * 0.7, shapes: [...indexes, ...key, ...conflicts, ...shapes] };
 };
 
 /** Items that the step added are filled. */
@@ -161,7 +178,7 @@ const drawSequence = ({ items }: SequenceView, before: SequenceView | undefined,
     const box = { x, y, width, height };
     x += width + gap;
     const isNew = before !== undefined && !before.items.some((other) => equal(item, other));
-    const next = at + 1 < items.length ? [caption("→", x - gap / 2, y + height / 2, pen)] : [];
+    const next = at + 1 < items.length ? [caption("<", x - gap / 2, y + height / 2, pen)] : [];
     return [...drawCell(item, box, isNew || item.tone === "bad", pen), ...next];
   });
   return { width: pen.width, height: y + height + 2, shapes };
@@ -176,7 +193,7 @@ const drawView = (view: StateView, before: StateView | undefined, pen: Pen): Dra
     case "quorums":
       return drawQuorums(view, pen);
     case "logs":
-      return drawLogs(view, pen);
+      return drawLogs(view, before?.kind === "logs" ? before : undefined, pen);
   }
 };
 

@@ -20,14 +20,14 @@ export const listLessons = (): readonly ListedLesson[] =>
   lessons.map(({ id, number, title, problem }) => ({ id, number, title, problem }));
 
 export const showLesson = (id: string): ShownLesson => {
-  const at = lessons.findIndex((one) => one.id === id);
+  const at = lessons.findIndex((one) => one.id === id || one.number === Number(id));
   const lesson = lessons[at];
   if (lesson === undefined) throw new Error(`There is no lesson "${id}". The page “Lessons” lists them all.`);
   const { scenario, handlers, runs } = lesson;
   const texts: ShownLesson["sources"] = sources;
   return {
     ...performLesson(lesson, (bug) => bugOf(scenario, bug).rules),
-    sources: Object.fromEntries(handlers.map(({ file }) => [file, texts[file] ?? ""])),
+    sources: Object.fromEntries(Object.values(handlers).map(({ file }) => [file, texts[file]!])),
     changes: Object.fromEntries(
       runs.flatMap(({ bug }) => (bug === undefined ? [] : [[bug, bugOf(scenario, bug).changes]])),
     ),

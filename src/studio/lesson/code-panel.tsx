@@ -7,23 +7,18 @@ import type { ShownLesson } from "../engine/show-lesson.ts";
 /** Pixels of the code that stay in view above the marked block. */
 const contextHeight = 36;
 
-/** The protocol's source with the handler that ran last, and what a bug changes in it. */
-export const CodePanel = ({
-  lesson,
-  frame,
-}: {
-  readonly lesson: ShownLesson;
-  readonly frame: Frame;
-}): JSX.Element | null => {
+/** The protocol's source with the handler that the step is about, and what a bug changes in it. */
+export const CodePanel = ({ lesson, frame }: { readonly lesson: ShownLesson; readonly frame: Frame }): JSX.Element => {
   const { handler, bug } = frame;
   const scroller = useRef<HTMLPreElement>(null);
   useLayoutEffect(() => {
     const top = scroller.current?.querySelector("mark")?.offsetTop ?? 0;
     scroller.current?.scrollTo(0, top - contextHeight);
   }, [handler]);
-  if (handler === undefined) return null;
   const lines = lesson.sources[handler.file]!.split("\n");
-  const { first, last } = blockAt(lines, handler.anchor) ?? { first: 0, last: -1 };
+  const block = blockAt(lines, handler.anchor);
+  if (block === undefined) throw new Error(`${handler.file} does not have exactly one line with "${handler.anchor}".`);
+  const { first, last } = block;
   return (
     <section class="card code" aria-label="Code">
       <h2>

@@ -37,6 +37,11 @@ export const Pager = ({ walk }: WalkProps): JSX.Element => {
   const at = walk.at.value;
   const next = frames[at + 1];
   const breaks = next?.action !== undefined && next.bug !== undefined;
+  const label = next === undefined ? "Start again" : (next.action ?? "Next");
+  const goOn = (): void => {
+    if (walk.isWaiting) document.querySelector<HTMLElement>(".question button")?.focus();
+    else walk.go(next === undefined ? 0 : at + 1);
+  };
   return (
     <div class="pager">
       <Button whyNot={at === 0 ? "This is the first step." : ""} onClick={() => walk.go(at - 1)}>
@@ -45,18 +50,9 @@ export const Pager = ({ walk }: WalkProps): JSX.Element => {
       <small>
         {at + 1} / {frames.length}
       </small>
-      {walk.isWaiting ? (
-        <Button class="go" onClick={() => document.querySelector<HTMLElement>(".question button")?.focus()}>
-          Answer the question to go on
-        </Button>
-      ) : (
-        <Button
-          class={`go primary${breaks ? " breaks" : ""}`}
-          onClick={() => (next === undefined ? walk.go(0) : walk.next())}
-        >
-          {next === undefined ? "Start again" : (next.action ?? "Next")}
-        </Button>
-      )}
+      <Button class={walk.isWaiting ? "go" : `go primary${breaks ? " breaks" : ""}`} onClick={goOn}>
+        {walk.isWaiting ? "Answer the question to go on" : label}
+      </Button>
     </div>
   );
 };
@@ -86,6 +82,9 @@ export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
       <Menu label="Share">
         <Field label="Link to this step" text={urlOf(walk.hashFor("page"))} />
         <Field label="Frame for notes" text={embedded} />
+        <small>
+          Frames need a hosted copy of the studio. Write one with <code>quorate studio --out DIR</code>.
+        </small>
         <Button onClick={() => save(slide(), `${lesson.id}-${at.value + 1}.svg`)}>Save this step as SVG</Button>
       </Menu>
     </div>

@@ -16,27 +16,34 @@ import { QuestionBox } from "./question-box.tsx";
 
 const keys: { readonly [key: string]: (walk: LessonWalk) => void } = {
   ArrowRight: (walk) => walk.next(),
+  " ": (walk) => walk.next(),
   PageDown: (walk) => walk.next(),
   ArrowLeft: (walk) => walk.go(walk.at.value - 1),
   PageUp: (walk) => walk.go(walk.at.value - 1),
   Escape: (walk) => walk.mode.value === "present" && walk.go(walk.at.value, "page"),
 };
 
+/** Space presses a button, the arrow keys scroll the code sideways, and with Alt they go through the browser's history. */
+const isOfControl = ({ key, target, altKey }: KeyboardEvent): boolean =>
+  altKey || (key === " " ? target !== document.body : key.startsWith("Arrow") && target instanceof HTMLPreElement);
+
 /** The size of the figure, which shares the first screen with the caption. The numbers follow lesson.css. */
 const figureSize = (
   mode: LessonMode,
   [width, height]: readonly [number, number],
 ): { height: number; scale: number } => {
-  if (mode === "embed") return { height: width < 700 ? 220 : height - 150, scale: 1 };
+  if (mode === "embed") return { height: width < 700 ? 220 : height - 215, scale: 1 };
   if (width <= 900) return { height: 250, scale: 1 };
   if (mode === "page") return { height: Math.max(300, Math.min(height - 380, 620)), scale: 1 };
   const scale = Math.max(1, Math.min(width / 1200, height / 680));
-  return { height: height / scale - 230, scale };
+  return { height: height / scale - 265, scale };
 };
 
-const Caption = ({ frame: { title, caption, verdict } }: { readonly frame: Frame }): JSX.Element => (
+const Caption = ({ frame: { title, caption, verdict, bug } }: { readonly frame: Frame }): JSX.Element => (
   <div class="caption" aria-live="polite">
-    <h2 class={verdict?.outcome === "violated" ? "violated" : undefined}>{title}</h2>
+    <h2 class={verdict?.outcome === "violated" ? "violated" : undefined}>
+      {title} {bug !== undefined && <span class="bug">with a bug</span>}
+    </h2>
     <p>
       {caption.map(({ text, tone }) =>
         tone === undefined ? (
@@ -94,8 +101,7 @@ export const LessonView = ({ walk }: WalkProps): JSX.Element => {
     screen.value = [innerWidth, innerHeight];
   });
   useWindowEvent("keydown", (event) => {
-    const action =
-      isTaken(event) || event.altKey || event.target instanceof HTMLPreElement ? undefined : keys[event.key];
+    const action = isTaken(event) || isOfControl(event) ? undefined : keys[event.key];
     if (action === undefined) return;
     event.preventDefault();
     action(walk);
@@ -120,7 +126,7 @@ export const LessonView = ({ walk }: WalkProps): JSX.Element => {
           draw={(width) => drawFigure(frame.figure, { width, height }, pagePalette)}
         />
       </div>
-      <small class="reading">{lesson.legend} A dashed message is on its way, and × marks a lost one.</small>
+      <small class="reading">{lesson.legend}</small>
       <Side walk={walk} scale={scale} />
       {mode === "page" && <CodePanel lesson={lesson} frame={frame} />}
       {mode === "page" && <WaysOn walk={walk} />}

@@ -11,17 +11,25 @@ interface QuestionProps {
 export const QuestionBox = ({ question: { text, options }, chosen, onChoose }: QuestionProps): JSX.Element => {
   const answer = options[chosen ?? -1];
   const right = options.find(({ isRight }) => isRight === true)!;
+  const classOf = (option: typeof right): string => {
+    if (answer !== undefined && option === right) return "holds";
+    return option === answer ? "violated" : "";
+  };
   return (
     <fieldset class="question">
       <legend>{text}</legend>
       {options.map((option, at) => (
-        <Button key={option.text} isPressed={at === chosen} onClick={() => onChoose(at)}>
+        <Button key={option.text} class={classOf(option)} isPressed={at === chosen} onClick={() => onChoose(at)}>
           {option.text}
         </Button>
       ))}
       <p role="status">
         {answer === right && <b class="holds">{marks.holds} Right. </b>}
-        {answer !== undefined && answer !== right && <b class="violated">{marks.violated} No. </b>}
+        {answer !== undefined && answer !== right && (
+          <b class="violated">
+            {marks.violated} The right answer is “{right.text}”.{" "}
+          </b>
+        )}
         {answer?.reply}
       </p>
     </fieldset>

@@ -16,7 +16,9 @@ const parseLesson = (text: string): Address => {
   const step = /^[1-9]\d*$/.test(rest[0] ?? "") ? Number(rest.shift()) : 1;
   const mode = rest[0] === "present" || rest[0] === "embed" ? (rest.shift() as LessonMode) : "page";
   const mistake = `This link ends in "${rest.join("/")}". Write #lesson/${id}/STEP, and after it /present, /embed or nothing.`;
-  return id === "" ? { kind: "lessons" } : { kind: "lesson", id, step, mode, ...(rest.length > 0 && { mistake }) };
+  return id === "" && !text.includes("//")
+    ? { kind: "lessons" }
+    : { kind: "lesson", id, step, mode, ...(rest.length > 0 && { mistake }) };
 };
 
 /** A page of the studio, as the part of the address after `#`. */

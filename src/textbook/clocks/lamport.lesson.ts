@@ -68,7 +68,7 @@ const views = ({ events, state, atFault }: Snapshot): readonly StateView[] => [
 ];
 
 const picture: Picture = {
-  legend: "Time goes down. Each dot is an event, and the number in it is its stamp.",
+  legend: "Each dot is an event, and the number in it is its stamp.",
   message: ({ data, node }) => {
     const { message, stamp } = data as Carried<string, LamportStamp>;
     return { text: `${message} carries ${stamp.time}`, tone: hueOf(node! + 1) };
@@ -88,12 +88,14 @@ const watch: readonly LessonStep[] = [
     caption:
       "A counter starts at 0. At each event the process adds 1, and the result is the event's stamp. So [a1] gets 1 and [a2] gets 2. B counts separately: [b1] gets 1 too.",
     moves: localEvents,
+    handler: "tick",
   },
   {
     part: "watch",
     title: "A message carries the stamp of its send",
     caption: "Sending is an event too, so [send m1] gets 3. The stamp travels with the message: [m1 carries 3].",
     moves: [firstSend],
+    handler: "tick",
     question: {
       text: "B's counter is 1. Which stamp should the receipt of m1 get?",
       options: [
@@ -109,13 +111,15 @@ const watch: readonly LessonStep[] = [
     caption:
       "B compares its own counter, 1, with the 3 in the message. [receive m1] gets the larger one plus 1, which is 4. B's counter jumps ahead.",
     moves: [arrives("A", "B")],
+    handler: "receive",
   },
   {
     part: "watch",
     title: "A counter never goes back",
     caption:
-      "C has done nothing so far, so [m2 carries 1]. This time B's own counter is the larger one: [receive m2] gets 5. Follow any line or arrow down, and the stamps only grow.",
+      "C has done nothing so far, so [m2 carries 1]. This time B's own counter is the larger one: [receive m2] gets 5. An event “happened before” another if lines and arrows lead from it to the other. On every such path the stamps grow.",
     moves: [calls("C", "send", 1, "m2"), arrives("C", "B")],
+    handler: "receive",
     question: {
       text: "“send m2” has stamp 1 and “a2” has stamp 2. Do the stamps show that “send m2” happened before “a2”?",
       options: [
@@ -128,11 +132,14 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A smaller stamp does not mean “happened before”",
     caption:
-      "[send m2] has a smaller stamp than [a2], yet neither could have influenced the other: they are concurrent. A cause always has the smaller stamp, but a smaller stamp need not be a cause.",
+      "[^send m2] has a smaller stamp than [^a2], yet neither could have influenced the other: they are concurrent. A cause always has the smaller stamp, but a smaller stamp need not be a cause.",
     moves: [],
+    handler: "receive",
     verdict: "holds",
   },
 ];
+
+const file = "src/textbook/clocks/lamport-clock.ts";
 
 /** The lesson `lamport-clocks`. */
 export const lamportLesson: Lesson = {
@@ -146,18 +153,10 @@ export const lamportLesson: Lesson = {
   scenario: lamportScenario,
   property: { id: "LC1", name: "A cause has a smaller stamp than its effect" },
   picture,
-  handlers: [
-    {
-      file: "src/textbook/clocks/lamport-clock.ts",
-      anchor: "tick(s, { self }) {",
-      handles: ({ kind }) => kind === "call",
-    },
-    {
-      file: "src/textbook/clocks/lamport-clock.ts",
-      anchor: "receive(s, theirs, _from, { self }) {",
-      handles: ({ kind }) => kind === "deliver",
-    },
-  ],
+  handlers: {
+    tick: { file, anchor: "tick: (time) =>", handles: ({ kind }) => kind === "call" },
+    receive: { file, anchor: "receive: (own, theirs) =>", handles: ({ kind }) => kind === "deliver" },
+  },
   runs: [
     { steps: watch },
     {
@@ -168,16 +167,24 @@ export const lamportLesson: Lesson = {
           part: "break",
           title: "The receiver only adds 1",
           caption:
-            "The same events happen again, but now B ignores the 3 in [m1 carries 3]. It adds 1 to its own counter, so [receive m1] gets 2.",
-          moves: firstMessage,
-          verdict: "violated",
+            "The same events happen again, and [m1 carries 3]. But now a receiver ignores the stamp in the message. It treats the receipt like any other event.",
+          moves: [...localEvents, firstSend],
+          handler: "tick",
+          question: {
+            text: "Which stamp does the receipt of m1 get now?",
+            options: [
+              { text: "2", reply: "B adds 1 to its own counter.", isRight: true },
+              { text: "4", reply: "That would need the 3 in the message, which B ignores." },
+            ],
+          },
         },
         {
           part: "why",
           title: "The effect sorts before its cause",
           caption:
-            "[send m1] has stamp 3, and [receive m1] has stamp 2. In the sorted list, B receives the message before A sends it. A replica that applied events in this order would apply an answer before its question.",
-          moves: [],
+            "[^send m1] has stamp 3, but [receive m1] gets 2. In the sorted list, B receives the message before A sends it. A replica that applied events in this order would apply an answer before its question.",
+          moves: [arrives("A", "B")],
+          handler: "receive",
           verdict: "violated",
         },
       ],
@@ -191,6 +198,7 @@ export const lamportLesson: Lesson = {
           caption:
             "With the maximum, [receive m1] gets 4 and sorts after [send m1]. Ties, as between [a1] and [b1], are broken by the name of the process, so all processes sort the events alike.",
           moves: firstMessage,
+          handler: "receive",
           verdict: "holds",
         },
       ],

@@ -5,6 +5,7 @@ import {
   type Handler,
   type Lesson,
   type LessonStep,
+  loses,
   type Move,
   summary,
   together,
@@ -12,7 +13,7 @@ import {
 import { paxosPicture } from "./paxos.picture.ts";
 import { paxosScenario } from "./paxos.scenario.ts";
 
-const [A, B] = ["p0", "p1"];
+const [A, B] = ["p0", "p2"];
 
 /** Acceptors count from 1. */
 const asks = (proposer: string, kind: string, ...acceptors: readonly number[]): Move =>
@@ -23,44 +24,65 @@ const starts = (proposer: string, value: string): Move =>
   together(calls(proposer, "propose", value), fires(proposer, "proposer.retry"));
 
 const promise = { kind: "promise" };
+const accepts = (proposer: string, ballot: number, value: string, ...acceptors: readonly number[]): readonly Move[] => [
+  asks(proposer, "accept", ...acceptors),
+  replies(proposer, { ballot, value }, ...acceptors),
+];
+
 const prepareA = [starts(A, "cat"), asks(A, "prepare", 1, 2, 3)];
 const promisesA = replies(A, promise, 1, 2, 3);
-const acceptA = [asks(A, "accept", 1, 2), replies(A, { ballot: 3, value: "cat" }, 1, 2)];
-const prepareB = [starts(B, "dog"), asks(B, "prepare", 3, 2), replies(B, promise, 3)];
-const lastPromiseB = replies(B, promise, 2);
-const acceptB = (value: string): readonly Move[] => [asks(B, "accept", 3, 2), replies(B, { ballot: 4, value }, 3, 2)];
-const catIsChosen = [summary("as before: ballot 3 chooses cat", ...prepareA, promisesA, acceptA[0]!), acceptA[1]!];
+const acceptA = [loses(A, "p2"), ...accepts(A, 3, "cat", 1, 2)];
+const prepareB = [starts(B, "dog"), loses(B, "p0"), asks(B, "prepare", 3, 2)];
+const promisesB = [replies(B, promise, 3, 2), loses(B, "p0")];
+const catIsChosen = [
+  summary("as before: ballot 3 chooses cat", ...prepareA, promisesA, ...acceptA.slice(0, -1)),
+  ...acceptA.slice(-1),
+];
+const dogIsChosen = summary(
+  "cat reaches one acceptor, then dog is chosen",
+  ...prepareA,
+  promisesA,
+  loses(A, "p2"),
+  ...accepts(A, 3, "cat", 1),
+  ...prepareB,
+  ...promisesB,
+  ...accepts(B, 5, "dog", 3, 2),
+);
 
-const watch: readonly LessonStep[] = [
+const oneValue: readonly LessonStep[] = [
   {
     part: "watch",
     title: "Phase 1: ask for promises",
     caption:
-      "Proposer A [wants cat]. It picks a ballot, a number that no other proposer uses, here 3, and sends [prepare(3)]. Each acceptor writes down a promise: it will refuse every ballot below 3.",
+      "Proposers suggest values, and acceptors vote. A [wants cat]. It numbers its attempt with a ballot of its own (A has 3, 6, 9 …, B has 5, 8 …) and sends [prepare(3)]. Each acceptor promises to refuse all lower ballots.",
     moves: prepareA,
+    handler: "prepare",
   },
   {
     part: "watch",
     title: "A majority promises",
     caption:
-      "No [promise(3)] reports an accepted value, so A is free to propose its own. Two promises, a majority, would have been enough. A sends [accept(3, cat)].",
+      "A needs two promises, a majority. No [promise(3)] reports an accepted value, so A is free to propose its own, and sends [accept(3, cat)].",
     moves: [promisesA],
+    handler: "promise",
   },
   {
     part: "watch",
     title: "Phase 2: a majority accepts, and the value is chosen",
     caption:
-      "Acceptors 1 and 2 write down “cat in 3” and answer [accepted(3)]. That is a majority, so cat is chosen, and A [decides cat]. Acceptor 3 is not needed: its [delayed accept(3, cat)] is still on its way.",
+      "Acceptors 1 and 2 write down “cat in 3”. With this majority cat is chosen, despite the [lost accept(3, cat)]. A learns that from two [accepted(3)], and [decides cat].",
     moves: acceptA,
+    handler: "accept",
   },
   {
     part: "watch",
     title: "A second proposer arrives",
     caption:
-      "B knows nothing of this, and [wants dog]. Despite a [lost prepare(4)], it reaches a majority. Acceptor 3 has nothing to report: [promise(4)]. Acceptor 2 reports what it accepted: [promise(4, cat in 3)].",
+      "None of this has reached B, which [wants dog]. Its [prepare(5)] reaches a majority. Acceptor 3 has nothing to report: [promise(5)]. Acceptor 2 reports what it accepted: [promise(5, cat in 3)].",
     moves: prepareB,
+    handler: "prepare",
     question: {
-      text: "When the second promise arrives, which value must B propose?",
+      text: "When the two promises arrive, which value must B propose?",
       options: [
         { text: "dog, as its ballot is higher", reply: "Cat may be chosen already, and a choice must never change." },
         { text: "cat", reply: "B cannot tell whether cat was chosen, so it must assume that it was.", isRight: true },
@@ -70,25 +92,58 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "B takes over the value that it finds",
+    title: "B takes over the reported value",
     caption:
-      "Any two majorities share an acceptor, so B had to learn of cat: [promise(4, cat in 3)]. It drops dog and sends [accept(4, cat)]. Acceptors 2 and 3 accept, and B [decides cat] too.",
-    moves: [lastPromiseB, ...acceptB("cat")],
+      "Any two majorities share an acceptor, so B had to learn of cat: [promise(5, cat in 3)]. It drops dog and sends [accept(5, cat)]. Acceptors 2 and 3 accept, and B [decides cat] too.",
+    moves: [...promisesB, ...accepts(B, 5, "cat", 3, 2)],
+    handler: "promise",
     verdict: "holds",
-  },
-  {
-    part: "watch",
-    title: "A promise shuts out older ballots",
-    caption:
-      "A's old [accept(3, cat)] reaches acceptor 3 at last. It has promised ballot 4, so it answers [refuse(3)] and changes nothing. So once an acceptor has reported to B, no lower ballot can slip in behind B's back.",
-    moves: [asks(A, "accept", 3), replies(A, { kind: "refuse" }, 3)],
   },
 ];
 
-const handler = (file: string, anchor: string, event: string, kind?: string): Handler => ({
+const twoValues: readonly LessonStep[] = [
+  {
+    part: "watch",
+    title: "A promise shuts out lower ballots",
+    caption:
+      "In this run only acceptor 1 accepted cat, which is no majority. B heard nothing of it, and had dog chosen. Now A's slow [accept(3, cat)] reaches acceptor 2, which keeps its promise: [refuse(3, promised 5)].",
+    moves: [dogIsChosen, asks(A, "accept", 2), replies(A, { kind: "refuse" }, 2)],
+    handler: "accept",
+  },
+  {
+    part: "watch",
+    title: "Two different reports",
+    caption:
+      "A tries again with a higher ballot: [prepare(6)]. Acceptor 1 answers [promise(6, cat in 3)], and acceptor 2 answers [promise(6, dog in 5)].",
+    moves: [fires(A, "proposer.retry"), loses(A, "p2"), asks(A, "prepare", 1, 2)],
+    handler: "prepare",
+    question: {
+      text: "Which value must A propose?",
+      options: [
+        { text: "cat, which came first", reply: "If cat had been chosen, ballot 5 would have carried cat too." },
+        {
+          text: "dog, of the highest ballot",
+          reply: "Ballot 5 has already taken all lower ones into account.",
+          isRight: true,
+        },
+      ],
+    },
+  },
+  {
+    part: "watch",
+    title: "The report with the highest ballot wins",
+    caption:
+      "Had cat been chosen in ballot 3, ballot 5 would have carried it. So of the two, only dog can be chosen. A follows [promise(6, dog in 5)], sends [accept(6, dog)] and [decides dog].",
+    moves: [replies(A, promise, 1, 2), loses(A, "p2"), ...accepts(A, 6, "dog", 1, 2)],
+    handler: "promise",
+    verdict: "holds",
+  },
+];
+
+const handler = (file: string, anchor: string, kind: string): Handler => ({
   file: `src/textbook/consensus/paxos/${file}.ts`,
   anchor,
-  handles: (one) => one.kind === event && (one.data as { readonly kind?: string } | undefined)?.kind === kind,
+  handles: (one) => one.kind === "deliver" && (one.data as { readonly kind?: string } | undefined)?.kind === kind,
 });
 
 /** The lesson `paxos`. */
@@ -103,15 +158,14 @@ export const paxosLesson: Lesson = {
   scenario: paxosScenario,
   property: { id: "C4", name: "All processes decide the same value" },
   picture: paxosPicture,
-  handlers: [
-    handler("acceptor", 'if (m.kind === "prepare") {', "deliver", "prepare"),
-    handler("acceptor", "} else {", "deliver", "accept"),
-    handler("proposer", "deliver(s, io, acceptor, m) {", "deliver", "promise"),
-    handler("proposer", 'if (m.kind === "refuse") {', "deliver", "refuse"),
-    handler("learner", "deliver(s, io, acceptor, vote) {", "deliver"),
-  ],
+  handlers: {
+    prepare: handler("acceptor", 'if (m.kind === "prepare") {', "prepare"),
+    accept: handler("acceptor", "} else {", "accept"),
+    promise: handler("proposer", "deliver(s, io, acceptor, m) {", "promise"),
+  },
   runs: [
-    { steps: watch },
+    { steps: oneValue },
+    { action: "Next: a run with two accepted values", steps: twoValues },
     {
       action: "Break it: B insists on its own value",
       bug: "own-value",
@@ -120,15 +174,17 @@ export const paxosLesson: Lesson = {
           part: "break",
           title: "B ignores what the promises report",
           caption:
-            "Cat is chosen, as before, and B receives the same [promise(4, cat in 3)]. But now it sends [accept(4, dog)] anyway.",
-          moves: [...catIsChosen, ...prepareB, lastPromiseB],
+            "Back to the first run: cat is chosen, and B receives [promise(5, cat in 3)]. But now it sends [accept(5, dog)] anyway.",
+          moves: [...catIsChosen, ...prepareB, ...promisesB],
+          handler: "promise",
           question: {
             text: "Acceptor 2 has accepted cat. Will it accept dog?",
             options: [
-              { text: "Yes", reply: "An acceptor compares only ballots, and 4 is the one it promised.", isRight: true },
+              { text: "Yes", reply: "An acceptor compares only ballots, and 5 is the one it promised.", isRight: true },
               {
                 text: "No",
-                reply: "It cannot know that cat is chosen. If it never changed, a split vote would last forever.",
+                reply:
+                  "It cannot know that cat is chosen. If acceptors never changed their vote, three different votes would block them forever.",
               },
             ],
           },
@@ -137,8 +193,9 @@ export const paxosLesson: Lesson = {
           part: "why",
           title: "Two values are decided",
           caption:
-            "Acceptors check only the ballot, so [accept(4, dog)] overwrites cat at acceptor 2. A [decides cat], but B [decides dog]. The acceptor in both majorities warned B, and only B could have acted on it.",
-          moves: acceptB("dog"),
+            "Acceptors check only the ballot, so [accept(5, dog)] overwrites cat at acceptor 2. A [^decides cat], but B [decides dog]. Only B could have prevented this: it had the warning in [^promise(5, cat in 3)].",
+          moves: accepts(B, 5, "dog", 3, 2),
+          handler: "accept",
           verdict: "violated",
         },
       ],
@@ -150,8 +207,9 @@ export const paxosLesson: Lesson = {
           part: "fix",
           title: "Every higher ballot carries the chosen value",
           caption:
-            "After [promise(4, cat in 3)], B sends [accept(4, cat)] and [decides cat]. The same happens to ballots 5, 6 and so on: the acceptors' ballots change, but the value stays.",
-          moves: [...catIsChosen, ...prepareB, lastPromiseB, ...acceptB("cat")],
+            "After [promise(5, cat in 3)], B sends [accept(5, cat)] and [decides cat]. The same happens to every later ballot: the acceptors' ballots change, but the value stays.",
+          moves: [...catIsChosen, ...prepareB, ...promisesB, ...accepts(B, 5, "cat", 3, 2)],
+          handler: "promise",
           verdict: "holds",
         },
       ],

@@ -1,5 +1,5 @@
 import type { Cell, MessageLabel, Picture, QuorumsView, Snapshot, TableView, Tone } from "../../lesson/index.ts";
-import type { TraceEvent } from "../../model/index.ts";
+import { majorityOf, type TraceEvent } from "../../model/index.ts";
 import type { FromAcceptor, ToAcceptor } from "./paxos/acceptor.ts";
 import { type Ballot, noBallot, type Vote } from "./paxos/ballot.ts";
 
@@ -8,7 +8,7 @@ type Message = ToAcceptor<string> | FromAcceptor<string> | (Vote<string> & { rea
 const nodes = [0, 1, 2];
 const acceptors = nodes.map((node) => `acceptor ${node + 1}`);
 
-/** The processes 0 and 1 propose. Their lanes lie on both sides of the acceptors. */
+/** The first and the last process also propose. These lanes lie beside those of their acceptors. */
 const proposerLane = (node: number): number => (node === 0 ? 0 : acceptors.length + 1);
 const proposerOf = (ballot: Ballot): number => ballot % nodes.length;
 const proposerTone = (node: number): Tone => (node === 0 ? "blue" : "amber");
@@ -29,7 +29,7 @@ const messageLabel = ({ data, node = 0, peer = 0 }: TraceEvent): MessageLabel | 
     case "promise":
       return { ...reply, text: `promise(${ballot}${m.accepted === null ? "" : `, ${voteText(m.accepted)}`})` };
     case "refuse":
-      return { ...reply, text: `refuse(${ballot})` };
+      return { ...reply, text: `refuse(${ballot}, promised ${m.promised})` };
     case undefined:
       return peer === proposerOf(ballot) ? { ...reply, text: `accepted(${ballot})` } : null;
   }
@@ -57,30 +57,34 @@ const disks = ({ record }: Snapshot): TableView => {
   };
 };
 
-/** The acceptors that accepted A's value, and those that made a promise to B. */
+/** The first majority that accepted a value, and the acceptors that promised the latest ballot after that. */
 const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
-  const setOf = (kind: Message["kind"], proposer: number, nameOf: (m: Vote<string>) => string) => {
-    const sends = events.filter(({ kind: what, data, peer }) => {
-      const m = data as Vote<string> & Message;
-      return what === "send" && m.kind === kind && peer === proposer && proposerOf(m.ballot) === proposer;
-    });
-    const members = sends.map(({ node }) => node!);
-    return sends
-      .slice(0, 1)
-      .map(({ data }) => ({ name: nameOf(data as never), tone: proposerTone(proposer), members }));
+  const sends = (kind: Message["kind"]) =>
+    events.flatMap((one) =>
+      one.kind === "send" && (one.data as Message).kind === kind
+        ? { ...(one.data as Vote<string>), node: one.node! }
+        : [],
+    );
+  const setOf = (kind: Message["kind"], ballot: Ballot, name: string) => {
+    const members = [...new Set(sends(kind).flatMap((one) => (one.ballot === ballot ? one.node : [])))];
+    return { name, tone: toneOf(ballot), members };
   };
-  const sets = [
-    ...setOf(undefined, 0, (vote) => `accepted ${voteText(vote)}`),
-    ...setOf("promise", 1, ({ ballot }) => `promised ballot ${ballot}`),
-  ];
-  return sets.length === 0 ? [] : [{ kind: "quorums", title: "Majorities", members: acceptors, sets }];
+  const choices = sends(undefined).map((vote) => ({
+    vote,
+    set: setOf(undefined, vote.ballot, `chose ${voteText(vote)}`),
+  }));
+  const chosen = choices.find(({ set }) => set.members.length >= majorityOf(nodes.length));
+  if (chosen === undefined) return [];
+  const latest = Math.max(...sends("promise").map(({ ballot }) => ballot));
+  const later = latest > chosen.vote.ballot ? [setOf("promise", latest, `promised ballot ${latest}`)] : [];
+  return [{ kind: "quorums", title: "The majorities so far", members: acceptors, sets: [chosen.set, ...later] }];
 };
 
 /** Draws three Paxos processes as two proposers and three acceptors. */
 export const paxosPicture: Picture = {
   lanes: ["proposer A", ...acceptors, "proposer B"],
   legend:
-    "Time goes down. “cat in 3” is the value cat, accepted in ballot 3. Each role has its own line. Copies of “accepted” for other processes are not drawn.",
+    "“cat in 3” is the value cat, accepted in ballot 3. There are three machines: A also runs acceptor 1, and B acceptor 3. Acceptors send “accepted” to every machine, but here only the proposer's copy arrives, and only it is drawn.",
   message: messageLabel,
   event: ({ kind, name, node = 0, data }) => {
     if (kind !== "call" && kind !== "answer") return null;

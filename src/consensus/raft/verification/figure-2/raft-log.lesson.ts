@@ -4,6 +4,7 @@ import {
   type Handler,
   type Lesson,
   type LessonStep,
+  loses,
   type Move,
   summary,
   together,
@@ -14,6 +15,9 @@ import { raftLogPicture } from "./raft-log.picture.ts";
 
 type Message = Figure2Message<string>;
 
+/** The commands that reach a follower, by the term of their leader. */
+const commands = ["", "x=1", "x=3", "x=5"];
+
 /** The entries are given by their terms. */
 const append = (
   term: number,
@@ -21,7 +25,7 @@ const append = (
   terms: readonly number[],
   leaderCommit: number,
 ): Message => {
-  const entries = terms.map((each) => ({ term: each, command: "x" }));
+  const entries = terms.map((each) => ({ term: each, command: commands[each]! }));
   return { kind: "AppendEntries", term, prevLogIndex, prevLogTerm, entries, leaderCommit };
 };
 
@@ -42,37 +46,48 @@ const wins = (candidate: string, voter: string): readonly Move[] => [
 const newCommand = (leader: string): Move => fires(leader, "propose");
 
 const first = append(1, [0, 0], [1], 0);
-const heartbeat = append(1, [1, 1], [], 1);
-const proposal = [summary("s1 wins the election of term 1", ...wins("s1", "s2")), newCommand("s1")];
-const replication = [...exchange("s1", "s2", first), ...exchange("s1", "s3", first)];
-const announcement = [fires("s1", "log.heartbeat"), ...broadcast("s1", ["s2", "s3"], heartbeat)];
+const proposal = [
+  summary(
+    "s1 wins the election of term 1",
+    ...wins("s1", "s2"),
+    ...broadcast("s1", ["s2", "s3"], append(1, [0, 0], [], 0)),
+  ),
+  newCommand("s1"),
+];
+const majority = exchange("s1", "s2", first);
+const announcement = [
+  ...exchange("s1", "s3", first),
+  fires("s1", "log.heartbeat"),
+  ...broadcast("s1", ["s2", "s3"], append(1, [1, 1], [], 1)),
+];
+const cutOff = [newCommand("s1"), loses("s1", "s2"), loses("s1", "s3")];
 const secondTerm = [
-  summary("s2 wins term 2 with the vote of s3", ...wins("s2", "s3")),
+  summary("s2 wins term 2 with the vote of s3", ...wins("s2", "s3"), ...exchange("s2", "s3", append(2, [1, 1], [], 1))),
   newCommand("s2"),
+  loses("s2", "s1"),
   ...exchange("s2", "s3", append(2, [1, 1], [2], 1)),
 ];
-const thirdTerm = [
-  summary(
-    "s3 learns of the commit, then wins term 3",
-    fires("s2", "log.heartbeat"),
-    ...exchange("s2", "s3", append(2, [2, 2], [], 2)),
-    ...wins("s3", "s2"),
-  ),
-  newCommand("s3"),
-];
+const thirdElection = summary(
+  "s3 wins term 3 while s1 is still cut off",
+  fires("s2", "log.heartbeat"),
+  ...exchange("s2", "s3", append(2, [2, 2], [], 2)),
+  ...wins("s3", "s2"),
+  ...exchange("s3", "s2", append(3, [2, 2], [], 2)),
+  loses("s3", "s1"),
+);
 const thirdAppend = broadcast("s3", ["s1", "s2"], append(3, [2, 2], [3], 2));
 const repair = exchange("s3", "s1", append(3, [1, 1], [2, 3], 2));
 const conflict = [
   summary(
     "as before: s3 leads, only s1 has 2:t1",
     ...proposal,
-    ...replication,
+    ...majority,
     ...announcement,
-    newCommand("s1"),
+    ...cutOff,
     ...secondTerm,
-    thirdTerm[0]!,
+    thirdElection,
   ),
-  ...thirdTerm.slice(1),
+  newCommand("s3"),
 ];
 
 const watch: readonly LessonStep[] = [
@@ -80,10 +95,11 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader appends a command",
     caption:
-      "A [new command] goes to the end of the leader's log, marked with the leader's term. s1 then sends [append 1:t1] to both followers. The entry is not committed yet.",
+      "Each election starts a new term, with at most one leader. s1 leads term 1, and puts a [new command], x=1, into its log as 1:t1: index 1, term 1. Then it sends the followers [append 1:t1, commit 0].",
     moves: proposal,
+    handler: "propose",
     question: {
-      text: "When may s1 commit the entry, and answer the client?",
+      text: "A committed entry is final, and its command is executed. What is the earliest safe moment to commit?",
       options: [
         { text: "At once", reply: "If s1 crashed now, the only copy would be gone." },
         { text: "When one follower has it", reply: "With s1, that is a majority: two of three.", isRight: true },
@@ -93,52 +109,66 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "A majority commits it",
+    title: "The leader commits its entry once a majority has it",
     caption:
-      "s2 stores the entry and answers [ok 1]: its log matches up to index 1. Now two of three servers have it, so s1 [commits 1:t1] without waiting for s3. The followers don't know that yet.",
-    moves: replication,
+      "s2 stores the entry and answers [ok 1]. Now two of three servers have it, so s1 [commits 1:t1] without waiting for s3. A leader counts like this only for entries of its own term.",
+    moves: majority,
+    handler: "commit",
   },
   {
     part: "watch",
     title: "The followers learn of the commit",
     caption:
-      "Every message of the leader carries its commit index. After [heartbeat, commit 1], each follower [commits 1:t1] too, and applies the command.",
+      "Every append says how far the leader has committed. So does a heartbeat, an empty append that the leader sends regularly. After [heartbeat, commit 1], each follower [commits 1:t1] too.",
     moves: announcement,
+    handler: "append",
   },
   {
     part: "watch",
-    title: "The leader is cut off",
+    title: "The leader's messages get lost",
     caption:
-      "s1 appends another [new command], but the network fails, and each [lost append 2:t1 after 1:t1] goes nowhere. Only s1 has this entry, so it is not committed, and the client gets no answer.",
-    moves: [newCommand("s1")],
+      "s1 appends another [new command], x=2, after its entry 1:t1. But s1 has lost its connection: [lost append 2:t1 after 1:t1, commit 1]. Only s1 has this entry, so it is not committed.",
+    moves: cutOff,
+    handler: "propose",
   },
   {
     part: "watch",
     title: "The logs diverge",
     caption:
-      "The others elect s2, which never saw that entry. It puts its own command at index 2, copies it to s3, and [commits 2:t2]. Now index 2 holds two different entries. s1 still believes that it leads.",
+      "The others elect s2. Voters refuse a candidate whose log is behind theirs, so a leader has every committed entry; but s2 never saw x=2. It puts x=3 at index 2 and [commits 2:t2]. s1 still believes that it leads.",
     moves: secondTerm,
+    handler: "commit",
   },
   {
     part: "watch",
     title: "Each append names the entry before it",
     caption:
-      "Later s3 leads, and the network works again. [append 3:t3 after 2:t2] means: add this entry only if yours at index 2 is of term 2.",
-    moves: thirdTerm,
+      "Later s3 leads, and then s1 can be reached again. [append 3:t3 after 2:t2, commit 2] means: add this entry only if your entry at index 2 is of term 2.",
+    moves: [thirdElection, newCommand("s3")],
+    handler: "propose",
     question: {
       text: "What does s1 do when that append arrives?",
       options: [
-        { text: "It adds the entry", reply: "Then it would keep its own entry at index 2, which the others lack." },
+        { text: "It adds the entry", reply: "Then it would keep x=2 at index 2, where the others have x=3." },
         { text: "It rejects it", reply: "Its entry at index 2 is of term 1, not of term 2.", isRight: true },
       ],
     },
   },
   {
     part: "watch",
-    title: "The leader goes back until the logs match",
+    title: "A follower rejects what does not fit",
     caption:
-      "s2 accepts. But s1 has 2:t1, not 2:t2, so it answers [reject]. The leader goes back by one: [append 2:t2 3:t3 after 1:t1]. That matches, so s1 deletes its uncommitted entry and takes the leader's.",
-    moves: [...thirdAppend, ...repair],
+      "s1 sees the higher term and becomes a follower. It has 2:t1, not 2:t2, so it answers [reject]. The leader goes back by one entry, and tries [append 2:t2 3:t3 after 1:t1, commit 2].",
+    moves: thirdAppend,
+    handler: "append",
+  },
+  {
+    part: "watch",
+    title: "The leader's entries replace the follower's",
+    caption:
+      "s1 does have 1:t1, so [append 2:t2 3:t3 after 1:t1, commit 2] fits. s1 deletes x=2, which was never committed, takes the leader's entries, and [commits 2:t2] like the others.",
+    moves: repair,
+    handler: "append",
     verdict: "holds",
   },
 ];
@@ -159,34 +189,45 @@ export const raftLogLesson: Lesson = {
   rule: "A leader commits an entry of its own term once a majority has it. A follower accepts entries only if the entry before them matches in index and term; otherwise the leader goes back and overwrites.",
   keywords: ["Raft log replication", "AppendEntries", "commit index", "log matching", "replicated log", "consensus"],
   scenario: figure2Scenario,
-  parameters: { user: "leader", commands: 2 },
+  parameters: { user: "writing-leader", commands: 2 },
   property: { id: "StateMachineSafety", name: "All servers commit the same entry at each index" },
   picture: raftLogPicture,
-  handlers: [
-    handler("propose(s, io, command) {", ({ kind, name }) => kind === "timer" && name === "propose"),
-    handler("const append = ", ({ kind, data }) => kind === "deliver" && (data as Message).kind === "AppendEntries"),
-    handler("whenever(s, io) {", ({ kind, name }) => kind === "indication" && name === "committed"),
-  ],
+  handlers: {
+    propose: handler("propose(s, io, command) {", ({ kind, name }) => kind === "timer" && name === "propose"),
+    append: handler(
+      "const append = ",
+      ({ kind, data }) => kind === "deliver" && (data as Message).kind === "AppendEntries",
+    ),
+    commit: handler("whenever(s, io) {", ({ kind, name }) => kind === "indication" && name === "committed"),
+  },
   runs: [
     { steps: watch },
     {
-      action: "Break it: don't compare the term before",
+      action: "Break it: followers skip the check",
       bug: "skips-consistency-check",
       steps: [
         {
           part: "break",
-          title: "s1 accepts the append",
+          title: "A follower only checks the length of its log",
           caption:
-            "Now a follower only checks that its log is long enough. s1 has some entry at index 2, so it accepts [append 3:t3 after 2:t2], and answers [ok 3].",
-          moves: [...conflict, ...thirdAppend],
-          verdict: "violated",
+            "The same [append 3:t3 after 2:t2, commit 2] is on its way to s1. Now a follower does not compare terms: any entry at index 2 is good enough, so s1 will accept.",
+          moves: conflict,
+          handler: "propose",
+          question: {
+            text: "The append also says “commit 2”. Which command does s1 then execute at index 2?",
+            options: [
+              { text: "x=2", reply: "“commit 2” names only an index, and s1 has x=2 there.", isRight: true },
+              { text: "x=3", reply: "The leader means x=3, but s1 has never received it." },
+            ],
+          },
         },
         {
           part: "why",
           title: "Two commands are committed at one index",
           caption:
-            "The append also said that index 2 is committed. The leader meant 2:t2, but s1 [commits 2:t1]: a command that no other server has. The leader saw [ok 3], so it will never repair this log.",
-          moves: [],
+            "s1 obeys the “commit 2” in [append 3:t3 after 2:t2, commit 2], and [commits 2:t1]: it executes x=2 where the others executed x=3. It answers [ok 3], so the leader will never repair this log.",
+          moves: thirdAppend,
+          handler: "append",
           verdict: "violated",
         },
       ],
@@ -198,8 +239,9 @@ export const raftLogLesson: Lesson = {
           part: "fix",
           title: "One matching entry proves the whole log before it",
           caption:
-            "s1 answers [reject] again, is repaired, and [commits 2:t2] like the others. Every entry passed this check when it was added. So if two logs agree on one index and term, they agree on everything before it.",
+            "s1 answers [reject] again, is repaired, and [commits 2:t2] like the others. One index and term name only one entry, and a follower takes it only behind the leader's previous one. So logs that share an entry share all before it.",
           moves: [...conflict, ...thirdAppend, ...repair],
+          handler: "append",
           verdict: "holds",
         },
       ],

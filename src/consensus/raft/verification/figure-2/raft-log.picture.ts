@@ -21,14 +21,14 @@ const messageLabel = ({ data }: TraceEvent): MessageLabel | null => {
   if (m.entries.length === 0) return { text: `heartbeat, commit ${m.leaderCommit}`, tone };
   const entries = m.entries.map(({ term }, at) => entryText(m.prevLogIndex + 1 + at, term)).join(" ");
   const after = m.prevLogIndex === 0 ? "" : ` after ${entryText(m.prevLogIndex, m.prevLogTerm)}`;
-  return { text: `append ${entries}${after}`, tone };
+  return { text: `append ${entries}${after}, commit ${m.leaderCommit}`, tone };
 };
 
 const eventLabel = ({ kind, name, data }: TraceEvent): EventLabel | null => {
   if (kind === "timer" && name === "propose") return { text: "new command", tone: "plain" };
   if (kind !== "indication" || name !== "committed") return null;
-  const [index, term] = data as [number, number];
-  return { text: `commits ${entryText(index, term)}`, tone: "good" };
+  const [index, term, command] = data as [number, number, string];
+  return { text: `commits ${entryText(index, term)}`, detail: command, tone: "good" };
 };
 
 const views = ({ state, entries }: Snapshot): readonly StateView[] => [
@@ -41,8 +41,9 @@ const views = ({ state, entries }: Snapshot): readonly StateView[] => [
       return {
         name: nameOf(node),
         role: { text, tone: role === "leader" ? hueOf(currentTerm) : "plain" },
-        entries: entries<LogEntry<string>>(node, "log", "entries").map(({ term }, at) => ({
+        entries: entries<LogEntry<string>>(node, "log", "entries").map(({ term, command }, at) => ({
           text: entryText(at + 1, term),
+          detail: command,
           tone: hueOf(term),
         })),
         commitIndex,
@@ -54,7 +55,7 @@ const views = ({ state, entries }: Snapshot): readonly StateView[] => [
 /** Draws the messages and logs of three servers of figure 2. */
 export const raftLogPicture: Picture = {
   legend:
-    "Time goes down. “2:t1” is the entry at index 2 that the leader of term 1 created. Each term has a colour. “append” is the AppendEntries RPC.",
+    "“2:t1” is the entry at index 2 that the leader of term 1 created. Each term has a colour. “append” is the AppendEntries RPC. A grey bar stands for messages that are not drawn.",
   message: messageLabel,
   event: eventLabel,
   views,

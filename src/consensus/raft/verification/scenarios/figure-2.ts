@@ -39,9 +39,13 @@ interface Bounds {
 }
 
 /** What an exhaustive search can bear: leaders propose by themselves, and terms and logs have limits. */
-const explored = ({ n, terms, entries, commands, heartbeats }: Bounds, rules: Partial<Figure2Rules>): Setup => {
+const explored = (
+  { n, terms, entries, commands, heartbeats }: Bounds,
+  rules: Partial<Figure2Rules>,
+  commandOf?: (number: number) => string,
+): Setup => {
   const log = stack(figure2<string>({ ...timing, rules }), { links: network<Figure2Message<string>>("raft") });
-  const server = stack(proposingLeader(commands), { log });
+  const server = stack(proposingLeader(commands, commandOf), { log });
   return {
     processes: Array.from({ length: n }, (_, node) => ({ name: nameOf(node), stack: server })),
     workload: () => [],
@@ -73,10 +77,10 @@ export const figure2Scenario: AnyScenario = scenario({
     n: integer("servers", 3, 1, 7),
     f: integer("servers that may stop for good", 1, 0, 3),
     operations: integer("operations of each process; 0: each run draws them, and some timeouts", 0, 0, 50),
-    user: choice("what uses the log: a register with clients, or the leader itself, for `quorate explore`", [
-      "register",
-      "leader",
-    ]),
+    user: choice(
+      "what uses the log: a register with clients, the leader itself, for `quorate explore`, or a leader whose commands differ",
+      ["register", "leader", "writing-leader"],
+    ),
     terms: integer("terms that an exhaustive search explores, if the leader uses the log", 2, 1, 9),
     entries: integer("entries of a log in that search", 2, 1, 20),
     commands: integer("commands of each leader in that search", 1, 0, 9),
@@ -84,6 +88,7 @@ export const figure2Scenario: AnyScenario = scenario({
   },
   setup: ({ user, ...values }, _model, rules: Partial<Figure2Rules>, settings) => {
     if (user === "leader") return explored(values, rules);
+    if (user === "writing-leader") return explored(values, rules, (number) => `x=${number}`);
     const { n, f, operations } = values;
     const serversOf = (heartbeatMs: number, retryMs: number) => {
       const log = stack(figure2<Operation>({ ...timing, heartbeatMs, rules }), {

@@ -16,10 +16,13 @@ interface LeaderSpec extends Spec {
 }
 
 /**
- * Uses the log of figure 2 in an exhaustive search: each leader proposes a few commands, each at any time. All commands are
- * alike, because the term of an entry says whose it is.
+ * Uses the log of figure 2 in an exhaustive search: each leader proposes a few commands, each at any time. By default all
+ * commands are alike, because the term of an entry says whose it is. `commandOf` gets a number that no other server has.
  */
-export const proposingLeader = (commands: number): Module<LeaderSpec> => ({
+export const proposingLeader = (
+  commands: number,
+  commandOf: (number: number) => string = () => "x",
+): Module<LeaderSpec> => ({
   name: "proposing leader",
   source: "Ongaro and Ousterhout 2014, section 5.3",
   init: () => ({ commands: 0 }),
@@ -34,8 +37,7 @@ export const proposingLeader = (commands: number): Module<LeaderSpec> => ({
     },
     timer: {
       propose(s, io) {
-        s.commands--;
-        io.log.propose("x");
+        io.log.propose(commandOf((io.self + 1) * commands - --s.commands));
         if (s.commands > 0) io.timers.propose.set(0);
       },
     },
