@@ -62,7 +62,7 @@ class FigureBuilder {
     const last = this.rows - 1;
     for (const id of this.#inTransit) {
       const { sentRow, isCurrent } = this.#sent.get(id)!;
-      this.#end(id, Math.max(last, sentRow + 2), "in transit", isCurrent);
+      this.#end(id, Math.max(last + Number(!isCurrent), sentRow + 2), "in transit", isCurrent);
     }
   }
 

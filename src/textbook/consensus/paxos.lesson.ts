@@ -78,7 +78,7 @@ const oneValue: readonly LessonStep[] = [
     part: "watch",
     title: "A second proposer arrives",
     caption:
-      "None of this has reached B, which [wants dog]. Its [prepare(5)] reaches a majority. Acceptor 3 has nothing to report: [promise(5)]. Acceptor 2 reports what it accepted: [promise(5, cat in 3)].",
+      "B has not heard of cat, and [wants dog]. Its [prepare(5)] reaches a majority. Acceptor 3 has nothing to report: [promise(5)]. Acceptor 2 reports what it accepted: [promise(5, cat in 3)].",
     moves: prepareB,
     handler: "prepare",
     question: {
@@ -208,7 +208,11 @@ export const paxosLesson: Lesson = {
           title: "Every higher ballot carries the chosen value",
           caption:
             "After [promise(5, cat in 3)], B sends [accept(5, cat)] and [decides cat]. The same happens to every later ballot: the acceptors' ballots change, but the value stays.",
-          moves: [...catIsChosen, ...prepareB, ...promisesB, ...accepts(B, 5, "cat", 3, 2)],
+          moves: [
+            summary("as before: cat is chosen, B prepares 5", ...catIsChosen, ...prepareB),
+            ...promisesB,
+            ...accepts(B, 5, "cat", 3, 2),
+          ],
           handler: "promise",
           verdict: "holds",
         },
