@@ -5,8 +5,9 @@ import type { Labels } from "../../simulate/index.ts";
 export const storeLabels: Labels = {
   ...serviceLabels,
   put: "put({key}, {value})",
-  delete: "delete({key?})",
-  transaction: "transaction({success?})",
+  // Requests and responses share these kinds.
+  delete: "delete({key?}, deleted {deleted?})",
+  transaction: "transaction({compare:condition/conditions?}, {success?}, {succeeded:succeeded/failed?})",
   done: "{response}",
   range: "range({entries.value})",
   refused: "refused({why})",

@@ -1,6 +1,7 @@
 import type { Edit, EventId, NodeId, Trace, TraceEvent } from "../../model/index.ts";
 import type { MessageFate } from "../../simulate/index.ts";
 import { type Causality, causalityOf, eventText, type TraceView, viewOf } from "../../trace/index.ts";
+import { unabridgedText } from "../../trace/view/event-text.ts";
 import { type Clocks, type LogicalClocks, logicalClocksOf } from "./logical-clocks.ts";
 import type { MessageControl, MessageLimits } from "./message-control.ts";
 import { outerTrace } from "./outer-trace.ts";
@@ -79,7 +80,7 @@ export class EventBook {
     return {
       id,
       title: titleOf(event, this.#view),
-      text: eventText(event, this.#view, textLengthMax),
+      text: unabridgedText(event, this.#view, textLengthMax),
       node: event.node,
       atMs: event.at,
       wallMs: event.wall,

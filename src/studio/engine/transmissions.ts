@@ -1,5 +1,6 @@
 import type { EventId, TraceEvent } from "../../model/index.ts";
 import { eventText, isForgery, type TraceView } from "../../trace/index.ts";
+import { comparedText } from "../../trace/view/event-text.ts";
 import { nameIn } from "./scene.ts";
 
 /** One arrow of the diagram. A message that is delivered twice has two. */
@@ -34,7 +35,7 @@ const endsBySend = ({ events }: TraceView): ReadonlyMap<EventId, readonly TraceE
 /** The messages between different processes, in the order of their sends. */
 export const transmissionsOf = (view: TraceView): readonly Transmission[] => {
   const ends = endsBySend(view);
-  const latest = new Map<string, string>();
+  const latest = new Map<string, TraceEvent>();
   const routine = new Set<EventId | undefined>();
   const found: Transmission[] = [];
   for (const send of view.events) {
@@ -50,8 +51,10 @@ export const transmissionsOf = (view: TraceView): readonly Transmission[] => {
     // The same words for a new request of a client are not a repetition.
     const cause = view.events[view.indexOf(send.cause ?? -1)];
     const isPeriodic = cause?.kind === "timer" || cause?.kind === "settled" || routine.has(cause?.cause);
-    const isRoutine = (isPeriodic && latest.get(key) === text) || routineNames.test(text) || isUpkeep(send);
-    latest.set(key, text);
+    const isRepeated =
+      isPeriodic && latest.has(key) && comparedText(latest.get(key)!, view) === comparedText(send, view);
+    const isRoutine = isRepeated || routineNames.test(text) || isUpkeep(send);
+    latest.set(key, send);
     if (isRoutine) routine.add(id);
     for (const [copy, end] of copies.entries()) found.push({ send, end, text, isDuplicate: copy > 0, isRoutine });
   }

@@ -6,7 +6,7 @@
  */
 import type { EventId, NodeId, TraceEvent, TraceKind } from "../../model/index.ts";
 import { countedAs } from "./counted-events.ts";
-import { comparedText } from "./event-text.ts";
+import { comparedText, isSameMessage } from "./event-text.ts";
 import { isForgery, type TraceView } from "./trace-view.ts";
 
 /** The delivery or loss of a message. */
@@ -98,7 +98,7 @@ const fatesOf = (drawn: readonly TraceEvent[]): Fates => {
 
 /** Whether two events are sends of the same content by the same node. */
 const isSameBroadcast = (a: TraceEvent, b: TraceEvent, view: TraceView): boolean =>
-  a.kind === "send" && b.kind === "send" && a.node === b.node && sameText(a, b, view);
+  a.kind === "send" && b.kind === "send" && a.node === b.node && isSameMessage(a, b) && sameText(a, b, view);
 
 const sameText = (a: TraceEvent, b: TraceEvent, view: TraceView): boolean =>
   a.data === b.data || comparedText(a, view) === comparedText(b, view);

@@ -1,4 +1,6 @@
 import type { TraceEvent } from "../../model/index.ts";
+import { equal } from "../../model/index.ts";
+import { unwrapped } from "./envelopes.ts";
 import { inParentheses, type LabelContext, messageText, writeLabel } from "./message-text.ts";
 import { isForgery, type TraceView } from "./trace-view.ts";
 
@@ -186,9 +188,15 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
 export const eventText = (event: TraceEvent, view: TraceView, limit: number): string =>
   oneLine(textOf(event, view, limit));
 
-/** Long enough for any difference between two messages that a diagram could show. */
+/** Like `eventText`, but without declared labels, which may omit fields. */
+export const unabridgedText = (event: TraceEvent, view: TraceView, limit: number): string =>
+  eventText(event, { ...view, header: { ...view.header, labels: undefined } }, limit);
+
 const TEXT_COMPARED = 200;
 
-/** A text for comparing events. It ignores declared labels, which may omit the field in which two messages differ. */
-export const comparedText = (event: TraceEvent, view: TraceView): string =>
-  textOf(event, { ...view, header: { ...view.header, labels: undefined } }, TEXT_COMPARED);
+/** A text for finding events that repeat. It rounds numbers and shortens long values. */
+export const comparedText = (event: TraceEvent, view: TraceView): string => unabridgedText(event, view, TEXT_COMPARED);
+
+/** Whether two sends carry the same message, apart from the envelopes of their links. */
+export const isSameMessage = (one: TraceEvent, other: TraceEvent): boolean =>
+  one.data === other.data || equal(unwrapped(one.data), unwrapped(other.data));

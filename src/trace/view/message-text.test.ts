@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { isSameMessage } from "./event-text.ts";
 import { messageText } from "./message-text.ts";
 import { shorterLabels } from "./shorter-labels.ts";
 
@@ -103,4 +104,9 @@ describe("the shorter forms of a label", () => {
   ])("of %s end between arguments", (label, forms) => {
     expect(shorterLabels(label)).toEqual([label, ...forms]);
   });
+});
+
+it("takes two sends for the same message only if their values are equal, however they are rounded", () => {
+  const send = (price: number) => ({ id: 0, kind: "send", at: 0, data: { kind: "bid", price } }) as const;
+  expect([1.001, 1.004].map((price) => isSameMessage(send(1.001), send(price)))).toEqual([true, false]);
 });

@@ -9,7 +9,7 @@ export const raftMessageLabels: Labels = {
   RequestVoteReply: "RequestVoteReply(t{term}, {voteGranted:yes/no})",
   RequestPreVoteReply: "RequestPreVoteReply(t{term}, {voteGranted:yes/no})",
   AppendEntries: "AppendEntries(t{term}, {entries?}, prev {prevLogIndex}/t{prevLogTerm}, commit {leaderCommit})",
-  AppendEntriesReply: "AppendEntriesReply(t{term}, {success:yes/no}, match {matchIndex})",
+  AppendEntriesReply: "AppendEntriesReply(t{term}, {success:yes/no}, index {matchIndex})",
   command: "{command}",
   "no-op": "no-op",
   configuration: "voters {configuration.voters:process}",
