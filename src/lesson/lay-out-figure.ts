@@ -30,12 +30,12 @@ class FigureBuilder {
       kind === "deliver" ? (this.#sent.get(cause!)?.sentRow ?? []) : [],
     );
     const row = Math.max(this.rows, sentRows.length > 1 ? Math.max(...sentRows) + 2 : 0);
-    const isAtFault = events.some(({ id }) => atFault.has(id));
     for (const event of events) {
       if (event.kind === "send" && this.#send(event, row, isCurrent)) this.#inTransit.add(event.id);
       if (event.kind === "deliver") this.#end(event.cause!, row, "delivered", isCurrent);
       const label = this.#picture.event(event, all.slice(0, all.indexOf(event)));
       if (label === null) continue;
+      const isAtFault = events.some(({ id, node }) => node === event.node && atFault.has(id));
       this.points.push({ ...label, lane: label.lane ?? event.node!, row, isCurrent, isAtFault });
       this.#use(row);
     }

@@ -60,7 +60,7 @@ export interface EventLabel {
   readonly tone: Tone;
   /** A short text inside the dot, such as a timestamp. */
   readonly stamp?: string;
-  /** A remark behind the text, such as a calculation. Captions name the event without it. */
+  /** A second line, such as a calculation. Captions name the event without it. */
   readonly detail?: string;
   readonly lane?: number;
 }

@@ -1,3 +1,4 @@
+import { assert } from "../model/index.ts";
 import type { SavedStep } from "../simulate/index.ts";
 
 /** What happens next in a lesson's run. Disk writes become durable by themselves. */
@@ -22,11 +23,17 @@ export const fires = (process: string, timer: string): Move =>
 export const arrives = (from: string, process: string, message?: unknown): Move =>
   inputs({ ms: 0, step: "receive", process, from, ...(message === undefined ? {} : { message }) });
 
-/** All messages that are on their way from one process to another are lost. */
+/** All messages that are on their way from one process to another are lost: no later move may deliver them. */
 export const loses = (from: string, to: string): Move => ({ kind: "loss", from, to });
 
 /** Several inputs in one row. */
-export const together = (...moves: readonly Move[]): Move => inputs(...moves.flatMap(stepsOf));
+export const together = (...moves: readonly Move[]): Move => {
+  assert(
+    moves.every(({ kind }) => kind === "inputs"),
+    "only inputs share a row: put a loss or a summary beside `together`",
+  );
+  return inputs(...moves.flatMap(stepsOf));
+};
 
 /** Moves that the lesson is not about, or has shown before. */
 export const summary = (text: string, ...moves: readonly Move[]): Move => ({ kind: "summary", text, moves });

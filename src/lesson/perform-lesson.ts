@@ -18,7 +18,17 @@ const refuseOtherFailures = ({ setup }: Prepared, { violations }: RunResult, may
 };
 
 /** The checker decides. A lesson only says what it expects, and fails if it is wrong. */
-const verdictOf = ({ property }: Lesson, { verdict }: LessonStep, result: RunResult): Frame["verdict"] => {
+const verdictOf = (
+  { property }: Lesson,
+  { verdict }: LessonStep,
+  { setup }: Prepared,
+  result: RunResult,
+): Frame["verdict"] => {
+  // A script ends where its author stops, so it cannot show that something happens eventually.
+  if (verdict === "holds" && setup.properties.find(({ id }) => id === property.id)?.kind !== "safety")
+    throw new UsageError(
+      `${property.id} is not a safety property of the scenario, so no scripted run shows that it holds`,
+    );
   const isViolated = result.violations.some((one) => one.property === property.id);
   if (isViolated !== (verdict === "violated"))
     throw new UsageError(`${property.id} is ${isViolated ? "" : "not "}violated here: correct the step's verdict`);
@@ -78,7 +88,7 @@ const framesOf = (lesson: Lesson, { steps, action, bug }: LessonRun, prepared: P
         question: step.question,
         views,
         viewsBefore,
-        verdict: verdictOf(lesson, step, run.result),
+        verdict: verdictOf(lesson, step, prepared, run.result),
         handler: handlerOf(lesson, step, events),
       };
     }),

@@ -74,9 +74,17 @@ it("a question stops the arrow key until it is answered, and says why an answer 
   await page.keyboard.press("ArrowRight");
   expect(await titleOf(page)).toBe(title);
   await click(page, "2");
-  expect(await page.locator(".question p").textContent()).toMatch(/right answer is “4”.*before its own send/);
+  expect(await page.locator(".question [role=status]").textContent()).toMatch(
+    /Not “2”.*before its own send.*“4” is right/,
+  );
   await page.keyboard.press("ArrowRight");
   await page.locator('main[data-step="3"]').waitFor();
+});
+
+it("a line that a bug replaces is not shown as the code that ran", async () => {
+  const page = await open(`${urls.served}#lesson/lamport-clocks/7`);
+  expect(await page.locator(".code mark").textContent()).toContain("Math.max(own, theirs) + 1");
+  expect(await page.locator(".code h2").last().textContent()).toContain("did not run");
 });
 
 it("a presentation has larger type, and goes past questions with the keys", async () => {

@@ -115,7 +115,15 @@ const drawLabel = ({ text: content, colour, look, box }: Label, size: number, pa
     "g",
     { class: "label" },
     rectangle(box, { fill: look === "solid" ? colour : palette.surface, stroke }),
-    text(content, box.x + box.width / 2, box.y + box.height / 2, { size, fill, isBold: look !== "context" }),
+    ...content
+      .split("\n")
+      .map((line, at) =>
+        text(line, box.x + box.width / 2, box.y + 2.5 + (at + 0.5) * (size + 2), {
+          size,
+          fill,
+          isBold: look !== "context",
+        }),
+      ),
   );
 };
 
@@ -127,12 +135,12 @@ const boxAround = (x: number, y: number, width: number, height: number): Box => 
 });
 
 const sizeOf = (content: string, { fontSize }: Grid): readonly [number, number] => [
-  widthOf(content, fontSize) + 10,
-  fontSize + 7,
+  Math.max(...content.split("\n").map((line) => widthOf(line, fontSize))) + 10,
+  content.split("\n").length * (fontSize + 2) + 5,
 ];
 
 const pointLabel = (point: Point, grid: Grid, placer: LabelPlacer, palette: Palette): Label => {
-  const content = point.detail === undefined ? point.text : `${point.text} · ${point.detail}`;
+  const content = point.detail === undefined ? point.text : `${point.text}\n${point.detail}`;
   const [width, height] = sizeOf(content, grid);
   const [x, y, r] = [grid.xOf(point.lane), grid.yOf(point.row), radiusOf(point, grid) + 6];
   const sides = x <= grid.width / 2 ? [-1, 1] : [1, -1];
@@ -147,10 +155,21 @@ const pointLabel = (point: Point, grid: Grid, placer: LabelPlacer, palette: Pale
 
 const shares = [0.55, 0.65, 0.45, 0.75, 0.35, 0.85, 0.25, 0.15];
 
-const arrowLabel = (arrow: Arrow, segment: Segment, grid: Grid, placer: LabelPlacer, palette: Palette): Label => {
+/** Arrows that meet in one event can be told apart only near their senders. */
+const sharesOfConverging = [0.3, 0.2, 0.4, 0.12, 0.5, 0.6];
+
+const arrowLabel = (
+  arrow: Arrow,
+  all: readonly Arrow[],
+  segment: Segment,
+  grid: Grid,
+  placer: LabelPlacer,
+  palette: Palette,
+): Label => {
   const [width, height] = sizeOf(arrow.text, grid);
+  const converges = all.some((other) => other !== arrow && other.to === arrow.to && other.endRow === arrow.endRow);
   const boxes = [0, -0.6, 0.6, -1.1, 1.1].flatMap((by) =>
-    shares.map((share) => {
+    (converges ? sharesOfConverging : shares).map((share) => {
       const [x, y] = along(segment, share);
       return boxAround(x, y + by * height, width, height);
     }),
@@ -159,12 +178,12 @@ const arrowLabel = (arrow: Arrow, segment: Segment, grid: Grid, placer: LabelPla
   return { text: arrow.text, colour: palette[arrow.tone], look, box: placer.place(boxes, segment) };
 };
 
-/** Equal messages from one event share the label of the longest arrow. So do three or more to one event. */
+/** Equal messages from one event share the label of the longest arrow that is not lost. So do three or more to one event. */
 const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean => {
   const alike = arrows.filter(({ text, isCurrent }) => text === arrow.text && isCurrent === arrow.isCurrent);
   const fanIn = alike.filter(({ to, endRow }) => to === arrow.to && endRow === arrow.endRow);
   const fanOut = alike.filter(({ from, sentRow }) => from === arrow.from && sentRow === arrow.sentRow);
-  const lanesOf = ({ from, to }: Arrow): number => Math.abs(to - from);
+  const lanesOf = ({ from, to, fate }: Arrow): number => (fate === "lost" ? 0 : Math.abs(to - from));
   return [...fanOut, ...(fanIn.length > 2 ? fanIn : [])].every((other) => lanesOf(other) <= lanesOf(arrow));
 };
 
@@ -194,7 +213,7 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
       .map((arrow, at) => ({ arrow, segment: segments[at]! }))
       .filter(({ arrow }) => hasLabel(arrow, arrows))
       .toReversed()
-      .map(({ arrow, segment }) => arrowLabel(arrow, segment, grid, placer, palette)),
+      .map(({ arrow, segment }) => arrowLabel(arrow, arrows, segment, grid, placer, palette)),
   ];
   const shapes = [
     ...drawLanes(figure, grid, palette),

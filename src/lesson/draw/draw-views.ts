@@ -88,7 +88,11 @@ const drawQuorums = ({ members, sets }: QuorumsView, pen: Pen): Drawing => {
       const frame = { x: x - 3, y: y - 3, width: width + 6, height: bottom - y + size * 1.6 };
       return [
         rectangle(frame, { fill: "none", stroke: palette.text, "stroke-width": 2.5 }),
-        text("in both", x + width / 2, bottom + size * 0.5, { size, fill: palette.text, isBold: true }),
+        text(sets.length > 2 ? "in all" : "in both", x + width / 2, bottom + size * 0.5, {
+          size,
+          fill: palette.text,
+          isBold: true,
+        }),
       ];
     }),
   ];

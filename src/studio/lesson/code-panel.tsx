@@ -19,21 +19,29 @@ export const CodePanel = ({ lesson, frame }: { readonly lesson: ShownLesson; rea
   const block = blockAt(lines, handler.anchor);
   if (block === undefined) throw new Error(`${handler.file} does not have exactly one line with "${handler.anchor}".`);
   const { first, last } = block;
+  const marked = lines.slice(first, last + 1).join("\n");
+  const changes = lesson.changes[bug ?? ""] ?? [];
+  const isReplaced = changes.some(({ correct }) => marked.includes(correct.text));
   return (
     <section class="card code" aria-label="Code">
-      <h2>
-        The code that just ran <small>{handler.file}</small>
-      </h2>
-      {lesson.changes[bug ?? ""]?.map(({ correct, wrong }) => (
-        <pre key={wrong} class="bug-lines">
-          <del>− {correct.text}</del>
-          <ins>+ {wrong}</ins>
-        </pre>
+      {changes.map(({ correct, wrong }) => (
+        <div key={wrong}>
+          <h2>
+            What the bug changes <small>{correct.file}</small>
+          </h2>
+          <pre class="bug-lines">
+            <del>{correct.text.replace(/^/gm, "− ")}</del>
+            <ins>{wrong.replace(/^/gm, "+ ")}</ins>
+          </pre>
+        </div>
       ))}
+      <h2>
+        {isReplaced ? "The correct code, which did not run" : "The code of this step"} <small>{handler.file}</small>
+      </h2>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys can scroll it only if it takes the focus */}
       <pre ref={scroller} class="source" tabIndex={0}>
         {lines.slice(0, first).join("\n")}
-        <mark>{lines.slice(first, last + 1).join("\n")}</mark>
+        <mark>{marked}</mark>
         {lines.slice(last + 1).join("\n")}
       </pre>
     </section>

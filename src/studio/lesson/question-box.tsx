@@ -23,15 +23,24 @@ export const QuestionBox = ({ question: { text, options }, chosen, onChoose }: Q
           {option.text}
         </Button>
       ))}
-      <p role="status">
-        {answer === right && <b class="holds">{marks.holds} Right. </b>}
+      <div role="status">
         {answer !== undefined && answer !== right && (
-          <b class="violated">
-            {marks.violated} The right answer is “{right.text}”.{" "}
-          </b>
+          <p>
+            <b class="violated">
+              {marks.violated} Not “{answer.text}”.
+            </b>{" "}
+            {answer.reply}
+          </p>
         )}
-        {answer?.reply}
-      </p>
+        {answer !== undefined && (
+          <p>
+            <b class="holds">
+              {marks.holds} “{right.text}” is right.
+            </b>{" "}
+            {right.reply}
+          </p>
+        )}
+      </div>
     </fieldset>
   );
 };

@@ -56,7 +56,7 @@ const views = ({ events, state, atFault }: Snapshot): readonly StateView[] => [
   },
   {
     kind: "sequence",
-    title: "All events, sorted by stamp, then by process",
+    title: "Sorted by stamp, then by process",
     items: events
       .flatMap((event) => stampedOf(event).map((one) => ({ ...one, isAtFault: atFault.has(event.id) })))
       .toSorted((one, other) => compareLamport(one.stamp, other.stamp))
@@ -117,7 +117,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A counter never goes back",
     caption:
-      "C has done nothing so far, so [m2 carries 1]. This time B's own counter is the larger one: [receive m2] gets 5. An event “happened before” another if lines and arrows lead from it to the other. On every such path the stamps grow.",
+      "C has done nothing so far, so [m2 carries 1]. This time B's own counter is the larger one: [receive m2] gets 5. An event “happened before” another if you get from it to the other down lines and along arrows. On every such path the stamps grow.",
     moves: [calls("C", "send", 1, "m2"), arrives("C", "B")],
     handler: "receive",
     question: {
@@ -182,7 +182,7 @@ export const lamportLesson: Lesson = {
           part: "why",
           title: "The effect sorts before its cause",
           caption:
-            "[^send m1] has stamp 3, but [receive m1] gets 2. In the sorted list, B receives the message before A sends it. A replica that applied events in this order would apply an answer before its question.",
+            "[^send m1] has stamp 3, but [receive m1] gets 2. In the sorted list, B receives the message before A sends it. A program that replayed the events in this order would handle m1 before it exists.",
           moves: [arrives("A", "B")],
           handler: "receive",
           verdict: "violated",
@@ -196,7 +196,7 @@ export const lamportLesson: Lesson = {
           part: "fix",
           title: "The maximum carries the order across the network",
           caption:
-            "With the maximum, [receive m1] gets 4 and sorts after [send m1]. Ties, as between [a1] and [b1], are broken by the name of the process, so all processes sort the events alike.",
+            "With the maximum, [receive m1] gets 4 and sorts after [send m1]. Ties, as between [a1] and [b1], are broken by the name of the process, so all processes sort the events alike: a total order.",
           moves: firstMessage,
           handler: "receive",
           verdict: "holds",

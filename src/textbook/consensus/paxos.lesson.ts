@@ -54,7 +54,7 @@ const oneValue: readonly LessonStep[] = [
     part: "watch",
     title: "Phase 1: ask for promises",
     caption:
-      "Proposers suggest values, and acceptors vote. A [wants cat]. It numbers its attempt with a ballot of its own (A has 3, 6, 9 …, B has 5, 8 …) and sends [prepare(3)]. Each acceptor promises to refuse all lower ballots.",
+      "Proposers suggest values, and acceptors vote. Proposer A [wants cat]. It numbers its attempt with a ballot that no other proposer uses, and sends [prepare(3)]. Each acceptor promises to refuse lower ballots, and reports any value that it has accepted.",
     moves: prepareA,
     handler: "prepare",
   },
@@ -62,7 +62,7 @@ const oneValue: readonly LessonStep[] = [
     part: "watch",
     title: "A majority promises",
     caption:
-      "A needs two promises, a majority. No [promise(3)] reports an accepted value, so A is free to propose its own, and sends [accept(3, cat)].",
+      "Proposer A needs two promises, a majority. No [promise(3)] reports a value, so it is free to propose its own, and sends [accept(3, cat)].",
     moves: [promisesA],
     handler: "promise",
   },
@@ -70,7 +70,7 @@ const oneValue: readonly LessonStep[] = [
     part: "watch",
     title: "Phase 2: a majority accepts, and the value is chosen",
     caption:
-      "Acceptors 1 and 2 write down “cat in 3”. With this majority cat is chosen, despite the [lost accept(3, cat)]. A learns that from two [accepted(3)], and [decides cat].",
+      "Acceptors 1 and 2 write down “cat in 3”. A value that a majority accepts in one ballot is chosen, so the [lost accept(3, cat)] does no harm. Proposer A learns that from two [accepted(3)], and [decides cat].",
     moves: acceptA,
     handler: "accept",
   },
@@ -106,7 +106,7 @@ const twoValues: readonly LessonStep[] = [
     part: "watch",
     title: "A promise shuts out lower ballots",
     caption:
-      "In this run only acceptor 1 accepted cat, which is no majority. B heard nothing of it, and had dog chosen. Now A's slow [accept(3, cat)] reaches acceptor 2, which keeps its promise: [refuse(3, promised 5)].",
+      "In this run only acceptor 1 accepted cat, which is not a majority. B heard nothing of it, and got dog chosen. Now A's slow [accept(3, cat)] reaches acceptor 2, which keeps its promise: [refuse(3, promised 5)].",
     moves: [dogIsChosen, asks(A, "accept", 2), replies(A, { kind: "refuse" }, 2)],
     handler: "accept",
   },
@@ -114,16 +114,16 @@ const twoValues: readonly LessonStep[] = [
     part: "watch",
     title: "Two different reports",
     caption:
-      "A tries again with a higher ballot: [prepare(6)]. Acceptor 1 answers [promise(6, cat in 3)], and acceptor 2 answers [promise(6, dog in 5)].",
+      "Proposer A tries again with a higher ballot: [prepare(6)]. Acceptor 1 answers [promise(6, cat in 3)], and acceptor 2 answers [promise(6, dog in 5)].",
     moves: [fires(A, "proposer.retry"), loses(A, "p2"), asks(A, "prepare", 1, 2)],
     handler: "prepare",
     question: {
       text: "Which value must A propose?",
       options: [
-        { text: "cat, which came first", reply: "If cat had been chosen, ballot 5 would have carried cat too." },
+        { text: "cat", reply: "If cat had been chosen, ballot 5 would have carried cat too." },
         {
-          text: "dog, of the highest ballot",
-          reply: "Ballot 5 has already taken all lower ones into account.",
+          text: "dog",
+          reply: "Its ballot is the highest, and has taken all lower ones into account.",
           isRight: true,
         },
       ],
@@ -133,7 +133,7 @@ const twoValues: readonly LessonStep[] = [
     part: "watch",
     title: "The report with the highest ballot wins",
     caption:
-      "Had cat been chosen in ballot 3, ballot 5 would have carried it. So of the two, only dog can be chosen. A follows [promise(6, dog in 5)], sends [accept(6, dog)] and [decides dog].",
+      "Had cat been chosen in ballot 3, ballot 5 would have carried it. So of the two, only dog can already have been chosen. Proposer A follows [promise(6, dog in 5)], sends [accept(6, dog)] and [decides dog].",
     moves: [replies(A, promise, 1, 2), loses(A, "p2"), ...accepts(A, 6, "dog", 1, 2)],
     handler: "promise",
     verdict: "holds",
@@ -153,7 +153,7 @@ export const paxosLesson: Lesson = {
   title: "Paxos",
   problem:
     "Several machines must agree on one value, although messages get lost and anyone may propose at any time. Once a value is chosen, no later proposer may choose another.",
-  rule: "Get promises from a majority. If they report accepted values, propose the one with the highest ballot; otherwise your own. Majorities overlap, so a chosen value is always reported.",
+  rule: "A value is chosen once a majority accepts it in one ballot. Acceptors refuse ballots below their promise. A proposer gets promises from a majority, and proposes the reported value of the highest ballot, or else its own. Rival proposers can delay a choice, but never change it.",
   keywords: ["consensus", "single-decree Paxos", "synod", "proposer", "acceptor", "ballot", "prepare promise accept"],
   scenario: paxosScenario,
   property: { id: "C4", name: "All processes decide the same value" },
@@ -193,7 +193,7 @@ export const paxosLesson: Lesson = {
           part: "why",
           title: "Two values are decided",
           caption:
-            "Acceptors check only the ballot, so [accept(5, dog)] overwrites cat at acceptor 2. A [^decides cat], but B [decides dog]. Only B could have prevented this: it had the warning in [^promise(5, cat in 3)].",
+            "Acceptors check only the ballot, so [accept(5, dog)] overwrites cat at acceptor 2. Proposer A [^decides cat], but B [decides dog]. Only B could have prevented this: it had the warning in [^promise(5, cat in 3)].",
           moves: accepts(B, 5, "dog", 3, 2),
           handler: "accept",
           verdict: "violated",

@@ -57,7 +57,7 @@ const disks = ({ record }: Snapshot): TableView => {
   };
 };
 
-/** The first majority that accepted a value, and the acceptors that promised the latest ballot after that. */
+/** Each majority that chose a value, and the acceptors that promised the latest ballot unless it was the first choice. */
 const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
   const sends = (kind: Message["kind"]) =>
     events.flatMap((one) =>
@@ -69,22 +69,24 @@ const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
     const members = [...new Set(sends(kind).flatMap((one) => (one.ballot === ballot ? one.node : [])))];
     return { name, tone: toneOf(ballot), members };
   };
-  const choices = sends(undefined).map((vote) => ({
-    vote,
-    set: setOf(undefined, vote.ballot, `chose ${voteText(vote)}`),
-  }));
-  const chosen = choices.find(({ set }) => set.members.length >= majorityOf(nodes.length));
-  if (chosen === undefined) return [];
-  const latest = Math.max(...sends("promise").map(({ ballot }) => ballot));
-  const later = latest > chosen.vote.ballot ? [setOf("promise", latest, `promised ballot ${latest}`)] : [];
-  return [{ kind: "quorums", title: "The majorities so far", members: acceptors, sets: [chosen.set, ...later] }];
+  const votes = sends(undefined).filter(({ ballot }, at, all) => all.findIndex((one) => one.ballot === ballot) === at);
+  const [first, ...later] = votes
+    .map((vote) => ({ ...vote, set: setOf(undefined, vote.ballot, `chose ${voteText(vote)}`) }))
+    .filter(({ set }) => set.members.length >= majorityOf(nodes.length));
+  const latest = Math.max(noBallot, ...sends("promise").map(({ ballot }) => ballot));
+  const sets = [
+    ...(first === undefined ? [] : [first.set]),
+    ...(latest > (first?.ballot ?? noBallot) ? [setOf("promise", latest, `promised ballot ${latest}`)] : []),
+    ...later.map(({ set, value }) => (value === first!.value ? set : { ...set, tone: "bad" as const })),
+  ];
+  return sets.length === 0 ? [] : [{ kind: "quorums", title: "Majorities", members: acceptors, sets }];
 };
 
 /** Draws three Paxos processes as two proposers and three acceptors. */
 export const paxosPicture: Picture = {
   lanes: ["proposer A", ...acceptors, "proposer B"],
   legend:
-    "“cat in 3” is the value cat, accepted in ballot 3. There are three machines: A also runs acceptor 1, and B acceptor 3. Acceptors send “accepted” to every machine, but here only the proposer's copy arrives, and only it is drawn.",
+    "“cat in 3” is the value cat, accepted in ballot 3. There are three machines: A also runs acceptor 1, and B acceptor 3. Acceptors send “accepted” to every machine, but here only the proposer's copy arrives, and only it is drawn. A grey bar stands for more messages.",
   message: messageLabel,
   event: ({ kind, name, node = 0, data }) => {
     if (kind !== "call" && kind !== "answer") return null;

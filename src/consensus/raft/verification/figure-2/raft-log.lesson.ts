@@ -75,8 +75,9 @@ const thirdElection = summary(
   ...exchange("s3", "s2", append(3, [2, 2], [], 2)),
   loses("s3", "s1"),
 );
-const thirdAppend = broadcast("s3", ["s1", "s2"], append(3, [2, 2], [3], 2));
-const repair = exchange("s3", "s1", append(3, [1, 1], [2, 3], 2));
+const thirdAppend = [broadcast("s3", ["s1", "s2"], append(3, [2, 2], [3], 2))[0]!, arrives("s1", "s3", reply)];
+const secondReply = arrives("s2", "s3", reply);
+const repair = [secondReply, ...exchange("s3", "s1", append(3, [1, 1], [2, 3], 2))];
 const conflict = [
   summary(
     "as before: s3 leads, only s1 has 2:t1",
@@ -95,13 +96,13 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader appends a command",
     caption:
-      "Each election starts a new term, with at most one leader. s1 leads term 1, and puts a [new command], x=1, into its log as 1:t1: index 1, term 1. Then it sends the followers [append 1:t1, commit 0].",
+      "Each election starts a new term, with at most one leader. s1 leads term 1, and puts a [new command], x=1, into its log as 1:t1: index 1, term 1. Then it sends [append 1:t1, commit 0]: nothing is committed yet.",
     moves: proposal,
     handler: "propose",
     question: {
       text: "A committed entry is final, and its command is executed. What is the earliest safe moment to commit?",
       options: [
-        { text: "At once", reply: "If s1 crashed now, the only copy would be gone." },
+        { text: "At once", reply: "If s1 crashed now, a new leader without the entry could overwrite it." },
         { text: "When one follower has it", reply: "With s1, that is a majority: two of three.", isRight: true },
         { text: "When both have it", reply: "That is safe, but one crashed follower would stop everything." },
       ],
@@ -111,7 +112,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader commits its entry once a majority has it",
     caption:
-      "s2 stores the entry and answers [ok 1]. Now two of three servers have it, so s1 [commits 1:t1] without waiting for s3. A leader counts like this only for entries of its own term.",
+      "s2 stores the entry and answers [ok 1], “I have your log up to index 1”. Now two of three servers have it, so s1 [commits 1:t1] without waiting for s3. A leader counts like this only for entries of its own term; earlier entries are committed with them.",
     moves: majority,
     handler: "commit",
   },
@@ -135,7 +136,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The logs diverge",
     caption:
-      "The others elect s2. Voters refuse a candidate whose log is behind theirs, so a leader has every committed entry; but s2 never saw x=2. It puts x=3 at index 2 and [commits 2:t2]. s1 still believes that it leads.",
+      "The others hear no heartbeat, and elect s2. It never saw x=2, so it puts x=3 at index 2, copies it to s3, and [commits 2:t2]. Now index 2 holds two different entries, and s1 still believes that it leads.",
     moves: secondTerm,
     handler: "commit",
   },
@@ -143,7 +144,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Each append names the entry before it",
     caption:
-      "Later s3 leads, and then s1 can be reached again. [append 3:t3 after 2:t2, commit 2] means: add this entry only if your entry at index 2 is of term 2.",
+      "A heartbeat tells s3 of the commit. The next ones are late, so s3 starts an election and wins. Voters refuse a log that ends in an older term, or is shorter and ends in the same one, so a leader has all committed entries. Its [append 3:t3 after 2:t2, commit 2] can reach s1 again.",
     moves: [thirdElection, newCommand("s3")],
     handler: "propose",
     question: {
@@ -158,7 +159,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A follower rejects what does not fit",
     caption:
-      "s1 sees the higher term and becomes a follower. It has 2:t1, not 2:t2, so it answers [reject]. The leader goes back by one entry, and tries [append 2:t2 3:t3 after 1:t1, commit 2].",
+      "s1 sees the higher term and becomes a follower. “After 2:t2” is a condition, and s1 has 2:t1, so it answers [reject]. The leader goes back by one entry, and tries [append 2:t2 3:t3 after 1:t1, commit 2].",
     moves: thirdAppend,
     handler: "append",
   },
@@ -166,7 +167,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader's entries replace the follower's",
     caption:
-      "s1 does have 1:t1, so [append 2:t2 3:t3 after 1:t1, commit 2] fits. s1 deletes x=2, which was never committed, takes the leader's entries, and [commits 2:t2] like the others.",
+      "With the answer of s2, the leader [commits 3:t3]. s1 does have 1:t1, so [append 2:t2 3:t3 after 1:t1, commit 2] fits. s1 deletes x=2, which was never committed, takes the leader's entries, and [commits 2:t2] like the others.",
     moves: repair,
     handler: "append",
     verdict: "holds",
@@ -186,7 +187,7 @@ export const raftLogLesson: Lesson = {
   title: "Raft's log",
   problem:
     "Servers stay alike only if they apply the same commands in the same order. A leader fixes that order in a log, but leaders change and leave half-copied entries behind.",
-  rule: "A leader commits an entry of its own term once a majority has it. A follower accepts entries only if the entry before them matches in index and term; otherwise the leader goes back and overwrites.",
+  rule: "A leader commits an entry of its own term once a majority has it, and with it all earlier ones. A follower accepts entries only if the entry before them matches in index and term; otherwise the leader goes back, and replaces the follower's conflicting entries.",
   keywords: ["Raft log replication", "AppendEntries", "commit index", "log matching", "replicated log", "consensus"],
   scenario: figure2Scenario,
   parameters: { user: "writing-leader", commands: 2 },
@@ -210,7 +211,7 @@ export const raftLogLesson: Lesson = {
           part: "break",
           title: "A follower only checks the length of its log",
           caption:
-            "The same [append 3:t3 after 2:t2, commit 2] is on its way to s1. Now a follower does not compare terms: any entry at index 2 is good enough, so s1 will accept.",
+            "The same [append 3:t3 after 2:t2, commit 2] is on its way to s1. Now a follower does not compare the previous entry's term: any entry at index 2 is good enough, so s1 will accept.",
           moves: conflict,
           handler: "propose",
           question: {
@@ -239,7 +240,7 @@ export const raftLogLesson: Lesson = {
           part: "fix",
           title: "One matching entry proves the whole log before it",
           caption:
-            "s1 answers [reject] again, is repaired, and [commits 2:t2] like the others. One index and term name only one entry, and a follower takes it only behind the leader's previous one. So logs that share an entry share all before it.",
+            "s1 answers [reject] again, is repaired, and [commits 2:t2] like the others. An index and a term identify one entry, and this consistency check puts it only after the leader's previous one. So two logs with a common entry are equal up to it: Log Matching.",
           moves: [...conflict, ...thirdAppend, ...repair],
           handler: "append",
           verdict: "holds",
