@@ -115,15 +115,13 @@ const drawLabel = ({ text: content, colour, look, box }: Label, size: number, pa
     "g",
     { class: "label" },
     rectangle(box, { fill: look === "solid" ? colour : palette.surface, stroke }),
-    ...content
-      .split("\n")
-      .map((line, at) =>
-        text(line, box.x + box.width / 2, box.y + 2.5 + (at + 0.5) * (size + 2), {
-          size,
-          fill,
-          isBold: look !== "context",
-        }),
-      ),
+    ...content.split("\n").map((line, at) =>
+      text(line, box.x + box.width / 2, box.y + 2.5 + (at + 0.5) * (size + 2), {
+        size,
+        fill,
+        isBold: look !== "context",
+      }),
+    ),
   );
 };
 
