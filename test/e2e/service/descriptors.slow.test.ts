@@ -49,7 +49,9 @@ it("a write waits while another part of the process holds all descriptors", asyn
     setTimeout(() => held.forEach((file) => closeSync(file)), 300);
     await nodeFiles.writeSmall(process.argv[1], new Uint8Array(1));`;
   const args = [...limitedNode, "--input-type=module", "-e", program, join(local.cluster.directory, "file")];
-  expect(spawnSync("sh", args, { encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
+  // Node loads extra certificates in the background, and warns if no descriptor is free then.
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+  expect(spawnSync("sh", args, { encoding: "utf8", env })).toMatchObject({ status: 0, stderr: "" });
 });
 
 it("a replica with 128 descriptors serves HTTP for 70 certificates, 14 at a time", async () => {
