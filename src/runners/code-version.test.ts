@@ -73,8 +73,10 @@ describe("the code version", () => {
     const rooms = codeParts.filter((part) => statSync(join(sources, part)).isDirectory());
     const outside = (starts: readonly string[]): string[] =>
       [...new Set(starts.flatMap((module) => [...reached(module)]))].filter((module) => !isPart(module));
-    for (const module of outside(rooms.flatMap(modulesIn))) expect(relative(sources, module)).toMatch(/^trace\b/);
+    for (const module of outside(rooms.flatMap(modulesIn)))
+      expect(relative(sources, module)).toMatch(/^(trace|lesson)\b/);
     const files = codeParts.filter((part) => part.endsWith(".ts")).map((part) => join(sources, part));
-    for (const module of outside(files)) expect(relative(sources, module)).toMatch(/^(runners|search|host|trace)\b/);
+    for (const module of outside(files))
+      expect(relative(sources, module)).toMatch(/^(runners|search|host|trace|lesson)\b/);
   });
 });
