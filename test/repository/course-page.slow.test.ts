@@ -82,7 +82,9 @@ describe("docs/guides/course.md", () => {
   const lessons = course
     .flatMap((chapter) => chapter.concepts)
     .map((concept) => [commandOf(concept) ?? "lab", concept.violates] as const);
-  it.each(lessons.filter(([command]) => !elsewhere.test(command)))(
+  // Several concepts may share a command, and some commands take minutes.
+  const distinct = [...new Map(lessons.map((one) => [one.join(), one])).values()];
+  it.each(distinct.filter(([command]) => !elsewhere.test(command)))(
     "the command %s gives the verdict that the page states",
     async (command, violates) =>
       command.startsWith("run") ? expectVerdict(command, violates) : expectSuccess(command),
