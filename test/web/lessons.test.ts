@@ -33,6 +33,8 @@ afterAll(() => {
 });
 
 const seriousFindings = async (page: Page): Promise<unknown> => {
+  // On a phone the buttons float over the page until its end, and axe would take them for the background of a text.
+  await page.evaluate("scrollTo(0, document.body.scrollHeight)");
   await page.evaluate(axe.source);
   return page.evaluate(
     'axe.run().then(({ violations }) => violations.filter(({ impact }) => impact === "serious" || impact === "critical").map(({ id, nodes }) => id + ": " + nodes[0].html))',
