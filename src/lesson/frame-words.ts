@@ -1,8 +1,8 @@
 /* The pictures of a step in words, for screen readers. */
+import type { Cell, StateView } from "../simulate/index.ts";
 import type { Figure } from "./frame.ts";
-import type { Cell, StateView } from "./state-views.ts";
 
-export const figureWords = ({ lanes, arrows, points }: Figure): string =>
+export const figureWords = ({ lanes, arrows, points, bands }: Figure): string =>
   [
     ...points.map(({ row, lane, text, stamp, isCurrent }) => ({
       row,
@@ -18,6 +18,7 @@ export const figureWords = ({ lanes, arrows, points }: Figure): string =>
     .filter(({ isCurrent }) => isCurrent)
     .sort((one, other) => one.row - other.row)
     .map(({ words }) => words)
+    .concat(bands.flatMap(({ lane, text, toRow }) => (toRow === undefined ? `${lanes[lane]}: ${text}.` : [])))
     .join(" ");
 
 const listed = (cells: readonly Cell[]): string =>
@@ -38,6 +39,14 @@ const rowWords = (view: StateView): readonly string[] => {
       return view.sets.map(({ name, members }) => `${name}: ${members.map((one) => view.members[one]).join(", ")}`);
     case "sequence":
       return [listed(view.items)];
+    case "lists":
+      return view.rows.map(({ name, items }) => `${name}: ${listed(items)}`);
+    case "bars":
+      return view.rows.map(({ name, text }) => `${name}: ${text}`);
+    case "lines":
+      return view.lines.map(({ text }) => text);
+    case "intervals":
+      return view.rows.map(({ name, intervals }) => `${name}: ${listed(intervals)}`);
   }
 };
 

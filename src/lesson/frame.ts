@@ -1,6 +1,6 @@
 /* What a page needs to show a lesson. All of it is plain data. */
-import type { Lesson, LessonPart, Question } from "./lesson.ts";
-import type { StateView, Tone } from "./state-views.ts";
+import type { Cell, StateView, Tone } from "../simulate/index.ts";
+import type { Lesson, LessonPart, Question, Verdict } from "./lesson.ts";
 
 interface Marked {
   readonly text: string;
@@ -26,6 +26,23 @@ export interface Point extends Marked {
   readonly isAtFault: boolean;
 }
 
+/** Rows of a figure. Without `toRow`, they reach the present. */
+interface Rows {
+  readonly fromRow: number;
+  readonly toRow: number | undefined;
+}
+
+/** The role that a lane has for some rows. */
+export interface Band extends Rows, Cell {
+  readonly lane: number;
+  readonly isDown?: true;
+}
+
+/** A partition between a lane and the next. */
+export interface Cut extends Rows {
+  readonly afterLane: number;
+}
+
 /** A space-time diagram. Time goes down, by one row for each input. */
 export interface Figure {
   readonly lanes: readonly string[];
@@ -35,7 +52,20 @@ export interface Figure {
   readonly arrows: readonly Arrow[];
   readonly points: readonly Point[];
   readonly summaries: readonly { readonly row: number; readonly text: string }[];
+  readonly bands: readonly Band[];
+  readonly cuts: readonly Cut[];
+  readonly times: readonly { readonly row: number; readonly text: string }[];
 }
+
+/** Where a student is in a game. */
+export type Play = {
+  readonly chosen: readonly string[];
+  readonly solution: readonly string[];
+  readonly text: string;
+} & (
+  | { readonly kind: "turn"; readonly options: readonly string[] }
+  | { readonly kind: "over"; readonly isWon: boolean }
+);
 
 /** A part of a caption. It has a tone if it names an event. */
 export interface Phrase {
@@ -50,19 +80,21 @@ export interface Frame {
   readonly caption: readonly Phrase[];
   /** The text of the button that leads here, if this step starts a new run. */
   readonly action: string | undefined;
+  readonly scenario: string;
   readonly bug: string | undefined;
+  readonly condition: string | undefined;
   readonly question: Question | undefined;
+  readonly play?: Play;
   readonly figure: Figure;
+  readonly legend: string;
   readonly views: readonly StateView[];
   /** The views after the previous step of the same run, to mark what changed. */
   readonly viewsBefore: readonly StateView[];
-  readonly verdict: { readonly outcome: "holds" | "violated"; readonly sentence: string } | undefined;
+  readonly verdict: Verdict | undefined;
   /** The block of code that the step is about. */
-  readonly handler: { readonly file: string; readonly anchor: string };
+  readonly handler: { readonly file: string; readonly anchor: string } | undefined;
 }
 
 export interface PerformedLesson extends Pick<Lesson, "id" | "number" | "title" | "problem" | "rule"> {
-  readonly scenario: string;
-  readonly legend: string;
   readonly frames: readonly Frame[];
 }

@@ -2,4 +2,3 @@ export type * from "./frame.ts";
 export * from "./lesson.ts";
 export * from "./moves.ts";
 export * from "./perform-lesson.ts";
-export * from "./state-views.ts";

@@ -1,8 +1,9 @@
-import type { EventId, TraceEvent } from "../model/index.ts";
-import type { Arrow, Figure, Point } from "./frame.ts";
+import { type EventId, equal, type NodeId, type TraceEvent } from "../model/index.ts";
+import type { Cell, Fault, Snapshot } from "../simulate/index.ts";
+import type { Arrow, Band, Cut, Figure, Point } from "./frame.ts";
+import { type Labeller, labellerOf } from "./label-events.ts";
 import type { Picture } from "./lesson.ts";
-import type { Move } from "./moves.ts";
-import type { ScriptedRun } from "./run-script.ts";
+import { type MadeMove, type Progress, sendsOf } from "./make-moves.ts";
 
 type Sent = Omit<Arrow, "endRow" | "fate">;
 
@@ -11,20 +12,21 @@ class FigureBuilder {
   readonly arrows: Arrow[] = [];
   readonly points: Point[] = [];
   readonly summaries: { row: number; text: string }[] = [];
+  readonly times: { row: number; ms: number }[] = [];
   /** A message stays here after its delivery, because it may arrive again. */
   readonly #sent = new Map<EventId, Sent>();
   readonly #inTransit = new Set<EventId>();
-  readonly #picture: Picture;
-  readonly #run: ScriptedRun;
+  readonly #labeller: Labeller;
+  readonly #atFault: Snapshot["atFault"];
   rows = 0;
 
-  constructor(picture: Picture, run: ScriptedRun) {
-    this.#picture = picture;
-    this.#run = run;
+  constructor(labeller: Labeller, atFault: Snapshot["atFault"]) {
+    this.#labeller = labeller;
+    this.#atFault = atFault;
   }
 
-  addInputs(events: readonly TraceEvent[], isCurrent: boolean): void {
-    const { atFault, events: all } = this.#run.snapshot;
+  /** Returns the row of the inputs. */
+  addInputs(events: readonly TraceEvent[], ms: number, isCurrent: boolean): number {
     // A fan of arrows needs the height of two rows for its labels.
     const sentRows = events.flatMap(({ kind, cause }) =>
       kind === "deliver" ? (this.#sent.get(cause!)?.sentRow ?? []) : [],
@@ -33,28 +35,29 @@ class FigureBuilder {
     for (const event of events) {
       if (event.kind === "send" && this.#send(event, row, isCurrent)) this.#inTransit.add(event.id);
       if (event.kind === "deliver") this.#end(event.cause!, row, "delivered", isCurrent);
-      const label = this.#picture.event(event, all.slice(0, all.indexOf(event)));
-      if (label === null) continue;
-      const isAtFault = events.some(({ id, node }) => node === event.node && atFault.has(id));
-      this.points.push({ ...label, lane: label.lane ?? event.node!, row, isCurrent, isAtFault });
-      this.#use(row);
+      if (event.kind === "drop") this.addLosses([event.cause!], isCurrent, row);
+      if (isPartition(event)) this.#use(row);
+      this.#addPoint(event, events, row, isCurrent);
     }
+    if (this.rows > row) this.times.push({ row, ms });
+    return row;
   }
 
-  addLosses(sends: readonly EventId[], isCurrent: boolean): void {
+  addLosses(sends: readonly EventId[], isCurrent: boolean, row = 0): void {
     for (const id of sends.filter((one) => this.#inTransit.has(one)))
-      this.#end(id, this.#sent.get(id)!.sentRow + 1, "lost", isCurrent);
+      this.#end(id, Math.max(row, this.#sent.get(id)!.sentRow + 1), "lost", isCurrent);
   }
 
-  /** A message that is sent in a summary is drawn only if it arrives after it. */
-  addSummary(text: string, events: readonly TraceEvent[], lost: readonly EventId[]): void {
+  /** A message that is sent in a summary is drawn only if it arrives after it. Returns the row of the summary. */
+  addSummary(text: string, events: readonly TraceEvent[], lost: readonly EventId[]): number {
     const row = this.rows++;
     for (const event of events) {
       if (event.kind === "send") this.#send(event, row, false);
-      if (event.kind === "deliver") this.#inTransit.delete(event.cause!);
+      if (event.kind === "deliver" || event.kind === "drop") this.#inTransit.delete(event.cause!);
     }
     for (const id of lost) this.#inTransit.delete(id);
     this.summaries.push({ row, text });
+    return row;
   }
 
   /** A message that is on its way reaches down to the present. */
@@ -70,11 +73,20 @@ class FigureBuilder {
     this.rows = Math.max(this.rows, row + 1);
   }
 
-  /** Returns whether the message is drawn. */
+  #addPoint(event: TraceEvent, events: readonly TraceEvent[], row: number, isCurrent: boolean): void {
+    const label = this.#labeller.event(event);
+    if (label === null) return;
+    const isAtFault = events.some(({ id, node }) => node === event.node && this.#atFault.has(id));
+    this.points.push({ ...label, lane: label.lane ?? event.node ?? 0, row, isCurrent, isAtFault });
+    this.#use(row);
+  }
+
+  /** Returns whether the message is drawn. One that stays on its lane is not. */
   #send(event: TraceEvent, sentRow: number, isCurrent: boolean): boolean {
-    const label = this.#picture.message(event);
+    const label = this.#labeller.message(event);
     if (label === null) return false;
     const { text, tone, from = event.node!, to = event.peer! } = label;
+    if (from === to) return false;
     this.#sent.set(event.id, { text, tone, from, to, sentRow, isCurrent });
     this.#use(sentRow);
     return true;
@@ -89,23 +101,91 @@ class FigureBuilder {
   }
 }
 
+const isPartition = ({ kind, name = "" }: TraceEvent): boolean => kind === "fault" && name.startsWith("partition");
+
+/** The state after the inputs of a row. */
+interface Moment {
+  readonly row: number;
+  readonly snapshot: Snapshot;
+  readonly events: readonly TraceEvent[];
+}
+
+const isTraitor = (node: NodeId, { events }: Snapshot): boolean =>
+  events.some((event) => event.name === "byzantine begin" && event.node === node);
+
+const roleOf = (picture: Picture, lane: number, snapshot: Snapshot): (Cell & { readonly isDown?: true }) | null => {
+  if (lane < snapshot.names.length && !snapshot.isUp(lane)) {
+    const crash = snapshot.events.findLast(({ kind, node }) => kind === "crash" && node === lane);
+    return { text: crash === undefined ? "not started" : crash.name === "leaves" ? "has left" : "down", isDown: true };
+  }
+  return picture.role?.(lane, snapshot) ?? (isTraitor(lane, snapshot) ? { text: "traitor", tone: "bad" } : null);
+};
+
+const bandsOf = (picture: Picture, lane: number, moments: readonly Moment[]): readonly Band[] => {
+  const changes = moments
+    .map(({ row, snapshot }) => ({ row, role: roleOf(picture, lane, snapshot) }))
+    .filter(({ role }, at, all) => at === 0 || !equal(role, all[at - 1]!.role));
+  return changes.flatMap(({ row, role }, at) =>
+    role === null ? [] : { ...role, lane, fromRow: row, toRow: changes[at + 1]?.row },
+  );
+};
+
+/** A wall stands between two neighbouring lanes that a partition separates. */
+const cutsOf = (moments: readonly Moment[]): readonly Cut[] => {
+  const faults = moments.flatMap(({ row, events }) =>
+    events.filter(isPartition).map(({ name, data }) => ({ row, name, fault: data as Fault & { kind: "partition" } })),
+  );
+  return faults.flatMap(({ row: fromRow, name, fault }) => {
+    if (name !== "partition begin") return [];
+    const toRow = faults.find((other) => other.name === "partition end" && equal(other.fault, fault))?.row;
+    const { left, right } = fault;
+    const lanes = [...left.filter((one) => right.includes(one + 1)), ...right.filter((one) => left.includes(one + 1))];
+    return lanes.map((afterLane) => ({ afterLane, fromRow, toRow }));
+  });
+};
+
+/** The events of each move. The drop of a lost message counts for the move that lost it, and not for its send. */
+export const eventsByMove = ({ run: { snapshot }, made }: Progress): readonly (readonly TraceEvent[])[] => {
+  const sends = sendsOf(snapshot);
+  const lost = new Set(made.flatMap((move) => move.lost.map((at) => sends[at]!.id)));
+  const events = snapshot.events.filter(({ kind, cause }) => kind !== "drop" || !lost.has(cause!));
+  return made.map(({ fromMs }, index) =>
+    events.filter(({ at }) => at >= fromMs && at < (made[index + 1]?.fromMs ?? Number.POSITIVE_INFINITY)),
+  );
+};
+
 /** Gives each move that is drawn a row. The moves from `firstMove` on are the current step. */
-export const layOutFigure = (
-  picture: Picture,
-  run: ScriptedRun,
-  moves: readonly Move[],
-  firstMove: number,
-): Omit<Figure, "lanes"> => {
-  const builder = new FigureBuilder(picture, run);
-  let firstRow: number | undefined;
-  for (const [index, move] of moves.entries()) {
-    if (index === firstMove) firstRow = builder.rows;
-    const { events, lost } = run.effects[index]!;
-    if (move.kind === "summary") builder.addSummary(move.text, events, lost);
-    else if (move.kind === "loss") builder.addLosses(lost, index >= firstMove);
-    else builder.addInputs(events, index >= firstMove);
+export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progress, firstMove: number): Figure => {
+  const { snapshot: last, result } = progress.run;
+  const builder = new FigureBuilder(labellerOf(picture, result.trace!), last.atFault);
+  const [sends, byMove] = [sendsOf(last), eventsByMove(progress)];
+  const boots = last.events.filter(({ at }) => at < 1);
+  const moments: Moment[] = [{ row: -1, snapshot: start, events: [] }];
+  const add = ({ move, lost, snapshot }: MadeMove, events: readonly TraceEvent[], isCurrent: boolean): void => {
+    const ids = lost.map((at) => sends[at]!.id);
+    if (move.kind === "loss") builder.addLosses(ids, isCurrent);
+    if (move.kind === "summary") moments.push({ row: builder.addSummary(move.text, events, ids), snapshot, events });
+    if (move.kind === "inputs")
+      moments.push({ row: builder.addInputs(events, snapshot.nowMs, isCurrent), snapshot, events });
+  };
+  let firstRow = firstMove === 0 ? 0 : undefined;
+  builder.addInputs(boots, 0, firstMove === 0);
+  for (const [index, made] of progress.made.entries()) {
+    if (index === firstMove) firstRow ??= builder.rows;
+    add(made, byMove[index]!, index >= firstMove);
   }
   builder.endPending();
-  const { rows, arrows, points, summaries } = builder;
-  return { rows, firstRow: Math.min(firstRow ?? rows, rows - 1), arrows, points, summaries };
+  const { rows, arrows, points, summaries, times } = builder;
+  const lanes = picture.lanes ?? last.names;
+  return {
+    lanes,
+    rows,
+    firstRow: Math.max(0, Math.min(firstRow ?? rows, rows - 1)),
+    arrows,
+    points,
+    summaries,
+    bands: [...lanes.keys()].flatMap((lane) => bandsOf(picture, lane, moments)),
+    cuts: cutsOf(moments),
+    times: picture.time === undefined ? [] : times.map(({ row, ms }) => ({ row, text: picture.time!(ms) })),
+  };
 };

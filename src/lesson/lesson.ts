@@ -3,13 +3,12 @@
  * Everything in its pictures comes from the run.
  */
 import type { Parameters } from "../check/index.ts";
-import type { EventId, NodeId, TraceEvent } from "../model/index.ts";
-import type { AnyScenario } from "../simulate/index.ts";
+import type { Edit, SystemModel, TraceEvent } from "../model/index.ts";
+import type { AnyScenario, Cell, Snapshot, StateView, Tone } from "../simulate/index.ts";
 import type { Move } from "./moves.ts";
-import type { StateView, Tone } from "./state-views.ts";
 
-/** The parts of every lesson, in their order. */
-export const lessonParts = ["watch", "break", "why", "fix"] as const;
+/** The parts of a lesson, in their order. Only some lessons have a game to play. */
+export const lessonParts = ["watch", "break", "why", "fix", "play"] as const;
 
 export type LessonPart = (typeof lessonParts)[number];
 
@@ -18,6 +17,41 @@ export interface Question {
   readonly text: string;
   /** Exactly one is right. `reply` says why, or why not. */
   readonly options: readonly { readonly text: string; readonly reply: string; readonly isRight?: true }[];
+}
+
+/** A property of the scenario: its id, and a short sentence that states it. */
+export interface LessonProperty {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** What a checker says about one property in one run. */
+export interface Verdict {
+  readonly outcome: "holds" | "violated" | "pending";
+  readonly sentence: string;
+}
+
+/** The student chooses the moves, and a checker judges the result. */
+export interface Game {
+  /** The next choice, or null if the game is over. `chosen` has the texts of the options so far. */
+  turn(
+    snapshot: Snapshot,
+    chosen: readonly string[],
+  ): {
+    readonly text: string;
+    readonly options: readonly { readonly text: string; readonly moves: readonly Move[] }[];
+  } | null;
+  /** The verdict that wins. */
+  readonly goal: Verdict["outcome"];
+  /** What the page says at the end. */
+  readonly won: string;
+  readonly lost: string;
+  /** The options of one way to win. */
+  readonly solution: readonly string[];
+  /** Calls a checker on the choices themselves. Default: the verdict on the run. */
+  judge?(snapshot: Snapshot, chosen: readonly string[]): Verdict;
+  /** Draws the choices. Default: the views of the run. */
+  views?(snapshot: Snapshot, chosen: readonly string[]): readonly StateView[];
 }
 
 /** One picture with its words. */
@@ -31,18 +65,34 @@ export interface LessonStep {
   readonly caption: string;
   readonly moves: readonly Move[];
   /** The name of the handler that the step is about. It must run in this step. */
-  readonly handler: string;
+  readonly handler?: string;
   readonly question?: Question;
-  /** What the checker must say about the lesson's property after this step. The page then shows it. */
-  readonly verdict?: "holds" | "violated";
+  /** It starts after the moves. Only the last step of a run may have one. */
+  readonly game?: Game;
+  /**
+   * What the checker must say after this step. The page then shows it. A liveness property is `pending` while it has
+   * an obligation, and `violated` only if nothing more can happen.
+   */
+  readonly verdict?: Verdict["outcome"];
+  /** The property of the verdict. Default: that of the run. */
+  readonly property?: LessonProperty;
 }
 
-/** One run from the start, with or without a known bug. */
+/** One run from the start. Omitted fields are those of the lesson; another scenario starts from its own defaults. */
 export interface LessonRun {
   /** The text of the button that starts it, such as "Break it: ignore the promises". The first run needs none. */
   readonly action?: string;
   /** The name of a known bug of the scenario. */
   readonly bug?: string;
+  /** What breaks this run, in a few words beside each title: "messages may be lost". Default with a bug: "with a bug". */
+  readonly condition?: string;
+  readonly scenario?: AnyScenario;
+  readonly parameters?: Parameters;
+  readonly model?: Partial<SystemModel>;
+  /** Random decisions to override from the start, such as the offset of a clock. */
+  readonly decisions?: readonly Edit[];
+  readonly property?: LessonProperty;
+  readonly picture?: Picture;
   readonly steps: readonly LessonStep[];
 }
 
@@ -65,27 +115,21 @@ export interface EventLabel {
   readonly lane?: number;
 }
 
-/** A run up to the end of a step. */
-export interface Snapshot {
-  readonly events: readonly TraceEvent[];
-  /** The events that the checker names in a violation of the lesson's property. */
-  readonly atFault: ReadonlySet<EventId>;
-  state<State>(node: NodeId, module: string): State;
-  record<Value>(node: NodeId, module: string, name: string): Value | undefined;
-  entries<Entry>(node: NodeId, module: string, name: string): readonly Entry[];
-}
-
-/** How a lesson draws its runs. */
+/** How a lesson draws its runs. Without a part, it uses the labels and views of the scenario. */
 export interface Picture {
   /** Default: the names of the processes. */
   readonly lanes?: readonly string[];
   /** How to read the labels, and what is not drawn. */
-  readonly legend: string;
-  /** Null leaves the message out. */
-  message(send: TraceEvent): MessageLabel | null;
-  /** Null leaves the event out. `before` are the earlier events of the run. */
-  event(event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null;
-  views(snapshot: Snapshot): readonly StateView[];
+  readonly legend?: string;
+  /** Null leaves the message out. `before` are the earlier events of the run. */
+  message?(send: TraceEvent, before: readonly TraceEvent[]): MessageLabel | null;
+  /** Null leaves the event out, unless a process starts or stops with it. */
+  event?(event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null;
+  /** What a lane is at some moment, such as the leader. It stands under the lane's name, and its tone colours the lane. */
+  role?(lane: number, snapshot: Snapshot): Cell | null;
+  /** Writes the virtual time beside each row. */
+  time?(ms: number): string;
+  readonly views?: (snapshot: Snapshot) => readonly StateView[];
 }
 
 /** A block of the protocol's source, and the events that run it. */
@@ -111,9 +155,10 @@ export interface Lesson {
   readonly keywords: readonly string[];
   readonly scenario: AnyScenario;
   readonly parameters?: Parameters;
-  /** The property that the lesson breaks: its id in the scenario, and a short sentence that states it. */
-  readonly property: { readonly id: string; readonly name: string };
-  readonly picture: Picture;
-  readonly handlers: { readonly [name: string]: Handler };
+  readonly model?: Partial<SystemModel>;
+  /** The property that the lesson breaks. */
+  readonly property: LessonProperty;
+  readonly picture?: Picture;
+  readonly handlers?: { readonly [name: string]: Handler };
   readonly runs: readonly LessonRun[];
 }

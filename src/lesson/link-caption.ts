@@ -3,6 +3,9 @@ import type { Arrow, Figure, Phrase, Point } from "./frame.ts";
 
 type Mark = Arrow | Point;
 
+/** A label may have one level of brackets itself, as in `[m1 [1, 0, 0]]`. */
+const reference = /\[((?:[^[\]]|\[[^[\]]*\])+)\]/;
+
 const namesOf = (mark: Mark): readonly string[] => {
   if (!("fate" in mark) || mark.fate === "delivered") return [mark.text];
   return mark.fate === "lost" ? [`lost ${mark.text}`] : [mark.text, `delayed ${mark.text}`];
@@ -28,7 +31,7 @@ export const linkCaption = (
   figure: Figure,
 ): { readonly caption: readonly Phrase[]; readonly figure: Figure } => {
   const named = new Set<Mark>();
-  const caption = text.split(/\[([^\]]+)\]/).map((part, at): Phrase => {
+  const caption = text.split(reference).map((part, at): Phrase => {
     if (at % 2 === 0) return { text: part };
     const name = part.replace(/^\^/, "");
     const marks = marksNamed(name, name !== part, figure);

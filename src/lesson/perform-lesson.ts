@@ -1,56 +1,42 @@
 import type { TraceEvent } from "../model/index.ts";
-import { type Prepared, prepare, type RunResult, UsageError } from "../simulate/index.ts";
+import { type AnyScenario, prepare, type Snapshot, type StateView, UsageError } from "../simulate/index.ts";
 import type { Frame, PerformedLesson } from "./frame.ts";
-import { layOutFigure } from "./lay-out-figure.ts";
-import type { Lesson, LessonRun, LessonStep } from "./lesson.ts";
+import { judgeStep, refuseFailures } from "./judge-step.ts";
+import { eventsByMove, layOutFigure } from "./lay-out-figure.ts";
+import type { Lesson, LessonProperty, LessonRun, LessonStep, Picture } from "./lesson.ts";
 import { linkCaption } from "./link-caption.ts";
-import type { Move } from "./moves.ts";
-import { runMoves } from "./run-script.ts";
+import { makeMoves, type Progress, startOf } from "./make-moves.ts";
+import { playGame } from "./play-game.ts";
 
-/** The rules that a known bug of the lesson's scenario changes, by the bug's name. */
-export type RulesOfBug = (name: string) => object;
+/** The rules that a known bug of a scenario changes, by the bug's name. */
+export type RulesOfBug = (scenario: AnyScenario, name: string) => object;
 
-/** A bug may break other properties on the way to the lesson's. No run may throw. */
-const refuseOtherFailures = ({ setup }: Prepared, { violations }: RunResult, mayViolate: boolean): void => {
-  const isStated = (id: string): boolean => setup.properties.some((one) => one.id === id);
-  const failure = violations.find(({ property }) => !mayViolate || !isStated(property));
-  if (failure !== undefined) throw new UsageError(`the run fails (${failure.property}): ${failure.clause}`);
+/** A run of a lesson with the lesson's defaults filled in. */
+interface Stage {
+  readonly lesson: Lesson;
+  readonly run: LessonRun;
+  readonly picture: Picture;
+  readonly property: LessonProperty;
+  readonly start: Progress;
+  views(snapshot: Snapshot): readonly StateView[];
+}
+
+const stageOf = (lesson: Lesson, run: LessonRun, rulesOf: RulesOfBug): Stage => {
+  const { scenario = lesson.scenario, picture = lesson.picture ?? {}, property = lesson.property, bug } = run;
+  const isOwn = scenario === lesson.scenario;
+  const parameters = { ...(isOwn && lesson.parameters), ...run.parameters };
+  const model = { ...(isOwn && lesson.model), ...run.model };
+  const prepared = prepare(scenario, parameters, model, bug === undefined ? {} : { rules: rulesOf(scenario, bug) });
+  const views = picture.views ?? scenario.views ?? (() => []);
+  return { lesson, run, picture, property, start: startOf(prepared, run.decisions ?? []), views };
 };
 
-/** The checker decides. A lesson only says what it expects, and fails if it is wrong. */
-const verdictOf = (
-  { property }: Lesson,
-  { verdict }: LessonStep,
-  { setup }: Prepared,
-  result: RunResult,
-): Frame["verdict"] => {
-  // A script ends where its author stops, so it cannot show that something happens eventually.
-  if (verdict === "holds" && setup.properties.find(({ id }) => id === property.id)?.kind !== "safety")
-    throw new UsageError(
-      `${property.id} is not a safety property of the scenario, so no scripted run shows that it holds`,
-    );
-  const isViolated = result.violations.some((one) => one.property === property.id);
-  if (isViolated !== (verdict === "violated"))
-    throw new UsageError(`${property.id} is ${isViolated ? "" : "not "}violated here: correct the step's verdict`);
-  if (verdict === undefined) return undefined;
-  if (isViolated) return { outcome: verdict, sentence: `The checker found a violation of “${property.name}”.` };
-  if ((result.exercised.get(property.id) ?? 0) === 0)
-    throw new UsageError(`${property.id} was never checked up to here: remove the step's verdict`);
-  return { outcome: verdict, sentence: `In this run the checker found no violation of “${property.name}”.` };
-};
-
-const handlerOf = (
-  { handlers }: Lesson,
-  { handler: name }: LessonStep,
-  events: readonly TraceEvent[],
-): Frame["handler"] => {
+const handlerOf = ({ handlers = {} }: Lesson, name: string, events: readonly TraceEvent[]): Frame["handler"] => {
   const handler = Object.hasOwn(handlers, name) ? handlers[name] : undefined;
   if (handler === undefined || !events.some((event) => handler.handles(event)))
     throw new UsageError(`no handler "${name}" ran in this step: name one that did`);
   return { file: handler.file, anchor: handler.anchor };
 };
-
-const movesOf = (steps: readonly LessonStep[]): readonly Move[] => steps.flatMap(({ moves }) => moves);
 
 const inStep = <Result>({ id }: Lesson, { title }: LessonStep, action: () => Result): Result => {
   try {
@@ -60,47 +46,86 @@ const inStep = <Result>({ id }: Lesson, { title }: LessonStep, action: () => Res
   }
 };
 
-/** Each step is a run of its own from the start, so its picture and verdict know nothing of later steps. */
-const framesOf = (lesson: Lesson, { steps, action, bug }: LessonRun, prepared: Prepared): readonly Frame[] => {
-  const { picture, property } = lesson;
-  const lanes = picture.lanes ?? prepared.setup.processes.map(({ name }) => name);
-  let views = picture.views(runMoves(prepared, [], property.id).snapshot);
-  return steps.map((step, at) =>
-    inStep(lesson, step, (): Frame => {
-      const moves = movesOf(steps.slice(0, at + 1));
-      const firstMove = moves.length - step.moves.length;
-      const run = runMoves(prepared, moves, property.id);
-      refuseOtherFailures(
-        prepared,
-        run.result,
-        step.verdict === "violated" || (bug !== undefined && step.verdict === undefined),
-      );
-      const viewsBefore = views;
-      views = picture.views(run.snapshot);
-      // A step without moves looks back at the run so far.
-      const events = run.effects.slice(step.moves.length === 0 ? 0 : firstMove).flatMap((effect) => effect.events);
-      return {
-        part: step.part,
-        title: step.title,
-        ...linkCaption(step.caption, { lanes, ...layOutFigure(picture, run, moves, firstMove) }),
-        action: at === 0 ? action : undefined,
-        bug,
-        question: step.question,
-        views,
-        viewsBefore,
-        verdict: verdictOf(lesson, step, prepared, run.result),
-        handler: handlerOf(lesson, step, events),
-      };
+const legendOf = ({ legend }: Picture, { arrows }: Frame["figure"]): string =>
+  [
+    "Time goes down.",
+    legend ?? [],
+    arrows.some(({ fate }) => fate === "in transit") ? "A dashed message is still on its way." : [],
+    arrows.some(({ fate }) => fate === "lost") ? "× marks a lost message." : [],
+  ]
+    .flat()
+    .join(" ");
+
+/** The picture and the verdict of a step know nothing of later steps. */
+const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progress): Frame => {
+  const { lesson, run, picture, start } = stage;
+  const isBroken = run.bug !== undefined || run.condition !== undefined;
+  refuseFailures(after, step.verdict === "violated" || (isBroken && step.verdict !== "holds"));
+  const firstMove = before.made.length;
+  // A step without moves looks back at the run so far.
+  const events = eventsByMove(after).slice(step.moves.length === 0 ? 0 : firstMove);
+  const boots = firstMove === 0 || step.moves.length === 0 ? start.run.snapshot.events : [];
+  const { caption, figure } = linkCaption(step.caption, layOutFigure(picture, start.run.snapshot, after, firstMove));
+  return {
+    part: step.part,
+    title: step.title,
+    caption,
+    figure,
+    legend: legendOf(picture, figure),
+    action: step === run.steps[0] ? run.action : undefined,
+    scenario: after.prepared.scenario.id,
+    bug: run.bug,
+    condition: run.condition ?? (run.bug === undefined ? undefined : "with a bug"),
+    question: step.question,
+    views: stage.views(after.run.snapshot),
+    viewsBefore: stage.views(before.run.snapshot),
+    verdict: judgeStep(step.property ?? stage.property, step, after),
+    handler: step.handler === undefined ? undefined : handlerOf(lesson, step.handler, [...boots, ...events.flat()]),
+  };
+};
+
+const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: readonly string[]): Frame => {
+  const { picture, start, property } = stage;
+  const opening = makeMoves(before, step.moves);
+  const frame = frameOf(stage, step, before, opening);
+  const { previous, last, play, verdict } = playGame(step.game!, step.property ?? property, opening, chosen);
+  const viewsOf = ({ run: { snapshot } }: Progress, answers: readonly string[]): readonly StateView[] =>
+    step.game!.views?.(snapshot, answers) ?? stage.views(snapshot);
+  const figure = layOutFigure(picture, start.run.snapshot, last, previous.made.length);
+  return {
+    ...frame,
+    ...(last.made.length > opening.made.length && { figure, legend: legendOf(picture, figure) }),
+    views: viewsOf(last, chosen),
+    viewsBefore: viewsOf(previous, chosen.slice(0, -1)),
+    verdict,
+    play,
+  };
+};
+
+const framesOf = (stage: Stage, chosen: readonly string[] = []): readonly Frame[] => {
+  let progress = stage.start;
+  return stage.run.steps.map((step) =>
+    inStep(stage.lesson, step, () => {
+      const before = progress;
+      if (step.game !== undefined) return gameFrameOf(stage, step, before, chosen);
+      progress = makeMoves(before, step.moves);
+      return frameOf(stage, step, before, progress);
     }),
   );
 };
 
 /** Runs a lesson. Throws `UsageError` if a move is impossible, or if the words disagree with the run. */
 export const performLesson = (lesson: Lesson, rulesOf: RulesOfBug): PerformedLesson => {
-  const { id, number, title, problem, rule, scenario, parameters, picture } = lesson;
-  const frames = lesson.runs.flatMap((run) =>
-    framesOf(lesson, run, prepare(scenario, parameters, {}, run.bug === undefined ? {} : { rules: rulesOf(run.bug) })),
-  );
-  const legend = `Time goes down. ${picture.legend} A dashed message is on its way, and × marks a lost one.`;
-  return { id, number, title, problem, rule, scenario: scenario.id, legend, frames };
+  const { id, number, title, problem, rule } = lesson;
+  const frames = lesson.runs.flatMap((run) => framesOf(stageOf(lesson, run, rulesOf)));
+  return { id, number, title, problem, rule, frames };
+};
+
+/** The step with this index, which must be a game, after the student's choices. */
+export const performGame = (lesson: Lesson, rulesOf: RulesOfBug, index: number, chosen: readonly string[]): Frame => {
+  const step = lesson.runs.flatMap(({ steps }) => steps)[index];
+  const run = lesson.runs.find(({ steps }) => step?.game !== undefined && steps.at(-1) === step);
+  if (run === undefined)
+    throw new UsageError(`step ${index + 1} of the lesson ${lesson.id} is not a game that ends a run`);
+  return framesOf(stageOf(lesson, run, rulesOf), chosen).at(-1)!;
 };

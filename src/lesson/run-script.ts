@@ -1,16 +1,19 @@
-import { clone, type DiskImage, type NodeId, type TraceEvent } from "../model/index.ts";
-import { type AfterStep, type Prepared, type RunResult, type SavedStep, UsageError } from "../simulate/index.ts";
-import { runSteps } from "../simulate/replay/scripted-run.ts";
-import type { Snapshot } from "./lesson.ts";
-import { effectsOf, type MoveEffect } from "./move-effects.ts";
-import { type Move, stepsOf } from "./moves.ts";
+import type { DiskImage, Edit, NodeId, TraceEvent } from "../model/index.ts";
+import { type AfterStep, microseconds, type Prepared, type SavedStep, type Snapshot } from "../simulate/index.ts";
+import { type FollowedSteps, namesOf, runSteps } from "../simulate/replay/scripted-run.ts";
 
-/** The run of some moves. */
-export interface ScriptedRun {
-  readonly result: RunResult;
+/** The steps of the simulator that some moves stand for. */
+export interface Script {
+  readonly steps: readonly SavedStep[];
+  readonly decisions: readonly Edit[];
+}
+
+/** The run of a script. */
+export interface ScriptedRun extends Omit<FollowedSteps, "pending"> {
+  readonly script: Script;
+  /** What could happen next, oldest first. */
+  readonly pending: ReturnType<FollowedSteps["pending"]>;
   readonly snapshot: Snapshot;
-  /** One for each move. */
-  readonly effects: readonly MoveEffect[];
 }
 
 interface Contents {
@@ -18,47 +21,37 @@ interface Contents {
   readonly disk: DiskImage;
 }
 
-/** Inputs are a millisecond apart, and a write takes less than this. */
-const syncMs = 0.9;
+const lifeEvents: ReadonlySet<TraceEvent["kind"]> = new Set(["boot", "recover", "crash"]);
 
-const syncOf = (step: SavedStep): readonly SavedStep[] =>
-  "process" in step ? [{ ms: step.ms + syncMs, step: "sync", process: step.process }] : [];
-
-const snapshotOf = (
-  events: readonly TraceEvent[],
-  atFault: Snapshot["atFault"],
-  contents: ReadonlyMap<NodeId, Contents>,
-): Snapshot => {
+/** Runs a script from the start. It skips steps that are not possible. */
+export const runScript = (prepared: Prepared, script: Script): ScriptedRun => {
+  const contents = new Map<NodeId, Contents>();
+  const afterStep: AfterStep = (_event, node, process) => {
+    const { states } = process.volatile() as { readonly states: readonly [string, unknown][] };
+    contents.set(node, { states: new Map(states), disk: process.disk });
+  };
+  const run = runSteps(prepared, script, true, { trace: true, stopAtViolation: false, afterStep });
+  const { events } = run.result.trace!;
+  const lives = new Map(events.flatMap((event) => (lifeEvents.has(event.kind) ? [[event.node, event]] : [])));
+  const isUp = (node: NodeId): boolean => (lives.get(node)?.kind ?? "crash") !== "crash";
+  const pending = run
+    .pending()
+    .filter(({ item }) => item.kind !== "timer" || (isUp(item.node) && item.box.event >= lives.get(item.node)!.id));
   const diskOf = (node: NodeId, module: string) => contents.get(node)?.disk.get(module);
-  return {
+  const snapshot: Snapshot = {
+    names: namesOf(prepared).processes,
+    nowMs: Math.floor(script.steps.at(-1)?.ms ?? 0),
     events,
-    atFault,
+    atFault: new Set(run.result.violations.flatMap((one) => one.events)),
+    timers: pending.flatMap(({ item, step, timeUs }) => {
+      if (item.kind !== "timer" || step.step !== "timer") return [];
+      const setAtMs = events.findLast(({ id }) => id <= item.box.event)?.at ?? 0;
+      return { node: item.node, name: step.timer, args: step.args, setAtMs, dueAtMs: timeUs / microseconds };
+    }),
+    isUp,
     state: (node, module) => contents.get(node)?.states.get(module) as never,
     record: (node, module, name) => diskOf(node, module)?.records.get(name) as never,
     entries: (node, module, name) => (diskOf(node, module)?.logs.get(name)?.entries ?? []) as never,
   };
-};
-
-/** Runs moves from the start. Throws `UsageError` if one of them is not possible. */
-export const runMoves = (prepared: Prepared, moves: readonly Move[], property: string): ScriptedRun => {
-  const inputs = moves.flatMap(stepsOf).map((step, at) => ({ ...step, ms: at + 1 }));
-  const boots = prepared.setup.processes.map(({ name }): SavedStep => ({ ms: syncMs, step: "sync", process: name }));
-  // A process that wrote nothing has nothing to sync, so impossible steps are skipped. A skipped input is an error.
-  const steps = [...boots, ...inputs.flatMap((step) => [step, ...syncOf(step)])];
-  const contents = new Map<NodeId, Contents>();
-  const afterStep: AfterStep = (_event, node, process) => {
-    const { states } = process.volatile() as { readonly states: readonly [string, unknown][] };
-    contents.set(node, { states: new Map(clone(states)), disk: process.disk });
-  };
-  const options = { trace: true, stopAtViolation: false, afterStep };
-  const { result, taken } = runSteps(prepared, { steps, decisions: [] }, true, options);
-  const skipped = inputs.find((step) => !taken.includes(step));
-  if (skipped !== undefined) {
-    const { ms: _ms, ...input } = skipped;
-    throw new UsageError(`the move ${JSON.stringify(input)} is not possible: no such message or timer is pending`);
-  }
-  const { events } = result.trace!;
-  const names = prepared.setup.processes.map(({ name }) => name);
-  const atFault = new Set(result.violations.find((one) => one.property === property)?.events);
-  return { result, snapshot: snapshotOf(events, atFault, contents), effects: effectsOf(moves, events, names) };
+  return { ...run, script, pending, snapshot };
 };

@@ -30,6 +30,7 @@ export { StepError } from "./replay/scripted-agenda.ts";
 export * from "./scenario/prepare.ts";
 export * from "./scenario/scenario.ts";
 export * from "./scenario/settings.ts";
+export * from "./scenario/state-views.ts";
 export type { Story as TellingRun } from "./scenario/story.ts";
 export { UsageError } from "./scenario/usage-error.ts";
 export * from "./scenario/with-faults.ts";

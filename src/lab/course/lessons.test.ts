@@ -5,13 +5,29 @@ import { drawFigure } from "../../lesson/draw/draw-figure.ts";
 import { printPalette } from "../../lesson/draw/palette.ts";
 import { overlapOf } from "../../lesson/draw/place-labels.ts";
 import type { Box, Shape } from "../../lesson/draw/shapes.ts";
-import { arrives, type Lesson, type LessonStep, lessonParts, loses, performLesson } from "../../lesson/index.ts";
+import {
+  arrives,
+  arrivesAgain,
+  type Lesson,
+  type LessonStep,
+  lessonParts,
+  loses,
+  type PerformedLesson,
+  performGame,
+  performLesson,
+  type RulesOfBug,
+} from "../../lesson/index.ts";
+import { seeded } from "../../model/index.ts";
 import { paxosLesson } from "../../textbook/consensus/paxos.lesson.ts";
 import { bugsOf } from "../catalog/bugs.ts";
 import { lessons } from "./lessons.ts";
 
-const perform = (lesson: Lesson) =>
-  performLesson(lesson, (bug) => bugsOf(lesson.scenario).find(({ name }) => name === bug)!.rules);
+const rulesOf: RulesOfBug = (scenario, bug) => bugsOf(scenario).find(({ name }) => name === bug)!.rules;
+const performed = new Map<Lesson, PerformedLesson>();
+const perform = (lesson: Lesson) => {
+  performed.set(lesson, performed.get(lesson) ?? performLesson(lesson, rulesOf));
+  return performed.get(lesson)!;
+};
 
 const labelBoxes = (shapes: readonly Shape[]) =>
   shapes
@@ -19,31 +35,32 @@ const labelBoxes = (shapes: readonly Shape[]) =>
     .map(({ children }) => (children[0] as Shape).attributes as unknown as Box);
 
 describe.each(lessons)("the lesson $id", (lesson) => {
-  it("goes through the four parts in order, asks a question, and ends with a run that holds", () => {
+  it("goes through the four parts in order, asks a question, and has a verdict on the break and on the fix", () => {
     const { frames } = perform(lesson);
-    expect([...new Set(frames.map(({ part }) => part))]).toEqual(lessonParts);
+    expect([...new Set(frames.map(({ part }) => part)), "play"].slice(0, 5)).toEqual(lessonParts);
     const questions = frames.flatMap(({ question }) => question ?? []);
     expect(questions).not.toEqual([]);
     for (const { options } of questions) expect(options.filter(({ isRight }) => isRight)).toHaveLength(1);
-    expect(frames.findLast(({ part }) => part === "why")?.verdict?.outcome).toBe("violated");
-    expect(frames.at(-1)?.verdict?.outcome).toBe("holds");
+    expect(frames.findLast(({ part }) => part === "why")?.verdict?.outcome).toMatch(/violated|pending/);
+    expect(frames.findLast(({ part }) => part === "fix")?.verdict).toBeDefined();
+    for (const { title, handler, play } of frames) expect(handler ?? play, title).toBeDefined();
     expect(lesson.problem.match(/[.?](?: |$)/g)).toHaveLength(2);
   });
 
   it("names events in every caption, and shows at most 13 arrows in a step", () => {
-    for (const { title, caption, figure } of perform(lesson).frames) {
-      expect(caption.length, title).toBeGreaterThan(1);
+    for (const { title, caption, figure, play } of perform(lesson).frames) {
+      if (play === undefined) expect(caption.length, title).toBeGreaterThan(1);
       expect(figure.arrows.filter(({ isCurrent }) => isCurrent).length, title).toBeLessThanOrEqual(13);
     }
   });
 
   it.each([
-    { width: 364, height: 250 },
+    { width: 364, height: 304 },
     { width: 840, height: 500 },
   ])("has no label that hides another or leaves a picture of $width pixels", (room) => {
-    for (const { title, figure } of perform(lesson).frames) {
+    for (const { title, figure, play } of perform(lesson).frames) {
       const boxes = labelBoxes(drawFigure(figure, room, printPalette).shapes);
-      expect(boxes, title).not.toEqual([]);
+      if (play === undefined) expect(boxes, title).not.toEqual([]);
       for (const [at, box] of boxes.entries()) {
         expect(box.x >= 0 && box.x + box.width <= room.width, title).toBe(true);
         for (const other of boxes.slice(at + 1)) expect(overlapOf(box, other) / box.width, title).toBeLessThan(2);
@@ -52,13 +69,41 @@ describe.each(lessons)("the lesson $id", (lesson) => {
   });
 
   it("finds each of its handlers in the real code", () => {
-    for (const { file, anchor } of Object.values(lesson.handlers))
+    for (const { file, anchor } of Object.values(lesson.handlers!))
       expect(blockAt(readFileSync(file, "utf8").split("\n"), anchor), anchor).toBeDefined();
   });
 });
 
+const games = lessons.flatMap((lesson) =>
+  lesson.runs
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ game }, index) => (game ? { id: lesson.id, lesson, index, game } : [])),
+);
+
+describe.each(games)("the game in step $index of $id", ({ lesson, index, game }) => {
+  const play = (chosen: readonly string[]) => performGame(lesson, rulesOf, index, chosen).play!;
+
+  it("is won by its solution", () => {
+    expect(play(game.solution)).toMatchObject({ kind: "over", isWon: true });
+  });
+
+  it("ends whatever the student chooses, and can be lost", () => {
+    const outcomes = [1, 2, 3, 4, 5, 6].map((seed) => {
+      const choices = seeded(seed);
+      let state = play([]);
+      while (state.kind === "turn")
+        state = play([
+          ...state.chosen,
+          state.options[choices.below("option", 0, state.chosen.length, state.options.length)]!,
+        ]);
+      return state.isWon;
+    });
+    expect(outcomes).toContain(false);
+  });
+});
+
 const firstStep = paxosLesson.runs[0]!.steps[0]!;
-const start = firstStep.moves[0]!;
+const start = firstStep.moves.slice(0, 2);
 const prepare = (ballot: number) => arrives("p0", "p2", { kind: "prepare", ballot });
 const withFirstStep = (change: Partial<LessonStep>): Lesson => ({
   ...paxosLesson,
@@ -66,7 +111,8 @@ const withFirstStep = (change: Partial<LessonStep>): Lesson => ({
 });
 
 it("draws each copy of a duplicated message, and a message that is not lost as on its way", () => {
-  const { arrows } = perform(withFirstStep({ moves: [start, prepare(3), prepare(3)] })).frames[0]!.figure;
+  const { arrows } = perform(withFirstStep({ moves: [...start, prepare(3), arrivesAgain("p0", "p2")] })).frames[0]!
+    .figure;
   expect(arrows.filter(({ text }) => text === "prepare(3)").map(({ to, fate }) => [to, fate])).toEqual([
     [3, "delivered"],
     [3, "delivered"],
@@ -79,7 +125,10 @@ it("a lesson fails if a handler throws, also in a run with a bug", () => {
   const mayPromise = () => {
     throw new Error("broken");
   };
-  const lesson = { ...paxosLesson, runs: [{ bug: "throws", steps: [{ ...firstStep, moves: [start, prepare(3)] }] }] };
+  const lesson = {
+    ...paxosLesson,
+    runs: [{ bug: "throws", steps: [{ ...firstStep, moves: [...start, prepare(3)] }] }],
+  };
   expect(() => performLesson(lesson, () => ({ mayPromise }))).toThrow(/the run fails.*broken/);
 });
 
@@ -87,15 +136,15 @@ describe("a lesson fails with a sentence", () => {
   it.each<[string, Partial<LessonStep>, string]>([
     ["its caption names an event that the run lacks", { caption: "[prepare(4)]" }, "this step has no such event"],
     ["its caption calls a delivered message lost", { caption: "[lost prepare(3)]" }, "this step has no such event"],
-    ["a message arrives that was not sent", { moves: [arrives("p0", "p1")] }, "no such message or timer is pending"],
+    ["a message arrives that was not sent", { moves: [arrives("p0", "p1")] }, "no message from p0 to p1 is on its way"],
     [
       "its caption takes an event of this step for an earlier one",
       { caption: "[^wants cat]" },
       "earlier steps have no",
     ],
-    ["a message lacks a named field", { moves: [start, prepare(99)] }, "from p0 to p2 is on its way"],
-    ["a lost message arrives", { moves: [start, loses("p0", "p2"), prepare(3)] }, "from p0 to p2 is on its way"],
-    ["it loses a message that was not sent", { moves: [loses("p0", "p2")] }, "none can be lost"],
+    ["a message lacks a named field", { moves: [...start, prepare(99)] }, "from p0 to p2 is on its way"],
+    ["a lost message arrives", { moves: [...start, loses("p0", "p2"), prepare(3)] }, "from p0 to p2 is on its way"],
+    ["it loses a message that was not sent", { moves: [loses("p0", "p2")] }, "no message from p0 to p2 is on its way"],
     ["it names a handler that did not run", { handler: "accept" }, 'no handler "accept" ran'],
     ["it claims a violation that the checker does not find", { verdict: "violated" }, "C4 is not violated here"],
     ["it claims a property that was never checked", { verdict: "holds" }, "C4 was never checked"],

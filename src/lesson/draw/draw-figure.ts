@@ -1,71 +1,31 @@
 import type { Arrow, Figure, Point } from "../frame.ts";
+import { drawLanes, wallsOf } from "./draw-lanes.ts";
+import { type Grid, gridOf, type Room } from "./grid.ts";
 import type { Palette } from "./palette.ts";
 import { along, LabelPlacer, type Segment } from "./place-labels.ts";
-import { type Box, type Drawing, rectangle, type Shape, shape, text, widthOf, wrapped } from "./shapes.ts";
+import { type Box, type Drawing, rectangle, type Shape, shape, sizeToFit, text, widthOf, wrapped } from "./shapes.ts";
 
-/** The room for a figure. It gets higher only if its step needs more rows than fit. */
-export interface Room {
-  readonly width: number;
-  readonly height: number;
-}
-
-interface Grid {
-  readonly width: number;
-  readonly height: number;
-  readonly headHeight: number;
-  readonly fontSize: number;
-  readonly firstRow: number;
-  readonly lanePitch: number;
-  xOf(lane: number): number;
-  yOf(row: number): number;
-}
-
-const narrowWidth = 520;
 const contextOpacity = 0.3;
-
-const gridOf = ({ lanes, rows, firstRow: needed, points, summaries }: Figure, { width, height }: Room): Grid => {
-  const isNarrow = width < narrowWidth;
-  const [fontSize, headHeight] = isNarrow ? [11, 36] : [14, 36];
-  const pitchMin = fontSize * (isNarrow || points.some(({ stamp }) => stamp !== undefined) ? 3 : 2.4);
-  // Earlier rows are drawn only while they leave this step ample room, and only back to the last summary.
-  const fitting = rows - Math.floor((height - headHeight) / (fontSize * 3.2));
-  const firstRow = Math.min(needed, Math.max(0, fitting, ...summaries.map(({ row }) => row)));
-  const rowPitch = Math.max(pitchMin, Math.min(2.1 * pitchMin, (height - headHeight) / (rows - firstRow + 0.3)));
-  const lanePitch = width / lanes.length;
-  return {
-    width,
-    height: Math.max(height, headHeight + (rows - firstRow + 0.3) * rowPitch),
-    headHeight,
-    fontSize,
-    firstRow,
-    lanePitch,
-    xOf: (lane) => (lane + 0.5) * lanePitch,
-    yOf: (row) => headHeight + Math.max(0, row - firstRow + 0.5) * rowPitch,
-  };
-};
-
-const drawLanes = ({ lanes }: Figure, grid: Grid, palette: Palette): readonly Shape[] =>
-  lanes.flatMap((name, lane) => {
-    const [x, size] = [grid.xOf(lane), grid.fontSize + 1];
-    const lines = wrapped(name, (grid.lanePitch - 8) / widthOf("x", size));
-    const style = { size, fill: palette.text, isBold: true };
-    return [
-      shape("line", { x1: x, x2: x, y1: grid.headHeight, y2: grid.height, stroke: palette.lane, "stroke-width": 2 }),
-      ...lines.map((line, at) =>
-        text(line, x, grid.headHeight / 2 + (at - (lines.length - 1) / 2) * (size + 2), style),
-      ),
-    ];
-  });
 
 const radiusOf = ({ stamp }: Point, { fontSize }: Grid): number => (stamp === undefined ? 6 : fontSize + 1);
 
 const lengthOf = ({ x1, y1, x2, y2 }: Segment): number => Math.sqrt((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1));
 
+/** The lane after which a partition stood in the way of a message when it was sent. */
+const wallBefore = ({ from, to, sentRow }: Arrow, { cuts }: Figure): number | undefined => {
+  const walls = cuts
+    .filter(({ fromRow, toRow = Number.POSITIVE_INFINITY }) => fromRow <= sentRow && sentRow < toRow)
+    .flatMap(({ afterLane }) => (afterLane >= Math.min(from, to) && afterLane < Math.max(from, to) ? afterLane : []));
+  return walls.length === 1 ? walls[0] : undefined;
+};
+
 /** A message that does not arrive ends before the receiver's lane. */
-const segmentOf = (arrow: Arrow, { points }: Figure, grid: Grid): Segment => {
+const segmentOf = (arrow: Arrow, figure: Figure, grid: Grid): Segment => {
   const [x1, y1, x2, y2] = [grid.xOf(arrow.from), grid.yOf(arrow.sentRow), grid.xOf(arrow.to), grid.yOf(arrow.endRow)];
+  const wall = arrow.fate === "delivered" ? undefined : wallBefore(arrow, figure);
+  if (wall !== undefined) return { x1, y1, x2: grid.xOf(wall + 0.5) - Math.sign(x2 - x1) * 10, y2 };
   if (arrow.fate !== "delivered") return { x1, y1, x2: x2 - Math.sign(x2 - x1) * 0.2 * grid.lanePitch, y2 };
-  const target = points.find(({ row, lane }) => row === arrow.endRow && lane === arrow.to);
+  const target = figure.points.find(({ row, lane }) => row === arrow.endRow && lane === arrow.to);
   const gap = target === undefined ? 1 : radiusOf(target, grid) + 1;
   const [x, y] = along({ x1, y1, x2, y2 }, 1 - gap / lengthOf({ x1, y1, x2, y2 }));
   return { x1, y1, x2: x, y2: y };
@@ -137,8 +97,15 @@ const sizeOf = (content: string, { fontSize }: Grid): readonly [number, number] 
   content.split("\n").length * (fontSize + 2) + 5,
 ];
 
+/** No label is wider than half of the figure. */
+const folded = (content: string, { width, fontSize }: Grid): string =>
+  content
+    .split("\n")
+    .flatMap((line) => wrapped(line, width / 2 / widthOf("x", fontSize)))
+    .join("\n");
+
 const pointLabel = (point: Point, grid: Grid, placer: LabelPlacer, palette: Palette): Label => {
-  const content = point.detail === undefined ? point.text : `${point.text}\n${point.detail}`;
+  const content = folded(point.detail === undefined ? point.text : `${point.text}\n${point.detail}`, grid);
   const [width, height] = sizeOf(content, grid);
   const [x, y, r] = [grid.xOf(point.lane), grid.yOf(point.row), radiusOf(point, grid) + 6];
   const sides = x <= grid.width / 2 ? [-1, 1] : [1, -1];
@@ -164,7 +131,8 @@ const arrowLabel = (
   placer: LabelPlacer,
   palette: Palette,
 ): Label => {
-  const [width, height] = sizeOf(arrow.text, grid);
+  const content = folded(arrow.text, grid);
+  const [width, height] = sizeOf(content, grid);
   const converges = all.some((other) => other !== arrow && other.to === arrow.to && other.endRow === arrow.endRow);
   const boxes = [0, -0.6, 0.6, -1.1, 1.1].flatMap((by) =>
     (converges ? sharesOfConverging : shares).map((share) => {
@@ -173,7 +141,7 @@ const arrowLabel = (
     }),
   );
   const look = arrow.isCurrent ? "outlined" : "context";
-  return { text: arrow.text, colour: palette[arrow.tone], look, box: placer.place(boxes, segment) };
+  return { text: content, colour: palette[arrow.tone], look, box: placer.place(boxes, segment) };
 };
 
 /** Equal messages from one event share the label of the longest arrow that is not lost. So do three or more to one event. */
@@ -198,18 +166,22 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
     .filter(({ endRow, sentRow, isCurrent }) => (isCurrent ? endRow : sentRow) >= firstRow)
     .toSorted((one, other) => Number(one.isCurrent) - Number(other.isCurrent));
   const segments = arrows.map((arrow) => segmentOf(arrow, figure, grid));
-  const placer = new LabelPlacer({ x: 1, y: headHeight, width: width - 2, height: height - headHeight }, segments, [
+  const area = { x: grid.left + 1, y: headHeight, width: width - grid.left - 2, height: height - headHeight };
+  const placer = new LabelPlacer(area, segments, [
     ...points.map((one) =>
       boxAround(grid.xOf(one.lane), grid.yOf(one.row), 2 * radiusOf(one, grid), 2 * radiusOf(one, grid)),
     ),
     ...segments.map(({ x2, y2 }) => boxAround(x2, y2, 18, 14)),
     ...summaries.map(({ row }) => summaryBox(row, grid)),
+    ...wallsOf(figure, grid).map(({ label }) => label),
   ]);
+  // In a crowded figure, earlier messages give their room to the labels of this step.
+  const isCrowded = arrows.length > (grid.isNarrow ? 6 : 14);
   const labels = [
     ...points.map((point) => pointLabel(point, grid, placer, palette)),
     ...arrows
       .map((arrow, at) => ({ arrow, segment: segments[at]! }))
-      .filter(({ arrow }) => hasLabel(arrow, arrows))
+      .filter(({ arrow }) => hasLabel(arrow, arrows) && (arrow.isCurrent || !isCrowded))
       .toReversed()
       .map(({ arrow, segment }) => arrowLabel(arrow, arrows, segment, grid, placer, palette)),
   ];
@@ -218,7 +190,7 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
     ...arrows.map((arrow, at) => drawArrow(arrow, segments[at]!, arrow.sentRow >= firstRow, palette)),
     ...summaries.flatMap(({ row, text: content }) => [
       rectangle(summaryBox(row, grid), { fill: palette.shade }),
-      text(`⋯ ${content} ⋯`, width / 2, grid.yOf(row), { size: fontSize, fill: palette.text }),
+      text(content, width / 2, grid.yOf(row), { size: sizeToFit(content, fontSize, width - 12), fill: palette.text }),
     ]),
     ...points.flatMap((point) => drawDot(point, grid, palette)),
     ...labels.map((label) => drawLabel(label, fontSize, palette)),

@@ -33,14 +33,14 @@ export const slideOf = (lesson: PerformedLesson, frame: Frame): string => {
   const figure = drawFigure(frame.figure, { width: figureWidth, height: 460 }, palette);
   const views = drawViews(frame.views, frame.viewsBefore, width - figureWidth - 3 * margin, palette);
   const pictures = [moved(figure, 0, 0), moved(views, figureWidth + margin, 8)];
-  const fill = verdict?.outcome === "holds" ? palette.good : palette.bad;
+  const fill = { holds: palette.good, violated: palette.bad, pending: palette.amber }[verdict?.outcome ?? "holds"];
   const page = stacked(
     [
       paragraph(title, { size: 24, fill: palette.text, isBold: true }),
       paragraph(captionText(frame), { size: 17, fill: palette.text }),
       { width, height: Math.max(figure.height, views.height + 8), shapes: pictures },
       ...(verdict === undefined ? [] : [paragraph(verdict.sentence, { size: 15, fill, isBold: true })]),
-      paragraph(lesson.legend, { size: 13, fill: palette.plain }),
+      paragraph(frame.legend, { size: 13, fill: palette.plain }),
     ],
     12,
   );

@@ -1,4 +1,4 @@
-import type { Tone } from "../state-views.ts";
+import type { Tone } from "../../simulate/index.ts";
 
 export type Palette = { readonly [Name in Tone | "text" | "lane" | "shade" | "surface"]: string };
 

@@ -1,3 +1,5 @@
+import { escaped } from "../../check/recorded/page/markup.ts";
+
 /** An SVG element as plain data, so that a page and a file get the same drawing. */
 export interface Shape {
   readonly tag: string;
@@ -30,6 +32,10 @@ const fontFamily = 'ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono"
 
 export const widthOf = (text: string, size: number): number => [...text].length * size * 0.61;
 
+/** The largest size up to `size` at which a text fits into a width. */
+export const sizeToFit = (content: string, size: number, width: number): number =>
+  Math.min(size, Math.floor((10 * width) / widthOf(content, 1)) / 10);
+
 export interface TextStyle {
   readonly size: number;
   readonly fill: string;
@@ -59,7 +65,7 @@ export const text = (
 
 export const rectangle = (box: Box, paint: Shape["attributes"]): Shape => shape("rect", { ...box, rx: 6, ...paint });
 
-/** Breaks a text at spaces into lines of at most `columns` characters. */
+/** Breaks a text at spaces into lines of `columns` characters. Unlike in a terminal, a longer word stays whole. */
 export const wrapped = (content: string, columns: number): readonly string[] => {
   const lines: string[] = [];
   for (const word of content.split(" ")) {
@@ -91,11 +97,8 @@ export const svgOf = ({ width, height, shapes }: Drawing): Shape =>
     ...shapes,
   );
 
-const escaped = (content: string | number): string =>
-  `${content}`.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`);
-
 export const markupOf = (node: Shape | string): string => {
   if (typeof node === "string") return escaped(node);
-  const attributes = Object.entries(node.attributes).map(([name, value]) => ` ${name}="${escaped(value)}"`);
+  const attributes = Object.entries(node.attributes).map(([name, value]) => ` ${name}="${escaped(`${value}`)}"`);
   return `<${node.tag}${attributes.join("")}>${node.children.map(markupOf).join("")}</${node.tag}>`;
 };

@@ -336,7 +336,12 @@ export class Recorder {
     activity.word[0] = activities.judging;
     for (const monitor of this.#monitors) this.#runFinalCheck(monitor, prospect);
     activity.word[0] = activities.none;
-    return fair ? this.#monitors.flatMap((monitor) => this.#pendingOf(monitor, prospect) ?? []) : [];
+    return fair ? this.pending(prospect) : [];
+  }
+
+  /** The obligations that are pending now. */
+  pending(prospect: Prospect): readonly Owed[] {
+    return this.#monitors.flatMap((monitor) => this.#pendingOf(monitor, prospect) ?? []);
   }
 
   #runFinalCheck(monitor: Monitor, prospect: Prospect): void {

@@ -16,6 +16,7 @@ import { deadlineUs, livenessPollUs, prospectOf, resolvePending } from "./livene
 import { drawClock } from "./node-clock.ts";
 import { AgendaFullError } from "./ordered-agenda.ts";
 import { OutputRouter } from "./output-router.ts";
+import type { Owed } from "./recorder.ts";
 import { type RunInput, type RunResult, traceHeaderOf } from "./run-input.ts";
 import { simulatedHost } from "./simulated-host.ts";
 import { SimulatedNode } from "./simulated-node.ts";
@@ -92,6 +93,11 @@ export class Simulation {
       overdue = [...overdue, ...resolvePending(world, pending, this.#calls, (item) => this.#dispatch(item))];
     else recorder.breach(pending);
     return { ...result, ended: recorder.violations.length > 0 ? "violated" : ended, overdue };
+  }
+
+  /** The obligations that are pending now, if no further fault occurs. They are no violations: a script may end early. */
+  outstanding(): readonly Owed[] {
+    return this.#world.recorder.pending({ ...prospectOf(this.#world), healed: true });
   }
 
   #guardedLoop(): RunResult["ended"] {

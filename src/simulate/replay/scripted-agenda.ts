@@ -124,7 +124,8 @@ const matchesLoosely = (one: SavedStep, other: SavedStep): boolean =>
   one.from === other.from &&
   (other.message === undefined || kindOf(one.message) === kindOf(other.message));
 
-interface Scheduled {
+/** An item with the time for which it was scheduled. */
+export interface Scheduled {
   readonly item: Item;
   readonly timeUs: number;
 }
@@ -167,6 +168,13 @@ export class ScriptedAgenda implements Agenda {
 
   get isIdle(): boolean {
     return this.size === 0;
+  }
+
+  /** The items that have not happened, oldest first, each with the step that would take it. */
+  get pending(): readonly (Scheduled & { readonly step: SavedStep })[] {
+    return this.#items
+      .filter(({ item }) => item.kind !== "timer" || this.isDue(item))
+      .map((one) => ({ ...one, step: stepOf(one.item, 0, this.#names) }));
   }
 
   push(time: number, item: Item): void {

@@ -1,7 +1,9 @@
 import { ChannelTable, type Edit, edited, harmless, programOf } from "../../model/index.ts";
 import { livenessTimeoutMsDefault } from "../engine/liveness.ts";
-import { type RunOptions, runWith } from "../engine/run.ts";
+import type { Owed } from "../engine/recorder.ts";
+import { type RunOptions, runInputOf } from "../engine/run.ts";
 import type { RunResult, RunSource } from "../engine/run-input.ts";
+import { Simulation } from "../engine/simulation.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { Call, Draw, Script, Setup } from "../scenario/scenario.ts";
 import type { SavedStep } from "./saved-step.ts";
@@ -48,17 +50,31 @@ const scripted = (prepared: Prepared, recorded: RecordedSteps): Prepared => {
   return { ...prepared, setup: { ...setup, ...drawn, workload, plan, patienceMs } };
 };
 
+/** A run that followed steps, and what was left when they ended. */
+export interface FollowedSteps {
+  readonly result: RunResult;
+  readonly taken: readonly SavedStep[];
+  pending(): ScriptedAgenda["pending"];
+  outstanding(): readonly Owed[];
+}
+
 /** Runs a scenario by following steps. An impossible step throws StepError, or is skipped if `skips` is set. */
 export const runSteps = (
   prepared: Prepared,
   recorded: RecordedSteps,
   skips: boolean,
   options: RunOptions = {},
-): { readonly result: RunResult; readonly taken: readonly SavedStep[] } => {
+): FollowedSteps => {
   const { steps, decisions } = recorded;
   const duplicates = prepared.model.network !== "reliable" && prepared.dials.duplication > 0;
   const agenda = new ScriptedAgenda(steps, namesOf(prepared), skips, duplicates);
   const source: RunSource = { kind: "seed", seed: 0, edits: [] };
-  const result = runWith(scripted(prepared, recorded), source, edited(harmless, decisions), { ...options, agenda });
-  return { result, taken: agenda.taken };
+  const input = runInputOf(scripted(prepared, recorded), source, edited(harmless, decisions), { ...options, agenda });
+  const simulation = new Simulation(input);
+  return {
+    result: simulation.run(),
+    taken: agenda.taken,
+    pending: () => agenda.pending,
+    outstanding: () => simulation.outstanding(),
+  };
 };

@@ -16,6 +16,7 @@ export const scenarioFields: KnownOptions<ScenarioDefinition> = {
   title: true,
   about: true,
   labels: true,
+  views: true,
   model: modelFields,
   alsoModels: true,
   notClaimed: true,

@@ -1,6 +1,7 @@
 import type { AnyProperty, Inspection, Parameters } from "../../check/index.ts";
 import type { AnyBound, NodeId, SystemModel } from "../../model/index.ts";
 import type { Fault, FaultBudget } from "../faults/fault.ts";
+import type { Snapshot, StateView } from "./state-views.ts";
 import type { Story } from "./story.ts";
 
 /** A parameter that a user may set by `--set name=value`. */
@@ -294,6 +295,8 @@ export interface ScenarioDefinition<D extends ParameterDefinitions = ParameterDe
   readonly about?: string;
   /** Short labels for diagrams, where the general rule shows too much. They never change a run. */
   readonly labels?: Labels;
+  /** Drawings of the state, for the studio and for lessons. They never change a run. */
+  readonly views?: (snapshot: Snapshot) => readonly StateView[];
   /** The weakest system model in which the properties are claimed to hold. */
   readonly model: SystemModel;
   /** Other weakest models that are incomparable with `model`, such as the other form of partial synchrony. */

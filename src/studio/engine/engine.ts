@@ -84,6 +84,7 @@ export class Engine {
     list: async () => (await lab()).catalogue(),
     search: async ({ query }) => (await lab()).searchLab(query),
     lessons: async () => (await import("./show-lesson.ts")).listLessons(),
+    game: async ({ id, index, chosen }) => (await import("./show-lesson.ts")).showGame(id, index, chosen),
     lesson: async ({ id }) => (await import("./show-lesson.ts")).showLesson(id),
     models: async () => (await lab()).modelRows(),
     cell: async ({ id, model }) =>

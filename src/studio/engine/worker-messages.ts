@@ -1,3 +1,4 @@
+import type { Frame } from "../../lesson/index.ts";
 import type { Edit, EventId, SystemModel } from "../../model/index.ts";
 import type { MessageFate } from "../../simulate/index.ts";
 import type { ExportFormat } from "../../trace/index.ts";
@@ -60,6 +61,8 @@ export interface Questions {
   readonly list: Exchange<object, readonly ListedChapter[]>;
   readonly search: Exchange<{ readonly query: string }, SearchResults>;
   readonly lessons: Exchange<object, readonly ListedLesson[]>;
+  /** A step of a lesson that is a game, after these choices. */
+  readonly game: Exchange<{ readonly id: string; readonly index: number; readonly chosen: readonly string[] }, Frame>;
   /** Runs all steps of a lesson. */
   readonly lesson: Exchange<{ readonly id: string }, ShownLesson>;
   /** Rows of the table of protocols and system models. */

@@ -7,9 +7,14 @@ import type { ShownLesson } from "../engine/show-lesson.ts";
 /** Pixels of the code that stay in view above the marked block. */
 const contextHeight = 36;
 
+interface CodeProps {
+  readonly lesson: ShownLesson;
+  readonly frame: Frame;
+  readonly handler: NonNullable<Frame["handler"]>;
+}
+
 /** The protocol's source with the handler that the step is about, and what a bug changes in it. */
-export const CodePanel = ({ lesson, frame }: { readonly lesson: ShownLesson; readonly frame: Frame }): JSX.Element => {
-  const { handler, bug } = frame;
+export const CodePanel = ({ lesson, frame: { scenario, bug }, handler }: CodeProps): JSX.Element => {
   const scroller = useRef<HTMLPreElement>(null);
   useLayoutEffect(() => {
     const top = scroller.current?.querySelector("mark")?.offsetTop ?? 0;
@@ -20,7 +25,7 @@ export const CodePanel = ({ lesson, frame }: { readonly lesson: ShownLesson; rea
   if (block === undefined) throw new Error(`${handler.file} does not have exactly one line with "${handler.anchor}".`);
   const { first, last } = block;
   const marked = lines.slice(first, last + 1).join("\n");
-  const changes = lesson.changes[bug ?? ""] ?? [];
+  const changes = lesson.changes[`${scenario} ${bug}`] ?? [];
   const isReplaced = changes.some(({ correct }) => marked.includes(correct.text));
   return (
     <section class="card code" aria-label="Code">

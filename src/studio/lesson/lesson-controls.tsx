@@ -15,12 +15,14 @@ const partNames: { readonly [Part in LessonPart]: string } = {
   break: "Break it",
   why: "See why",
   fix: "Fix it",
+  play: "Play",
 };
 
 export const Parts = ({ walk }: WalkProps): JSX.Element => (
   <ol class="parts" aria-label="Parts">
     {lessonParts.map((part, number) => {
       const first = walk.lesson.frames.findIndex((frame) => frame.part === part);
+      if (first < 0) return null;
       return (
         <li key={part} aria-current={walk.frame.value.part === part ? "step" : undefined}>
           <Button onClick={() => walk.go(first)}>
@@ -36,7 +38,7 @@ export const Pager = ({ walk }: WalkProps): JSX.Element => {
   const { frames } = walk.lesson;
   const at = walk.at.value;
   const next = frames[at + 1];
-  const breaks = next?.action !== undefined && next.bug !== undefined;
+  const breaks = next?.action !== undefined && next.part === "break";
   const label = next === undefined ? "Start again" : (next.action ?? "Next");
   const goOn = (): void => {
     if (walk.isWaiting) document.querySelector<HTMLElement>(".question button")?.focus();
@@ -91,9 +93,9 @@ export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
   );
 };
 
-export const WaysOn = ({ walk: { lesson } }: WalkProps): JSX.Element => (
+export const WaysOn = ({ walk: { lesson, frame } }: WalkProps): JSX.Element => (
   <div class="ways">
-    <a class="card" href={`#${lesson.scenario}`}>
+    <a class="card" href={`#${frame.value.scenario}`}>
       <b>Open it in the lab →</b> Lose messages, crash processes, and search for bugs.
     </a>
     {lesson.next !== undefined && (

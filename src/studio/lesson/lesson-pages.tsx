@@ -33,7 +33,10 @@ const load = async ({ simulator }: RunStore, address: Address): Promise<Componen
   ]);
   if (address.mistake !== undefined) throw new Error(address.mistake);
   document.title = `${lesson.title} · quorate`;
-  return <LessonView walk={new LessonWalk(lesson, address)} />;
+  const walk = new LessonWalk(lesson, address, (index, chosen) =>
+    simulator.ask("game", { id: lesson.id, index, chosen }),
+  );
+  return <LessonView walk={walk} />;
 };
 
 /** One lesson, or the list of all. */

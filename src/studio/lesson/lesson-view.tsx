@@ -12,6 +12,7 @@ import { CodePanel } from "./code-panel.tsx";
 import { DrawingView, pagePalette } from "./drawing-view.tsx";
 import { LectureTools, Pager, Parts, type WalkProps, WaysOn } from "./lesson-controls.tsx";
 import type { LessonWalk } from "./lesson-walk.ts";
+import { PlayBox } from "./play-box.tsx";
 import { QuestionBox } from "./question-box.tsx";
 
 const keys: { readonly [key: string]: (walk: LessonWalk) => void } = {
@@ -33,16 +34,16 @@ const figureSize = (
   [width, height]: readonly [number, number],
 ): { height: number; scale: number } => {
   if (mode === "embed") return { height: width < 700 ? 220 : height - 215, scale: 1 };
-  if (width <= 900) return { height: 250, scale: 1 };
+  if (width <= 900) return { height: Math.max(250, Math.min(height - 540, 420)), scale: 1 };
   if (mode === "page") return { height: Math.max(300, Math.min(height - 380, 620)), scale: 1 };
   const scale = Math.max(1, Math.min(width / 1200, height / 680));
   return { height: height / scale - 265, scale };
 };
 
-const Caption = ({ frame: { title, caption, verdict, bug } }: { readonly frame: Frame }): JSX.Element => (
+const Caption = ({ frame: { title, caption, verdict, condition } }: { readonly frame: Frame }): JSX.Element => (
   <div class="caption" aria-live="polite">
     <h2 class={verdict?.outcome === "violated" ? "violated" : undefined}>
-      {title} {bug !== undefined && <span class="bug">with a bug</span>}
+      {title} {condition !== undefined && <span class="bug">{condition}</span>}
     </h2>
     <p>
       {caption.map(({ text, tone }) =>
@@ -60,16 +61,19 @@ const Caption = ({ frame: { title, caption, verdict, bug } }: { readonly frame: 
 
 /** The state after the step, and what the student or the checker says about it. */
 const Side = ({ walk, scale }: WalkProps & { readonly scale: number }): JSX.Element => {
-  const { views, viewsBefore, question, verdict } = walk.frame.value;
+  const { views, viewsBefore, question, verdict, play } = walk.frame.value;
   return (
     <div class="side">
-      <div class="card state">
-        <DrawingView
-          label={viewsWords(views)}
-          scale={scale}
-          draw={(width) => drawViews(views, viewsBefore, width, pagePalette)}
-        />
-      </div>
+      {play !== undefined && <PlayBox walk={walk} play={play} />}
+      {views.length > 0 && (
+        <div class="card state">
+          <DrawingView
+            label={viewsWords(views)}
+            scale={scale}
+            draw={(width) => drawViews(views, viewsBefore, width, pagePalette)}
+          />
+        </div>
+      )}
       {question !== undefined && (
         <div class="card asks">
           <QuestionBox
@@ -81,10 +85,10 @@ const Side = ({ walk, scale }: WalkProps & { readonly scale: number }): JSX.Elem
       )}
       {verdict !== undefined && (
         <p class={`card outcome ${verdict.outcome}`}>
-          {marks[verdict.outcome]} {verdict.sentence}
+          {verdict.outcome === "pending" ? "…" : marks[verdict.outcome]} {verdict.sentence}
         </p>
       )}
-      {walk.at.value === walk.lesson.frames.length - 1 && (
+      {walk.at.value === walk.lesson.frames.findLastIndex(({ part }) => part !== "play") && (
         <p class="card rule">
           <b>The rule.</b> {walk.lesson.rule}
         </p>
@@ -126,9 +130,11 @@ export const LessonView = ({ walk }: WalkProps): JSX.Element => {
           draw={(width) => drawFigure(frame.figure, { width, height }, pagePalette)}
         />
       </div>
-      <small class="reading">{lesson.legend}</small>
+      <small class="reading">{frame.legend}</small>
       <Side walk={walk} scale={scale} />
-      {mode === "page" && <CodePanel lesson={lesson} frame={frame} />}
+      {mode === "page" && frame.handler !== undefined && (
+        <CodePanel lesson={lesson} frame={frame} handler={frame.handler} />
+      )}
       {mode === "page" && <WaysOn walk={walk} />}
     </main>
   );

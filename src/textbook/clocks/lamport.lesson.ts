@@ -1,15 +1,6 @@
-import {
-  arrives,
-  calls,
-  type EventLabel,
-  hueOf,
-  type Lesson,
-  type LessonStep,
-  type Picture,
-  type Snapshot,
-  type StateView,
-} from "../../lesson/index.ts";
+import { arrives, calls, type EventLabel, type Lesson, type LessonStep, type Picture } from "../../lesson/index.ts";
 import type { TraceEvent } from "../../model/index.ts";
+import { hueOf, type Snapshot, type StateView } from "../../simulate/index.ts";
 import { processName } from "./conversation.setup.ts";
 import { lamportScenario } from "./lamport.scenario.ts";
 import { compareLamport, type LamportStamp } from "./lamport-clock.ts";

@@ -20,8 +20,10 @@ const asks = (proposer: string, kind: string, ...acceptors: readonly number[]): 
   together(...acceptors.map((number) => arrives(proposer, `p${number - 1}`, { kind })));
 const replies = (proposer: string, message: object, ...acceptors: readonly number[]): Move =>
   together(...acceptors.map((number) => arrives(`p${number - 1}`, proposer, message)));
-const starts = (proposer: string, value: string): Move =>
-  together(calls(proposer, "propose", value), fires(proposer, "proposer.retry"));
+const starts = (proposer: string, value: string): readonly Move[] => [
+  calls(proposer, "propose", value),
+  fires(proposer, "proposer.retry"),
+];
 
 const promise = { kind: "promise" };
 const accepts = (proposer: string, ballot: number, value: string, ...acceptors: readonly number[]): readonly Move[] => [
@@ -29,25 +31,21 @@ const accepts = (proposer: string, ballot: number, value: string, ...acceptors: 
   replies(proposer, { ballot, value }, ...acceptors),
 ];
 
-const prepareA = [starts(A, "cat"), asks(A, "prepare", 1, 2, 3)];
+const prepareA = [...starts(A, "cat"), asks(A, "prepare", 1, 2, 3)];
 const promisesA = replies(A, promise, 1, 2, 3);
 const acceptA = [loses(A, "p2"), ...accepts(A, 3, "cat", 1, 2)];
-const prepareB = [starts(B, "dog"), loses(B, "p0"), asks(B, "prepare", 3, 2)];
+const prepareB = [...starts(B, "dog"), loses(B, "p0"), asks(B, "prepare", 3, 2)];
 const promisesB = [replies(B, promise, 3, 2), loses(B, "p0")];
 const catIsChosen = [
   summary("as before: ballot 3 chooses cat", ...prepareA, promisesA, ...acceptA.slice(0, -1)),
   ...acceptA.slice(-1),
 ];
-const dogIsChosen = summary(
-  "cat reaches one acceptor, then dog is chosen",
-  ...prepareA,
-  promisesA,
+const catReachesOne = [
+  summary("as before: all promise ballot 3", ...prepareA, promisesA),
   loses(A, "p2"),
   ...accepts(A, 3, "cat", 1),
-  ...prepareB,
-  ...promisesB,
-  ...accepts(B, 5, "dog", 3, 2),
-);
+];
+const dogIsChosen = [...prepareB, ...promisesB, ...accepts(B, 5, "dog", 3, 2)];
 
 const oneValue: readonly LessonStep[] = [
   {
@@ -104,10 +102,26 @@ const oneValue: readonly LessonStep[] = [
 const twoValues: readonly LessonStep[] = [
   {
     part: "watch",
+    title: "One acceptor is not a majority",
+    caption:
+      "A new run. This time [accept(3, cat)] reaches only acceptor 1: one copy is lost, and one is slow. With a single [accepted(3)], cat is not chosen.",
+    moves: catReachesOne,
+    handler: "accept",
+  },
+  {
+    part: "watch",
+    title: "So another value can still be chosen",
+    caption:
+      "B [wants dog], and its majority does not include acceptor 1. No [promise(5)] reports a value, so B sends [accept(5, dog)] and [decides dog].",
+    moves: dogIsChosen,
+    handler: "promise",
+  },
+  {
+    part: "watch",
     title: "A promise shuts out lower ballots",
     caption:
-      "In this run only acceptor 1 accepted cat, which is not a majority. B heard nothing of it, and got dog chosen. Now A's slow [accept(3, cat)] reaches acceptor 2, which keeps its promise: [refuse(3, promised 5)].",
-    moves: [dogIsChosen, asks(A, "accept", 2), replies(A, { kind: "refuse" }, 2)],
+      "Now A's slow [accept(3, cat)] reaches acceptor 2. Accepting it would give cat a majority too. But acceptor 2 keeps its promise to ballot 5: [refuse(3, promised 5)].",
+    moves: [asks(A, "accept", 2), replies(A, { kind: "refuse" }, 2)],
     handler: "accept",
   },
   {

@@ -1,5 +1,6 @@
-import type { Cell, MessageLabel, Picture, QuorumsView, Snapshot, TableView, Tone } from "../../lesson/index.ts";
+import type { MessageLabel, Picture } from "../../lesson/index.ts";
 import { majorityOf, type TraceEvent } from "../../model/index.ts";
+import type { Cell, QuorumsView, Snapshot, TableView, Tone } from "../../simulate/index.ts";
 import type { FromAcceptor, ToAcceptor } from "./paxos/acceptor.ts";
 import { type Ballot, noBallot, type Vote } from "./paxos/ballot.ts";
 

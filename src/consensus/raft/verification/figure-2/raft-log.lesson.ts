@@ -1,10 +1,11 @@
 import {
   arrives,
+  cutsOff,
   fires,
   type Handler,
+  heals,
   type Lesson,
   type LessonStep,
-  loses,
   type Move,
   summary,
   together,
@@ -60,21 +61,17 @@ const announcement = [
   fires("s1", "log.heartbeat"),
   ...broadcast("s1", ["s2", "s3"], append(1, [1, 1], [], 1)),
 ];
-const cutOff = [newCommand("s1"), loses("s1", "s2"), loses("s1", "s3")];
+const cutOff = [cutsOff("s1"), newCommand("s1")];
 const secondTerm = [
   summary("s2 wins term 2 with the vote of s3", ...wins("s2", "s3"), ...exchange("s2", "s3", append(2, [1, 1], [], 1))),
   newCommand("s2"),
-  loses("s2", "s1"),
   ...exchange("s2", "s3", append(2, [1, 1], [2], 1)),
 ];
-const thirdElection = summary(
-  "s3 wins term 3 while s1 is still cut off",
-  fires("s2", "log.heartbeat"),
-  ...exchange("s2", "s3", append(2, [2, 2], [], 2)),
+const thirdElection = [
+  summary("s3 learns of the commit", fires("s2", "log.heartbeat"), ...exchange("s2", "s3", append(2, [2, 2], [], 2))),
   ...wins("s3", "s2"),
-  ...exchange("s3", "s2", append(3, [2, 2], [], 2)),
-  loses("s3", "s1"),
-);
+];
+const reunion = [summary("s3 sends a first heartbeat", ...exchange("s3", "s2", append(3, [2, 2], [], 2))), heals()];
 const thirdAppend = [broadcast("s3", ["s1", "s2"], append(3, [2, 2], [3], 2))[0]!, arrives("s1", "s3", reply)];
 const secondReply = arrives("s2", "s3", reply);
 const repair = [secondReply, ...exchange("s3", "s1", append(3, [1, 1], [2, 3], 2))];
@@ -86,7 +83,8 @@ const conflict = [
     ...announcement,
     ...cutOff,
     ...secondTerm,
-    thirdElection,
+    ...thirdElection,
+    ...reunion,
   ),
   newCommand("s3"),
 ];
@@ -126,9 +124,9 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "The leader's messages get lost",
+    title: "The leader is cut off",
     caption:
-      "s1 appends another [new command], x=2, after its entry 1:t1. But s1 has lost its connection: [lost append 2:t1 after 1:t1, commit 1]. Only s1 has this entry, so it is not committed.",
+      "A partition separates s1 from the others, and s1 doesn't notice. It appends another [new command], x=2, but its messages don't get through: [lost append 2:t1 after 1:t1, commit 1]. Only s1 has this entry, so it is not committed.",
     moves: cutOff,
     handler: "propose",
   },
@@ -142,10 +140,18 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
+    title: "A new leader has every committed entry",
+    caption:
+      "The heartbeats of s2 are late, so s3 starts an election: [vote for me? last 2:t2]. A server votes only for a log that is at least as new as its own, by the term and then the index of the last entry. s2 answers [yes], so s3 leads term 3. s1, with 2:t1, would have been refused.",
+    moves: thirdElection,
+    handler: "vote",
+  },
+  {
+    part: "watch",
     title: "Each append names the entry before it",
     caption:
-      "A heartbeat tells s3 of the commit. The next ones are late, so s3 starts an election and wins. Voters refuse a log that ends in an older term, or is shorter and ends in the same one, so a leader has all committed entries. Its [append 3:t3 after 2:t2, commit 2] can reach s1 again.",
-    moves: [thirdElection, newCommand("s3")],
+      "The partition ends. s3 gets a [new command], x=5, and sends [append 3:t3 after 2:t2, commit 2]. “After 2:t2” names the entry that a follower must already have.",
+    moves: [...reunion, newCommand("s3")],
     handler: "propose",
     question: {
       text: "What does s1 do when that append arrives?",
@@ -198,6 +204,10 @@ export const raftLogLesson: Lesson = {
     append: handler(
       "const append = ",
       ({ kind, data }) => kind === "deliver" && (data as Message).kind === "AppendEntries",
+    ),
+    vote: handler(
+      'case "RequestVote": {',
+      ({ kind, data }) => kind === "deliver" && (data as Message).kind === "RequestVote",
     ),
     commit: handler("whenever(s, io) {", ({ kind, name }) => kind === "indication" && name === "committed"),
   },

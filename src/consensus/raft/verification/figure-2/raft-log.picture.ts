@@ -1,14 +1,7 @@
-import {
-  type EventLabel,
-  hueOf,
-  type MessageLabel,
-  type Picture,
-  type Snapshot,
-  type StateView,
-} from "../../../../lesson/index.ts";
+import type { EventLabel, MessageLabel, Picture } from "../../../../lesson/index.ts";
 import type { TraceEvent } from "../../../../model/index.ts";
+import { type Cell, hueOf, type Snapshot, type StateView } from "../../../../simulate/index.ts";
 import type { Figure2Message, Figure2Spec, LogEntry } from "../../figure-2/figure-2-types.ts";
-import { nameOf } from "../scenarios/explored-goals.ts";
 
 const entryText = (index: number, term: number): string => `${index}:t${term}`;
 
@@ -16,8 +9,9 @@ const messageLabel = ({ data }: TraceEvent): MessageLabel | null => {
   const m = data as Figure2Message<string>;
   const tone = hueOf(m.term);
   if (m.kind === "AppendEntriesReply")
-    return m.success ? { text: `ok ${m.matchIndex}`, tone } : { text: "reject", tone: "bad" };
-  if (m.kind !== "AppendEntries") return null;
+    return m.success ? { text: `ok ${m.matchIndex}`, tone } : { text: "reject", tone: "amber" };
+  if (m.kind === "RequestVote") return { text: `vote for me? last ${entryText(m.lastLogIndex, m.lastLogTerm)}`, tone };
+  if (m.kind === "RequestVoteReply") return { text: m.voteGranted ? "yes" : "no", tone };
   if (m.entries.length === 0) return { text: `heartbeat, commit ${m.leaderCommit}`, tone };
   const entries = m.entries.map(({ term }, at) => entryText(m.prevLogIndex + 1 + at, term)).join(" ");
   const after = m.prevLogIndex === 0 ? "" : ` after ${entryText(m.prevLogIndex, m.prevLogTerm)}`;
@@ -31,16 +25,24 @@ const eventLabel = ({ kind, name, data }: TraceEvent): EventLabel | null => {
   return { text: `commits ${entryText(index, term)}`, detail: command, tone: "good" };
 };
 
-const views = ({ state, entries }: Snapshot): readonly StateView[] => [
+const stateOf = (node: number, { state }: Snapshot) => state<Figure2Spec<string>["state"]>(node, "log");
+
+const roleOf = (node: number, snapshot: Snapshot): Cell => {
+  const { role, currentTerm } = stateOf(node, snapshot);
+  const text = `${role}, term ${currentTerm}`;
+  return role === "leader" ? { text: `★ ${text}`, tone: hueOf(currentTerm) } : { text };
+};
+
+const views = (snapshot: Snapshot): readonly StateView[] => [
   {
     kind: "logs",
     title: "The logs",
-    rows: [0, 1, 2].map((node) => {
-      const { role, currentTerm, commitIndex } = state<Figure2Spec<string>["state"]>(node, "log");
-      const text = `${role === "leader" ? "★ " : ""}${role}, term ${currentTerm}`;
+    rows: snapshot.names.map((name, node) => {
+      const { entries } = snapshot;
+      const { commitIndex } = stateOf(node, snapshot);
       return {
-        name: nameOf(node),
-        role: { text, tone: role === "leader" ? hueOf(currentTerm) : "plain" },
+        name,
+        role: roleOf(node, snapshot),
         entries: entries<LogEntry<string>>(node, "log", "entries").map(({ term, command }, at) => ({
           text: entryText(at + 1, term),
           detail: command,
@@ -58,5 +60,6 @@ export const raftLogPicture: Picture = {
     "“2:t1” is the entry at index 2 that the leader of term 1 created. Each term has a colour. “append” is the AppendEntries RPC. A grey bar stands for messages that are not drawn.",
   message: messageLabel,
   event: eventLabel,
+  role: roleOf,
   views,
 };

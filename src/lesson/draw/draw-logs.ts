@@ -1,0 +1,77 @@
+import { equal } from "../../model/index.ts";
+import type { Cell, LogsView } from "../../simulate/index.ts";
+import { caption, drawCell, type Pen } from "./draw-cells.ts";
+import { type Box, type Drawing, rectangle, type Shape, shape, text, widthOf } from "./shapes.ts";
+
+const slotsMin = 3;
+
+/** The positions at which two logs have different entries. */
+const conflictsOf = (rows: LogsView["rows"]): readonly number[] => [
+  ...new Set(
+    rows.flatMap(({ entries }) =>
+      [...entries.keys()].filter((at) => rows.some((other) => !equal(other.entries[at] ?? entries[at], entries[at]))),
+    ),
+  ),
+];
+
+const replacedNote = (entry: Cell, old: Cell | undefined, { x, y, width, height }: Box, pen: Pen): readonly Shape[] =>
+  old === undefined || equal(old, entry)
+    ? []
+    : [
+        text(`was ${old.text}`, x + width / 2, y + height + 9, {
+          size: pen.size - 1,
+          fill: pen.palette.amber,
+          isBold: true,
+        }),
+      ];
+
+/** Committed entries are filled, and a bar stands at the commit index. */
+export const drawLogs = ({ rows }: LogsView, before: LogsView | undefined, pen: Pen): Drawing => {
+  const { size, palette, width } = pen;
+  const slots = Math.max(slotsMin, ...rows.map(({ entries }) => entries.length));
+  const left = widthOf("★ follower, term 1", size);
+  const [pitch, height] = [(width - left - 2) / slots, size * 3];
+  const boxOf = (row: number, at: number): Box => ({
+    x: left + at * pitch + 3,
+    y: size * 1.8 + row * (height + 20),
+    width: pitch - 6,
+    height,
+  });
+  const shapes = rows.flatMap(({ name, role, entries, commitIndex }, row) => {
+    const { x, y } = boxOf(row, commitIndex);
+    const style = { size, anchor: "start", isBold: true } as const;
+    return [
+      text(name, 0, y + height * 0.25, { ...style, size: size + 2, fill: palette.text }),
+      text(role.text, 0, y + height * 0.75, { ...style, size: size - 1, fill: palette[role.tone ?? "plain"] }),
+      ...Array.from({ length: slots - entries.length }, (_, at) =>
+        rectangle(boxOf(row, entries.length + at), { fill: "none", stroke: palette.shade }),
+      ),
+      ...entries.flatMap((entry, at) => [
+        ...drawCell(entry, boxOf(row, at), at < commitIndex, pen),
+        ...replacedNote(entry, before?.rows[row]?.entries[at], boxOf(row, at), pen),
+      ]),
+      shape("line", { x1: x - 3, x2: x - 3, y1: y - 4, y2: y + height + 4, stroke: palette.text, "stroke-width": 3 }),
+    ];
+  });
+  const indexes = Array.from({ length: slots }, (_, at) =>
+    caption(`${at + 1}`, left + (at + 0.5) * pitch, size * 0.7, pen),
+  );
+  const faint = { size: size - 1, fill: palette.plain } as const;
+  const bottom = boxOf(rows.length, 0).y;
+  const conflicts = conflictsOf(rows).flatMap((at) => {
+    const { x, y, width: inner } = boxOf(0, at);
+    return [
+      rectangle(
+        { x: x - 3, y: y - 8, width: inner + 6, height: bottom - y + size * 1.6 },
+        { fill: palette.amber, "fill-opacity": 0.16 },
+      ),
+      text("differ", x + inner / 2, bottom + size * 0.2, { size, fill: palette.amber, isBold: true }),
+    ];
+  });
+  const keyY = bottom + (conflicts.length > 0 ? size * 2.2 : 4);
+  const key = [
+    text("index", left - 6, size * 0.7, { ...faint, anchor: "end" }),
+    text("filled: committed   ┃ commit index", width, keyY, { ...faint, anchor: "end" }),
+  ];
+  return { width, height: keyY + size * 0.7, shapes: [...indexes, ...key, ...conflicts, ...shapes] };
+};

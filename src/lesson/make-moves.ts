@@ -1,0 +1,154 @@
+/* Turns moves into a script, one after the other. The run so far says what each of them means. */
+import { describe, type Edit, type TraceEvent } from "../model/index.ts";
+import { type Prepared, type SavedStep, type Snapshot, UsageError } from "../simulate/index.ts";
+import { dueMsOf, inputSteps, noSuchMessage, onTheirWay } from "./input-steps.ts";
+import { allArrive, type Messages, type Move } from "./moves.ts";
+import { runScript, type ScriptedRun } from "./run-script.ts";
+
+/** A move that was made. Its events happened from `fromMs` until the next move. */
+export interface MadeMove {
+  readonly move: Move;
+  readonly fromMs: number;
+  /** The messages that it lost, by their place among all sends. Event ids change when an earlier message is lost. */
+  readonly lost: readonly number[];
+  readonly snapshot: Snapshot;
+}
+
+/** A run and the moves that led to it. */
+export interface Progress {
+  readonly prepared: Prepared;
+  readonly run: ScriptedRun;
+  readonly made: readonly MadeMove[];
+}
+
+interface Effect {
+  readonly run: ScriptedRun;
+  readonly lost: readonly number[];
+}
+
+/** Moves are a millisecond apart, and a write takes less than this. */
+const syncMs = 0.9;
+const wavesMax = 200;
+
+const lastMsOf = ({ script }: ScriptedRun): number => script.steps.at(-1)?.ms ?? 0;
+
+export const sendsOf = ({ events }: Snapshot): readonly TraceEvent[] => events.filter(({ kind }) => kind === "send");
+
+/** Lets the processes flush their batches and writes. Most have none, and the run skips such steps. */
+const housekeeping = (processes: readonly string[], ms: number): readonly SavedStep[] =>
+  processes.flatMap((process): readonly SavedStep[] => [
+    { ms, step: "settle", process },
+    { ms, step: "sync", process },
+  ]);
+
+const extended = (
+  prepared: Prepared,
+  { script, snapshot }: ScriptedRun,
+  steps: readonly SavedStep[],
+  decisions: readonly Edit[],
+  ms: number,
+): ScriptedRun => {
+  const run = runScript(prepared, {
+    steps: [...script.steps, ...steps, ...housekeeping(snapshot.names, ms + syncMs)],
+    decisions: [...script.decisions, ...decisions],
+  });
+  const { ms: _ms, ...skipped } = steps.find((step) => !run.taken.includes(step)) ?? { ms };
+  if ("step" in skipped) throw new UsageError(`the system model does not allow ${describe(skipped, 120)} here`);
+  return run;
+};
+
+const nextMsOf = (run: ScriptedRun): number => Math.floor(lastMsOf(run)) + 1;
+
+const withInputs = (prepared: Prepared, run: ScriptedRun, move: Extract<Move, { kind: "inputs" }>): ScriptedRun => {
+  const earliestMs = Math.max(nextMsOf(run), Math.ceil(dueMsOf(move.inputs, run)));
+  const { atMs = earliestMs } = move;
+  if (!Number.isInteger(atMs) || atMs < earliestMs)
+    throw new UsageError(
+      `a move at ${atMs} ms is too early or not at a whole millisecond: write at least ${earliestMs}`,
+    );
+  return extended(prepared, run, inputSteps(move.inputs, atMs, run), [], atMs);
+};
+
+/** A reliable network loses a message only if its sender or its receiver has crashed, and only when it would arrive. */
+const withLoss = (prepared: Prepared, before: ScriptedRun, messages: Messages): Effect => {
+  const wanted = onTheirWay(messages, before);
+  if (wanted.length === 0) throw noSuchMessage(messages, before);
+  const [ms, isReliable] = [nextMsOf(before), prepared.model.network === "reliable"];
+  const decisions = wanted.map(({ item: { from, to, order } }) => ({
+    name: isReliable ? "lost with its sender" : "loss",
+    which: from * before.snapshot.names.length + to,
+    count: order,
+    value: 1,
+  }));
+  const run = extended(prepared, before, isReliable ? wanted.map(({ step }) => ({ ...step, ms })) : [], decisions, ms);
+  const lost = wanted.map(({ item }) => sendsOf(before.snapshot).findIndex(({ id }) => id === item.event));
+  const sends = sendsOf(run.snapshot);
+  if (!lost.every((at) => run.snapshot.events.some(({ kind, cause }) => kind === "drop" && cause === sends[at]?.id)))
+    throw new UsageError(
+      `the network does not lose this message from ${messages.from} to ${messages.to}: the run needs a fair-loss network with a loss above 0, or a sender that has crashed`,
+    );
+  return { run, lost };
+};
+
+const drained = (prepared: Prepared, before: ScriptedRun, messages: Messages): ScriptedRun => {
+  let run = before;
+  for (let waves = 0; onTheirWay(messages, run).length > 0; waves++) {
+    if (waves === wavesMax) throw new UsageError(`messages still cause others after ${wavesMax} waves: name fewer`);
+    run = effectOf(prepared, run, allArrive(messages)).run;
+  }
+  return run;
+};
+
+const effectOf = (prepared: Prepared, run: ScriptedRun, move: Move): Effect => {
+  switch (move.kind) {
+    case "inputs":
+      return { run: withInputs(prepared, run, move), lost: [] };
+    case "loss":
+      return withLoss(prepared, run, move.messages);
+    case "decisions":
+      return { run: extended(prepared, run, [], move.edits, Math.floor(lastMsOf(run))), lost: [] };
+    case "drain":
+      return { run: drained(prepared, run, move.messages), lost: [] };
+    case "summary":
+      return move.moves.reduce(
+        (before: Effect, one) => {
+          const after = effectOf(prepared, before.run, one);
+          return { run: after.run, lost: [...before.lost, ...after.lost] };
+        },
+        { run, lost: [] },
+      );
+  }
+};
+
+/** A script can delay a message at will, but a run that claims the synchronous model must keep its bound. */
+const refuseLateMessages = ({ model, dials }: Prepared, { pending, snapshot }: ScriptedRun): void => {
+  if (model.timing !== "synchronous") return;
+  const ends = [
+    ...snapshot.events.flatMap(({ kind, cause, at }) => (kind === "deliver" ? { cause, at } : [])),
+    ...pending.flatMap(({ item }) =>
+      item.kind === "message" && snapshot.isUp(item.to) && snapshot.isUp(item.from)
+        ? { cause: item.event, at: snapshot.nowMs }
+        : [],
+    ),
+  ];
+  for (const send of sendsOf(snapshot))
+    if (send.node !== send.peer && ends.some(({ cause, at }) => cause === send.id && at - send.at > dials.delayMsMax))
+      throw new UsageError(
+        `the message ${describe(send.data, 60)} from ${snapshot.names[send.node!]} to ${snapshot.names[send.peer!]} takes more than ${dials.delayMsMax} ms, which the synchronous model forbids: deliver it earlier, or give the run another timing`,
+      );
+};
+
+/** A run in which the processes have only started. */
+export const startOf = (prepared: Prepared, decisions: readonly Edit[]): Progress => {
+  const names = prepared.setup.processes.map(({ name }) => name);
+  return { prepared, run: runScript(prepared, { steps: housekeeping(names, syncMs), decisions }), made: [] };
+};
+
+/** Continues a run. Throws `UsageError` if a move is not possible. */
+export const makeMoves = (start: Progress, moves: readonly Move[]): Progress =>
+  moves.reduce(({ prepared, run: before, made }, move) => {
+    if (move.kind === "drain") throw new UsageError("`drains` has no row of its own: put it inside a summary");
+    const { run, lost } = effectOf(prepared, before, move);
+    refuseLateMessages(prepared, run);
+    return { prepared, run, made: [...made, { move, fromMs: nextMsOf(before), lost, snapshot: run.snapshot }] };
+  }, start);

@@ -1,0 +1,125 @@
+import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
+
+/** The colours that tell messages, terms or values apart. */
+export const hues = ["blue", "purple", "teal", "amber", "pink", "olive"] as const;
+
+/** A colour. `bad` is for violations and lies only. */
+export type Tone = (typeof hues)[number] | "plain" | "good" | "bad";
+
+/** The colour of a term, or of anything else that counts from 1. */
+export const hueOf = (number: number): Tone => hues[(number + hues.length - 1) % hues.length]!;
+
+/** A short text in a box. */
+export interface Cell {
+  readonly text: string;
+  readonly tone?: Tone;
+  /** A second line. Logs and tables have room for it. */
+  readonly detail?: string;
+}
+
+/** Values by row and column. Cells that have changed are filled. */
+export interface TableView {
+  readonly kind: "table";
+  readonly title: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly { readonly name: string; readonly cells: readonly Cell[] }[];
+}
+
+/** Replicated logs, one below the other. Indexes count from 1. */
+export interface LogsView {
+  readonly kind: "logs";
+  readonly title: string;
+  readonly rows: readonly {
+    readonly name: string;
+    readonly role: Cell;
+    readonly entries: readonly Cell[];
+    readonly commitIndex: number;
+  }[];
+}
+
+/** Sets of processes. The members of all sets are marked as their overlap. */
+export interface QuorumsView {
+  readonly kind: "quorums";
+  readonly title: string;
+  readonly members: readonly string[];
+  readonly sets: readonly { readonly name: string; readonly tone: Tone; readonly members: readonly number[] }[];
+}
+
+/** Items in a sorted order, with `<` between them. */
+export interface SequenceView {
+  readonly kind: "sequence";
+  readonly title: string;
+  readonly items: readonly Cell[];
+}
+
+/** Named lists, such as the hold-back queue of each process. */
+export interface ListsView {
+  readonly kind: "lists";
+  readonly title: string;
+  readonly rows: readonly { readonly name: string; readonly items: readonly Cell[] }[];
+}
+
+/** Bars that are filled to a `share` from 0 to 1, such as timers that run down. */
+export interface BarsView {
+  readonly kind: "bars";
+  readonly title: string;
+  readonly rows: readonly (Cell & { readonly name: string; readonly share: number })[];
+}
+
+/** Lines of text, such as a calculation. */
+export interface LinesView {
+  readonly kind: "lines";
+  readonly title: string;
+  readonly lines: readonly Cell[];
+}
+
+/** Intervals on a common axis, such as operations. One without `to` has not ended. `point` marks a moment in it. */
+export interface IntervalsView {
+  readonly kind: "intervals";
+  readonly title: string;
+  readonly rows: readonly {
+    readonly name: string;
+    readonly intervals: readonly (Cell & {
+      readonly from: number;
+      readonly to?: number | undefined;
+      readonly point?: number | undefined;
+    })[];
+  }[];
+}
+
+/** A drawing of the state after a step. */
+export type StateView =
+  | TableView
+  | LogsView
+  | QuorumsView
+  | SequenceView
+  | ListsView
+  | BarsView
+  | LinesView
+  | IntervalsView;
+
+/** A timer that is running. Times are virtual milliseconds. */
+export interface RunningTimer {
+  readonly node: NodeId;
+  /** With the path of its module: `log.election`. */
+  readonly name: string;
+  readonly args: readonly unknown[];
+  readonly setAtMs: number;
+  readonly dueAtMs: number;
+}
+
+/** A run up to some moment. A process that is down has the state that it had last. */
+export interface Snapshot {
+  /** The names of the processes, by id. */
+  readonly names: readonly string[];
+  readonly nowMs: number;
+  readonly events: readonly TraceEvent[];
+  /** The events that the checker names in a violation. */
+  readonly atFault: ReadonlySet<EventId>;
+  readonly timers: readonly RunningTimer[];
+  isUp(node: NodeId): boolean;
+  /** The state of a module, by its path. The top module has the path "". Undefined until the process has started. */
+  state<State>(node: NodeId, module: string): State;
+  record<Value>(node: NodeId, module: string, name: string): Value | undefined;
+  entries<Entry>(node: NodeId, module: string, name: string): readonly Entry[];
+}

@@ -1,0 +1,36 @@
+import type { JSX } from "preact";
+import type { Play } from "../../lesson/index.ts";
+import { Button } from "../page/controls.tsx";
+import type { WalkProps } from "./lesson-controls.tsx";
+
+/** The choices of a game, or how it ended. */
+export const PlayBox = ({ walk, play }: WalkProps & { readonly play: Play }): JSX.Element => {
+  const { chosen } = play;
+  const choose = (choices: readonly string[]) => (): void => void walk.play(choices);
+  return (
+    <div class="card asks game">
+      <p role="status">
+        {play.kind === "over" && <b>{play.isWon ? "You win. " : "Not this time. "}</b>}
+        {play.text}
+      </p>
+      {play.kind === "turn" && (
+        <div class="options">
+          {play.options.map((option, at) => (
+            // The button in one place stays between turns, and so keeps the focus.
+            <Button key={at} class="primary" onClick={choose([...chosen, option])}>
+              {option}
+            </Button>
+          ))}
+        </div>
+      )}
+      {chosen.length > 0 && (
+        <div class="retries">
+          <Button onClick={choose(chosen.slice(0, -1))}>Undo</Button>
+          <Button onClick={choose([])}>Try again</Button>
+          {play.kind === "over" && !play.isWon && <Button onClick={choose(play.solution)}>Show a way to win</Button>}
+        </div>
+      )}
+      {walk.error.value !== "" && <p role="alert">{walk.error.value}</p>}
+    </div>
+  );
+};
