@@ -27,3 +27,22 @@ it("after a restart from an old snapshot, a replica still knows the addresses of
     expect([1, 2].map((id) => after.peers.addresses.get(id)?.host)).toEqual(["moved", "joined"]);
   }
 });
+
+it("a removal is withdrawn only by the member that reported it, or by a leader that connects later", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "quorate-members-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const members = await MemberRegistry.open(2, directory, []);
+  members.onSessionOpened(1);
+  members.onRemoved(0);
+  members.onLeader(1);
+  members.onSessionOpened(1);
+  expect(members.removedBy).toBe(0);
+  members.onLeader(1);
+  expect(members.removedBy).toBe(null);
+  members.onRemoved(0);
+  members.onLeader(1);
+  expect(members.removedBy).toBe(0);
+  members.onSessionOpened(0);
+  expect(members.removedBy).toBe(null);
+  await members.saved();
+});

@@ -53,6 +53,7 @@ export class MemberRegistry {
   #known: ReadonlyMap<NodeId, MemberAddress>;
   #removed: ReadonlySet<NodeId>;
   #removedBy: NodeId | null;
+  readonly #connectedSinceRemoval = new Set<NodeId>();
   #saved: Promise<void> = Promise.resolve();
 
   private constructor(self: NodeId, directory: string, members: readonly MemberAddresses[], known: Known) {
@@ -93,10 +94,21 @@ export class MemberRegistry {
     return this.#removedBy;
   }
 
-  set removedBy(peer: NodeId | null) {
-    if (peer === this.#removedBy) return;
-    this.#removedBy = peer;
-    this.#save();
+  /** A member has refused this replica as removed. */
+  onRemoved(peer: NodeId): void {
+    this.#connectedSinceRemoval.clear();
+    this.#setRemovedBy(peer);
+  }
+
+  /** Only the member that reported the removal can withdraw it this way: another may not have applied it yet. */
+  onSessionOpened(peer: NodeId): void {
+    if (peer === this.#removedBy) this.#setRemovedBy(null);
+    else if (this.#removedBy !== null) this.#connectedSinceRemoval.add(peer);
+  }
+
+  /** A leader that connects after the removal has added this replica again. The reporting member may be gone by then. */
+  onLeader(leader: NodeId): void {
+    if (this.#connectedSinceRemoval.has(leader)) this.#setRemovedBy(null);
   }
 
   /** The client address of a member; undefined if it is unknown. */
@@ -139,6 +151,12 @@ export class MemberRegistry {
   /** Resolves when the latest changes are in the file. */
   saved(): Promise<void> {
     return this.#saved;
+  }
+
+  #setRemovedBy(peer: NodeId | null): void {
+    if (peer === this.#removedBy) return;
+    this.#removedBy = peer;
+    this.#save();
   }
 
   #save(): void {

@@ -177,13 +177,13 @@ export class ReplicaNode {
   }
 
   #onHostEvent(event: HostEvent): void {
-    if (event.kind === "removed") this.#members.removedBy = event.peer;
+    if (event.kind === "removed") this.#members.onRemoved(event.peer);
     else if (event.kind === "space low" || event.kind === "space back") {
       this.#isSpaceLow = event.kind === "space low";
       this.requests.takeCommands(!this.#isSpaceLow);
     } else if (event.kind === "session opened") {
       const { peer, features } = event;
-      this.#members.removedBy = null;
+      this.#members.onSessionOpened(peer);
       if (featureNames.every((name) => features.includes(name))) this.#olderPeers.delete(peer);
       else this.#olderPeers.add(peer);
       this.requests.learnFeatures(peer, features);
@@ -221,6 +221,7 @@ export class ReplicaNode {
   }
 
   #updateMembers({ configuration, leader }: ReplicaStatus): void {
+    if (leader !== null) this.#members.onLeader(leader);
     if (this.#newAddresses !== null) {
       this.#members.learn(this.#newAddresses, configuration, leader !== null);
       if (leader !== null) this.#newAddresses = null;

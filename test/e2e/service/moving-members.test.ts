@@ -1,4 +1,5 @@
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { ServiceConnection } from "../../../src/client/index.ts";
 import type { NodeId } from "../../../src/model/index.ts";
@@ -20,6 +21,15 @@ const agree = (replicas: LocalReplicas, ids: readonly NodeId[]): Promise<void> =
     const leaders = new Set(ids.map((id) => replicas.servers.get(id)?.status().leader ?? null));
     return leaders.size === 1 && !leaders.has(null);
   });
+
+/** The content of a replica's `members.json`. */
+const storedBy = (
+  replicas: LocalReplicas,
+  id: NodeId,
+): { readonly removed?: readonly NodeId[]; readonly removedBy?: NodeId | null } => {
+  const path = join(readReplicaConfiguration(fileOf(replicas, id)).directory, "members.json");
+  return existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : {};
+};
 
 describe("members that move or leave", () => {
   it("moved members are found at their new address across restarts, and removed ones are no longer contacted", async () => {
@@ -59,11 +69,43 @@ describe("members that move or leave", () => {
     events.length = 0;
     await restart(replicas, 2);
     expect(events.map(({ kind }) => kind as string)).toContain("removed");
+    // A follower applies the removal later than the leader, and contacts the replica until then.
+    await eventually("both have applied it", () => [0, 1].every((id) => storedBy(replicas, id).removed?.includes(2)));
     for (const id of [0, 1]) await restart(replicas, id);
     await agree(replicas, [0, 1]);
     events.length = 0;
     await new Promise((resolve) => setTimeout(resolve, 300));
     expect(events.filter(({ kind }) => (kind as string) === "connection refused")).toEqual([]);
+  });
+
+  it("a removed replica stays removed if a member that missed the removal connects, until it is added again", async () => {
+    const kinds: string[] = [];
+    const onEvent = ({ kind }: { readonly kind: string }): void => void kinds.push(kind);
+    await using replicas = await LocalReplicas.start({ replicas: 4, only: [0, 1, 2] });
+    const saysRemovedAtStart = async (): Promise<boolean> => {
+      await replicas.stopOne(3);
+      kinds.length = 0;
+      await replicas.startOne(3, { onEvent });
+      return kinds.includes("removed");
+    };
+    await replicas.startOne(3, { onEvent });
+    await agree(replicas, [0, 1, 2, 3]);
+    await replicas.stopOne(1);
+    await using connection = await ServiceConnection.open({ cluster: replicas.cluster.clusterFile });
+    await connection.changeMembers({ removed: [3] });
+    await connection.setAddress(3, null);
+    await eventually("it learns that it was removed", () => kinds.includes("removed"));
+    for (const id of [0, 2]) await replicas.stopOne(id);
+    kinds.length = 0;
+    await replicas.startOne(1);
+    await eventually("the outdated member connects", () => kinds.includes("session opened"));
+    expect(await saysRemovedAtStart()).toBe(true);
+
+    for (const id of [0, 2]) await replicas.startOne(id);
+    const { peer, client } = readReplicaConfiguration(fileOf(replicas, 3)).members.find(({ id }) => id === 3)!;
+    await connection.setAddress(3, { peer: `${peer.host}:${peer.port}`, client: `${client.host}:${client.port}` });
+    await connection.changeMembers({ learners: [3] });
+    await eventually("it is a member again", () => storedBy(replicas, 3).removedBy === null);
   });
 
   it("a leader that lacks the address of a lost voter can still change the membership", async () => {
