@@ -40,6 +40,7 @@ export const byzantineFaults: Chapter = {
       name: "Weak and strong Byzantine consensus",
       text: "Strong validity keeps a liar from imposing its value.",
       scenarios: ["byzantine/weak-consensus", "byzantine/strong-consensus"],
+      command: "run byzantine/weak-consensus --runs 50",
       keywords: ["weak validity", "strong validity"],
     },
     {

@@ -83,6 +83,7 @@ export const consensus: Chapter = {
         "consensus/raft-swarm",
         "consensus/raft-explored",
       ],
+      command: "run consensus/raft-members --runs 50",
       keywords: ["joint consensus", "learner", "leadership transfer", "overload", "disk full"],
     },
     {

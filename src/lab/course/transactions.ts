@@ -122,7 +122,7 @@ export const transactions: Chapter = {
       name: "Dynamic membership",
       text: "Servers join and leave while the service runs.",
       alsoIn: ["consensus/raft-members", "membership/gossip", "membership/group"],
-      command: "run consensus/raft-members",
+      command: "run consensus/raft-members --runs 50",
       keywords: ["reconfiguration", "membership change", "join", "leave"],
     },
     {
