@@ -7,6 +7,7 @@ export default defineConfig({
     // These limits only end a test that hangs.
     testTimeout: 900_000,
     hookTimeout: 900_000,
-    fileParallelism: false,
+    // One browser keeps about one and a half cores busy.
+    maxWorkers: 2,
   },
 });

@@ -1,8 +1,9 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import { command, type Finished } from "../e2e/cli/command.ts";
+import { launchChromium } from "./launch.ts";
 
 /** A timeout so long that only a hang reaches it. */
 export const hangMs = 300_000;
@@ -11,10 +12,7 @@ const studios: ChildProcess[] = [];
 let browser: Browser;
 
 beforeAll(async () => {
-  browser = await chromium.launch({
-    executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium",
-    args: ["--no-sandbox"],
-  });
+  browser = await launchChromium();
 });
 
 afterAll(async () => {
