@@ -1,4 +1,5 @@
 import { availableParallelism } from "node:os";
+import { fileURLToPath } from "node:url";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 
 // A test file belongs to a tier by its name: *.long.test.ts runs only in `npm run campaign`, *.slow.test.ts in `.ci/run`
@@ -62,6 +63,8 @@ export default defineConfig({
           ...withProcesses,
           name: "commands",
           include: commands,
+          // From Node 22 on, the many short processes share their compiled code.
+          env: { NODE_COMPILE_CACHE: fileURLToPath(new URL(".cache/compiled", import.meta.url)) },
           maxWorkers: 2,
           sequence: { groupOrder: 1 },
         },

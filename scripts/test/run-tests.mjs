@@ -7,9 +7,16 @@ import { root } from "../build/setup.mjs";
 const vitest = join(root, "node_modules", "vitest", "vitest.mjs");
 const reporter = join(root, "scripts", "test", "reporter.mjs");
 
+function environmentOf(tiers) {
+  const env = { ...process.env, QUORATE_TIERS: tiers.join(",") };
+  const usesRegistry = tiers.includes("slow") || env.QUORATE_CAMPAIGN === "1";
+  // Node 20 parses extra certificates at every start, which takes 0.2 s for a system bundle. Only npm needs them.
+  return usesRegistry ? env : { ...env, NODE_EXTRA_CA_CERTS: undefined };
+}
+
 async function runProjects(projects, tiers) {
   const args = ["run", `--reporter=${reporter}`, ...projects.map((name) => `--project=${name}`)];
-  const child = fork(vitest, args, { cwd: root, env: { ...process.env, QUORATE_TIERS: tiers.join(",") } });
+  const child = fork(vitest, args, { cwd: root, env: environmentOf(tiers) });
   let counts = { passed: 0, failed: 0, failedFiles: [] };
   child.once("message", (message) => {
     counts = message;

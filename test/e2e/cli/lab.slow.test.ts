@@ -245,11 +245,10 @@ describe("quorate matrix", () => {
   });
 
   it("quorate matrix shows the stored run of an expected violation, and never says holds outside the claim", async () => {
-    const { status, stdout } = await quorateHere(["matrix", "membership/swim", "transactions/snapshot-isolation"], {
-      env,
-    });
+    const ids = ["broadcast/gossip-lazy", "transactions/snapshot-isolation"];
+    const { status, stdout } = await quorateHere(["matrix", ...ids], { env });
     expect(status).toBe(0);
-    expect(stdout).toMatch(/--timing asynchronous +violated .*\n +With delayMsMin=30 delayMsMax=40 periodMs=12\./);
+    expect(stdout).toMatch(/--timing unknown-bound +violated .*\n +With boundFactorMax=500\./);
     expect(stdout).toMatch(/--nodes crash-recovery +not refuted .*\n +No claim\. Only clients may crash/);
     expect(stdout).toContain("Never faulty: ");
     expect(stdout.match(/^.* holds .*$/gm)).toEqual(Array(2).fill(expect.stringContaining("claimed model")));
