@@ -150,7 +150,11 @@ const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean => {
   const fanIn = alike.filter(({ to, endRow }) => to === arrow.to && endRow === arrow.endRow);
   const fanOut = alike.filter(({ from, sentRow }) => from === arrow.from && sentRow === arrow.sentRow);
   const lanesOf = ({ from, to, fate }: Arrow): number => (fate === "lost" ? 0 : Math.abs(to - from));
-  return [...fanOut, ...(fanIn.length > 2 ? fanIn : [])].every((other) => lanesOf(other) <= lanesOf(arrow));
+  // Of arrows that are equally long, those in different directions each get a label.
+  const yieldsTo = (other: Arrow): boolean =>
+    lanesOf(other) > lanesOf(arrow) ||
+    (lanesOf(other) === 0 && lanesOf(arrow) === 0 && other.to > other.from === arrow.to > arrow.from && other.to > arrow.to);
+  return ![...fanOut, ...(fanIn.length > 2 ? fanIn : [])].some(yieldsTo);
 };
 
 const summaryBox = (row: number, grid: Grid): Box =>

@@ -23,6 +23,7 @@ export interface Grid extends Room {
 }
 
 const narrowWidth = 520;
+const contextRowsMax = 5;
 
 export const gridOf = (figure: Figure, { width, height }: Room): Grid => {
   const { lanes, rows, points, summaries, bands, times } = figure;
@@ -39,7 +40,7 @@ export const gridOf = (figure: Figure, { width, height }: Room): Grid => {
   const pitchMin = fontSize * (isNarrow || points.some(({ stamp }) => stamp !== undefined) ? 3 : 2.4);
   // Earlier rows are drawn only while they leave this step ample room, and only back to the last summary.
   const fitting = rows - Math.floor((height - headHeight) / (fontSize * 3.2));
-  const firstRow = Math.min(figure.firstRow, Math.max(0, fitting, ...summaries.map(({ row }) => row)));
+  const firstRow = Math.min(figure.firstRow, Math.max(0, fitting, figure.firstRow - contextRowsMax, ...summaries.map(({ row }) => row)));
   const rowPitch = Math.max(pitchMin, Math.min(2.1 * pitchMin, (height - headHeight) / (rows - firstRow + 0.3)));
   return {
     width,

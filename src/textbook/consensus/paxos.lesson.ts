@@ -41,7 +41,8 @@ const catIsChosen = [
   ...acceptA.slice(-1),
 ];
 const catReachesOne = [
-  summary("as before: all promise ballot 3", ...prepareA, promisesA),
+  summary("as before: A prepares ballot 3", ...prepareA),
+  promisesA,
   loses(A, "p2"),
   ...accepts(A, 3, "cat", 1),
 ];

@@ -72,7 +72,7 @@ const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
   };
   const votes = sends(undefined).filter(({ ballot }, at, all) => all.findIndex((one) => one.ballot === ballot) === at);
   const [first, ...later] = votes
-    .map((vote) => ({ ...vote, set: setOf(undefined, vote.ballot, `chose ${voteText(vote)}`) }))
+    .map((vote) => ({ ...vote, set: setOf(undefined, vote.ballot, `chose ${vote.value}, ballot ${vote.ballot}`) }))
     .filter(({ set }) => set.members.length >= majorityOf(nodes.length));
   const latest = Math.max(noBallot, ...sends("promise").map(({ ballot }) => ballot));
   const sets = [
