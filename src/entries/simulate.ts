@@ -24,7 +24,9 @@ export {
   type Script,
   type SearchBounds,
   type Setup,
+  type Snapshot,
   type StateSearch,
+  type StateView,
   scenario,
   toggle,
 } from "../simulate/index.ts";

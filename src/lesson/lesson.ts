@@ -134,13 +134,14 @@ export interface Picture {
 
 /** A block of the protocol's source, and the events that run it. */
 export interface Handler {
-  /** From the root of the repository. */
+  /** From the lesson file's folder. In the course: from the root of the repository. */
   readonly file: string;
   /** A text that stands in the block's first line, and in no other line of the file. */
   readonly anchor: string;
   handles(event: TraceEvent): boolean;
 }
 
+/** A topic as a series of scripted runs with words. */
 export interface Lesson {
   /** Its name in links and commands, such as `paxos`. */
   readonly id: string;
@@ -152,7 +153,7 @@ export interface Lesson {
   /** What to remember. */
   readonly rule: string;
   /** Further words by which students look for it. */
-  readonly keywords: readonly string[];
+  readonly keywords?: readonly string[];
   readonly scenario: AnyScenario;
   readonly parameters?: Parameters;
   readonly model?: Partial<SystemModel>;

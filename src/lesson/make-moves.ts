@@ -43,13 +43,13 @@ const housekeeping = (processes: readonly string[], ms: number): readonly SavedS
 
 const extended = (
   prepared: Prepared,
-  { script, snapshot }: ScriptedRun,
+  { script, snapshot, taken }: ScriptedRun,
   steps: readonly SavedStep[],
   decisions: readonly Edit[],
   ms: number,
 ): ScriptedRun => {
   const run = runScript(prepared, {
-    steps: [...script.steps, ...steps, ...housekeeping(snapshot.names, ms + syncMs)],
+    steps: [...taken, ...steps, ...housekeeping(snapshot.names, ms + syncMs)],
     decisions: [...script.decisions, ...decisions],
   });
   const { ms: _ms, ...skipped } = steps.find((step) => !run.taken.includes(step)) ?? { ms };

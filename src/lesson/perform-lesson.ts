@@ -7,6 +7,7 @@ import type { Lesson, LessonProperty, LessonRun, LessonStep, Picture } from "./l
 import { linkCaption } from "./link-caption.ts";
 import { makeMoves, type Progress, startOf } from "./make-moves.ts";
 import { playGame } from "./play-game.ts";
+import { validateLesson } from "./validate-lesson.ts";
 
 /** The rules that a known bug of a scenario changes, by the bug's name. */
 export type RulesOfBug = (scenario: AnyScenario, name: string) => object;
@@ -116,6 +117,7 @@ const framesOf = (stage: Stage, chosen: readonly string[] = []): readonly Frame[
 
 /** Runs a lesson. Throws `UsageError` if a move is impossible, or if the words disagree with the run. */
 export const performLesson = (lesson: Lesson, rulesOf: RulesOfBug): PerformedLesson => {
+  validateLesson(lesson);
   const { id, number, title, problem, rule } = lesson;
   const frames = lesson.runs.flatMap((run) => framesOf(stageOf(lesson, run, rulesOf)));
   return { id, number, title, problem, rule, frames };

@@ -163,6 +163,7 @@ describe("folder dependencies", () => {
       "check",
       "trace",
       "simulate",
+      "lesson",
       "explore",
       "textbook",
       "consensus",

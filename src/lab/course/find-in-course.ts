@@ -77,7 +77,7 @@ const lessonEntry = (lesson: Lesson): SearchEntry<Hit> => ({
   texts: [
     ...titleTexts(lesson.title),
     [lesson.id, weights.id],
-    ...lesson.keywords.map((keyword): WeightedText => [keyword, weights.keyword]),
+    ...(lesson.keywords ?? []).map((keyword): WeightedText => [keyword, weights.keyword]),
     [lesson.problem, weights.description],
     ...scaled(scenarioEntry(lesson.scenario).texts, scenarioShare),
   ],

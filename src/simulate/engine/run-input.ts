@@ -4,6 +4,7 @@ import {
   type Choices,
   type DiskImage,
   type EventId,
+  type Instance,
   type NodeId,
   type SystemModel,
   type Trace,
@@ -70,6 +71,8 @@ export interface RunInput {
 /** The volatile state of a process by module, and its view of the disk. The next step mutates both. */
 export interface ProcessContents {
   volatile(): unknown;
+  /** Its modules, with their states and timers. */
+  readonly instances: readonly Instance[];
   readonly disk: DiskImage;
 }
 

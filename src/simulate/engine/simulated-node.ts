@@ -25,7 +25,7 @@ export interface Laws {
 /** What the engine needs of the code that a node runs. */
 export type Machine = Pick<
   NodeMachine,
-  "boot" | "deliver" | "request" | "fire" | "durable" | "settle" | "at" | "volatile" | "changed" | "disk"
+  "boot" | "deliver" | "request" | "fire" | "durable" | "settle" | "at" | "volatile" | "changed" | "disk" | "instances"
 >;
 
 /** Creates a copy of a node's stack. Its writes are durable at once, and its timers take `timerFactor` times as long. */

@@ -183,6 +183,7 @@ export class ScriptedAgenda implements Agenda {
 
   arm(time: number, _until: number, node: NodeId, incarnation: number, box: TimerBox): void {
     box.generation++;
+    box.due = time;
     this.push(time, { kind: "timer", node, incarnation, box, generation: box.generation });
   }
 

@@ -83,9 +83,9 @@ export class Engine {
     compare: () => nearestPassing((request) => this.#prepare(request), this.#present.run, this.#timeout(searchMsMax)),
     list: async () => (await lab()).catalogue(),
     search: async ({ query }) => (await lab()).searchLab(query),
-    lessons: async () => (await import("./show-lesson.ts")).listLessons(),
-    game: async ({ id, index, chosen }) => (await import("./show-lesson.ts")).showGame(id, index, chosen),
-    lesson: async ({ id }) => (await import("./show-lesson.ts")).showLesson(id),
+    lessons: async () => (await import("./course-lessons.ts")).listLessons(),
+    game: async ({ id, index, chosen }) => (await import("./course-lessons.ts")).courseGame(id, index, chosen),
+    lesson: async ({ id }) => (await import("./course-lessons.ts")).courseLesson(id),
     models: async () => (await lab()).modelRows(),
     cell: async ({ id, model }) =>
       (await import("./model-cell.ts")).cellFor(
@@ -97,6 +97,10 @@ export class Engine {
     event: ({ id }) => this.#present.book.details(id),
     relate: ({ one, other }) => this.#present.book.relate(one, other),
     states: ({ id }) => this.#present.book.states(id),
+    views: async ({ id }) => {
+      const { run, book } = this.#present;
+      return run.listen === null ? [] : book.views((await this.#scenario(run.trace.header.scenario)).views, id);
+    },
     fate: ({ id, fate }) => this.#present.book.edit(id, fate),
     stepFate: async ({ request, fate }) => pathWithFate(await this.#prepare(request), request.steps!, fate),
   };

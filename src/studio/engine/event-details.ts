@@ -1,5 +1,6 @@
 import type { Edit, EventId, NodeId, Trace, TraceEvent } from "../../model/index.ts";
-import type { MessageFate } from "../../simulate/index.ts";
+import type { AnyScenario, MessageFate, StateView } from "../../simulate/index.ts";
+import { SnapshotTaker } from "../../simulate/replay/snapshot-taker.ts";
 import { type Causality, causalityOf, eventText, type TraceView, viewOf } from "../../trace/index.ts";
 import { unabridgedText } from "../../trace/view/event-text.ts";
 import { type Clocks, type LogicalClocks, logicalClocksOf } from "./logical-clocks.ts";
@@ -127,16 +128,42 @@ export class EventBook {
     return this.#messages.edit(id, fate);
   }
 
-  /** The states of all processes after the step to which an event belongs. */
-  states(id: EventId = this.#view.events.at(-1)?.id ?? 0): readonly ProcessState[] {
-    const { length } = this.#view.events;
-    if (length > eventsFollowedMax)
+  /** The last step that had begun at an event. Throws if the run cannot be repeated up to it. */
+  #stepAt(id: EventId): EventId {
+    const { events } = this.#view;
+    if (events.length > eventsFollowedMax)
       throw new Error(`States are shown for runs of up to ${eventsFollowedMax.toLocaleString("en")} events.`);
     if (this.#listen === null) throw new Error("This run cannot be repeated here, so the states are not known.");
-    const isStep = ({ id: other, kind }: TraceEvent): boolean =>
-      other <= id && !partsOfStep.has(kind) && kind !== "drop";
-    const follower = new StateFollower(this.#view.events.findLast(isStep)?.id ?? id);
-    this.#listen(follower.afterStep);
+    return events.findLast((one) => one.id <= id && !partsOfStep.has(one.kind) && one.kind !== "drop")?.id ?? id;
+  }
+
+  /** What a scenario draws after the step to which an event belongs. Nothing if the run cannot be repeated. */
+  views(views: AnyScenario["views"], id: EventId = this.#view.events.at(-1)?.id ?? 0): readonly StateView[] {
+    const { events, header } = this.#view;
+    if (views === undefined || this.#listen === null || events.length > eventsFollowedMax) return [];
+    const step = this.#stepAt(id);
+    const isInput = ({ kind }: TraceEvent): boolean =>
+      /^(?:boot|recover|call|deliver|timer|settled|durable)$/.test(kind);
+    // No process has a state before all have started.
+    const lastBoot = events.findLast(({ kind, at }) => kind === "boot" && at === 0)?.id ?? 0;
+    const last = Math.max(lastBoot, events.findLast((one) => one.id <= step && isInput(one))?.id ?? 0);
+    const end = events.findIndex((one) => one.id > Math.max(id, last) && !partsOfStep.has(one.kind));
+    const past = end < 0 ? events : events.slice(0, end);
+    const taker = new SnapshotTaker();
+    let drawn: readonly StateView[] = [];
+    this.#listen((event, node, process) => {
+      taker.afterStep(event, node, process);
+      if (event !== last) return;
+      const names = header.nodes.map(({ name }) => name);
+      drawn = structuredClone(views(taker.snapshot(names, past, header.violation?.events ?? [], past.at(-1)!.at)));
+    });
+    return drawn;
+  }
+
+  /** The states of all processes after the step to which an event belongs. */
+  states(id: EventId = this.#view.events.at(-1)?.id ?? 0): readonly ProcessState[] {
+    const follower = new StateFollower(this.#stepAt(id));
+    this.#listen!(follower.afterStep);
     const isDown = (node: number): boolean =>
       this.#view.events.findLast((one) => one.id <= id && one.node === node && /^(?:crash|recover)$/.test(one.kind))
         ?.kind === "crash";

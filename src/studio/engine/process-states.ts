@@ -37,9 +37,9 @@ const separator = "\u0000";
 const keyOf = (isDurable: boolean, module: string, name: string): string =>
   [isDurable ? "disk" : "memory", module, name].join(separator);
 
-const volatileFields = ({ volatile }: { readonly volatile: unknown }): readonly (readonly [string, unknown])[] =>
-  (volatile as { readonly states: readonly (readonly [string, object])[] }).states.flatMap(([module, state]) =>
-    Object.entries(state).map(([name, value]) => [keyOf(false, module, name), value] as const),
+const volatileFields = ({ instances }: ProcessContents): readonly (readonly [string, unknown])[] =>
+  instances.flatMap(({ path, state }) =>
+    Object.entries(state).map(([name, value]) => [keyOf(false, path, name), value] as const),
   );
 
 const durableFields = ({ disk }: Pick<ProcessContents, "disk">): readonly (readonly [string, unknown])[] =>
@@ -60,7 +60,7 @@ export class StateFollower {
   readonly afterStep: AfterStep = (event, node, contents) => {
     if (event > this.#until) return;
     const before = this.#fields.get(node);
-    const present = [...volatileFields({ volatile: contents.volatile() }), ...durableFields(contents)];
+    const present = [...volatileFields(contents), ...durableFields(contents)];
     const after: Fields = new Map();
     for (const [key, value] of present) {
       const old = before?.get(key);

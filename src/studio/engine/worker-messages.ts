@@ -1,8 +1,10 @@
+import type { ShownLesson } from "../../lab/course/show-lesson.ts";
 import type { Frame } from "../../lesson/index.ts";
 import type { Edit, EventId, SystemModel } from "../../model/index.ts";
-import type { MessageFate } from "../../simulate/index.ts";
+import type { MessageFate, StateView } from "../../simulate/index.ts";
 import type { ExportFormat } from "../../trace/index.ts";
 import type { ListedChapter, ModelRow, ScenarioCard, SearchResults } from "./catalogue.ts";
+import type { ListedLesson } from "./course-lessons.ts";
 import type { EventDetails, Relation } from "./event-details.ts";
 import type { Search } from "./find-violation.ts";
 import type { StepFate } from "./manual-steps.ts";
@@ -12,7 +14,6 @@ import type { RunSummary } from "./perform-run.ts";
 import type { ProcessState } from "./process-states.ts";
 import type { RunRequest, StepPath } from "./run-request.ts";
 import type { Layout, Scene } from "./scene.ts";
-import type { ListedLesson, ShownLesson } from "./show-lesson.ts";
 import type { ScenarioFile } from "./user-scenario.ts";
 
 /** A run as the page shows it. */
@@ -72,6 +73,8 @@ export interface Questions {
   readonly event: Exchange<{ readonly id: EventId }, EventDetails>;
   /** Whether one of two events happened before the other. */
   readonly relate: Exchange<{ readonly one: EventId; readonly other: EventId }, Relation>;
+  /** What the scenario draws after an event, or after the last one. */
+  readonly views: Exchange<{ readonly id: EventId | undefined }, readonly StateView[]>;
   /** The states of all processes after an event, or after the last one. */
   readonly states: Exchange<{ readonly id: EventId | undefined }, readonly ProcessState[]>;
   /** The edit that changes what happens to the message of an event. */

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import type { ShownLesson } from "../../lab/course/show-lesson.ts";
 import { blockAt } from "../../lesson/code-block.ts";
 import type { Frame } from "../../lesson/index.ts";
-import type { ShownLesson } from "../engine/show-lesson.ts";
 
 /** Pixels of the code that stay in view above the marked block. */
 const contextHeight = 36;
@@ -21,9 +21,7 @@ export const CodePanel = ({ lesson, frame: { scenario, bug }, handler }: CodePro
     scroller.current?.scrollTo(0, top - contextHeight);
   }, [handler]);
   const lines = lesson.sources[handler.file]!.split("\n");
-  const block = blockAt(lines, handler.anchor);
-  if (block === undefined) throw new Error(`${handler.file} does not have exactly one line with "${handler.anchor}".`);
-  const { first, last } = block;
+  const { first, last } = blockAt(lines, handler.anchor)!;
   const marked = lines.slice(first, last + 1).join("\n");
   const changes = lesson.changes[`${scenario} ${bug}`] ?? [];
   const isReplaced = changes.some(({ correct }) => marked.includes(correct.text));

@@ -1,8 +1,11 @@
 import { useSignal } from "@preact/signals";
 import { type ComponentChild, h, type JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { drawViews } from "../../lesson/draw/draw-views.ts";
 import type { Palette } from "../../lesson/draw/palette.ts";
 import { type Drawing, type Shape, svgOf } from "../../lesson/draw/shapes.ts";
+import { viewsWords } from "../../lesson/frame-words.ts";
+import type { Frame } from "../../lesson/index.ts";
 
 /** The colours of the page's theme. */
 export const pagePalette: Palette = {
@@ -51,3 +54,15 @@ export const DrawingView = ({ label, scale, draw }: DrawingProps): JSX.Element =
     </div>
   );
 };
+
+export const ViewsDrawing = ({
+  views,
+  viewsBefore,
+  scale,
+}: Pick<Frame, "views" | "viewsBefore"> & { readonly scale: number }): JSX.Element => (
+  <DrawingView
+    label={viewsWords(views)}
+    scale={scale}
+    draw={(width) => drawViews(views, viewsBefore, width, pagePalette)}
+  />
+);

@@ -93,14 +93,16 @@ export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
   );
 };
 
-export const WaysOn = ({ walk: { lesson, frame } }: WalkProps): JSX.Element => (
+export const WaysOn = ({ walk: { lesson, nextLesson, frame } }: WalkProps): JSX.Element => (
   <div class="ways">
-    <a class="card" href={`#${frame.value.scenario}`}>
-      <b>Open it in the lab →</b> Lose messages, crash processes, and search for bugs.
-    </a>
-    {lesson.next !== undefined && (
-      <a class="card" href={lessonHash({ id: lesson.next.id, step: 1, mode: "page" })}>
-        <b>Next lesson →</b> {lesson.next.title}
+    {lesson.labScenarios.includes(frame.value.scenario) && (
+      <a class="card" href={`#${frame.value.scenario}`}>
+        <b>Open it in the lab →</b> Lose messages, crash processes, and search for bugs.
+      </a>
+    )}
+    {nextLesson !== undefined && (
+      <a class="card" href={lessonHash({ id: nextLesson.id, step: 1, mode: "page" })}>
+        <b>Next lesson →</b> {nextLesson.title}
       </a>
     )}
   </div>

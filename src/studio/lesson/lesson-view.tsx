@@ -1,15 +1,14 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { drawFigure } from "../../lesson/draw/draw-figure.ts";
-import { drawViews } from "../../lesson/draw/draw-views.ts";
-import { figureWords, viewsWords } from "../../lesson/frame-words.ts";
+import { figureWords } from "../../lesson/frame-words.ts";
 import type { Frame } from "../../lesson/index.ts";
 import type { LessonMode } from "../page/address.ts";
 import { marks } from "../page/controls.tsx";
 import { isTaken } from "../page/keys.ts";
 import { useWindowEvent } from "../page/use-window-event.ts";
 import { CodePanel } from "./code-panel.tsx";
-import { DrawingView, pagePalette } from "./drawing-view.tsx";
+import { DrawingView, pagePalette, ViewsDrawing } from "./drawing-view.tsx";
 import { LectureTools, Pager, Parts, type WalkProps, WaysOn } from "./lesson-controls.tsx";
 import type { LessonWalk } from "./lesson-walk.ts";
 import { PlayBox } from "./play-box.tsx";
@@ -67,11 +66,7 @@ const Side = ({ walk, scale }: WalkProps & { readonly scale: number }): JSX.Elem
       {play !== undefined && <PlayBox walk={walk} play={play} />}
       {views.length > 0 && (
         <div class="card state">
-          <DrawingView
-            label={viewsWords(views)}
-            scale={scale}
-            draw={(width) => drawViews(views, viewsBefore, width, pagePalette)}
-          />
+          <ViewsDrawing views={views} viewsBefore={viewsBefore} scale={scale} />
         </div>
       )}
       {question !== undefined && (

@@ -1,13 +1,15 @@
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
+import type { ShownLesson } from "../../lab/course/show-lesson.ts";
 import type { Frame } from "../../lesson/index.ts";
-import type { ShownLesson } from "../engine/show-lesson.ts";
+import type { ListedLesson } from "../engine/course-lessons.ts";
 import { type LessonAddress, type LessonMode, lessonHash } from "../page/address.ts";
 
-type PlayGame = (index: number, chosen: readonly string[]) => Promise<Frame>;
+export type PlayGame = (index: number, chosen: readonly string[]) => Promise<Frame>;
 
 /** Where a student is in a lesson. The address of the page follows it. */
 export class LessonWalk {
   readonly lesson: ShownLesson;
+  readonly nextLesson: ListedLesson | undefined;
   /** Counts from 0. */
   readonly at: Signal<number>;
   readonly mode: Signal<LessonMode>;
@@ -20,13 +22,19 @@ export class LessonWalk {
   readonly #playGame: PlayGame;
 
   /** Throws if the address names a step that the lesson lacks. */
-  constructor(lesson: ShownLesson, { step, mode }: LessonAddress, playGame: PlayGame) {
+  constructor(
+    lesson: ShownLesson,
+    nextLesson: ListedLesson | undefined,
+    { step, mode }: LessonAddress,
+    playGame: PlayGame,
+  ) {
     const { id, frames } = lesson;
     if (step > frames.length)
       throw new Error(
         `The lesson "${id}" has ${frames.length} steps, and no step ${step}. Open #lesson/${id} instead.`,
       );
     this.lesson = lesson;
+    this.nextLesson = nextLesson;
     this.#playGame = playGame;
     this.at = signal(step - 1);
     this.mode = signal(mode);

@@ -21,6 +21,7 @@ import { PropertyList } from "./property-list.tsx";
 import type { RunStore } from "./run-store.ts";
 import { Settings } from "./settings.tsx";
 import { Share } from "./share.tsx";
+import { StateDrawing } from "./state-drawing.tsx";
 import { StateTable } from "./state-table.tsx";
 import { VerdictBanner } from "./verdict-banner.tsx";
 import { ViewBar } from "./view-bar.tsx";
@@ -125,6 +126,7 @@ const Workspace = ({ store }: StoreProps): JSX.Element => {
       </section>
       <aside>
         {origin === "steps" && <NextSteps store={store} />}
+        <StateDrawing store={store} />
         <EventPanel store={store} />
         {origin === "story" && <Captions store={store} />}
         <BugPanel store={store} />

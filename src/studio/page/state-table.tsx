@@ -21,12 +21,15 @@ const Value = ({ field, store }: StoreProps & { readonly field: StateField | und
   );
 };
 
+/** The event whose states are shown; undefined for the last. Each answer takes a replay, so it is null during playback. */
+export const shownEventOf = ({ selected, view }: StoreProps["store"]): number | undefined | null =>
+  selected.value?.id ?? (view.isPlaying.value ? null : view.lastShown.value);
+
 /** The states after the selected event or at the playhead, or a sentence about why there are none. */
 const useStates = ({ store }: StoreProps): readonly ProcessState[] | string => {
   const found = useSignal<readonly ProcessState[] | string>("Replaying the run …");
-  const { selected, view, summary } = store;
-  // Each answer takes a replay, so the states wait for the playback to stop.
-  const id = selected.value?.id ?? (view.isPlaying.value ? null : view.lastShown.value);
+  const { summary } = store;
+  const id = shownEventOf(store);
   useEffect(() => {
     if (id === null) return;
     void store.simulator

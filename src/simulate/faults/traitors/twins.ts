@@ -89,6 +89,10 @@ export class Twins implements Machine {
     return this.#twins[0].volatile();
   }
 
+  get instances(): NodeMachine["instances"] {
+    return this.#twins[0].instances;
+  }
+
   changed(look: (path: string, state: object) => void): void {
     for (const twin of this.#twins) twin.changed(look);
   }

@@ -3,11 +3,15 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { init, parse } from "es-module-lexer";
+import type { OwnLesson } from "../../../../lab/course/show-lesson.ts";
 import { builtFile, manifestUrl } from "../../../../runners/built-files.ts";
 import { withEsbuild } from "../../../../runners/user-files/esbuild-service.ts";
 
 /** The text of each file, by its path in the site. */
 export type SiteFiles = ReadonlyMap<string, string>;
+
+/** Where the page looks for them: see index.html. */
+export const ownLessonsPath = "studio/own-lessons.json";
 
 const pageEntries = ["studio/page/main.js", "studio/engine/worker.js"];
 
@@ -44,9 +48,12 @@ const minified = (paths: readonly string[]): Promise<readonly (readonly [string,
  * The files of the site. All but `index.html` lie in a folder that is named after their content, so a browser never
  * mixes cached modules of two versions.
  */
-export const siteFiles = async (): Promise<SiteFiles> => {
+export const siteFiles = async (lessons: readonly OwnLesson[]): Promise<SiteFiles> => {
   const styles = readdirSync(builtFile("studio")).filter((name) => name.endsWith(".css"));
-  const assets = await minified([...(await pageModules()), ...styles.map((name) => `studio/${name}`)]);
+  const assets = [
+    ...(await minified([...(await pageModules()), ...styles.map((name) => `studio/${name}`)])),
+    [ownLessonsPath, JSON.stringify(lessons)] as const,
+  ];
   const folder = `quorate-${createHash("sha256").update(JSON.stringify(assets)).digest("hex").slice(0, 12)}`;
   const page = readBuilt("studio/index.html")
     .replaceAll('="studio/', `="${folder}/studio/`)

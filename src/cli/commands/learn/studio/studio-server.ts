@@ -3,7 +3,9 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { basename } from "node:path";
 import { pipeline } from "node:stream";
+import type { OwnLesson } from "../../../../lab/course/show-lesson.ts";
 import { builtFile } from "../../../../runners/built-files.ts";
+import { ownLessonsPath } from "./site-files.ts";
 import type { CompiledFile } from "./studio-modules.ts";
 
 const types = {
@@ -38,6 +40,7 @@ const isLocal = ({ headers: { host = "" } }: IncomingMessage): boolean =>
 
 /** What the user named on the command line. */
 export interface UserFiles {
+  readonly lessons?: readonly OwnLesson[];
   /** Path of a trace file. */
   readonly trace?: string;
   /** Compiles a scenario file as it is now, so that a reload of the page shows an edit. */
@@ -63,9 +66,14 @@ const builtContent = (path: string): Content => {
   }
 };
 
-const answering = ({ trace, scenario }: UserFiles): ((request: IncomingMessage, response: ServerResponse) => void) => {
+const answering = ({
+  trace,
+  scenario,
+  lessons = [],
+}: UserFiles): ((request: IncomingMessage, response: ServerResponse) => void) => {
   let compiled: CompiledFile | undefined;
   const contentOf = async (path: string): Promise<Content> => {
+    if (path === `/${ownLessonsPath}`) return { type: "json", body: JSON.stringify(lessons) };
     if (path === compiled?.description.url) return { type: "js", body: compiled.code };
     if (path !== "/file" || scenario === undefined) return builtContent(path);
     try {

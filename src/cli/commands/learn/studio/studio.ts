@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { type Command, Option } from "commander";
 import { findInCourse } from "../../../../lab/course/find-in-course.ts";
 import { lessons } from "../../../../lab/course/lessons.ts";
+import type { OwnLesson } from "../../../../lab/course/show-lesson.ts";
 import { findScenario } from "../../../../lab/index.ts";
 import { traceFormat } from "../../../../model/index.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
@@ -17,6 +18,7 @@ import { scenarioArgument } from "../../../options/scenario-argument.ts";
 import { stopSignals } from "../../../process/signals.ts";
 import { StopRequest } from "../../../process/stop-request.ts";
 import { print, printJson } from "../../../terminal/terminal.ts";
+import { isLessonPath, ownLessons } from "./own-lessons.ts";
 import { siteFiles } from "./site-files.ts";
 import { compileScenarioFile } from "./studio-modules.ts";
 import { studioPort } from "./studio-port.ts";
@@ -28,6 +30,7 @@ export interface StudioFlags {
   readonly port?: number;
   readonly set?: Settings;
   readonly out?: string;
+  readonly lessons?: readonly string[];
   readonly json?: boolean;
 }
 
@@ -102,17 +105,23 @@ const didYouMean = (ids: readonly string[]): string =>
   ids.length === 0 ? "" : ` Did you mean ${ids.slice(0, suggestionsMax).join(" or ")}?`;
 
 /** `lesson/ID`, or `lesson/NUMBER`. A step and a mode may follow, which the page checks. */
-const lessonStart = (text: string): Start => {
+const lessonStart = (text: string, own: readonly OwnLesson[]): Start => {
   const [, name = "", ...rest] = text.split("/");
   if (name === "") return { hash: "lessons" };
-  const lesson = lessons.find(({ id, number }) => name === id || name === `${number}`);
+  const lesson =
+    [...lessons, ...own].find(({ id }) => name === id) ?? lessons.find(({ number }) => name === `${number}`);
   if (lesson !== undefined) return { hash: ["lesson", lesson.id, ...rest].join("/") };
   const meant = findInCourse(name).lessons.map(({ id }) => `lesson/${id}`);
   throw usage(`there is no lesson ${quoteBack(name)}.${didYouMean(meant)} \`quorate lab lessons\` lists them all.`);
 };
 
-const startOf = async (text: string | undefined, file: string | undefined): Promise<Start> => {
-  if (text === undefined) return { hash: "" };
+const startOf = async (
+  text: string | undefined,
+  file: string | undefined,
+  own: readonly OwnLesson[],
+): Promise<Start> => {
+  if (text === undefined)
+    return { hash: own.length === 0 ? "" : own.length === 1 ? `lesson/${own[0]!.id}` : "lessons" };
   if (text.startsWith("q1:")) return replayStart(text.trim(), file);
   if (file !== undefined)
     throw usage("a second argument is only for a replay string: `quorate studio STRING FILE.ts`.");
@@ -121,7 +130,7 @@ const startOf = async (text: string | undefined, file: string | undefined): Prom
   if (reference.kind === "file" && isModulePath(reference.path)) return fileStart(text, "file");
   // A course's directory may well have a folder `lessons`, with traces in it.
   const isFile = existsSync(text) && !statSync(text).isDirectory();
-  if (!isFile && /^lessons?(?:\/[^.]*)?$/.test(text)) return lessonStart(text);
+  if (!isFile && /^lessons?(?:\/[^.]*)?$/.test(text)) return lessonStart(text, own);
   if (existsSync(text)) return traceStart(text);
   const found = findInCourse(reference.kind === "file" || text.includes(".") ? "" : text);
   const meant = [...found.lessons.map(({ id }) => `lesson/${id}`), ...found.scenarios.map(({ id }) => id)];
@@ -131,17 +140,23 @@ const startOf = async (text: string | undefined, file: string | undefined): Prom
 };
 
 /** Writes the static site. It opens every page by its address, so it takes nothing that selects one. */
-const writeStudio = async (text: string | undefined, out: string, { port, set, json }: StudioFlags): Promise<void> => {
+const writeStudio = async (
+  text: string | undefined,
+  out: string,
+  own: readonly OwnLesson[],
+  { port, set, json }: StudioFlags,
+): Promise<void> => {
   if (port !== undefined) throw usage("--out writes files and starts no server: leave out --port.");
   if (text !== undefined || set !== undefined)
     throw usage(
       `--out writes the whole studio: leave out ${text === undefined ? "--set" : quoteBack(text)}. A link selects a page of it, such as index.html#consensus/paxos.`,
     );
-  const files = await siteFiles();
+  const files = await siteFiles(own);
   writeSite(out, files);
   const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0);
   if (json === true) return printJson({ directory: resolve(out), files: [...files.keys()], bytes });
   print(`Wrote the studio to ${out}: ${files.size} files, ${(bytes / 1e6).toFixed(1)} MB.`);
+  for (const { id } of own) print(`Your lesson is at index.html#lesson/${id}`);
   print("Copy that directory to any web server, and open its address.");
 };
 
@@ -161,13 +176,19 @@ const serveStudio = async ({ hash, ...files }: Start, { port, json }: StudioFlag
 };
 
 export const studio = async (
-  text: string | undefined,
-  file: string | undefined,
+  first: string | undefined,
+  second: string | undefined,
   flags: StudioFlags,
 ): Promise<number> => {
-  const { out, set } = flags;
-  if (out !== undefined) await writeStudio(text, out, flags);
-  else await serveStudio(set === undefined ? await startOf(text, file) : startWith(text, file, set), flags);
+  const { out, set, lessons: paths = [] } = flags;
+  const named = [first ?? [], second ?? []].flat();
+  const [text, file] = named.filter((one) => !isLessonPath(one));
+  const own = await ownLessons([...named.filter(isLessonPath), ...paths]);
+  if (out !== undefined) await writeStudio(text, out, own, flags);
+  else {
+    const start = set === undefined ? await startOf(text, file, own) : startWith(text, file, set);
+    await serveStudio({ ...start, lessons: own }, flags);
+  }
   return 0;
 };
 
@@ -187,6 +208,7 @@ export const declareStudio = (command: Command, finish: Finish): void => {
       ),
     )
     .addOption(setOption())
+    .option("--lessons <FILE...>", "add your own lessons; one file named *.lesson.ts can also be the argument")
     .option("--out <DIR>", "write the studio as a static site, instead of serving it")
     .option("--json", "print JSON")
     .action(async (text, file, flags) => finish(await studio(text, file, flags)));

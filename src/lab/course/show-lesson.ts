@@ -1,0 +1,55 @@
+import { blockAt } from "../../lesson/code-block.ts";
+import { type Frame, type Lesson, type PerformedLesson, performGame, performLesson } from "../../lesson/index.ts";
+import { type AnyScenario, UsageError } from "../../simulate/index.ts";
+import { bugsOf, type ChangedRule, type KnownBug } from "../catalog/bugs.ts";
+import { findScenario } from "../index.ts";
+
+/** A lesson with the code that it runs. It is plain data. */
+export interface ShownLesson extends PerformedLesson {
+  /** The text of each file that has one of its handlers. */
+  readonly sources: { readonly [file: string]: string };
+  /** The lines that each of its bugs changes, by scenario and bug. */
+  readonly changes: { readonly [bug: string]: readonly ChangedRule[] };
+  /** The ids of its scenarios that the lab has. */
+  readonly labScenarios: readonly string[];
+}
+
+const bugOf = (scenario: AnyScenario, name: string): KnownBug => {
+  const bugs = bugsOf(scenario);
+  const found = bugs.find((bug) => bug.name === name);
+  if (found !== undefined) return found;
+  const names = bugs.map((bug) => bug.name).join(", ") || "none";
+  throw new UsageError(`the scenario ${scenario.id} has no known bug "${name}". It has: ${names}`);
+};
+
+const rulesOf = (scenario: AnyScenario, name: string): object => bugOf(scenario, name).rules;
+
+/** Runs a lesson. Throws `UsageError` if it is broken. */
+export const showLesson = (lesson: Lesson, sourceOf: (file: string) => string): ShownLesson => {
+  const performed = performLesson(lesson, rulesOf);
+  const handlers = Object.values(lesson.handlers ?? {});
+  const sources = Object.fromEntries(handlers.map(({ file }) => [file, sourceOf(file)]));
+  const lacking = handlers.find(({ file, anchor }) => blockAt(sources[file]!.split("\n"), anchor) === undefined);
+  if (lacking !== undefined)
+    throw new UsageError(`lesson ${lesson.id}: exactly one line of ${lacking.file} must contain "${lacking.anchor}"`);
+  const runs = lesson.runs.map(({ bug, scenario = lesson.scenario }) => ({ bug, scenario }));
+  return {
+    ...performed,
+    sources,
+    changes: Object.fromEntries(
+      runs.flatMap(({ bug, scenario }) =>
+        bug === undefined ? [] : [[`${scenario.id} ${bug}`, bugOf(scenario, bug).changes]],
+      ),
+    ),
+    labScenarios: runs.flatMap(({ scenario: { id } }) => (findScenario(id) === undefined ? [] : id)),
+  };
+};
+
+/** The step with this index, which is a game, after the student's choices. */
+export const showGame = (lesson: Lesson, index: number, chosen: readonly string[]): Frame =>
+  performGame(lesson, rulesOf, index, chosen);
+
+/** A lecturer's lesson. The page runs none of its code, so it comes with every position of its games. */
+export interface OwnLesson extends ShownLesson {
+  readonly positions: readonly { readonly index: number; readonly frame: Frame }[];
+}

@@ -1,0 +1,50 @@
+import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
+import type { AfterStep, ProcessContents } from "../engine/run-input.ts";
+import { microseconds } from "../engine/virtual-time.ts";
+import type { RunningTimer, Snapshot } from "../scenario/state-views.ts";
+
+const lifeEvents: ReadonlySet<TraceEvent["kind"]> = new Set(["boot", "recover", "crash"]);
+
+/** Listens to the steps of a run. It copies nothing, so a snapshot is valid only until the next step. */
+export class SnapshotTaker {
+  readonly #processes = new Map<NodeId, ProcessContents>();
+
+  readonly afterStep: AfterStep = (_event, node, process) => void this.#processes.set(node, process);
+
+  /** @param events The trace up to now. */
+  snapshot(
+    names: readonly string[],
+    events: readonly TraceEvent[],
+    atFault: Iterable<EventId>,
+    nowMs: number,
+  ): Snapshot {
+    const lives = new Map(events.flatMap(({ kind, node }) => (lifeEvents.has(kind) ? [[node, kind]] : [])));
+    const isUp = (node: NodeId): boolean => (lives.get(node) ?? "crash") !== "crash";
+    const diskOf = (node: NodeId, module: string) => this.#processes.get(node)?.disk.get(module);
+    return {
+      names,
+      nowMs,
+      events,
+      atFault: new Set(atFault),
+      timers: [...names.keys()].filter(isUp).flatMap((node) => this.#timersOf(node, events)),
+      isUp,
+      state: (node, module) => this.#processes.get(node)?.instances.find(({ path }) => path === module)?.state as never,
+      record: (node, module, name) => diskOf(node, module)?.records.get(name) as never,
+      entries: (node, module, name) => (diskOf(node, module)?.logs.get(name)?.entries ?? []) as never,
+    };
+  }
+
+  #timersOf(node: NodeId, events: readonly TraceEvent[]): readonly RunningTimer[] {
+    return (this.#processes.get(node)?.instances ?? []).flatMap(({ path, timers }) =>
+      [...timers.values()]
+        .filter(({ armed }) => armed)
+        .map(({ name, args, event, due }) => ({
+          node,
+          name: path === "" ? name : `${path}.${name}`,
+          args,
+          setAtMs: events.findLast(({ id }) => id <= event)?.at ?? 0,
+          dueAtMs: due / microseconds,
+        })),
+    );
+  }
+}
