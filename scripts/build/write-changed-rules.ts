@@ -33,6 +33,6 @@ const changesOf = (bug: KnownBug): readonly ChangedRule[] => {
 const changes = Object.fromEntries(knownBugs().map((bug) => [bug.id, changesOf(bug)]));
 writeFileSync(new URL("src/lab/catalog/changed-rules.json", root), JSON.stringify(changes));
 
-const shown = lessons.flatMap(({ handlers }) => Object.values(handlers).map(({ file }) => file));
+const shown = lessons.flatMap(({ handlers = {} }) => Object.values(handlers).map(({ file }) => file));
 const sources = Object.fromEntries(shown.map((file) => [file, readFileSync(new URL(file, root), "utf8")]));
 writeFileSync(new URL("src/lab/course/lesson-sources.json", root), JSON.stringify(sources));
