@@ -51,7 +51,7 @@ export const targets: readonly Target[] = [
 
 /** Code in the targets' folders that checks or attacks a protocol. */
 const verificationCode =
-  /\/(verification|upgrade|test-support)\/|\.(test|test-d|scenario|story|lesson|picture|setup)\.ts$|(known-bugs|properties|invariants|lying-leader|replicate|check-machine)\.ts$/;
+  /\/(verification|upgrade|test-support)\/|\.(test|test-d|scenario|story|lesson|picture|views|setup)\.ts$|(known-bugs|properties|invariants|lying-leader|replicate|check-machine)\.ts$/;
 
 const filesIn = (folder: string): readonly string[] =>
   readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })

@@ -67,6 +67,8 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
   const events = eventsByMove(after).slice(step.moves.length === 0 ? 0 : firstMove);
   const boots = firstMove === 0 || step.moves.length === 0 ? start.run.snapshot.events : [];
   const { caption, figure } = linkCaption(step.caption, layOutFigure(picture, start.run.snapshot, after, firstMove));
+  // What a summary at the start of a run changes is not news.
+  const opening = firstMove === 0 && after.made.length > 1 ? after.made[0] : undefined;
   return {
     part: step.part,
     title: step.title,
@@ -79,7 +81,7 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
     condition: run.condition ?? (run.bug === undefined ? undefined : "with a bug"),
     question: step.question,
     views: stage.views(after.run.snapshot),
-    viewsBefore: stage.views(before.run.snapshot),
+    viewsBefore: stage.views(opening?.move.kind === "summary" ? opening.snapshot : before.run.snapshot),
     verdict: judgeStep(step.property ?? stage.property, step, after),
     handler: step.handler === undefined ? undefined : handlerOf(lesson, step.handler, [...boots, ...events.flat()]),
   };

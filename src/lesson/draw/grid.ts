@@ -40,7 +40,15 @@ export const gridOf = (figure: Figure, { width, height }: Room): Grid => {
   const pitchMin = fontSize * (isNarrow || points.some(({ stamp }) => stamp !== undefined) ? 3 : 2.4);
   // Earlier rows are drawn only while they leave this step ample room, and only back to the last summary.
   const fitting = rows - Math.floor((height - headHeight) / (fontSize * 3.2));
-  const firstRow = Math.min(figure.firstRow, Math.max(0, fitting, figure.firstRow - contextRowsMax, ...summaries.map(({ row }) => row)));
+  // The start of a message that ends in this step stays in view, unless it is far away.
+  const starts = figure.arrows.flatMap(({ isCurrent, sentRow }) =>
+    isCurrent && sentRow >= figure.firstRow - 3 && rows - sentRow <= 8 ? sentRow : [],
+  );
+  const firstRow = Math.min(
+    figure.firstRow,
+    ...starts,
+    Math.max(0, fitting, figure.firstRow - contextRowsMax, ...summaries.map(({ row }) => row)),
+  );
   const rowPitch = Math.max(pitchMin, Math.min(2.1 * pitchMin, (height - headHeight) / (rows - firstRow + 0.3)));
   return {
     width,

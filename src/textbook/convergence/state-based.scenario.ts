@@ -26,6 +26,7 @@ import {
   strongConvergence,
 } from "./properties.ts";
 import type { StateBasedType } from "./replicated-data.ts";
+import { counterViews, registerViews } from "./state-based.views.ts";
 import { type AntiEntropyRules, stateBasedReplication } from "./state-based-replication.ts";
 
 /** Every process makes the given number of updates, whether or not it can reach the others. */
@@ -95,6 +96,7 @@ export const counterScenario: AnyScenario = scenario({
     "Each replica keeps one count of increments and one of decrements, and merges by taking the maximum for each replica. With one signed count the maximum would lose decrements.",
   model,
   labels: convergenceLabels,
+  views: counterViews,
   parameters: { ...size, counter: choice("how it counts", ["positive and negative", "grow-only", "signed"]) },
   setup: ({ n, updates, f, counter }, _model, rules: Partial<CounterRules>) => {
     const make = (draw: Draw): number => {
@@ -130,6 +132,7 @@ export const lastWriterWinsScenario: AnyScenario = scenario({
     "Every replica accepts writes at once. All of them keep the write with the highest logical timestamp, with ties broken by process id. They converge, and one of two concurrent writes is silently lost.",
   model,
   labels: convergenceLabels,
+  views: registerViews,
   parameters: { ...size, claim: choice("what is claimed", ["one value", "no write is lost"]) },
   setup: ({ n, updates, f, claim }, _model, rules: Partial<LastWriterWinsRules>) =>
     replicas({

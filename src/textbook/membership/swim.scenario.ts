@@ -7,6 +7,7 @@ import { membershipLabels } from "./labels.setup.ts";
 import { departedAreRemoved, liveAreListed, noResurrection, timeBoundedCompleteness } from "./swim.properties.ts";
 import { joinAndLeave, refutedSuspicion } from "./swim.story.ts";
 import { swim } from "./swim.ts";
+import { swimViews } from "./swim.views.ts";
 import { suspicionNeedsProbe, timeToRefute } from "./swim-accuracy.properties.ts";
 import type { SwimRules } from "./swim-types.ts";
 
@@ -25,6 +26,7 @@ export const swimScenario: AnyScenario = scenario({
     "Every 100 ms a process pings one member, and asks others to try if there is no reply. A suspicion travels on the pings and their replies. A live member refutes it with a higher incarnation number; otherwise it is declared dead. `quorate swim` runs the same code on real processes.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "eventually-synchronous" },
   labels: membershipLabels,
+  views: swimViews,
   parameters: {
     n: integer("processes", 3, 2, 64),
     f: integer("processes that may crash", 1, 0, 63),
@@ -88,6 +90,7 @@ export const gossipMembershipScenario: AnyScenario = scenario({
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
   notClaimed: [{ id: "GM2", text: "Agreement on a sequence of views: that takes consensus, as in membership/group." }],
   labels: membershipLabels,
+  views: swimViews,
   parameters: {
     n: integer("processes", 4, 2, 32),
     leavers: integer("processes that announce that they leave, and then stop", 1, 0, 31),
