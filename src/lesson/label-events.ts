@@ -25,12 +25,14 @@ export const labellerOf = (picture: Picture, trace: Trace): Labeller => {
       ? { text: eventText(event, view, LABEL_WIDTH), tone: hueOf(event.node! + 1) }
       : null;
   const before = (event: TraceEvent): readonly TraceEvent[] => events.slice(0, events.indexOf(event));
+  const after = (event: TraceEvent): readonly TraceEvent[] => events.slice(events.indexOf(event) + 1);
   return {
     message: (send) =>
       picture.message === undefined
         ? { text: messageText(send.data, LABEL_WIDTH, { ...header, wall: send.wall }), tone: hueOf(send.node! + 1) }
         : picture.message(send, before(send)),
     event: (event) =>
-      (picture.event === undefined ? usualEvent(event) : picture.event(event, before(event))) ?? lifeLabel(event),
+      (picture.event === undefined ? usualEvent(event) : picture.event(event, before(event), after(event))) ??
+      lifeLabel(event),
   };
 };

@@ -77,7 +77,15 @@ class FigureBuilder {
     const label = this.#labeller.event(event);
     if (label === null) return;
     const isAtFault = events.some(({ id, node }) => node === event.node && this.#atFault.has(id));
-    this.points.push({ ...label, lane: label.lane ?? event.node ?? 0, row, isCurrent, isAtFault });
+    const { beside = [], ...main } = label;
+    for (const one of [main, ...beside])
+      this.points.push({
+        ...one,
+        lane: one.lane ?? event.node ?? 0,
+        row,
+        isCurrent,
+        isAtFault: isAtFault && one === main,
+      });
     this.#use(row);
   }
 

@@ -113,6 +113,8 @@ export interface EventLabel {
   /** A second line, such as a calculation. Captions name the event without it. */
   readonly detail?: string;
   readonly lane?: number;
+  /** Further dots in the same row, such as the readings of clocks on lanes of their own. */
+  readonly beside?: readonly Omit<EventLabel, "beside">[];
 }
 
 /** How a lesson draws its runs. Without a part, it uses the labels and views of the scenario. */
@@ -123,8 +125,8 @@ export interface Picture {
   readonly legend?: string;
   /** Null leaves the message out. `before` are the earlier events of the run. */
   message?(send: TraceEvent, before: readonly TraceEvent[]): MessageLabel | null;
-  /** Null leaves the event out, unless a process starts or stops with it. */
-  event?(event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null;
+  /** Null leaves the event out, unless a process starts or stops with it. `after` ends with the step that is drawn. */
+  event?(event: TraceEvent, before: readonly TraceEvent[], after: readonly TraceEvent[]): EventLabel | null;
   /** What a lane is at some moment, such as the leader. It stands under the lane's name, and its tone colours the lane. */
   role?(lane: number, snapshot: Snapshot): Cell | null;
   /** Writes the virtual time beside each row. */
