@@ -14,12 +14,18 @@ interface Users {
   readonly others: readonly number[];
 }
 
+/** The likes of a post: those that were only counted, and those of known users. */
+export interface LikesState {
+  readonly count: number;
+  readonly users: Users;
+}
+
 const withUser = ({ upTo, others }: Users, user: number): Users =>
   user <= upTo || others.includes(user) ? { upTo, others } : { upTo, others: [...others, user] };
 
 /** A post that already has `before` likes. */
-export const likes = (before: number): ServiceMachine<{ readonly count: number; readonly users: Users }> =>
-  serviceMachine<Likes, { readonly count: number; readonly users: Users }>({
+export const likes = (before: number): ServiceMachine<LikesState> =>
+  serviceMachine<Likes, LikesState>({
     init: () => ({ count: 0, users: { upTo: before, others: [] } }),
     methods: {
       like: ({ count, users }) => {
@@ -33,8 +39,8 @@ export const likes = (before: number): ServiceMachine<{ readonly count: number; 
     },
   });
 
-const likesOf = ({ count, users }: { readonly count: number; readonly users: Users }): number =>
-  count + users.upTo + users.others.length;
+/** The number of all likes. */
+export const likesOf = ({ count, users }: LikesState): number => count + users.upTo + users.others.length;
 
 /** A set changed by several clients. The callers provide the timestamps. */
 export interface SharedSet {

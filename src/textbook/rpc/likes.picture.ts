@@ -1,0 +1,138 @@
+import type { EventLabel, MessageLabel, Picture } from "../../lesson/index.ts";
+import type { TraceEvent } from "../../model/index.ts";
+import type { Cell, Snapshot, StateView } from "../../simulate/index.ts";
+import type { AtMostOnceMessage } from "./at-most-once.ts";
+import { server } from "./clients.setup.ts";
+import type { Remembered } from "./deduplication.ts";
+import { type LikesState, likesOf } from "./services.setup.ts";
+
+/** The name of the only client, and the id of its user. */
+export const client = "client 1";
+export const ann = 1_000_001;
+
+const lanes = ["server", "Ann's phone"];
+const counted = (likes: unknown): string => String(likes).replace(/\B(?=\d{3}$)/, ",");
+
+const isAnswer = ({ kind, name }: TraceEvent, ...names: readonly string[]): boolean =>
+  kind === "answer" && names.includes(name!);
+const argsOf = ({ data }: TraceEvent): readonly number[] => data as number[];
+
+const serverOf = ({ state }: Snapshot) =>
+  state<{ readonly service: LikesState; readonly table?: ReadonlyMap<number, Remembered> }>(server, "");
+
+const likesRow = (snapshot: Snapshot) => ({
+  name: "likes",
+  cells: [
+    { text: counted(likesOf(serverOf(snapshot).service)), tone: snapshot.atFault.size > 0 ? "bad" : "purple" } as const,
+    {
+      text:
+        snapshot.events.flatMap((one) => (isAnswer(one, "like", "likeAs") ? counted(argsOf(one)[1]) : [])).at(-1) ??
+        "doesn't know",
+    },
+  ],
+});
+
+const silenceMessage = ({ data }: TraceEvent): MessageLabel | null => {
+  const m = data as AtMostOnceMessage;
+  if (m.kind === "call") return { text: `request ${m.call}`, tone: "blue" };
+  return m.kind === "reply" ? { text: `reply ${m.call}`, tone: "teal" } : null;
+};
+
+const silenceEvent = (event: TraceEvent): EventLabel | null => {
+  if (event.kind === "call") return { text: `likes post ${argsOf(event)[0]}`, tone: "blue" };
+  if (event.kind === "timer" && event.name === "silence") return { text: "asks again", tone: "blue" };
+  if (isAnswer(event, "executed")) return { text: "stores the like", tone: "purple" };
+  if (isAnswer(event, "failed")) return { text: "timeout", tone: "amber" };
+  return isAnswer(event, "like") ? { text: "done", tone: "good" } : null;
+};
+
+/** Why a call timed out, which only an observer of the whole run can say. */
+const causeOf = (call: number, { events, isUp }: Snapshot): string => {
+  const sends = events.filter(
+    ({ kind, data }) => kind === "send" && (data as { readonly call?: number }).call === call,
+  );
+  const hasEnd = (end: TraceEvent["kind"], { id }: TraceEvent): boolean =>
+    events.some(({ kind, cause }) => kind === end && cause === id);
+  const lost = sends.find((send) => hasEnd("drop", send));
+  if (lost !== undefined) return lost.node === server ? "reply lost" : "request lost";
+  return !isUp(server) && sends.every(({ node }) => node !== server) ? "crash" : "slow";
+};
+
+const outcomes = (snapshot: Snapshot): readonly StateView[] => {
+  const { events } = snapshot;
+  const cellsOf = (call: number): readonly Cell[] => {
+    const isStored = events.some((one) => isAnswer(one, "executed") && argsOf(one)[1] === call);
+    const end = events.find((one) => isAnswer(one, "like", "failed") && argsOf(one)[0] === call);
+    return [
+      { text: end?.name === "failed" ? causeOf(call, snapshot) : "–" },
+      isStored ? { text: "stored", tone: "purple" } : { text: "not stored" },
+      end === undefined ? { text: "nothing yet" } : silenceEvent(end)!,
+    ];
+  };
+  const calls = events.flatMap((one) => (one.kind === "call" ? argsOf(one)[0]! : []));
+  return [
+    {
+      kind: "table",
+      title: "What happened, and what the phone sees",
+      columns: ["cause", "on the server", "the phone sees"],
+      rows: calls.map((call) => ({ name: `request ${call}`, cells: cellsOf(call) })),
+    },
+  ];
+};
+
+/** Draws what became of each call, beside what its client knows. */
+export const silencePicture: Picture = {
+  lanes,
+  legend: "The setup of the connection is not drawn.",
+  message: silenceMessage,
+  event: silenceEvent,
+  views: outcomes,
+};
+
+const retryEvent = (event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null => {
+  if (event.kind === "call")
+    return { text: event.name === "like" ? "calls like()" : "calls likeAs(Ann)", tone: "blue" };
+  if (event.kind === "timer") return { text: "retries", tone: "amber" };
+  if (isAnswer(event, "like", "likeAs")) return { text: `returns ${counted(argsOf(event)[1])}`, tone: "good" };
+  const isRepeated =
+    event.kind === "send" &&
+    event.node === server &&
+    !before.some((one) => isAnswer(one, "executed") && one.id > before.findLast(({ kind }) => kind === "deliver")!.id);
+  if (isRepeated) return { text: "finds the id", tone: "teal" };
+  // A restart replays the log. Those effects are not new.
+  const isReplay = before.findLast(({ kind }) => kind === "deliver" || kind === "recover")?.kind === "recover";
+  if (!isAnswer(event, "executed") || isReplay) return null;
+  const [, , method] = event.data as [number, number, string];
+  return { text: method === "like" ? "adds 1" : "adds Ann", tone: "purple" };
+};
+
+const retryViews = (snapshot: Snapshot): readonly StateView[] => {
+  const { service, table } = serverOf(snapshot);
+  const { upTo, others } = service.users;
+  const users = [{ text: `${counted(upTo)} others` }, ...others.map((): Cell => ({ text: "Ann", tone: "purple" }))];
+  const saved = [...(table?.values() ?? [])].flatMap(({ answers }) =>
+    [...answers].map(([call, known]): Cell => ({ text: `#${call} → ${counted(known?.answer)}`, tone: "teal" })),
+  );
+  const list = (title: string, name: string, items: readonly Cell[]): readonly StateView[] => [
+    { kind: "lists", title, rows: [{ name, items }] },
+  ];
+  const presses = snapshot.events.filter(({ kind }) => kind === "call");
+  return [
+    { kind: "table", title: `Ann presses once, at ${counted(upTo)} likes`, columns: lanes, rows: [likesRow(snapshot)] },
+    ...(presses[0]?.name === "likeAs" ? list("The server's set", "liked by", users) : []),
+    ...(table === undefined ? [] : list("The server's table", "saved replies", saved)),
+  ];
+};
+
+/** Draws retries of one call, and the number of likes. */
+export const retryPicture: Picture = {
+  lanes,
+  legend: "“#1” is the id that the phone gave the call. A retry has the same id.",
+  message: ({ data }) => {
+    const m = data as AtMostOnceMessage;
+    if (m.kind === "reply") return { text: `reply #${m.call}: ${counted(m.answer)}`, tone: "teal" };
+    return m.kind === "call" ? { text: `request #${m.call}`, tone: "blue" } : null;
+  },
+  event: retryEvent,
+  views: retryViews,
+};

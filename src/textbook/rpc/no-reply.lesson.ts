@@ -1,0 +1,163 @@
+import { arrives, calls, crashes, fires, type Lesson, type LessonStep, loses, summary } from "../../lesson/index.ts";
+import { client, silencePicture } from "./likes.picture.ts";
+import { noReplyScenario } from "./no-reply.scenario.ts";
+
+const likes = (post: number) => calls(client, "like", post);
+const request = arrives(client, "server");
+const reply = arrives("server", client);
+const stores = fires("server", "work");
+const timeout = fires(client, "calls.deadline");
+
+/** The first call also asks the server for its incarnation. */
+const firstLike = [likes(1), request, reply, request, stores];
+
+const watch: readonly LessonStep[] = [
+  {
+    part: "watch",
+    title: "Distributed means: no shared memory, only messages",
+    caption:
+      "The threads of a parallel program share one memory. Two machines don't. Ann [likes post 1] and the server [stores the like], but her phone can't see that: [reply 1] is still on its way.",
+    moves: firstLike,
+    handler: "work",
+  },
+  {
+    part: "watch",
+    title: "The reply is the phone's only evidence",
+    caption:
+      "When [reply 1] arrives, the call is [done]. If no reply comes, the phone can't wait forever. After a fixed time it gives up: a timeout.",
+    moves: [reply],
+    handler: "reply",
+  },
+];
+
+const silences: readonly LessonStep[] = [
+  {
+    part: "break",
+    title: "Cause 1: the request is lost",
+    caption:
+      "Ann likes another post, but the network drops the message: [lost request 2]. The server stores nothing. The phone waits until its [timeout].",
+    moves: [summary("request 1 succeeds, as before", ...firstLike, reply), likes(2), loses(client, "server"), timeout],
+    handler: "deadline",
+  },
+  {
+    part: "break",
+    title: "Cause 2: the network is only slow",
+    caption: "Nothing is lost or broken, but [request 3] is still on its way at the [timeout].",
+    moves: [likes(3), timeout],
+    handler: "deadline",
+    question: {
+      text: "The phone has given up. Can the server still store this like?",
+      options: [
+        { text: "Yes", reply: "The timeout happens on the phone. It doesn't call the request back.", isRight: true },
+        { text: "No", reply: "Look at the dashed arrow: the request can still arrive." },
+      ],
+    },
+  },
+  {
+    part: "break",
+    title: "A timeout cancels nothing",
+    caption:
+      "The server gets [request 3] after the phone has given up, and [stores the like]. The phone no longer waits for [reply 3], and ignores it.",
+    moves: [request, stores, reply],
+    handler: "work",
+    question: {
+      text: "The next request arrives in time, but its reply is lost. What does the phone see?",
+      options: [
+        { text: "An error: “reply lost”", reply: "The network drops a message without notifying anyone." },
+        { text: "The same timeout", reply: "Nothing reaches the phone, just as with a lost request.", isRight: true },
+      ],
+    },
+  },
+  {
+    part: "break",
+    title: "Cause 3: the reply is lost",
+    caption:
+      "The server [stores the like] at once. After the [lost reply 4], the phone sees the same [timeout]. If it now told Ann “your like was not stored”, it would be wrong.",
+    moves: [likes(4), request, stores, loses("server", client), timeout],
+    handler: "deadline",
+    verdict: "violated",
+  },
+  {
+    part: "break",
+    title: "Cause 4: the server crashes",
+    caption:
+      "The server [crashes], while the phone runs on to its [timeout]. This is a partial failure. If the machine of a parallel program crashes, all threads stop together, and none is left to wonder.",
+    moves: [likes(5), request, crashes("server"), timeout],
+    handler: "deadline",
+    verdict: "violated",
+  },
+  {
+    part: "why",
+    title: "Four causes, and all look the same",
+    caption:
+      "Compare requests 2 to 5 in the table. Two likes were stored and two were not, yet the phone saw the same timeout each time. It can't even tell whether the server got [^request 5].",
+    moves: [],
+    handler: "deadline",
+    verdict: "violated",
+  },
+];
+
+const clientFile = "src/textbook/rpc/at-most-once-client.ts";
+
+/** The lesson `no-reply`. */
+export const noReplyLesson: Lesson = {
+  id: "no-reply",
+  number: 1,
+  title: "No reply and partial failure",
+  problem: "A phone sends a request to a server, and no reply comes. Did the server carry it out or not?",
+  rule: "A lost request, a lost reply, a slow network and a crashed server look the same to the client. A timeout means “unknown”, never “not done”.",
+  keywords: [
+    "partial failure",
+    "distributed versus parallel",
+    "timeout",
+    "introduction",
+    "what is a distributed system",
+  ],
+  scenario: noReplyScenario,
+  parameters: { deadlineMs: 60 },
+  model: { network: "fair-loss", timing: "asynchronous" },
+  property: { id: "no-answer-not-executed", name: "A timeout means: not stored" },
+  picture: silencePicture,
+  handlers: {
+    work: {
+      file: "src/textbook/rpc/at-most-once-server.ts",
+      anchor: "work(s, io) {",
+      handles: ({ kind, name }) => kind === "timer" && name === "work",
+    },
+    reply: {
+      file: clientFile,
+      anchor: 'message.kind === "reply"',
+      handles: ({ kind, name }) => kind === "answer" && name === "like",
+    },
+    deadline: {
+      file: clientFile,
+      anchor: "deadline(s, io, call) {",
+      handles: ({ kind, name }) => kind === "timer" && name === "deadline",
+    },
+    retry: {
+      file: clientFile,
+      anchor: "silence(s, io) {",
+      handles: ({ kind, name }) => kind === "timer" && name === "silence",
+    },
+  },
+  runs: [
+    { steps: watch },
+    { action: "Break it: no reply comes", condition: "messages and machines fail", steps: silences },
+    {
+      action: "Live with it: ask again",
+      parameters: { deadlineMs: 200 },
+      steps: [
+        {
+          part: "fix",
+          title: "Only a reply can end the doubt",
+          caption:
+            "A timeout means “unknown”, so a good client doesn't guess. After the [lost reply 1], the phone [asks again]. This server recognizes the request and only repeats [reply 1]. If no reply ever comes, the outcome stays unknown.",
+          moves: [...firstLike, loses("server", client), fires(client, "calls.silence"), request, reply],
+          handler: "retry",
+          verdict: "holds",
+          property: { id: "RPC4", name: "Every call ends" },
+        },
+      ],
+    },
+  ],
+};

@@ -1,0 +1,186 @@
+import { arrives, calls, crashes, fires, type Lesson, type LessonRun, loses, starts } from "../../lesson/index.ts";
+import { atLeastOnceScenario } from "./at-least-once.scenario.ts";
+import { exactlyOnceScenario } from "./exactly-once.scenario.ts";
+import { ann, client, retryPicture } from "./likes.picture.ts";
+
+const like = calls(client, "like", 1);
+const request = arrives(client, "server");
+const reply = arrives("server", client);
+const replyLost = [request, loses("server", client)];
+const retry = [fires(client, "calls.silence"), request, reply];
+const retryWithTable = [fires(client, "calls.calls.silence"), request, reply];
+
+const withCounter: readonly LessonRun[] = [
+  {
+    steps: [
+      {
+        part: "watch",
+        title: "A remote call looks like a function call",
+        caption:
+          "Ann's app [calls like()], but the function runs on the server: a remote procedure call (RPC). A library sends [request #1], the server [adds 1] to the post's likes, and the call [returns 12,301].",
+        moves: [like, request, reply],
+        handler: "execute",
+      },
+    ],
+  },
+  {
+    action: "Next: lose the request",
+    steps: [
+      {
+        part: "watch",
+        title: "A retry repairs a lost request",
+        caption:
+          "Start again from 12,300 likes. After the [lost request #1], no reply comes, and the phone [retries]. It does that until it has a reply, so the call runs at least once.",
+        moves: [like, loses(client, "server"), ...retry],
+        handler: "retry",
+        verdict: "holds",
+      },
+    ],
+  },
+  {
+    action: "Break it: lose the reply",
+    condition: "the reply is lost",
+    steps: [
+      {
+        part: "break",
+        title: "A lost reply looks like a lost request",
+        caption:
+          "This time the server [adds 1], but its answer is dropped. The phone sees the same silence as before, so it will retry. This server executes every request that it receives.",
+        moves: [like, ...replyLost],
+        handler: "execute",
+        question: {
+          text: "How many likes does the post have after the retry?",
+          options: [
+            { text: "12,300", reply: "Losing the reply doesn't undo the first execution." },
+            { text: "12,301", reply: "This server doesn't notice that it has seen the request before." },
+            { text: "12,302", reply: "The server has 12,301 already, and adds 1 again.", isRight: true },
+          ],
+        },
+      },
+      {
+        part: "why",
+        title: "The retry executes the call twice",
+        caption:
+          "Ann pressed once, but the server [adds 1] a second time, and the call [returns 12,302]. Had it been a payment, Ann would have paid twice.",
+        moves: retry,
+        handler: "execute",
+        verdict: "violated",
+      },
+    ],
+  },
+];
+
+const withSet: LessonRun = {
+  action: "Fix 1: make a repeat harmless",
+  steps: [
+    {
+      part: "fix",
+      title: "Fix 1: keep a set of users, not a counter",
+      caption:
+        "Now the app [calls likeAs(Ann)], and the server [adds Ann] to a set. The number of likes is the size of that set. Again the reply is lost.",
+      moves: [calls(client, "likeAs", 1, ann), ...replyLost],
+      handler: "set",
+      question: {
+        text: "The server executes the retry too. How many likes does the post have then?",
+        options: [
+          { text: "12,301", reply: "A set contains Ann at most once.", isRight: true },
+          { text: "12,302", reply: "Look at the set: Ann is in it already." },
+        ],
+      },
+    },
+    {
+      part: "fix",
+      title: "Idempotent: twice has the same effect as once",
+      caption:
+        "The server [adds Ann] again, which changes nothing: the call [returns 12,301]. Such an operation is idempotent, and may be repeated. “Set x to 5” is idempotent; “add 1” is not.",
+      moves: retry,
+      handler: "set",
+      verdict: "holds",
+    },
+  ],
+};
+
+const withTable: readonly LessonRun[] = [
+  {
+    action: "Fix 2: recognize the repeat",
+    scenario: exactlyOnceScenario,
+    parameters: { clients: 1 },
+    steps: [
+      {
+        part: "fix",
+        title: "Fix 2: save the reply under the request's id",
+        caption:
+          "Not every operation is idempotent, so back to the counter. The server [adds 1] as before. But it also saves its reply in a table, under the id of [request #1].",
+        moves: [like, ...replyLost],
+        handler: "deduplicate",
+      },
+      {
+        part: "fix",
+        title: "A known id gets the saved reply",
+        caption:
+          "The retry is [request #1] again. The server [finds the id] in its table, executes nothing, and repeats the saved reply. Retries plus this deduplication make the call take effect exactly once.",
+        moves: retryWithTable,
+        handler: "deduplicate",
+        verdict: "holds",
+      },
+    ],
+  },
+  {
+    action: "Next: crash the server",
+    scenario: exactlyOnceScenario,
+    parameters: { clients: 1 },
+    steps: [
+      {
+        part: "fix",
+        title: "The table must survive a crash",
+        caption:
+          "The server writes the like and its id to disk in one record. It [crashes], [restarts] and rebuilds the table from disk. So it still [finds the id] of the retry, and the call [returns 12,301].",
+        moves: [like, ...replyLost, crashes("server"), starts("server"), ...retryWithTable],
+        handler: "restore",
+        verdict: "holds",
+      },
+    ],
+  },
+];
+
+const folder = "src/textbook/rpc";
+const delivery = "deliver(s, io, from, message) {";
+
+/** The lesson `rpc`. */
+export const rpcLesson: Lesson = {
+  id: "rpc",
+  number: 2,
+  title: "RPC, retries and idempotence",
+  problem:
+    "A client that gets no reply must retry, or its request may never run. How can it retry without the server doing the work twice?",
+  rule: "Retries execute a call at least once, and possibly twice. Make the operation idempotent, or let the server save each reply under the request's id: then the call takes effect exactly once.",
+  keywords: ["remote procedure call", "idempotent", "at-least-once", "at-most-once", "exactly-once", "deduplication"],
+  scenario: atLeastOnceScenario,
+  parameters: { clients: 1 },
+  property: { id: "one-like-each", name: "One press adds at most one like" },
+  picture: retryPicture,
+  handlers: {
+    execute: {
+      file: `${folder}/at-least-once-server.ts`,
+      anchor: delivery,
+      handles: ({ name }) => name === "executed",
+    },
+    retry: {
+      file: `${folder}/at-least-once-client.ts`,
+      anchor: "silence(s, io, call) {",
+      handles: ({ kind }) => kind === "timer",
+    },
+    set: { file: `${folder}/services.setup.ts`, anchor: "likeAs: ({", handles: ({ name }) => name === "executed" },
+    deduplicate: {
+      file: `${folder}/exactly-once-server.ts`,
+      anchor: delivery,
+      handles: ({ kind, node }) => kind === "deliver" && node === 0,
+    },
+    restore: {
+      file: `${folder}/exactly-once-server.ts`,
+      anchor: "start(s, io) {",
+      handles: ({ kind }) => kind === "recover",
+    },
+  },
+  runs: [...withCounter, withSet, ...withTable],
+};
