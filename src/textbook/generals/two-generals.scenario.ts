@@ -11,6 +11,7 @@ import {
   repeatUntilTimeout,
 } from "./finite-protocols.ts";
 import { type Campaign, general } from "./general.ts";
+import { generalsViews } from "./generals.views.ts";
 import { lostAcknowledgement } from "./lost-acknowledgement.story.ts";
 import { attackIfNobodyIsCaught, attackTogether, everyGeneralDecides } from "./properties.ts";
 
@@ -121,6 +122,7 @@ export const twoGeneralsScenario: AnyScenario = scenario({
     { bug }: { readonly bug?: GeneralsBug },
     settings,
   ) => generals(protocolOf(protocol, messengers), links !== "reliable", capturedFrom, slowdownOf(settings), bug),
+  views: generalsViews,
   tellingRun: lostAcknowledgement,
   counterexamples: generalsProtocols.map((protocol) => ({
     change: `messengers may be caught: ${protocol}`,

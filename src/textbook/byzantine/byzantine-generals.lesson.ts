@@ -1,0 +1,231 @@
+import {
+  allArrive,
+  calls,
+  decides,
+  fires,
+  type Game,
+  injects,
+  type Lesson,
+  type LessonProperty,
+  type LessonRun,
+  type Move,
+  together,
+} from "../../lesson/index.ts";
+import type { NodeId } from "../../model/index.ts";
+import { generalsPicture } from "./byzantine-generals.picture.ts";
+import { commander, orders, waysOf } from "./council.setup.ts";
+import { oralMessagesScenario } from "./oral-messages.scenario.ts";
+
+type Order = (typeof orders)[number];
+
+const [bob, cem] = [2, 3];
+const sameOrder: LessonProperty = { id: "IC1", name: "All loyal lieutenants do the same" };
+
+const betrays = (node: NodeId): Move => injects({ kind: "byzantine", node, behaviour: "arbitrary" });
+
+/** What a traitor says to each receiver, in the order of their ids. */
+const says = (traitor: NodeId, generals: number, ...words: readonly Order[]): Move => {
+  const way = waysOf(generals, 1).findIndex((path) => path.at(-1) === traitor);
+  // Choices 0 and 1 keep and drop the message. The scenario's vocabulary follows.
+  const choiceOf = (word: Order): number => 2 + way * orders.length + orders.indexOf(word);
+  return decides(...words.map((word, count) => ({ name: "lie", which: traitor, count, value: choiceOf(word) })));
+};
+
+const command = [calls("g1", "order", "attack"), allArrive()];
+const timers = (generals: number): readonly Move[] =>
+  ["g2", "g3", "g4"].slice(0, generals - 1).map((name) => fires(name, "roundEnds"));
+const roundEnds = (generals: number): Move => together(...timers(generals));
+const reports = (generals: number): readonly Move[] => [...timers(generals), allArrive()];
+
+const three: readonly LessonRun[] = [
+  {
+    steps: [
+      {
+        part: "watch",
+        title: "Loyal generals must act as one",
+        caption:
+          "The commander orders his lieutenants, Ann and Bob, to [attack]. But any general might be a traitor, who lies at will: a Byzantine fault. Loyal lieutenants must all do the same, and must obey the commander if he is loyal.",
+        moves: command,
+        handler: "order",
+      },
+      {
+        part: "watch",
+        title: "The lieutenants compare what they heard",
+        caption:
+          "The commander might have told them different things, so each reports to the other: [he said attack]. Each then follows the majority of what they heard, and retreats on a tie. Here it is 2 to 0, so each [attacks].",
+        moves: [...reports(3), roundEnds(3)],
+        handler: "majority",
+        verdict: "holds",
+      },
+    ],
+  },
+  {
+    action: "Break it: the commander lies",
+    condition: "3 generals, 1 traitor",
+    property: sameOrder,
+    steps: [
+      {
+        part: "break",
+        title: "Case 1: the commander is the traitor",
+        caption:
+          "He tells Ann [attack] and Bob [retreat]. Bob honestly reports [he said retreat]. Each lieutenant has a tie and [retreats], so they still act as one. Note Ann's column.",
+        moves: [betrays(commander), says(commander, 3, "attack", "retreat"), ...command, ...reports(3), roundEnds(3)],
+        handler: "majority",
+        verdict: "holds",
+      },
+    ],
+  },
+  {
+    action: "Next: a lieutenant lies",
+    condition: "3 generals, 1 traitor",
+    steps: [
+      {
+        part: "break",
+        title: "Case 2: Bob is the traitor",
+        caption: "Now the commander is loyal, and orders both to [attack]. Bob lies to Ann: [he said retreat].",
+        moves: [betrays(bob), says(bob, 3, "retreat"), ...command, ...reports(3)],
+        handler: "report",
+        question: {
+          text: "Can Ann tell this case from case 1, where the commander lied?",
+          options: [
+            { text: "Yes", reply: "Only we see the red. In both cases she hears “attack”, then “he said retreat”." },
+            { text: "No", reply: "She has received exactly the same two messages.", isRight: true },
+          ],
+        },
+      },
+      {
+        part: "why",
+        title: "With three generals, Ann can't tell who lies",
+        caption:
+          "Ann heard the same as in case 1, so she [retreats], against a loyal commander's [^attack]. Should lieutenants trust the commander on a tie? Then in case 1 Ann attacks while Bob retreats. No rule gets both cases right.",
+        moves: [roundEnds(3)],
+        handler: "majority",
+        verdict: "violated",
+      },
+    ],
+  },
+];
+
+const withFour = { parameters: { n: 4 }, picture: generalsPicture(4) };
+
+const four: readonly LessonRun[] = [
+  {
+    ...withFour,
+    action: "Fix it: add a fourth general",
+    steps: [
+      {
+        part: "fix",
+        title: "With four generals, everyone hears three voices",
+        caption:
+          "The loyal commander orders [attack]. This time Cem is the traitor, and claims [he said retreat]. But Ann and Bob also hear from each other: [he said attack].",
+        moves: [betrays(cem), says(cem, 4, "retreat", "retreat"), ...command, ...reports(4)],
+        handler: "report",
+        question: {
+          text: "What does Ann do?",
+          options: [
+            { text: "She attacks", reply: "Her column has “attack” twice and “retreat” once.", isRight: true },
+            { text: "She retreats", reply: "She retreats on a tie, but count her column: this is not a tie." },
+          ],
+        },
+      },
+      {
+        part: "fix",
+        title: "Two honest voices outvote one lie",
+        caption:
+          "Ann and Bob both count 2 to 1, and each [attacks]. They still don't know who the traitor is, and they don't need to.",
+        moves: [roundEnds(4)],
+        handler: "majority",
+        verdict: "holds",
+      },
+    ],
+  },
+  {
+    ...withFour,
+    action: "Next: the commander lies to three",
+    property: sameOrder,
+    steps: [
+      {
+        part: "fix",
+        title: "Four generals also survive a lying commander",
+        caption:
+          "He tells only Cem [retreat]. After the honest reports, every column has the same three votes, so everyone [attacks]. To withstand f traitors takes at least 3f + 1 generals, unless messages are signed.",
+        moves: [
+          betrays(commander),
+          says(commander, 4, "attack", "attack", "retreat"),
+          ...command,
+          ...reports(4),
+          roundEnds(4),
+        ],
+        handler: "majority",
+        verdict: "holds",
+      },
+    ],
+  },
+];
+
+const optionsOf = (movesOf: (toAnn: Order, toBob: Order) => readonly Move[]) =>
+  orders.flatMap((toAnn) =>
+    orders.map((toBob) => ({ text: `Ann: ${toAnn}, Bob: ${toBob}`, moves: movesOf(toAnn, toBob) })),
+  );
+
+const turns = [
+  {
+    text: "What does the commander order?",
+    options: optionsOf((toAnn, toBob) => [says(commander, 4, toAnn, toBob, "attack"), ...command]),
+  },
+  {
+    text: "Ann and Bob will report honestly. What does Cem claim that the commander said?",
+    options: optionsOf((toAnn, toBob) => [says(cem, 4, toAnn, toBob), ...reports(4), roundEnds(4)]),
+  },
+];
+
+const treason: Game = {
+  turn: (_snapshot, chosen) => turns[chosen.length] ?? null,
+  goal: "violated",
+  won: "One attacks and one retreats. Four generals withstand one traitor; against two it takes 3 × 2 + 1 = 7.",
+  lost: "Ann and Bob did the same. Give both a tie with the orders, then let Cem break it in opposite ways.",
+  solution: ["Ann: attack, Bob: retreat", "Ann: attack, Bob: retreat"],
+};
+
+const file = "src/textbook/byzantine/oral-messages.ts";
+
+/** The lesson `byzantine-generals`. */
+export const byzantineGeneralsLesson: Lesson = {
+  id: "byzantine-generals",
+  number: 4,
+  title: "The Byzantine generals problem",
+  problem:
+    "Every message arrives, but some generals are traitors who tell different lies to different people. How many generals does it take for the loyal ones to agree?",
+  rule: "Report what you heard to all others, and follow the majority. Without signatures, it takes at least 3f + 1 generals to withstand f traitors: four can outvote one traitor, and three cannot.",
+  keywords: ["Byzantine fault", "traitor", "oral messages", "3f + 1", "interactive consistency", "Byzantine agreement"],
+  scenario: oralMessagesScenario,
+  parameters: { n: 3 },
+  property: { id: "IC2", name: "Loyal lieutenants obey a loyal commander" },
+  picture: generalsPicture(3),
+  handlers: {
+    order: { file, anchor: "order(_s, io, value) {", handles: ({ kind }) => kind === "call" },
+    report: { file, anchor: "roundEnds(s, io) {", handles: ({ kind }) => kind === "timer" },
+    majority: { file, anchor: "const majority =", handles: ({ kind }) => kind === "answer" },
+  },
+  runs: [
+    ...three,
+    ...four,
+    {
+      ...withFour,
+      action: "Play: be the traitor",
+      condition: "4 generals, 2 traitors",
+      parameters: { n: 4, f: 2, m: 1 },
+      property: sameOrder,
+      steps: [
+        {
+          part: "play",
+          title: "Be the traitor",
+          caption:
+            "Alone you can't beat three loyal generals, so you get an accomplice. You speak for both the commander and Cem. Make Ann and Bob do different things.",
+          moves: [together(betrays(commander), betrays(cem))],
+          game: treason,
+        },
+      ],
+    },
+  ],
+};
