@@ -1,0 +1,224 @@
+import { arrives, at, calls, crashes, fires, type Lesson, type LessonRun, loses, starts } from "../../lesson/index.ts";
+import type { SystemModel } from "../../model/index.ts";
+import { loggedLinkScenario } from "./logged-link.scenario.ts";
+import { perfectLinkScenario } from "./perfect-link.scenario.ts";
+import { linkPicture } from "./system-models.picture.ts";
+import { eventuallySynchronousScenario, synchronousScenario } from "./timing.scenario.ts";
+
+const ideal: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
+const slow: SystemModel = { ...ideal, timing: "asynchronous" };
+const lossy: SystemModel = { ...slow, network: "fair-loss" };
+const restarting: SystemModel = { ...lossy, nodes: "crash-recovery" };
+
+const bare = (model: SystemModel) => ({ model, picture: linkPicture(model, false) });
+const numbering = (model: SystemModel) => ({ model, picture: linkPicture(model, true), parameters: { n: 2 } });
+
+const pays = at(10, calls("p0", "send", 1, "pay $10"));
+const arrival = (ms: number) => at(ms, arrives("p0", "p1"));
+const resends = (ms: number) => [at(ms, fires("p0", "stubborn.retransmit")), arrival(ms + 5)];
+const restart = [at(30, crashes("p1")), at(40, starts("p1"))];
+
+const arrivesEventually = { id: "PL1", name: "Every message is delivered" };
+const once = { id: "PL2", name: "No message is delivered twice" };
+
+const models: readonly LessonRun[] = [
+  {
+    ...bare(ideal),
+    steps: [
+      {
+        part: "watch",
+        title: "A model says what may go wrong, in three parts",
+        caption:
+          "Here the network is reliable: it loses nothing. Nodes are crash-stop: they fail only by stopping forever. Timing is synchronous: delays have a known bound, so [pay $10] arrives within 10 ms.",
+        moves: [pays, arrival(15)],
+        handler: "network",
+      },
+    ],
+  },
+  {
+    ...bare(slow),
+    scenario: eventuallySynchronousScenario,
+    action: "Next: drop the bound on delays",
+    steps: [
+      {
+        part: "watch",
+        title: "Timing: how late can a message be?",
+        caption:
+          "An asynchronous model has no bound: [pay $10] takes almost a second, and could take a day. Real networks lie in between, and are called partially synchronous: a bound holds, but only after some unknown time.",
+        moves: [pays, arrival(900)],
+        handler: "network",
+      },
+    ],
+  },
+  {
+    ...bare(lossy),
+    action: "Break it: lose messages",
+    condition: "fair-loss network",
+    steps: [
+      {
+        part: "break",
+        title: "Network: a fair-loss link may lose messages",
+        caption:
+          "Ann [sends] once, and the bank gets nothing. A fair-loss link may drop any message, but not all copies of one that is sent forever. An arbitrary network may even forge messages.",
+        moves: [pays, loses("p0", "p1")],
+        handler: "network",
+        verdict: "violated",
+        question: {
+          text: "How many copies must Ann send to be sure that one arrives?",
+          options: [
+            { text: "Two", reply: "The link may drop both." },
+            { text: "A hundred", reply: "That makes a loss unlikely, but the model allows it." },
+            { text: "She can never stop", reply: "Unless the bank replies, no number is enough.", isRight: true },
+          ],
+        },
+      },
+    ],
+  },
+];
+
+const stubborn: LessonRun = {
+  ...bare(lossy),
+  action: "Try: resend forever",
+  scenario: perfectLinkScenario,
+  parameters: { n: 2 },
+  bug: "no-deduplication",
+  condition: "stubborn link",
+  property: once,
+  steps: [
+    {
+      part: "break",
+      title: "A stubborn link resends forever",
+      caption:
+        "The first copy is lost, but Ann's link [resends] the message every 50 ms. Some copy must get through a fair-loss link, and the bank [delivers] it. The loss is repaired.",
+      moves: [pays, loses("p0", "p1"), ...resends(60)],
+      handler: "resend",
+      verdict: "holds",
+      property: arrivesEventually,
+    },
+    {
+      part: "why",
+      title: "But every copy that arrives is delivered",
+      caption:
+        "Ann's link doesn't know that a copy has arrived, so it [resends] again. The bank [delivers] this one too. Ann sent one payment, and pays twice.",
+      moves: resends(110),
+      handler: "resend",
+      verdict: "violated",
+    },
+  ],
+};
+
+const fixes: readonly LessonRun[] = [
+  {
+    ...numbering(lossy),
+    action: "Fix it: number the messages",
+    scenario: perfectLinkScenario,
+    property: once,
+    steps: [
+      {
+        part: "fix",
+        title: "A perfect link resends, and drops duplicates",
+        caption:
+          "Each message gets a number: [#0 pay $10]. The bank [delivers] it, keeps the number in memory, and next time [drops the copy]. So a fair-loss link becomes a perfect, or reliable, one: exactly one delivery.",
+        moves: [pays, loses("p0", "p1"), ...resends(60), ...resends(110)],
+        handler: "filter",
+        verdict: "holds",
+      },
+    ],
+  },
+  {
+    ...numbering(restarting),
+    action: "Next: let nodes restart",
+    condition: "crash-recovery nodes",
+    scenario: perfectLinkScenario,
+    property: once,
+    steps: [
+      {
+        part: "fix",
+        title: "Nodes: under crash-recovery, memory is lost",
+        caption:
+          "Under crash-stop, a crashed node stays down. Under crash-recovery it comes back, with its disk but without its memory. The bank [delivers] the payment, [crashes] and [restarts].",
+        moves: [pays, arrival(15), ...restart],
+        handler: "filter",
+        question: {
+          text: "Ann's link is still resending. What does the bank do with the next copy?",
+          options: [
+            {
+              text: "It delivers it",
+              reply: "The number #0 was only in memory, so the copy looks new.",
+              isRight: true,
+            },
+            { text: "It drops it", reply: "To drop it, the bank would have to remember #0." },
+          ],
+        },
+      },
+      {
+        part: "fix",
+        title: "An algorithm is correct only in its model",
+        caption:
+          "The bank has forgotten #0, so it [delivers] the payment again. The code of the perfect link is unchanged, but it assumes crash-stop.",
+        moves: resends(60),
+        handler: "filter",
+        verdict: "violated",
+      },
+    ],
+  },
+  {
+    ...numbering(restarting),
+    action: "Fix it: keep a log on disk",
+    scenario: loggedLinkScenario,
+    property: { id: "LPL2", name: "No copy of a logged message is delivered" },
+    steps: [
+      {
+        part: "fix",
+        title: "A harsher model needs a stronger algorithm",
+        caption:
+          "A logged link writes each message to disk before it [delivers] it. The bank [restarts], rebuilds its state from that log, and so [drops the copy]. Byzantine nodes, which may do anything and even lie, need still more.",
+        moves: [pays, arrival(15), ...restart, ...resends(110)],
+        handler: "log",
+        verdict: "holds",
+      },
+    ],
+  },
+];
+
+const folder = "src/textbook/links";
+const isArrival = ({ kind }: { readonly kind: string }): boolean => kind === "deliver";
+
+/** The lesson `system-models`. */
+export const systemModelsLesson: Lesson = {
+  id: "system-models",
+  number: 5,
+  title: "System models and links",
+  problem:
+    "No algorithm survives every failure, so each must state what it assumes. What are the usual assumptions, and how do you get a reliable link from one that loses messages?",
+  rule: "A model states what the network, the nodes and the timing may do, and an algorithm is correct only within its model. Resending makes a fair-loss link stubborn; dropping duplicates makes it perfect.",
+  keywords: [
+    "fair-loss link",
+    "stubborn link",
+    "perfect link",
+    "reliable link",
+    "crash-stop",
+    "crash-recovery",
+    "synchronous",
+    "asynchronous",
+    "partial synchrony",
+    "failure model",
+  ],
+  scenario: synchronousScenario,
+  property: arrivesEventually,
+  handlers: {
+    network: {
+      file: "src/simulate/network/simulated-network.ts",
+      anchor: "transmit(node: SimulatedNode",
+      handles: ({ kind }) => kind === "send",
+    },
+    resend: {
+      file: `${folder}/stubborn-link.ts`,
+      anchor: "retransmit(s, io) {",
+      handles: ({ kind }) => kind === "timer",
+    },
+    filter: { file: `${folder}/perfect-link.ts`, anchor: "deliver(s, io, from,", handles: isArrival },
+    log: { file: `${folder}/logged-link.ts`, anchor: "deliver(s, io, from,", handles: isArrival },
+  },
+  runs: [...models, stubborn, ...fixes],
+};
