@@ -2,6 +2,7 @@ import { properties } from "../../check/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
+import { detectorViews } from "./detectors.views.ts";
 import { falseSuspicion } from "./false-suspicion.story.ts";
 import { type IncreasingTimeoutRules, increasingTimeout } from "./increasing-timeout.ts";
 import { eventualStrongAccuracy, strongCompleteness } from "./properties.ts";
@@ -41,6 +42,7 @@ export const eventuallyPerfectDetectorScenario: AnyScenario = scenario({
     // Harsh runs skew the delays, so the one that reveals a timeout just below the bound can come late.
     patienceMs: 8_000,
   }),
+  views: detectorViews,
   tellingRun: falseSuspicion,
   counterexamples: [
     {

@@ -2,6 +2,7 @@ import { properties } from "../../check/index.ts";
 import { network, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
+import { detectorViews } from "./detectors.views.ts";
 import { type ExcludeOnTimeoutRules, excludeOnTimeout } from "./exclude-on-timeout.ts";
 import { strongAccuracy, strongCompleteness } from "./properties.ts";
 import { watching } from "./watching.setup.ts";
@@ -38,6 +39,7 @@ export const perfectDetectorScenario: AnyScenario = scenario({
     windowMs: 300,
     patienceMs: 500,
   }),
+  views: detectorViews,
   counterexamples: [
     {
       change: "a message is late or a process pauses: a live process is suspected forever",

@@ -1,0 +1,161 @@
+import {
+  allArrive,
+  arrives,
+  at,
+  crashes,
+  fires,
+  type Lesson,
+  type LessonStep,
+  type Move,
+  together,
+} from "../../lesson/index.ts";
+import { eventuallyPerfectDetectorScenario } from "./eventually-perfect-detector.scenario.ts";
+import { watchingPicture } from "./failure-detectors.picture.ts";
+import { perfectDetectorScenario } from "./perfect-detector.scenario.ts";
+
+const ping = (ms: number): Move => at(ms, arrives("p0", "p1", "request"));
+const pong = (ms: number): Move => at(ms, arrives("p1", "p0", "reply"));
+const ownHeartbeat = arrives("p0", "p0");
+
+/** A round begins. Both processes also watch themselves, and B watches A: those messages arrive at once. */
+const round = (ms: number): readonly Move[] => [
+  at(ms, fires("p0", "timeout"), fires("p1", "timeout")),
+  together(ownHeartbeat, allArrive({ from: "p1", message: "request" })),
+  together(ownHeartbeat, allArrive({ to: "p1", message: "reply" })),
+];
+
+const roundWithoutB = (ms: number): readonly Move[] => [at(ms, fires("p0", "timeout")), ownHeartbeat, ownHeartbeat];
+
+const watch: readonly LessonStep[] = [
+  {
+    part: "watch",
+    title: "Ask, and start a timer",
+    caption:
+      "In each round, A sends a [ping] and starts a timer of 30 ms. B answers with a [pong]. On this network a message takes at most 10 ms, so a live B always beats the timer.",
+    moves: [...round(30), ping(40), pong(50)],
+    handler: "reply",
+  },
+  {
+    part: "watch",
+    title: "A crash sends no message",
+    caption:
+      "B [crashes], and nothing notifies A. In the next round there is only a [lost ping], and the timer runs down. A still believes that B is alive.",
+    moves: [at(55, crashes("p1")), ...roundWithoutB(60), ping(70), at(85)],
+    handler: "timeout",
+  },
+  {
+    part: "watch",
+    title: "With bounded delays, silence proves a crash",
+    caption:
+      "The timer runs out without a pong, so A [declares B crashed], for good. A pong would have come within 20 ms. This detector is perfect: it reports every crash (completeness) and never a live process (accuracy).",
+    moves: roundWithoutB(90),
+    handler: "timeout",
+    verdict: "holds",
+  },
+];
+
+const slowPong = [...round(30), ping(40)];
+
+const mistake: readonly LessonStep[] = [
+  {
+    part: "break",
+    title: "A real network has no known bound",
+    caption: "This time B is alive and answers the [ping], but its [pong] is stuck in a queue. A's timer runs down.",
+    moves: [...slowPong, at(55)],
+    handler: "reply",
+    question: {
+      text: "The pong needs 15 ms more. What does A do?",
+      options: [
+        { text: "It waits for the pong", reply: "A can't see that a pong is on its way, and has only 5 ms left." },
+        { text: "It declares B crashed", reply: "A sees the same silence as after the real crash.", isRight: true },
+      ],
+    },
+  },
+  {
+    part: "why",
+    title: "Slow looks the same as crashed",
+    caption:
+      "A [declares B crashed], although B is alive. The [pong] comes 10 ms too late, and the report is final. A longer timeout only makes this rarer: without a known bound, a delay can exceed any timeout.",
+    moves: [...round(60), pong(70)],
+    handler: "timeout",
+    verdict: "violated",
+  },
+];
+
+const fix: readonly LessonStep[] = [
+  {
+    part: "fix",
+    title: "Only suspect, and keep asking",
+    caption:
+      "The same delay, with another detector. At 60 ms A only [suspects B], and sends the next [ping]. Then the late [pong] arrives, and so does the next.",
+    moves: [...slowPong, ...round(60), pong(70), ping(75), pong(80)],
+    handler: "adapt",
+    question: {
+      text: "The pong proves A wrong. What should A do with its timeout of 30 ms?",
+      options: [
+        { text: "Raise it", reply: "That pong took 40 ms after the ping, and others may too.", isRight: true },
+        { text: "Keep it", reply: "Then the same delay can fool A again and again." },
+        { text: "Lower it", reply: "Then even more pongs would be late." },
+      ],
+    },
+  },
+  {
+    part: "fix",
+    title: "Each mistake raises the timeout",
+    caption:
+      "At the end of the round A [trusts B again], and adds 30 ms to its timeout. The next [pong] again comes 40 ms after its [ping], but now it is in time.",
+    moves: [...round(90), ping(100), pong(130)],
+    handler: "adapt",
+  },
+  {
+    part: "fix",
+    title: "Eventually perfect: the mistakes stop",
+    caption:
+      "If delays have some bound, even an unknown one, the timeout grows until mistakes stop: the detector is eventually perfect. When B really [crashes], A still [suspects B]. The price is a longer wait: 60 ms after the [lost ping].",
+    moves: [at(140, crashes("p1")), ...roundWithoutB(150), ping(160), ...roundWithoutB(210)],
+    handler: "adapt",
+    verdict: "holds",
+  },
+];
+
+const file = "src/textbook/detectors/exclude-on-timeout.ts";
+
+/** The lesson `failure-detectors`. */
+export const failureDetectorsLesson: Lesson = {
+  id: "failure-detectors",
+  number: 11,
+  title: "Failure detectors",
+  problem:
+    "A process that crashes just falls silent. How can another process tell that it has crashed, and is not only slow?",
+  rule: "A timeout proves a crash only if delays have a known bound. Otherwise it is a suspicion: take it back when a reply comes, and raise the timeout.",
+  keywords: ["heartbeat", "timeout", "perfect", "eventually perfect", "false suspicion", "completeness", "accuracy"],
+  scenario: perfectDetectorScenario,
+  parameters: { n: 2, f: 1, timeoutMs: 30 },
+  property: { id: "PFD2", name: "Only crashed processes are declared crashed" },
+  picture: watchingPicture,
+  handlers: {
+    reply: { file, anchor: "deliver(s, io, from, heartbeat) {", handles: ({ kind }) => kind === "deliver" },
+    timeout: { file, anchor: "timeout(s, io) {", handles: ({ kind }) => kind === "timer" },
+    adapt: {
+      file: "src/textbook/detectors/increasing-timeout.ts",
+      anchor: "timeout(s, io) {",
+      handles: ({ kind }) => kind === "timer",
+    },
+  },
+  runs: [
+    { steps: watch },
+    {
+      action: "Break it: delay a message",
+      condition: "no known bound on delays",
+      model: { timing: "unknown-bound" },
+      steps: mistake,
+    },
+    {
+      action: "Fix it: learn from mistakes",
+      scenario: eventuallyPerfectDetectorScenario,
+      parameters: { n: 2, stepMs: 30 },
+      property: { id: "EPFD1", name: "Every crashed process is eventually suspected" },
+      steps: fix,
+    },
+  ],
+};
