@@ -1,13 +1,27 @@
 import { raftLogLesson } from "../../consensus/raft/verification/figure-2/raft-log.lesson.ts";
+import { splitBrainLesson } from "../../consensus/raft/verification/figure-2/split-brain.lesson.ts";
 import type { Lesson } from "../../lesson/index.ts";
+import { byzantineGeneralsLesson } from "../../textbook/byzantine/byzantine-generals.lesson.ts";
 import { lamportLesson } from "../../textbook/clocks/lamport.lesson.ts";
 import { paxosLesson } from "../../textbook/consensus/paxos.lesson.ts";
 import { eventualConsistencyLesson } from "../../textbook/convergence/eventual-consistency.lesson.ts";
+import { failureDetectorsLesson } from "../../textbook/detectors/failure-detectors.lesson.ts";
+import { twoGeneralsLesson } from "../../textbook/generals/two-generals.lesson.ts";
+import { systemModelsLesson } from "../../textbook/links/system-models.lesson.ts";
 import { membershipLesson } from "../../textbook/membership/membership.lesson.ts";
+import { noReplyLesson } from "../../textbook/rpc/no-reply.lesson.ts";
+import { rpcLesson } from "../../textbook/rpc/rpc.lesson.ts";
 
 /** The lessons, in the order of the course. */
 export const lessons: readonly Lesson[] = [
+  noReplyLesson,
+  rpcLesson,
+  twoGeneralsLesson,
+  byzantineGeneralsLesson,
+  systemModelsLesson,
   lamportLesson,
+  failureDetectorsLesson,
+  splitBrainLesson,
   paxosLesson,
   raftLogLesson,
   eventualConsistencyLesson,
