@@ -24,4 +24,12 @@ export const serviceLabels: Labels = {
 };
 
 /** Diagram labels for the replicated counter, whose commands carry an author only for the checker. */
-export const counterLabels: Labels = { "by, author, number": "add({by})" };
+export const counterLabels: Labels = {
+  "by, author, number": "add({by})",
+  "request execute": "execute(call {0}: {1})",
+  "request query": "query(call {0}, {2:text})",
+  "indication outcome": "outcome(call {0}: {1})",
+  "indication result": "result(call {0}: {1.result})",
+  "indication applied": "applied({2} at index {0})",
+  query: "query({queries:query/queries})",
+};

@@ -3,7 +3,7 @@ import { describeStep, modelsAround } from "../../lab/catalog/claimed-models.ts"
 import { scenariosByChapter } from "../../lab/course/chapters.ts";
 import { findInCourse } from "../../lab/course/find-in-course.ts";
 import type { Concept } from "../../lab/course/index.ts";
-import { findScenario } from "../../lab/index.ts";
+import { findScenario as findInLab } from "../../lab/index.ts";
 import type { Lesson } from "../../lesson/index.ts";
 import type { SystemModel } from "../../model/index.ts";
 import {
@@ -13,11 +13,19 @@ import {
   prepare,
   type Scenario,
 } from "../../simulate/index.ts";
+import { timedExamples } from "./examples/all-examples.ts";
+import { exampleTitle } from "./examples/perform-example.ts";
 import type { ModelColumn } from "./model-cell.ts";
-import { storiesOf } from "./perform-story.ts";
+import { type StudioScenario, storiesOf, timedExample, timedExampleOf } from "./perform-story.ts";
 import { plainRequest, type RunRequest } from "./run-request.ts";
 
-export { findScenario };
+/** A scenario of the lab, with its timed example. */
+export const findScenario = (id: string): StudioScenario | undefined => {
+  const scenario = findInLab(id);
+  const example = scenario && timedExamples[scenario.id];
+  if (scenario === undefined || example === undefined) return scenario;
+  return { ...scenario, [timedExample]: example };
+};
 
 /** A scenario in the list of the lab. */
 export interface ListedScenario {
@@ -135,6 +143,7 @@ const withControls = (about: string): string => about.replace(/`[^`]*`|--[\w-]+/
 export const cardOf = (scenario: AnyScenario): ScenarioCard => {
   const { id, title, about = "", model, parameters } = known(scenario);
   const stories = storiesOf(scenario).map((story) => story.title);
+  if (timedExampleOf(scenario) !== undefined) stories.push(exampleTitle);
   return {
     id,
     title,

@@ -73,18 +73,6 @@ it("folding keeps equal messages that belong to different operations", async () 
   expect((await run("registers/abd")).scene.foldable).toBe(0);
 });
 
-it.each([
-  ["detectors/perfect", /^crash\(p\d\)$/],
-  ["registers/quorums", /^readReturn/],
-  ["broadcast/fifo", /^deliver\(p\d, /],
-])("%s opens on a short run that shows its subject", async (id, label) => {
-  const request = await answers.openingRun({ request: plainRequest(id) });
-  const { scene, summary } = await answers.run({ request, layout: {} });
-  expect(scene.labels).toContainEqual(expect.stringMatching(label));
-  expect(scene.messages.count + scene.points.count).toBeLessThanOrEqual(40);
-  expect(new Set(summary.verdicts.map(({ verdict }) => verdict))).toEqual(new Set(["holds"]));
-});
-
 it("FLP opens on the schedule that never decides", async () => {
   const request = await answers.openingRun({ request: plainRequest("consensus/flp") });
   expect((await run("consensus/flp", request)).summary.violated).toBe("C1");

@@ -3,6 +3,7 @@ import { sliceOf } from "../../simulate/index.ts";
 import { focusOn, isForgery, type TraceView, viewOf } from "../../trace/index.ts";
 import { awaitedMessages } from "./awaited-messages.ts";
 import { faultBandsOf, holdBackBandsOf, sendsAcrossPartitions } from "./bands.ts";
+import { type Drawn, excerptOf } from "./excerpt.ts";
 import { isTreason, liesOf } from "./lies.ts";
 import { logicalClocksOf } from "./logical-clocks.ts";
 import { linearizationOf, localText, operationsOf } from "./operations.ts";
@@ -92,13 +93,6 @@ const pointsOf = (
   label: Int32Array.from(events, (event) => labels.numberOf(localText(event, view))),
 });
 
-interface Drawn {
-  readonly arrows: readonly Transmission[];
-  readonly locals: readonly TraceEvent[];
-  /** Sends of the messages that explain a timeout. */
-  readonly awaited?: ReadonlySet<EventId>;
-}
-
 /** All that can be drawn, or what led to the violation. */
 const drawable = (view: TraceView, isFocused: boolean, isCrowded: boolean, marked: ReadonlySet<EventId>): Drawn => {
   const { violation } = view.header;
@@ -151,17 +145,17 @@ const markedIn = (view: TraceView): ReadonlySet<EventId> => {
 
 /** Makes the scene of a run. What the user has not chosen is chosen by the size of the run. */
 export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene => {
-  const { trace, isTimed, captions = [] } = run;
+  const { trace, isTimed, captions = [], excerpt } = run;
   const view = viewOf(trace);
   const marked = markedIn(view);
   const isFocused = marked.size > 0 && (chosen.isFocused ?? captions.length === 0);
   const { labels: labelling = "messages" } = chosen;
   const isStamped = labelling !== "messages" && labelling !== "none" && view.events.length <= labelledEventsMax;
   const clocks = isStamped ? logicalClocksOf(view) : undefined;
-  const all = drawable(view, isFocused, isTimed && !isStamped, marked);
-  const few = folded(all, marked);
-  const { isFolded = all.arrows.length > Math.max(unfoldedMessagesMax, few.arrows.length) && captions.length === 0 } =
-    chosen;
+  const all = drawable(view, isFocused, isTimed && !isStamped && excerpt === undefined, marked);
+  const few = excerpt === undefined ? folded(all, marked) : excerptOf(view, all, excerpt);
+  const isCrowded = all.arrows.length > Math.max(unfoldedMessagesMax, few.arrows.length) && captions.length === 0;
+  const { isFolded = isCrowded || Boolean(few.omitted) } = chosen;
   const drawn = isFolded ? few : all;
   const { axis = drawn.arrows.length * 2 + drawn.locals.length > orderedEventsMax ? "time" : "order" } = chosen;
   const layout: Layout = { axis: isTimed ? axis : "order", isFocused, isFolded, labels: labelling };
@@ -193,6 +187,7 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
     terms: termsOf(view, positionOf, end),
     bands: [...faultBandsOf(view, positionOf, end), ...holdBackBandsOf(view, positionOf)],
     foldable: all.arrows.length - few.arrows.length,
+    omitted: few.omitted ?? "",
     marks: [...marked].map((event) => ({
       event,
       node: view.events[view.indexOf(event)]!.node!,

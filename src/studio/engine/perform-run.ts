@@ -12,6 +12,7 @@ import {
   type Setup,
 } from "../../simulate/index.ts";
 import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
+import type { Excerpt } from "./excerpt.ts";
 import { faultsIn } from "./fault-counts.ts";
 import { callText, type NextSteps, nextStepsOf } from "./manual-steps.ts";
 import { MessageControl, NotingAgenda } from "./message-control.ts";
@@ -58,6 +59,8 @@ export interface PerformedRun {
   readonly linearization?: readonly EventId[];
   /** Of a telling run, each with its last event. */
   readonly captions?: readonly { readonly text: string; readonly last: EventId }[];
+  /** Of an example: the part of it that is drawn at first. */
+  readonly excerpt?: Excerpt;
 }
 
 /** A hash as people read it. */
@@ -91,7 +94,7 @@ export const observed = (prepared: Prepared): { readonly watched: Prepared; read
 };
 
 /** What has happened up to the user's next choice. */
-const beginningOf = (result: RunResult, events: number): RunResult => ({
+export const beginningOf = (result: RunResult, events: number): RunResult => ({
   ...result,
   events,
   violations: result.violations.filter(({ event }) => event < events),

@@ -8,10 +8,16 @@ import {
 } from "../../simulate/index.ts";
 import { runSteps } from "../../simulate/replay/scripted-run.ts";
 import { countedAs } from "../../trace/index.ts";
+import { performExample } from "./examples/perform-example.ts";
+import { staleReadExample } from "./examples/stale-read.ts";
+import type { TimedExample } from "./examples/timed-example.ts";
 import { hashText, observed, type PerformedRun } from "./perform-run.ts";
 import { recordedRun } from "./recorded-run.ts";
 import { plainRequest } from "./run-request.ts";
 import { traceOf, verdictsOf } from "./run-verdicts.ts";
+
+/** The diagram of a longer story leaves out the messages that play no part in it. */
+const messagesDrawnMax = 19;
 
 /** The telling runs of a scenario. */
 export const storiesOf = (scenario: AnyScenario): readonly TellingRun[] => {
@@ -29,9 +35,21 @@ const captionsOf = ({ scenes, trace: { events } }: StoryResult): NonNullable<Per
   });
 };
 
-/** Runs one of the telling runs of a scenario. */
-export const performStory = (scenario: AnyScenario, number: number, code: string): PerformedRun => {
-  const story = storiesOf(scenario)[number];
+/** A scenario of the lab may have a timed example after its stories. It is loaded with the lab. */
+export const timedExample: unique symbol = Symbol("timed example");
+
+/** The key is a symbol, because `prepare` warns of unknown fields. */
+export type StudioScenario = AnyScenario & { readonly [timedExample]?: TimedExample };
+
+export const timedExampleOf = (scenario: StudioScenario): TimedExample | undefined =>
+  scenario.id === "consensus/raft-stale-read" ? staleReadExample : scenario[timedExample];
+
+/** Runs one of the examples of a scenario. */
+export const performStory = (scenario: StudioScenario, number: number, code: string): PerformedRun => {
+  const stories = storiesOf(scenario);
+  const example = number === stories.length ? timedExampleOf(scenario) : undefined;
+  if (example !== undefined) return performExample(scenario, example, code);
+  const story = stories[number];
   if (story === undefined) throw new Error(`${scenario.id} has no such telling run.`);
   const { title, parameters = {}, model, scenes, decisions = [] } = story;
   const prepared = prepare(scenario, parameters, model);
@@ -39,6 +57,7 @@ export const performStory = (scenario: AnyScenario, number: number, code: string
   const { watched, seen } = observed(prepared);
   const { result } = runSteps(watched, script, false, { trace: true, code, stopAtViolation: false });
   const recorded = recordedRun(traceOf(prepared, result), title);
+  const sends = recorded.trace.events.filter(({ kind, node, peer }) => kind === "send" && node !== peer);
   return {
     ...recorded,
     ...seen,
@@ -52,5 +71,6 @@ export const performStory = (scenario: AnyScenario, number: number, code: string
     isTimed: false,
     listen: (afterStep) => void runSteps(prepared, script, false, { afterStep, stopAtViolation: false }),
     captions: captionsOf(runStory(scenario, story, code)),
+    ...(sends.length > messagesDrawnMax && { excerpt: { first: 0, hidesUndelivered: true } }),
   };
 };

@@ -131,6 +131,8 @@ export interface Scene {
   readonly bands: readonly Band[];
   /** Messages that folding leaves out. */
   readonly foldable: number;
+  /** What folding leaves out of an example, in words. */
+  readonly omitted: string;
   /** The events that the violation names. */
   readonly marks: readonly { readonly event: EventId; readonly node: NodeId; readonly at: number }[];
   /** From here on the run repeats forever. */

@@ -1,6 +1,6 @@
 import type { EventId, TraceEvent } from "../../model/index.ts";
 import { eventText, isForgery, type TraceView } from "../../trace/index.ts";
-import { comparedText } from "../../trace/view/event-text.ts";
+import { isSameMessage } from "../../trace/view/event-text.ts";
 import { nameIn } from "./scene.ts";
 
 /** One arrow of the diagram. A message that is delivered twice has two. */
@@ -14,7 +14,7 @@ export interface Transmission {
 }
 
 const valueLengthMax = { smallRun: 80, largeRun: 40 } as const;
-const smallRunEventsMax = 2_000;
+const smallRunEventsMax = 5_000;
 const routineNames = /^(?:heartbeat|keep-?alive|acknowledge\b)/i;
 
 /** Session links open, accept and end their sessions by messages that carry nothing. */
@@ -51,8 +51,7 @@ export const transmissionsOf = (view: TraceView): readonly Transmission[] => {
     // The same words for a new request of a client are not a repetition.
     const cause = view.events[view.indexOf(send.cause ?? -1)];
     const isPeriodic = cause?.kind === "timer" || cause?.kind === "settled" || routine.has(cause?.cause);
-    const isRepeated =
-      isPeriodic && latest.has(key) && comparedText(latest.get(key)!, view) === comparedText(send, view);
+    const isRepeated = isPeriodic && latest.has(key) && isSameMessage(latest.get(key)!, send);
     const isRoutine = isRepeated || routineNames.test(text) || isUpkeep(send);
     latest.set(key, send);
     if (isRoutine) routine.add(id);

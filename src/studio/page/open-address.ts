@@ -29,7 +29,7 @@ const servedTrace = async (): Promise<File> => {
 const showOpeningRun = async (store: RunStore, id: string): Promise<void> => {
   await store.start(await store.simulator.ask("openingRun", { request: plainRequest(id) }), "first run");
   if (store.summary.value?.origin === "seed")
-    store.notice.value = "This first run is kept simple. “Random run” has all calls and random faults.";
+    store.notice.value = "This first run has no random faults. “Random run” has them.";
 };
 
 const showRun = async (

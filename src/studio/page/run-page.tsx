@@ -101,6 +101,7 @@ const Details = ({ store }: StoreProps): JSX.Element => {
 const Workspace = ({ store }: StoreProps): JSX.Element => {
   const { view, selected, nearest } = store;
   const { origin } = store.summary.value!;
+  const { layout, omitted } = view.scene.value!;
   const spoken = useComputed(() => (selected.value === null ? "" : `${selected.value.title}: ${selected.value.text}`));
   return (
     <div class="workspace">
@@ -117,6 +118,7 @@ const Workspace = ({ store }: StoreProps): JSX.Element => {
           <Legend scene={view.scene.value!} />
           <small>{origin === "seed" ? "Click an event, or drag an arrow head." : "Click an event."}</small>
         </div>
+        {layout.isFolded && omitted !== "" && <small class="row key omitted">Not drawn: {omitted}.</small>}
         <CutBar view={view} />
         <PlaybackBar view={view} />
         <Branches store={store} />

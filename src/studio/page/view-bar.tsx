@@ -63,7 +63,7 @@ const stamps = [
 /** What the diagram draws, and how. */
 export const ViewBar = ({ store }: StoreProps): JSX.Element => {
   const { view } = store;
-  const { layout, isTimed, foldable, marks } = view.scene.value!;
+  const { layout, isTimed, foldable, omitted, marks } = view.scene.value!;
   const labels = ["messages", ...(store.summary.value!.events > labelledEventsMax ? [] : stamps), "none"] as const;
   return (
     <div class="bar tools">
@@ -85,9 +85,9 @@ export const ViewBar = ({ store }: StoreProps): JSX.Element => {
       <Button isPressed={view.cut.value !== null} onClick={() => view.toggleCut()}>
         Cut
       </Button>
-      {(foldable > 0 || layout.isFolded) && (
+      {(foldable > 0 || omitted !== "" || layout.isFolded) && (
         <Check
-          label={`Fold heartbeats, repeats ×${foldable.toLocaleString("en")}`}
+          label={omitted === "" ? `Fold heartbeats, repeats ×${foldable.toLocaleString("en")}` : "Only the main events"}
           value={layout.isFolded}
           onChange={(isFolded) => store.layOut({ isFolded })}
         />

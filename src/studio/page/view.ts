@@ -11,8 +11,8 @@ import type { Scene } from "../engine/scene.ts";
 /** The playhead of a run that is shown to its end. */
 export const whole: number = Number.POSITIVE_INFINITY;
 
-/** Pixels of a column: the least at which a whole run is shown, the usual and the most. */
-const columnWidth = { min: 34, usual: 62, max: 120 } as const;
+/** Pixels of a column: the least at which a whole run is shown, the usual, the most, and the most in an example. */
+const columnWidth = { min: 34, usual: 62, max: 120, exampleMax: 200 } as const;
 const pixelsPerSecond = 150;
 
 /** Whether the user asked the system for less animation. */
@@ -115,9 +115,10 @@ export class View {
 
   /** Shows the whole run if it stays legible, or else its violation or its beginning. */
   frame(): void {
-    const { start, end, layout, marks, loopFrom } = this.scene.value!;
+    const { start, end, layout, marks, loopFrom, captions } = this.scene.value!;
     const all = fitted(this.viewport.value, start, end);
-    const legible = all.scale < columnWidth.min ? columnWidth.usual : Math.min(all.scale, columnWidth.max);
+    const widest = captions.length === 0 ? columnWidth.max : columnWidth.exampleMax;
+    const legible = all.scale < columnWidth.min ? columnWidth.usual : Math.min(all.scale, widest);
     this.viewport.value = layout.axis === "time" ? all : { ...all, scale: legible };
     if (this.viewport.value.scale > all.scale)
       this.reveal(Math.min(this.playhead.value, marks.at(-1)?.at ?? (loopFrom === null ? start : end)));

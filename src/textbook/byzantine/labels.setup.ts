@@ -7,6 +7,8 @@ export const byzantineLabels: Labels = {
   vote: "vote(view {vote.view}, {vote.block:id})",
   certified: "certified(view {qc.view}, {qc.votes:vote/votes})",
   chain: "chain({blocks.miner:text})",
+  "request mine": "mine",
+  "indication confirmed": "confirmed(block {0}, mined by {1:text})",
   final: "final({echoes.0}, {echoes:echo/echoes})",
   proposal: "proposal(view {block.view}, {block.command?}, QC {qc.view})",
   "new-view": "new-view(view {view}, QC {qc.view})",

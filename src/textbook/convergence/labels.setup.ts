@@ -38,5 +38,6 @@ export const convergenceLabels: Labels = {
   "request write": "write({1:text} = {2} at {0:process})",
   "request read": "read({1} at {0:process})",
   "indication changed": "changed({0})",
+  "0[]": "{0:text} = {1}",
   insert: "insert({value}, {id}, after {after?})",
 };

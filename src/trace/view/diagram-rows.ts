@@ -6,7 +6,7 @@
  */
 import type { EventId, NodeId, TraceEvent, TraceKind } from "../../model/index.ts";
 import { countedAs } from "./counted-events.ts";
-import { comparedText, isSameMessage } from "./event-text.ts";
+import { isSameMessage } from "./event-text.ts";
 import { isForgery, type TraceView } from "./trace-view.ts";
 
 /** The delivery or loss of a message. */
@@ -97,18 +97,15 @@ const fatesOf = (drawn: readonly TraceEvent[]): Fates => {
 };
 
 /** Whether two events are sends of the same content by the same node. */
-const isSameBroadcast = (a: TraceEvent, b: TraceEvent, view: TraceView): boolean =>
-  a.kind === "send" && b.kind === "send" && a.node === b.node && isSameMessage(a, b) && sameText(a, b, view);
-
-const sameText = (a: TraceEvent, b: TraceEvent, view: TraceView): boolean =>
-  a.data === b.data || comparedText(a, view) === comparedText(b, view);
+const isSameBroadcast = (a: TraceEvent, b: TraceEvent): boolean =>
+  a.kind === "send" && b.kind === "send" && a.node === b.node && a.path === b.path && isSameMessage(a, b);
 
 /** Groups consecutive sends of one broadcast. Every other event forms its own group. */
-const broadcastsOf = (drawn: readonly TraceEvent[], view: TraceView): readonly (readonly TraceEvent[])[] => {
+const broadcastsOf = (drawn: readonly TraceEvent[]): readonly (readonly TraceEvent[])[] => {
   const groups: TraceEvent[][] = [];
   for (const event of drawn) {
     const last = groups.at(-1);
-    if (last !== undefined && isSameBroadcast(last[0]!, event, view)) last.push(event);
+    if (last !== undefined && isSameBroadcast(last[0]!, event)) last.push(event);
     else groups.push([event]);
   }
   return groups;
@@ -239,7 +236,7 @@ class RowBuilder {
 /** The rows of a diagram of the selected events, in the order of the trace. */
 export const diagramRows = (view: TraceView, selection: Selection): readonly DiagramRow[] => {
   const drawn = selectedEvents(view, selection);
-  const groups = broadcastsOf(drawn, view);
+  const groups = broadcastsOf(drawn);
   const builder = new RowBuilder(view, selection, drawn, groups);
   for (const group of groups) builder.add(group);
   return builder.rows;

@@ -1,0 +1,72 @@
+import { describe, expect, it } from "vitest";
+import { findScenario, scenarios } from "../../../lab/index.ts";
+import { LABEL_WIDTH } from "../../../trace/index.ts";
+import "../catalogue.ts";
+import { Engine } from "../engine.ts";
+import { layOut } from "../lay-out.ts";
+import { timedExamples } from "./all-examples.ts";
+import { performExample } from "./perform-example.ts";
+
+const { answers } = new Engine("test", () => 0);
+
+/** A view change of PBFT needs more messages. */
+const arrowsMax = (id: string): number => (id === "byzantine/pbft" ? 34 : 24);
+
+describe("the first view of a scenario", () => {
+  it("is narrated, fits on a screen, and has no raw or cut label", async () => {
+    const unreadable: string[] = [];
+    for (const { id } of scenarios) {
+      const { messages, points, labels, captions, end } = (await answers.tell({ id, story: 0 })).scene;
+      const raw = labels.find((text) => text.length > LABEL_WIDTH + 8 || /[{}…]|undefined|NaN/.test(text));
+      const isCrowded =
+        messages.count > arrowsMax(id) || messages.count + points.count > arrowsMax(id) + 16 || end > 24;
+      if (captions.length === 0 || isCrowded || raw !== undefined)
+        unreadable.push(`${id}: ${messages.count} arrows, ${points.count} points, ${end} columns, ${raw}`);
+    }
+    expect(unreadable).toEqual([]);
+  }, 60_000);
+
+  it("counts what it leaves out, and draws that on request", async () => {
+    const few = (await answers.tell({ id: "service/counter", story: 0 })).scene;
+    const all = (await answers.layOut({ layout: { isFolded: false } })).scene;
+    const counted = [...few.omitted.matchAll(/×(\d+)/g)].reduce((sum, [, count]) => sum + Number(count), 0);
+    expect(few.omitted).toContain("messages of Raft");
+    expect(few.messages.count + few.points.count + counted).toBe(all.messages.count + all.points.count);
+  });
+
+  it("shows a violation only where its captions speak of one", () => {
+    const violating = Object.entries(timedExamples)
+      .filter(([id, example]) => performExample(findScenario(id)!, example, "test").summary.violated !== undefined)
+      .map(([id]) => id);
+    expect(violating.sort()).toEqual([
+      "clocks/leap-second",
+      "clocks/moon",
+      "clocks/ntp-symmetric",
+      "clocks/stopwatch",
+      "registers/majority-voting",
+      "registers/majority-voting-of-four",
+      "registers/quorums",
+      "rpc/at-least-once",
+      "rpc/no-reply",
+    ]);
+  }, 60_000);
+});
+
+describe("a timed example", () => {
+  const id = "broadcast/fifo";
+
+  it("fails if a caption names an event that the run lacks", () => {
+    const example = { ...timedExamples[id], parts: [["p2 crashes", "p2 crashes."]] } as const;
+    expect(() => performExample(findScenario(id)!, example, "test")).toThrow('lacks the event "p2 crashes"');
+  });
+
+  it("hides a relayed copy only if it brings nothing new", () => {
+    const arrows = (late: readonly (readonly [number, number, number])[]): readonly string[] => {
+      const example = { calls: [[1, "p0", "broadcast", "m"]], late, hidesCopies: true, parts: [[15, ""]] } as const;
+      const { from, to } = layOut(performExample(findScenario(id)!, example, "test")).messages;
+      return [...from].map((node, row) => `${node}→${to[row]}`);
+    };
+    expect(arrows([])).toEqual(["0→1", "0→2"]);
+    expect(arrows([[0, 2, 0]])).toContain("1→2");
+  });
+});

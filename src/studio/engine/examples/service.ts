@@ -1,0 +1,196 @@
+import { crash, oneWay, type TimedExample, type TimedExamples } from "./timed-example.ts";
+
+const replicas = {
+  "messages of Raft": ["RequestPreVote", "RequestVote", "AppendEntries", "InstallSnapshot", "ReadIndex", "ready"],
+  "checksums of the state": ["hash("],
+  notes: ["from an earlier election", "no open session", "session ended", "begins", "done", "an answer that"],
+};
+const service = { hidesRoutine: true, hides: replicas, from: 400 };
+const sessions = { "messages that open sessions": ["open(", "opened("] };
+const locking = {
+  "messages for leases and the queue": [
+    "execute([grant",
+    "execute([renew",
+    "executed([lease",
+    "query(",
+    "results([range",
+    "held(",
+    "executed([",
+  ],
+};
+const put = (value: string): object => ({ kind: "put", key: "a", value, previous: false });
+const add = (ms: number, client: number, call: number, by: number): NonNullable<TimedExample["calls"]>[number] => [
+  ms,
+  `client ${client}`,
+  "execute",
+  call,
+  { by, author: client, number: call },
+];
+
+/** Services on Raft. Their examples begin when a leader has been elected. */
+export const serviceExamples: TimedExamples = {
+  "service/counter": {
+    ...service,
+    set: { clients: 1 },
+    calls: [add(400, 1, 1, 3)],
+    faults: [oneWay([0], [3], 425, 440)],
+    parts: [
+      ["client 1 opened", "The client opens a session with the leader."],
+      [445, "All replicas apply its addition, but the reply is lost."],
+      [
+        "client 1 outcome",
+        "The client retries, and the reply gets through. Session and number identify the command, so the counter is 3, not 6.",
+      ],
+    ],
+  },
+  "service/key-value": {
+    ...service,
+    set: { clients: 1 },
+    calls: [
+      [400, "client 1", "execute", 1, put("1")],
+      [600, "client 1", "execute", 2, put("2")],
+    ],
+    hides: { ...replicas, "applied commands": ["applied"] },
+    parts: [
+      ["client 1 outcome(call 1", "The client opens a session and puts a value."],
+      [
+        "client 1 executed([refused",
+        "It stays silent, and its session expires. The next command is refused, so it is certain that it had no effect.",
+      ],
+      ["client 1 outcome(call 2", "The client opens a new session and sends the command again."],
+    ],
+  },
+  "service/forwarded": {
+    ...service,
+    set: { clients: 1 },
+    calls: [add(400, 1, 1, 3)],
+    parts: [
+      [
+        "client 1 open refused",
+        "The client can't reach the leader, replica 1. Replica 2 refuses, since it is a follower.",
+      ],
+      ["client 1 opened", "The client asks it to forward requests, and gets a session through it."],
+      [464, "The command and its reply take the same way."],
+    ],
+  },
+  "service/limits": {
+    ...service,
+    set: { clients: 1 },
+    calls: [1, 2, 3, 4].map((call) => [398 + 2 * call, "client 1", "query", call, null, "linearizable"] as const),
+    parts: [
+      ["client 1 queries refused", "A replica holds at most three queries. It refuses the fourth as overloaded."],
+      ["client 1 result(call 4", "It answers the three. Then it has room again, and the client's retry succeeds."],
+    ],
+  },
+  "service/session-limits": {
+    ...service,
+    from: 300,
+    calls: [add(300, 1, 1, 1), add(330, 2, 1, 2), add(980, 3, 1, 3)],
+    hides: { ...replicas, "applied commands": ["applied"], "attempts at followers": ['open refused("not'] },
+    parts: [
+      ["client 2 outcome", "Two clients take the only two sessions, and then stay silent."],
+      [
+        "client 3 outcome",
+        "A third client needs a session. The leader ends a silent one to make room, so no client is locked out.",
+      ],
+    ],
+  },
+  "service/watch": {
+    ...service,
+    set: { clients: 1 },
+    calls: [
+      [400, "client 1", "write", ["a1"], "x"],
+      [980, "client 1", "write", ["a2"], "y"],
+    ],
+    faults: [crash(0, 460)],
+    hides: {
+      ...replicas,
+      ...sessions,
+      "reports for the checker": ["watch(", 'write(["a1"])', 'write(["a2"])'],
+      redirections: ["redirect", "queries refused", "commands refused", "held"],
+    },
+    parts: [
+      [459, "The client watches the keys that begin with a. It writes a1, and receives the event of revision 2."],
+      [
+        "client 1 events(1 event, revision 3",
+        "The leader crashes. The watch resumes at another replica after revision 2, so it receives the next write and misses nothing.",
+      ],
+    ],
+  },
+  "service/lease": {
+    ...service,
+    set: { clients: 1 },
+    calls: [[400, "client 1", "abandon", 200, 120]],
+    hides: { ...replicas, ...sessions },
+    parts: [
+      ["client 1 lease 1 alive", "The client takes a lease for 200 ms, and writes under it in time."],
+      ["client 1 lease 1 gone", "Its renewal comes too late: the lease has expired in the log."],
+      ["client 1 lease 1 gone", "That is final, so a later write under the lease is refused too."],
+    ],
+  },
+  "service/lock": {
+    ...service,
+    set: { clients: 2 },
+    calls: [
+      [400, "client 1", "work", 50, null],
+      [430, "client 2", "work", 10, null],
+    ],
+    hides: { ...replicas, ...sessions, ...locking },
+    parts: [
+      [
+        490,
+        "Each client takes a lease and joins the queue with a transaction. Client 1 is first: it holds the lock with token 2.",
+      ],
+      ["client 1 fenced", "The store accepts its write only under that token."],
+      ["client 2 fenced", "It revokes its lease. Client 2 is notified, and holds the lock with the higher token 3."],
+    ],
+  },
+  "service/restore": {
+    ...service,
+    from: 495,
+    set: { clients: 1 },
+    calls: [
+      [400, "client 1", "work", 10, "a", 1_000],
+      [870, "client 1", "work", 10, "b", 1_000],
+    ],
+    faults: [{ kind: "set-back", at: 390, until: 600, nodes: [0, 1, 2] }],
+    hides: {
+      ...replicas,
+      "messages for the lock": [
+        "execute([revoke",
+        "executed([revoked",
+        "held(",
+        "changes",
+        "fenced",
+        "results([changes",
+        "query(",
+      ],
+      redirections: ["redirect", "queries refused", "commands refused"],
+      "steps of the operator": ["markRestored"],
+    },
+    parts: [
+      [520, "The client has written a, and has a session and a watch."],
+      [600, "All replicas restart from a backup that is older than the write."],
+      [
+        "client 1 opened",
+        "The store refuses the old watch and the old session. The client notices, and opens a new session.",
+      ],
+    ],
+  },
+  "service/store": {
+    ...service,
+    set: { clients: 1 },
+    calls: [
+      [400, "client 1", "ask", { kind: "execute", command: put("1") }, null],
+      [450, "client 1", "ask", { kind: "query", query: { key: "a" }, consistency: "linearizable" }, null],
+      [480, "client 1", "ask", { kind: "execute", command: { kind: "delete", key: "a" } }, null],
+    ],
+    parts: [
+      ["client 1 receives(call 1", "The client puts a value through the leader."],
+      [
+        "client 1 receives(call 3",
+        "It reads the key and deletes it. A reference model follows the log, and every answer must equal the model's.",
+      ],
+    ],
+  },
+};
