@@ -35,7 +35,7 @@ describe("the labels of the lab", () => {
       // The values that marshalling must preserve are its subject: they are long on purpose.
       if (one.id === "rpc/marshalling") return [];
       const labels = openingRuns(one).flatMap(labelsOf);
-      const found = labels.find((text) => text.length > LABEL_WIDTH || /[{}…]|undefined|\d{11}/.test(text));
+      const found = labels.find((text) => text.length > LABEL_WIDTH || /[{}…]|no field|undefined|\d{11}/.test(text));
       return found === undefined ? [] : [`${one.id}: ${found}`];
     });
     expect(unreadable).toEqual([]);
@@ -66,6 +66,11 @@ describe("the labels of the lab", () => {
     const hashOf = (labels: Labels): number =>
       runOnce(prepare(scenario({ ...paxos, labels })), seed, { trace: true }).hash;
     expect(hashOf({ prepare: "p{ballot}" })).toBe(hashOf({}));
+  });
+
+  it.each(["prepare({balot})", "prepare({balot?})"])("the label %s names its misspelt field", (template) => {
+    const { trace } = runOnce(prepare(scenario({ ...paxos, labels: { prepare: template } })), seed, { trace: true });
+    expect(labelsOf(trace!)).toContain("prepare(<no field balot: write ballot>)");
   });
 
   it.each([

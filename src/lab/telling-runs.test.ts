@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { runStory, type Scenario } from "../simulate/index.ts";
 import { countedEvents } from "../trace/index.ts";
-import { scenarios } from "./index.ts";
+import { findScenario, scenarios } from "./index.ts";
 
 const told = scenarios.flatMap((scenario) => {
   const { id, tellingRun } = scenario as unknown as Scenario;
@@ -23,6 +23,24 @@ describe("scripted example runs", () => {
         id,
         countedEvents(run.trace.events),
       ]);
+  });
+
+  it("a receive that ends in a drop has its row in its own scene", () => {
+    const receive = (process: string) => ({ ms: 2, step: "receive", process, from: "p0" }) as const;
+    const scenes = [
+      [
+        { ms: 0, step: "call", process: "p0", request: "broadcast", args: ["m"] },
+        { ms: 1, step: "fault", fault: { kind: "crash", at: 1, node: 1 } },
+      ],
+      [receive("p1")],
+      [receive("p2")],
+    ] as const;
+    const story = { title: "", scenes: scenes.map((steps) => ({ caption: "", steps })) };
+    expect(runStory(findScenario("broadcast/best-effort")!, story).scenes.map(({ rows }) => rows)).toEqual([
+      { first: 1, last: 2 },
+      { first: 3, last: 3 },
+      { first: 4, last: 4 },
+    ]);
   });
 
   it("a message that a caption calls lost, caught or cut off is dropped, or a partition is drawn", () => {

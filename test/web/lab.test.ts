@@ -12,6 +12,7 @@ it("the lab finds what the command finds, and keeps the search for the way back"
   };
   const printed = quorate(["lab", "the leader electoin problem", "--json"]).stdout;
   const expected = (JSON.parse(printed) as { scenarios: { id: string }[] }).scenarios.map(({ id }) => `#${id}`);
+  expect(JSON.parse(printed)).toMatchObject({ concepts: expect.any(Array), unknownWords: expect.any(Array) });
   expect(await shown()).toEqual(expected);
   await links.first().click();
   await page.locator("canvas").waitFor();

@@ -11,7 +11,7 @@ beforeAll(async () => {
 
 const paxos = async (): Promise<Page> => {
   const page = await open(`${url}#consensus/paxos`);
-  await click(page, /^Random run/);
+  await click(page, /^Random run/, /^Random run/);
   return page;
 };
 
@@ -110,6 +110,19 @@ describe("a run", () => {
     await click(page, "p1 crashes");
     expect(await page.locator(".outline").textContent()).toMatch(/dropped.*p1: crashes/s);
     expect(await replayedHash(page)).toBe(await hashOf(page));
+  });
+
+  it("Back returns to the run before a step, and a link keeps steps that had no alternative", async () => {
+    const page = await open(`${url}#generals/two`);
+    await click(page, "Step by step");
+    const rows = (one: Page): Promise<string | null> => idle(one).then(() => one.locator(".facts").textContent());
+    const [before, address] = [await rows(page), page.url()];
+    await page.keyboard.press("1");
+    await page.waitForURL((now) => now.href !== address);
+    expect(await rows(await open(page.url()))).toBe(await rows(page));
+    await page.goBack();
+    await page.getByText(before!, { exact: true }).waitFor();
+    expect(await page.getByRole("button", { name: "Undo" }).count()).toBe(1);
   });
 
   it("a run's short link reopens with the same hash that the command prints", async () => {

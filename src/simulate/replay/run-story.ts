@@ -27,14 +27,17 @@ const isCounted = (step: SavedStep): boolean =>
     ? step.fault.kind !== "byzantine"
     : step.step === "call" || step.step === "receive" || step.step === "timer" || step.step === "recover";
 
-/** The row number of each numbered step. Lost messages take up rows too, but are not steps. */
+/** The reasons for which a `receive` step ends in a drop. */
+const dropsOnArrival: readonly (string | undefined)[] = ["node is down", "lost with its sender"];
+
+/** The row number of each numbered step. Messages that are lost when they are sent take up rows too, but are not steps. */
 const rowsOfSteps = ({ events }: Trace): readonly number[] => {
   let row = 0;
   return events.flatMap((event) => {
     // A late join is a `recover` step that has no row.
     if (countedAs(event) === undefined) return event.kind === "boot" && event.at > 0 ? [row + 1] : [];
     row++;
-    return event.kind === "drop" ? [] : [row];
+    return event.kind === "drop" && !dropsOnArrival.includes(event.name) ? [] : [row];
   });
 };
 

@@ -1,5 +1,5 @@
 import type { AnyProperty } from "../../check/index.ts";
-import type { EventId, Trace } from "../../model/index.ts";
+import type { EventId } from "../../model/index.ts";
 import { countEvents, sliceOf } from "../../simulate/campaign/causal-slice.ts";
 import {
   type AfterStep,
@@ -12,6 +12,7 @@ import {
   type Setup,
 } from "../../simulate/index.ts";
 import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
+import type { NarratedTrace } from "../../trace/view/narration.ts";
 import type { Excerpt } from "./excerpt.ts";
 import { faultsIn } from "./fault-counts.ts";
 import { callText, type NextSteps, nextStepsOf } from "./manual-steps.ts";
@@ -48,7 +49,7 @@ export interface RunSummary {
 /** A run, its trace, and what only running it can tell. */
 export interface PerformedRun {
   readonly summary: RunSummary;
-  readonly trace: Trace;
+  readonly trace: NarratedTrace;
   readonly isTimed: boolean;
   /** Null if its messages cannot be changed. */
   readonly messages: MessageControl | null;

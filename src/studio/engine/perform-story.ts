@@ -11,6 +11,7 @@ import { countedAs } from "../../trace/index.ts";
 import { performExample } from "./examples/perform-example.ts";
 import { staleReadExample } from "./examples/stale-read.ts";
 import type { TimedExample } from "./examples/timed-example.ts";
+import { narrated } from "./narrated.ts";
 import { hashText, observed, type PerformedRun } from "./perform-run.ts";
 import { recordedRun } from "./recorded-run.ts";
 import { plainRequest } from "./run-request.ts";
@@ -48,7 +49,7 @@ export const timedExampleOf = (scenario: StudioScenario): TimedExample | undefin
 export const performStory = (scenario: StudioScenario, number: number, code: string): PerformedRun => {
   const stories = storiesOf(scenario);
   const example = number === stories.length ? timedExampleOf(scenario) : undefined;
-  if (example !== undefined) return performExample(scenario, example, code);
+  if (example !== undefined) return narrated(performExample(scenario, example, code), scenario.title);
   const story = stories[number];
   if (story === undefined) throw new Error(`${scenario.id} has no such telling run.`);
   const { title, parameters = {}, model, scenes, decisions = [] } = story;
@@ -58,7 +59,7 @@ export const performStory = (scenario: StudioScenario, number: number, code: str
   const { result } = runSteps(watched, script, false, { trace: true, code, stopAtViolation: false });
   const recorded = recordedRun(traceOf(prepared, result), title);
   const sends = recorded.trace.events.filter(({ kind, node, peer }) => kind === "send" && node !== peer);
-  return {
+  const run: PerformedRun = {
     ...recorded,
     ...seen,
     summary: {
@@ -73,4 +74,5 @@ export const performStory = (scenario: StudioScenario, number: number, code: str
     captions: captionsOf(runStory(scenario, story, code)),
     ...(sends.length > messagesDrawnMax && { excerpt: { first: 0, hidesUndelivered: true } }),
   };
+  return narrated(run, title);
 };

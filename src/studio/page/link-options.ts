@@ -1,14 +1,17 @@
 // What a link says besides its run: `consensus/raft-figure-2?example=3&part=2&labels=vector`. Numbers start at 1.
+import type { RunRequest } from "../engine/run-request.ts";
 import type { Layout } from "../engine/scene.ts";
 import type { RunStore } from "./run-store.ts";
 
 const labellings: readonly Layout["labels"][] = ["messages", "lamport", "vector", "physical", "none"];
 
 /** The options of what a page shows now, with their `?`. Defaults are left out. */
-export const optionsOf = ({ branches, branch, view }: RunStore): string => {
+export const optionsOf = ({ branches, branch, view, request }: RunStore): string => {
   const { run } = branches.value[branch.value ?? -1] ?? {};
   const labels = view.scene.value?.layout.labels ?? "messages";
+  const taken = request.value?.steps?.taken ?? 0;
   const options = [
+    ...(taken > 0 ? [`taken=${taken}`] : []),
     ...(run?.kind === "example" && run.story > 0 ? [`example=${run.story + 1}`] : []),
     ...(view.part.value >= 0 ? [`part=${view.part.value + 1}`] : []),
     ...(labels === "messages" ? [] : [`labels=${labels}`]),
@@ -29,6 +32,15 @@ const placeIn = (options: URLSearchParams, name: string, count: number): number 
 export const exampleIn = ({ card }: RunStore, options: URLSearchParams): number => {
   const story = Number(options.get("example")) - 1;
   return card.value?.stories[story] === undefined ? 0 : story;
+};
+
+/** A replay string has only the choices of a manual run. Its link also counts the events that the user has gone past. */
+export const withTaken = (request: RunRequest, options: URLSearchParams): RunRequest => {
+  const text = options.get("taken");
+  if (text === null || request.steps === undefined) return request;
+  if (!/^\d{1,6}$/.test(text))
+    throw new Error(`This link has taken="${text}", which is not a number of events. Remove it from the address.`);
+  return { ...request, steps: { ...request.steps, taken: Number(text) } };
 };
 
 /** Shows the present run as its link says. */

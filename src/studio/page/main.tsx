@@ -8,6 +8,7 @@ import { Help } from "./help.tsx";
 import { onKey } from "./keys.ts";
 import { LabPage } from "./lab-page.tsx";
 import { ModelsPage } from "./models-page.tsx";
+import { branchInHistory } from "./run-history.ts";
 import { RunPage } from "./run-page.tsx";
 import { RunStore } from "./run-store.ts";
 import { Simulator } from "./simulator.ts";
@@ -47,7 +48,11 @@ const chooseTrace = (): void => {
   input.click();
 };
 
-addEventListener("hashchange", () => go(parseAddress(location.hash)));
+addEventListener("hashchange", () => branchInHistory(visit.value.store) ?? go(parseAddress(location.hash)));
+addEventListener("popstate", () => {
+  const branch = branchInHistory(visit.value.store);
+  if (branch !== undefined) void visit.value.store.showBranch(branch);
+});
 addEventListener("keydown", (event) => onKey(visit.value.store, event));
 addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {

@@ -4,7 +4,7 @@ import { plainRequest, type RunRequest } from "../engine/run-request.ts";
 import type { ScenarioFile } from "../engine/user-scenario.ts";
 import type { Address } from "./address.ts";
 import { replayOf } from "./link.ts";
-import { applyOptions, exampleIn } from "./link-options.ts";
+import { applyOptions, exampleIn, withTaken } from "./link-options.ts";
 import type { RunStore } from "./run-store.ts";
 
 /** A file whose code waits for the user's consent. */
@@ -40,7 +40,7 @@ const showRun = async (
   notice = "",
 ): Promise<void> => {
   store.card.value = await store.simulator.ask("describe", { id });
-  if (request !== undefined) await store.start({ ...request, scenario: id }, "from the link");
+  if (request !== undefined) await store.start({ ...withTaken(request, options), scenario: id }, "from the link");
   else if (store.card.value.stories.length > 0) await store.tell(exampleIn(store, options));
   else if (store.file.value === null) return showOpeningRun(store, id);
   else await store.start(plainRequest(id), "seed 1");

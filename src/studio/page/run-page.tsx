@@ -18,6 +18,7 @@ import { NextSteps } from "./next-steps.tsx";
 import { type Offer, openAddress } from "./open-address.ts";
 import { PlaybackBar } from "./playback-bar.tsx";
 import { PropertyList } from "./property-list.tsx";
+import { writeAddress } from "./run-history.ts";
 import type { RunStore } from "./run-store.ts";
 import { Settings } from "./settings.tsx";
 import { Share } from "./share.tsx";
@@ -33,18 +34,21 @@ const aboutTraces =
 const useLink = (store: RunStore): ReadonlySignal<string> => {
   const link = useSignal(location.href);
   const { replay = "", request } = store.summary.value ?? {};
-  const place = request == null ? "" : replay || (store.file.value === null ? request.scenario : "file");
+  // While the page works, its run and its branch may not belong together yet.
+  const isSettled = request != null && store.tasks.value.length === 0;
+  const branch = store.branch.value;
+  const place = !isSettled ? "" : replay || (store.file.value === null ? request.scenario : "file");
   const options = optionsOf(store);
   useLayoutEffect(() => {
     let isCurrent = place !== "";
     void linkOf(place).then((hash) => {
-      if (isCurrent) history.replaceState(history.state, "", `#${hash}${options}`);
+      if (isCurrent) writeAddress(store, branch, `#${hash}${options}`);
       link.value = location.href;
     });
     return () => {
       isCurrent = false;
     };
-  }, [place, options, link]);
+  }, [store, branch, place, options, link]);
   return link;
 };
 

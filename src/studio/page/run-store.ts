@@ -29,9 +29,12 @@ export interface Branch {
 }
 
 const branchesMax = 10_000;
+let visits = 0;
 
 /** The run that a page shows, and what the user does to it. Failures end up in `error`. */
 export class RunStore {
+  /** Differs for each visit of a page, also after a reload. */
+  readonly id: string = `${performance.timeOrigin} ${visits++}`;
   readonly simulator: Simulator;
   readonly view: View;
   readonly summary: Signal<RunSummary | null> = signal(null);

@@ -2,6 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { Button, Menu, type StoreProps } from "./controls.tsx";
 import { save } from "./save-file.ts";
+import { savePicture } from "./save-picture.ts";
 
 const formats = [
   ["svg", "svg", "SVG"],
@@ -15,10 +16,6 @@ const formats = [
 
 /** Chats and mail programs cut longer links. */
 const linkLengthMax = 8_000;
-
-/** The diagram as it is on the screen. */
-const savePicture = (): void =>
-  document.querySelector("canvas")?.toBlob((blob) => blob !== null && save(blob, "run.png"));
 
 const Copy = ({ store, label, text }: StoreProps & { readonly label: string; readonly text: string }): JSX.Element => {
   const copied = useSignal("");
@@ -57,7 +54,7 @@ export const Share = ({ store, link }: StoreProps & { readonly link: string }): 
       )}
       <fieldset>
         <legend>Save as</legend>
-        <Button onClick={savePicture}>PNG</Button>
+        <Button onClick={() => savePicture(store.view)}>PNG</Button>
         {formats.map(([format, ending, name]) => (
           <Button key={format} onClick={() => saveAs(format, ending)}>
             {name}

@@ -4,10 +4,11 @@
  */
 import type { Trace } from "../../model/index.ts";
 import { originOf } from "../text/diagram.ts";
-import { truncate } from "../text/text-line.ts";
+import { truncate, wrap } from "../text/text-line.ts";
 import { kindsDrawn } from "../view/diagram-kinds.ts";
 import { type ArrowRow, type DiagramRow, diagramRows } from "../view/diagram-rows.ts";
 import { eventText, oneLine } from "../view/event-text.ts";
+import { type NarratedTrace, type Narration, narratedPart } from "../view/narration.ts";
 import { type TraceView, viewOf } from "../view/trace-view.ts";
 
 /** By default, Mermaid rejects sources of more than 50,000 characters. */
@@ -53,6 +54,23 @@ const rowLine = (row: DiagramRow, view: TraceView): string => {
   }
 };
 
+/** Returns a function that yields each caption once, as a note before the first row of its part. */
+const captionNotes = (
+  narration: Narration | undefined,
+  { header: { nodes } }: TraceView,
+): ((event: number) => readonly string[]) => {
+  const { captions = [], excerpt } = narration ?? {};
+  const pending = [
+    ...captions.map(({ text }, at) => ({ text, after: captions[at - 1]?.last ?? -1 })),
+    ...(excerpt === undefined ? [] : [{ text: `Not drawn: ${excerpt.omitted}.`, after: Number.MAX_SAFE_INTEGER }]),
+  ];
+  const over = `${participant(nodes[0]!.id)},${participant(nodes.at(-1)!.id)}`;
+  return (event) =>
+    pending
+      .splice(0, pending.filter(({ after }) => after < event).length)
+      .map(({ text }) => `Note over ${over}: ${wrap(oneLine(text), 60, 12).map(escaped).join("<br/>")}`);
+};
+
 const headLines = ({ header }: TraceView): readonly string[] => [
   "sequenceDiagram",
   `%% ${escaped(oneLine(`${header.scenario}, seed ${header.seed}`))}`,
@@ -64,20 +82,23 @@ const headLines = ({ header }: TraceView): readonly string[] => [
  * rows and their numbers are those of the default text diagram.
  */
 export const exportMermaid = (trace: Trace): string => {
-  const view = viewOf(trace);
+  const { narration } = trace as NarratedTrace;
+  const view = viewOf(narratedPart(trace));
   const lines = [...headLines(view)];
   if (trace.header.nodes.length === 0) return `${lines.join("\n")}\n`;
   const rows = diagramRows(view, { kinds: kindsDrawn, only: undefined, marked: new Set() });
+  const notesBefore = captionNotes(narration, view);
   let length = lines.reduce((sum, line) => sum + line.length + 1, 0);
   for (const [index, row] of rows.entries()) {
-    const line = rowLine(row, view);
+    const line = [...notesBefore(row.event.id), rowLine(row, view)].join("\n");
     length += line.length + 1;
     if (length > LENGTH_MAX) {
       const rest = `… and ${rows.length - index} more rows, omitted because of Mermaid's size limit`;
       lines.push(`Note over ${participant(trace.header.nodes[0]!.id)}: ${escaped(rest)}`);
-      break;
+      return `${lines.join("\n")}\n`;
     }
     lines.push(line);
   }
+  lines.push(...notesBefore(Number.POSITIVE_INFINITY));
   return `${lines.join("\n")}\n`;
 };

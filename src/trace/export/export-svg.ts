@@ -11,6 +11,7 @@ import { hatch, line, px, style, text, xml } from "../svg/svg-shapes.ts";
 import { CUT_OFFSET, splitIntoStrips } from "../svg/svg-strips.ts";
 import { displayWidth, truncate, wrap } from "../text/text-line.ts";
 import { oneLine } from "../view/event-text.ts";
+import { captionLines, type NarratedTrace, narratedPart } from "../view/narration.ts";
 import { summaryOf } from "../view/run-summary.ts";
 import { sentenceOf } from "../view/violation-focus.ts";
 
@@ -19,6 +20,8 @@ const WIDTH_MIN = 700;
 const TITLE_LINES_MAX = 4;
 const TITLE_LINE = 23;
 const TITLE_CHARACTER = 9.8;
+const CAPTION_LINE = 20;
+const CAPTION_CHARACTER = 7.6;
 /** Height that the layout leaves free above the first lane's labels. */
 const HEAD_HEIGHT = 24;
 
@@ -133,6 +136,16 @@ const selectScene = (
   options: SvgOptions,
 ): { readonly scene: Scene; readonly title: string; readonly subtitle: string; readonly isSummary?: boolean } => {
   const { scenario, seed, violation } = trace.header;
+  const { narration } = trace as NarratedTrace;
+  if (narration !== undefined) {
+    const scene = sceneOf(narratedPart(trace), { marked: new Set(violation?.events) });
+    return {
+      scene,
+      title: narration.title,
+      subtitle: violation === undefined ? "" : sentenceOf(violation.clause),
+      isSummary: true,
+    };
+  }
   const isChosen = Object.values(options).some((option) => option !== undefined && option !== false);
   if (!isChosen) {
     const { title, subtitle, marked, trace: part } = summaryOf(trace);
@@ -164,7 +177,9 @@ export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => {
   const head = headings(title, [subtitle, left].filter((part) => part !== "").join(" · "), width);
   // The lanes have fixed coordinates, so extend the view box upwards to fit the headings.
   const top = head.height - HEAD_HEIGHT;
-  const height = strips.height + top;
+  const { narration } = trace as NarratedTrace;
+  const captions = narration === undefined ? [] : captionLines(narration, Math.floor((width - 32) / CAPTION_CHARACTER));
+  const height = strips.height + top + (captions.length === 0 ? 0 : (captions.length + 1) * CAPTION_LINE);
   const size = `viewBox="0 ${-top} ${width} ${height}" width="${width}" height="${height}"`;
   const font = `font-family="ui-sans-serif, system-ui, -apple-system, 'Segoe UI', sans-serif"`;
   const parts = [
@@ -175,6 +190,14 @@ export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => {
     `<g transform="translate(0 ${-top})">${head.parts}</g>`,
     ...strips.parts,
     text({ x: 16, y: strips.height - 10 }, legend, "faint", ' font-size="10"'),
+    ...captions.map((words, at) =>
+      text(
+        { x: 16, y: strips.height + (at + 1) * CAPTION_LINE },
+        words,
+        "text",
+        ' font-size="14" xml:space="preserve"',
+      ),
+    ),
     "</svg>",
   ];
   return `${parts.filter((part) => part !== "").join("\n")}\n`;

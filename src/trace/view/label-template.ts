@@ -3,6 +3,7 @@
  * that a trace file can carry them.
  */
 
+import { editDistance } from "../../model/index.ts";
 import { encodedIn } from "../../model/plain/describe.ts";
 import { fieldsOf, unwrapped } from "./envelopes.ts";
 
@@ -34,6 +35,30 @@ const fieldAt = (value: unknown, name: string, isInList = false): unknown => {
   return fields?.[name];
 };
 
+/** Shorter names, such as `t1` and `t2`, are too similar to tell a misspelling. */
+const NAME_LENGTH_MIN = 4;
+
+/** If a missing name of a path is almost that of a field which the template does not use: a remark that says so. */
+const misspellingIn = (template: string, path: string, subject: unknown): string | undefined => {
+  let owner = subject;
+  for (const name of path.split(".")) {
+    const inner = fieldAt(owner, name);
+    if (inner !== undefined) {
+      owner = inner;
+      continue;
+    }
+    const fields = Object.keys({ ...fieldsOf(owner), ...fieldsOf(unwrapped(owner)) });
+    const isMeant = (field: string): boolean =>
+      field.length >= NAME_LENGTH_MIN &&
+      Math.abs(field.length - name.length) <= 1 &&
+      editDistance(field.toLowerCase(), name.toLowerCase()) <= (field.length > 5 ? 2 : 1) &&
+      !new RegExp(`[{.]${field.replace(/\W/g, "_")}\\b`).test(template);
+    const meant = fields.find(isMeant);
+    return meant === undefined ? undefined : `<no field ${name}: write ${meant}>`;
+  }
+  return undefined;
+};
+
 const isEmpty = (value: unknown): boolean =>
   value === undefined || value === null || (Array.isArray(value) && value.length === 0);
 
@@ -50,6 +75,8 @@ export const filled = (
   let isComplete = true;
   const text = template.replace(PLACEHOLDER, (_, path: string, format?: string, optional?: string) => {
     const value = path.split(".").reduce((inner, name) => fieldAt(inner, name), subject);
+    const remark = value === undefined ? misspellingIn(template, path, subject) : undefined;
+    if (remark !== undefined) return remark;
     if (optional !== undefined && isEmpty(value)) return OMITTED;
     isComplete &&= value !== undefined;
     return textOf(value, format ?? (/(?:^|\.)kind$/.test(path) ? "text" : `${path}[]`));

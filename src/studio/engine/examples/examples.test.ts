@@ -17,7 +17,7 @@ describe("the first view of a scenario", () => {
     const unreadable: string[] = [];
     for (const { id } of scenarios) {
       const { messages, points, labels, captions, end } = (await answers.tell({ id, story: 0 })).scene;
-      const raw = labels.find((text) => text.length > LABEL_WIDTH + 8 || /[{}…]|undefined|NaN/.test(text));
+      const raw = labels.find((text) => text.length > LABEL_WIDTH + 8 || /[{}…]|undefined|NaN|no field/.test(text));
       const isCrowded =
         messages.count > arrowsMax(id) || messages.count + points.count > arrowsMax(id) + 16 || end > 24;
       if (captions.length === 0 || isCrowded || raw !== undefined)
@@ -33,6 +33,17 @@ describe("the first view of a scenario", () => {
     expect(few.omitted).toContain("messages of Raft");
     expect(few.messages.count + few.points.count + counted).toBe(all.messages.count + all.points.count);
   });
+
+  it.each(["svg", "mermaid", "text"] as const)(
+    "has its captions in the %s export, and no hidden message",
+    async (format) => {
+      await answers.tell({ id: "service/counter", story: 0 });
+      const exported = await answers.export({ format, all: true });
+      for (const words of ["The client opens a session", "The client retries", "Not drawn: "])
+        expect(exported).toContain(words);
+      expect(exported).not.toContain("AppendEntries");
+    },
+  );
 
   it("shows a violation only where its captions speak of one", () => {
     const violating = Object.entries(timedExamples)

@@ -1,5 +1,6 @@
 import type { Command } from "commander";
-import { findInCourse } from "../../../../lab/course/find-in-course.ts";
+import { type Found, findInCourse } from "../../../../lab/course/find-in-course.ts";
+import type { Concept } from "../../../../lab/course/index.ts";
 import { lessons } from "../../../../lab/course/lessons.ts";
 import { findScenario, scenarios } from "../../../../lab/index.ts";
 import type { Lesson } from "../../../../lesson/index.ts";
@@ -54,8 +55,20 @@ const lessonJson = ({ id, number, title, problem, keywords, scenario }: Lesson):
   scenario: scenario.id,
 });
 
-const printAsJson = (some: readonly Lesson[], described: readonly ScenarioDescription[]): void =>
-  printJson({ lessons: some.map(lessonJson), scenarios: described.map(scenarioJson) });
+const conceptJson = ({ name, text, command }: Concept): object => ({ name, text, command: command ?? null });
+
+/** `concepts` and `unknownWords` are empty unless the command searched for words. */
+const printAsJson = (
+  some: readonly Lesson[],
+  described: readonly ScenarioDescription[],
+  { concepts = [], unknownWords = [] }: Partial<Found> = {},
+): void =>
+  printJson({
+    lessons: some.map(lessonJson),
+    scenarios: described.map(scenarioJson),
+    concepts: concepts.map(conceptJson),
+    unknownWords,
+  });
 
 const noSettings: Settings = {};
 
@@ -87,7 +100,7 @@ const showMeant = async (words: string, flags: LabFlags): Promise<void> => {
   }
   if (first !== undefined && found.length === 1 && results.lessons.length + concepts.length + unknownWords.length === 0)
     return showOne({ kind: "id", id: first.id }, flags);
-  if (flags.json === true) printAsJson(results.lessons, describeAll(found));
+  if (flags.json === true) printAsJson(results.lessons, describeAll(found), results);
   else print(foundText(results, paint, width));
 };
 

@@ -1,0 +1,35 @@
+import type { EventId, Trace } from "../../model/index.ts";
+import { wrap } from "../text/text-line.ts";
+import { oneLine } from "./event-text.ts";
+
+/** What a story says about its run. */
+export interface Narration {
+  readonly title: string;
+  /** Each with its last event. */
+  readonly captions: readonly { readonly text: string; readonly last: EventId }[];
+  /** The events that the captions speak of, and the others in words. Default: all. */
+  readonly excerpt?: { readonly events: ReadonlySet<EventId>; readonly omitted: string };
+}
+
+/** Diagrams of this trace have its captions. Trace files don't keep them. */
+export interface NarratedTrace extends Trace {
+  readonly narration?: Narration;
+}
+
+const LINES_MAX = 12;
+
+/** The events of a story that a diagram draws. */
+export const narratedPart = ({ header, events, narration }: NarratedTrace): Trace => {
+  const shown = narration?.excerpt?.events;
+  return { header, events: shown === undefined ? events : events.filter(({ id }) => shown.has(id)) };
+};
+
+/** The numbered captions and the statement of what is left out, wrapped. */
+export const captionLines = ({ captions, excerpt }: Narration, width: number): readonly string[] => [
+  ...captions.flatMap(({ text }, at) => {
+    const number = `${at + 1}. `;
+    const lines = wrap(oneLine(text), width - number.length, LINES_MAX);
+    return lines.map((line, row) => (row === 0 ? number : " ".repeat(number.length)) + line);
+  }),
+  ...(excerpt === undefined ? [] : wrap(`Not drawn: ${oneLine(excerpt.omitted)}.`, width, LINES_MAX)),
+];
