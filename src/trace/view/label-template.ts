@@ -50,6 +50,8 @@ const misspellingIn = (template: string, path: string, subject: unknown): string
     const fields = Object.keys({ ...fieldsOf(owner), ...fieldsOf(unwrapped(owner)) });
     const isMeant = (field: string): boolean =>
       field.length >= NAME_LENGTH_MIN &&
+      // A message about several keys may share its template with one about a single key.
+      field !== `${name}s` &&
       Math.abs(field.length - name.length) <= 1 &&
       editDistance(field.toLowerCase(), name.toLowerCase()) <= (field.length > 5 ? 2 : 1) &&
       !new RegExp(`[{.]${field.replace(/\W/g, "_")}\\b`).test(template);
