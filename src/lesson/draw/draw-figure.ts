@@ -147,13 +147,22 @@ const arrowLabel = (
 /** Equal messages from one event share the label of the longest arrow that is not lost. So do three or more to one event. */
 const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean => {
   const alike = arrows.filter(({ text, isCurrent }) => text === arrow.text && isCurrent === arrow.isCurrent);
+  // When all send to all, a label for each sender would hide the arrows.
+  const wave = alike.filter(
+    ({ sentRow, endRow, fate }) => sentRow === arrow.sentRow && endRow === arrow.endRow && fate !== "lost",
+  );
+  const isAllToAll = new Set(wave.map(({ from }) => from)).size > 1 && new Set(wave.map(({ to }) => to)).size > 1;
+  if (isAllToAll && wave.length > 3) return arrow === wave.at(-1);
   const fanIn = alike.filter(({ to, endRow }) => to === arrow.to && endRow === arrow.endRow);
   const fanOut = alike.filter(({ from, sentRow }) => from === arrow.from && sentRow === arrow.sentRow);
   const lanesOf = ({ from, to, fate }: Arrow): number => (fate === "lost" ? 0 : Math.abs(to - from));
   // Of arrows that are equally long, those in different directions each get a label.
   const yieldsTo = (other: Arrow): boolean =>
     lanesOf(other) > lanesOf(arrow) ||
-    (lanesOf(other) === 0 && lanesOf(arrow) === 0 && other.to > other.from === arrow.to > arrow.from && other.to > arrow.to);
+    (lanesOf(other) === 0 &&
+      lanesOf(arrow) === 0 &&
+      other.to > other.from === arrow.to > arrow.from &&
+      other.to > arrow.to);
   return ![...fanOut, ...(fanIn.length > 2 ? fanIn : [])].some(yieldsTo);
 };
 
