@@ -7,6 +7,7 @@ import { registerLabels } from "./labels.setup.ts";
 import { operationTermination, regularValidity } from "./properties.ts";
 import type { Quorums } from "./quorums.ts";
 import type { Register } from "./register.ts";
+import { historyViews } from "./register.views.ts";
 import { type RegisterCallsOptions, registerCalls } from "./register-calls.ts";
 import { manyWriters, oneWriter } from "./register-workload.setup.ts";
 
@@ -64,6 +65,7 @@ export const atomicRegisterScenario: AnyScenario = scenario({
     "Every operation first reads from a majority and then writes to a majority. Any two majorities share a process, so an operation sees everything that finished before it. This is linearizable without any timing assumption, while a minority may crash.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   labels: registerLabels,
+  views: historyViews,
   parameters: {
     n: integer("processes", 3, 1, 9),
     operations: integer("operations of each process", 3, 1, 50),
@@ -115,6 +117,7 @@ export const loggedAtomicRegisterScenario: AnyScenario = scenario({
     "A process writes the value to disk before it acknowledges it. Requests are retransmitted until a majority has replied, so messages may be lost and processes may be down for a while.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
   labels: registerLabels,
+  views: historyViews,
   parameters: {
     n: integer("processes", 3, 1, 9),
     operations: integer("operations of each process", 3, 1, 50),
@@ -162,6 +165,7 @@ export const oneWriterRegisterScenario: AnyScenario = scenario({
     "Before a reader returns a value, it stores the value at a majority. So no later reader can miss it, and reads are linearizable. Without the write-back three operations are enough to read the new value and then the old one.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   labels: registerLabels,
+  views: historyViews,
   parameters: {
     n: integer("processes; the first writes, the others read", 3, 1, 9),
     writes: integer("writes", 3, 1, 50),

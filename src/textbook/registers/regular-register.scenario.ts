@@ -11,6 +11,7 @@ import { noInversion, operationTermination, regularValidity } from "./properties
 import { countedQuorums, gridQuorums, majorityQuorums, type Quorums, treeQuorums } from "./quorums.ts";
 import { readOneWriteAllRegister } from "./read-one-write-all-register.ts";
 import type { Register } from "./register.ts";
+import { quorumViews } from "./register.views.ts";
 import { registerCalls } from "./register-calls.ts";
 import { oneWriter } from "./register-workload.setup.ts";
 
@@ -26,6 +27,7 @@ export const regularRegisterScenario: AnyScenario = scenario({
     "A reader takes the latest value of a majority, so it never returns a value older than the last finished write. But during a write one reader may return the new value and a later reader the old one: the register is regular, not atomic.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   labels: registerLabels,
+  views: quorumViews,
   parameters: {
     n: integer("processes; the first writes, the others read", 3, 2, 9),
     writes: integer("writes", 3, 1, 50),
@@ -83,6 +85,7 @@ export const quorumsScenario: AnyScenario = scenario({
     "Choose the quorums: R of n processes to read and W of n to write, a grid or a tree. Reads are correct exactly if every read quorum intersects every write quorum. With R + W = n the two can miss each other.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   labels: registerLabels,
+  views: quorumViews,
   parameters: {
     n: integer("processes; the first writes, the others read", 4, 2, 9),
     quorums: choice("which sets suffice", ["counted", "grid", "tree"]),
