@@ -11,6 +11,7 @@ import {
 import { deadCoordinator } from "./dead-coordinator.story.ts";
 import { commitLabels } from "./labels.setup.ts";
 import { abortValidity, commitAgreement, commitTermination, commitValidity, nonBlocking } from "./properties.ts";
+import { twoPhaseCommitViews } from "./two-phase-commit.views.ts";
 import { type CoordinatorRules, twoPhaseCoordinator } from "./two-phase-coordinator.ts";
 import { type ParticipantRules, twoPhaseParticipant } from "./two-phase-participant.ts";
 
@@ -88,6 +89,7 @@ const scenarioOf = (id: string, title: string, cooperative: boolean): AnyScenari
       },
     ],
     labels: commitLabels,
+    views: twoPhaseCommitViews,
     parameters,
     setup: (values, { nodes }, rules: Partial<CoordinatorRules & ParticipantRules>) => {
       const participants = Array.from({ length: values.participants }, (_, at) => at + 1);
