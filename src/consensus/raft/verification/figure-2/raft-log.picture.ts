@@ -1,9 +1,8 @@
 import type { EventLabel, MessageLabel, Picture } from "../../../../lesson/index.ts";
 import type { TraceEvent } from "../../../../model/index.ts";
-import { type Cell, hueOf, type Snapshot, type StateView } from "../../../../simulate/index.ts";
-import type { Figure2Message, Figure2Spec, LogEntry } from "../../figure-2/figure-2-types.ts";
-
-const entryText = (index: number, term: number): string => `${index}:t${term}`;
+import { hueOf } from "../../../../simulate/index.ts";
+import type { Figure2Message } from "../../figure-2/figure-2-types.ts";
+import { entryText, logsView, roleOf } from "./figure-2.views.ts";
 
 const messageLabel = ({ data }: TraceEvent): MessageLabel | null => {
   const m = data as Figure2Message<string>;
@@ -25,35 +24,6 @@ const eventLabel = ({ kind, name, data }: TraceEvent): EventLabel | null => {
   return { text: `commits ${entryText(index, term)}`, detail: command, tone: "good" };
 };
 
-const stateOf = (node: number, { state }: Snapshot) => state<Figure2Spec<string>["state"]>(node, "log");
-
-const roleOf = (node: number, snapshot: Snapshot): Cell => {
-  const { role, currentTerm } = stateOf(node, snapshot);
-  const text = `${role}, term ${currentTerm}`;
-  return role === "leader" ? { text: `★ ${text}`, tone: hueOf(currentTerm) } : { text };
-};
-
-const views = (snapshot: Snapshot): readonly StateView[] => [
-  {
-    kind: "logs",
-    title: "The logs",
-    rows: snapshot.names.map((name, node) => {
-      const { entries } = snapshot;
-      const { commitIndex } = stateOf(node, snapshot);
-      return {
-        name,
-        role: roleOf(node, snapshot),
-        entries: entries<LogEntry<string>>(node, "log", "entries").map(({ term, command }, at) => ({
-          text: entryText(at + 1, term),
-          detail: command,
-          tone: hueOf(term),
-        })),
-        commitIndex,
-      };
-    }),
-  },
-];
-
 /** Draws the messages and logs of three servers of figure 2. */
 export const raftLogPicture: Picture = {
   legend:
@@ -61,5 +31,5 @@ export const raftLogPicture: Picture = {
   message: messageLabel,
   event: eventLabel,
   role: roleOf,
-  views,
+  views: (snapshot) => [logsView(snapshot)],
 };

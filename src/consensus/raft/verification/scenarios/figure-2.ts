@@ -15,6 +15,7 @@ import { manyWriters } from "../../../../textbook/registers/register-workload.se
 import { slowdownOf } from "../../../../textbook/slow-network.setup.ts";
 import { figure2 } from "../../figure-2/figure-2.ts";
 import type { Figure2Message, Figure2Rules } from "../../figure-2/figure-2-types.ts";
+import { figure2Views } from "../figure-2/figure-2.views.ts";
 import { figure8Story, splitVote, staleLeader } from "../figure-2/figure-8.story.ts";
 import { oneVote, raftProperties } from "../invariants/figure-3.ts";
 import { raftInvariants } from "../invariants/log-safety.ts";
@@ -73,6 +74,7 @@ export const figure2Scenario: AnyScenario = scenario({
     "Figure 2 of the Raft paper, line by line, and nothing else. A majority elects a leader; the leader appends commands to its log, copies the log to the others, and commits an entry of its own term once a majority has it. That commits all earlier entries too.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
   labels: raftLabels,
+  views: figure2Views,
   parameters: {
     n: integer("servers", 3, 1, 7),
     f: integer("servers that may stop for good", 1, 0, 3),
