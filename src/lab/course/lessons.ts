@@ -1,8 +1,12 @@
+import { pbftLesson } from "../../consensus/pbft/verification/pbft.lesson.ts";
+import { raftElectionLesson } from "../../consensus/raft/verification/figure-2/raft-election.lesson.ts";
 import { raftLogLesson } from "../../consensus/raft/verification/figure-2/raft-log.lesson.ts";
 import { splitBrainLesson } from "../../consensus/raft/verification/figure-2/split-brain.lesson.ts";
 import type { Lesson } from "../../lesson/index.ts";
 import { byzantineGeneralsLesson } from "../../textbook/byzantine/byzantine-generals.lesson.ts";
 import { lamportLesson } from "../../textbook/clocks/lamport.lesson.ts";
+import { twoPhaseCommitLesson } from "../../textbook/commit/two-phase-commit.lesson.ts";
+import { flpLesson } from "../../textbook/consensus/flp.lesson.ts";
 import { paxosLesson } from "../../textbook/consensus/paxos.lesson.ts";
 import { eventualConsistencyLesson } from "../../textbook/convergence/eventual-consistency.lesson.ts";
 import { failureDetectorsLesson } from "../../textbook/detectors/failure-detectors.lesson.ts";
@@ -11,6 +15,8 @@ import { systemModelsLesson } from "../../textbook/links/system-models.lesson.ts
 import { membershipLesson } from "../../textbook/membership/membership.lesson.ts";
 import { noReplyLesson } from "../../textbook/rpc/no-reply.lesson.ts";
 import { rpcLesson } from "../../textbook/rpc/rpc.lesson.ts";
+import { linearizabilityLesson } from "../../textbook/registers/linearizability.lesson.ts";
+import { quorumsLesson } from "../../textbook/registers/quorums.lesson.ts";
 
 /** The lessons, in the order of the course. */
 export const lessons: readonly Lesson[] = [
@@ -21,9 +27,15 @@ export const lessons: readonly Lesson[] = [
   systemModelsLesson,
   lamportLesson,
   failureDetectorsLesson,
+  quorumsLesson,
   splitBrainLesson,
+  flpLesson,
   paxosLesson,
+  raftElectionLesson,
   raftLogLesson,
+  pbftLesson,
+  twoPhaseCommitLesson,
+  linearizabilityLesson,
   eventualConsistencyLesson,
   membershipLesson,
 ];
