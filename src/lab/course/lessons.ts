@@ -13,10 +13,10 @@ import { failureDetectorsLesson } from "../../textbook/detectors/failure-detecto
 import { twoGeneralsLesson } from "../../textbook/generals/two-generals.lesson.ts";
 import { systemModelsLesson } from "../../textbook/links/system-models.lesson.ts";
 import { membershipLesson } from "../../textbook/membership/membership.lesson.ts";
-import { noReplyLesson } from "../../textbook/rpc/no-reply.lesson.ts";
-import { rpcLesson } from "../../textbook/rpc/rpc.lesson.ts";
 import { linearizabilityLesson } from "../../textbook/registers/linearizability.lesson.ts";
 import { quorumsLesson } from "../../textbook/registers/quorums.lesson.ts";
+import { noReplyLesson } from "../../textbook/rpc/no-reply.lesson.ts";
+import { rpcLesson } from "../../textbook/rpc/rpc.lesson.ts";
 
 /** The lessons, in the order of the course. */
 export const lessons: readonly Lesson[] = [

@@ -112,7 +112,11 @@ export const copiesView = ({ names, state, events }: Snapshot): TableView => ({
       cells: names.map((_, node) => {
         const stored = state<{ readonly stored: Versioned<string> } | undefined>(node, "")?.stored;
         if (stored?.value == null) return { text: "–" };
-        return { text: stored.value, detail: `v${stored.timestamp.counter}`, tone: toneOfValue(stored.value, events) };
+        return {
+          text: stored.value,
+          detail: `version ${stored.timestamp.counter}`,
+          tone: toneOfValue(stored.value, events),
+        };
       }),
     },
   ],
