@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -9,9 +9,15 @@ import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { lessons } from "../../src/lab/course/lessons.ts";
+import { exampleWithGame } from "../support/example-lesson.ts";
 import { click, open, quorate, serve } from "./browser.ts";
 
-const types: Record<string, string> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
+const types: Record<string, string> = {
+  ".html": "text/html",
+  ".js": "text/javascript",
+  ".css": "text/css",
+  ".json": "application/json",
+};
 const folder = mkdtempSync(join(tmpdir(), "quorate-lessons-"));
 const server = createServer(({ url = "" }, response) => {
   readFile(join(folder, url)).then(
@@ -22,8 +28,10 @@ const server = createServer(({ url = "" }, response) => {
 const urls = { served: "", static: "" };
 
 beforeAll(async () => {
-  urls.served = await serve();
-  expect(quorate(["studio", "--out", join(folder, "course")]).status).toBe(0);
+  const own = join(folder, "own.ts");
+  writeFileSync(own, exampleWithGame);
+  urls.served = (await serve("--lessons", own)).replace(/#.*/, "");
+  expect(quorate(["studio", "--out", join(folder, "course"), "--lessons", own]).status).toBe(0);
   await once(server.listen(0, "127.0.0.1"), "listening");
   urls.static = `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/index.html`;
 });
@@ -41,6 +49,12 @@ const seriousFindings = async (page: Page): Promise<unknown> => {
   );
 };
 
+const win = async (page: Page, solution: readonly string[]): Promise<void> => {
+  for (const [turn, name] of solution.entries())
+    await page.locator(`.game[data-turn="${turn}"]`).getByRole("button", { name, exact: true }).click();
+  await page.getByText("You win.").waitFor();
+};
+
 const titleOf = (page: Page) => page.locator(".caption h2").evaluate((title) => title.firstChild!.textContent);
 
 describe.each([
@@ -49,8 +63,11 @@ describe.each([
 ] as const)("the $site site at $viewport.width pixels", ({ site, viewport, colorScheme }) => {
   it.each(lessons)("walks through $id, with caption and picture on the first screen", async ({ id, runs, rule }) => {
     const page = await open(`${urls[site]}#lesson/${id}`, { viewport, colorScheme });
-    const firstQuestion = runs[0]!.steps.findIndex(({ question }) => question !== undefined);
-    for (const [at, { title, question, verdict }] of runs.flatMap(({ steps }) => steps).entries()) {
+    const steps = runs.flatMap((run) => run.steps);
+    const lastFix = steps.findLastIndex(({ part }) => part === "fix");
+    // Axe takes most of the time, so it sees one step of each lesson, and each site another kind of step.
+    const audited = site === "served" ? steps.findIndex(({ question }) => question) : lastFix;
+    for (const [at, { title, question, verdict, game }] of steps.entries()) {
       if (at > 0) await page.locator(".pager .primary").click();
       await page.locator(`main[data-step="${at + 1}"] .space-time svg`).waitFor();
       expect([await titleOf(page), new URL(page.url()).hash]).toEqual([
@@ -61,11 +78,26 @@ describe.each([
       expect(picture.y + picture.height, title).toBeLessThan(viewport.height);
       expect(await page.evaluate("document.documentElement.scrollWidth"), title).toBe(viewport.width);
       expect(await page.locator(".outcome.violated").count()).toBe(Number(verdict === "violated"));
-      expect(await page.locator(".code mark").textContent()).not.toBe("");
+      if (game === undefined) expect(await page.locator(".code mark").textContent()).not.toBe("");
+      else await win(page, game.solution);
       if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
-      if (verdict === "violated" || at === firstQuestion) expect(await seriousFindings(page)).toEqual([]);
+      if (at === lastFix) expect(await page.locator(".rule").textContent()).toContain(rule);
+      if (at === audited || game !== undefined) expect(await seriousFindings(page)).toEqual([]);
     }
-    expect(await page.locator(".rule").textContent()).toContain(rule);
+  });
+
+  it("lists a lecturer's lesson first, shows its words as text, and plays its game", async () => {
+    const page = await open(`${urls[site]}#lessons`, { viewport, colorScheme });
+    await page.locator(".ways a").first().waitFor();
+    expect(await seriousFindings(page)).toEqual([]);
+    await page.locator(".ways a").first().click();
+    await click(page, "Break it: crash the sender", "No", "Next");
+    expect(await page.locator(".caption p").textContent()).toContain("Make <b>p1</b>");
+    await click(page, "Deliver it");
+    await page.getByText("Not this time. They agree.").waitFor();
+    await click(page, "Undo");
+    await win(page, ["Lose it"]);
+    expect(await page.locator(".outcome.violated").count()).toBe(1);
     expect(await seriousFindings(page)).toEqual([]);
   });
 });
@@ -102,20 +134,28 @@ it("a presentation has larger type, and goes past questions with the keys", asyn
   await page.locator("main.page").waitFor();
 });
 
-it("a frame of 500 pixels shows the caption, the pictures, the question and the way on", async () => {
+it("a frame of 500 pixels shows the caption, the pictures, the answered question and the way on", async () => {
   const page = await open(`${urls.static}#lesson/paxos/4/embed`, { viewport: { width: 760, height: 500 } });
+  await page.locator(".question button").first().click();
   for (const part of [".caption", ".space-time svg", ".state svg", ".question", ".pager"]) {
     const { y, height } = (await page.locator(part).boundingBox())!;
     expect(y + height, part).toBeLessThanOrEqual(500);
   }
 });
 
+it("the lab draws the views of a scenario", async () => {
+  const page = await open(`${urls.served}#convergence/last-writer-wins`);
+  expect(await page.locator(".state-drawing [role=img]").getAttribute("aria-label")).toContain(
+    "The replicas. p0 has: value",
+  );
+});
+
 it("a step is saved as an SVG with its caption", async () => {
-  const page = await open(`${urls.served}#lesson/paxos/10`);
+  const page = await open(`${urls.served}#lesson/paxos/12`);
   await page.getByText("Share").click();
   const [download] = await Promise.all([page.waitForEvent("download"), click(page, "Save this step as SVG")]);
   const svg = readFileSync(await download.path(), "utf8");
-  expect(download.suggestedFilename()).toBe("paxos-10.svg");
+  expect(download.suggestedFilename()).toBe("paxos-12.svg");
   for (const words of ["Two values are decided", "Acceptors check only the ballot", ">dog in 5<"])
     expect(svg).toContain(words);
   await page.goto(`data:image/svg+xml,${encodeURIComponent(svg)}`);
@@ -124,7 +164,7 @@ it("a step is saved as an SVG with its caption", async () => {
 
 it.each([
   ["paxxos", 'There is no lesson "paxxos"'],
-  ["paxos/99", "has 11 steps, and no step 99"],
+  ["paxos/99", "has 13 steps, and no step 99"],
   ["paxos/2/slides", 'This link ends in "slides"'],
 ])("the wrong link #lesson/%s gives a sentence", async (rest, sentence) => {
   const page = await open(`${urls.served}#lesson/${rest}`);

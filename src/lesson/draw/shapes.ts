@@ -93,7 +93,12 @@ export const stacked = (drawings: readonly Drawing[], gap: number): Drawing => {
 export const svgOf = ({ width, height, shapes }: Drawing): Shape =>
   shape(
     "svg",
-    { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, "font-family": fontFamily },
+    {
+      xmlns: "http://www.w3.org/2000/svg",
+      viewBox: `0 0 ${width} ${height}`,
+      preserveAspectRatio: "xMidYMin",
+      "font-family": fontFamily,
+    },
     ...shapes,
   );
 

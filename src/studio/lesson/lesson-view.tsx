@@ -31,8 +31,9 @@ const isOfControl = ({ key, target, altKey }: KeyboardEvent): boolean =>
 const figureSize = (
   mode: LessonMode,
   [width, height]: readonly [number, number],
+  { question, play }: Frame,
 ): { height: number; scale: number } => {
-  if (mode === "embed") return { height: width < 700 ? 220 : height - 215, scale: 1 };
+  if (mode === "embed") return { height: width < 700 ? 220 : height - ((question ?? play) ? 215 : 150), scale: 1 };
   if (width <= 900) return { height: Math.max(250, Math.min(height - 540, 420)), scale: 1 };
   if (mode === "page") return { height: Math.max(300, Math.min(height - 380, 620)), scale: 1 };
   const scale = Math.max(1, Math.min(width / 1200, height / 680));
@@ -105,7 +106,7 @@ export const LessonView = ({ walk }: WalkProps): JSX.Element => {
     event.preventDefault();
     action(walk);
   });
-  const { height, scale } = figureSize(mode, screen.value);
+  const { height, scale } = figureSize(mode, screen.value, frame);
   return (
     <main class={`lesson ${mode}`} data-step={walk.at.value + 1} style={{ "--scale": scale }}>
       <div class="heading">

@@ -8,7 +8,7 @@ export const PlayBox = ({ walk, play }: WalkProps & { readonly play: Play }): JS
   const { chosen } = play;
   const choose = (choices: readonly string[]) => (): void => void walk.play(choices);
   return (
-    <div class="card asks game">
+    <div class="card asks game" data-turn={chosen.length}>
       <p role="status">
         {play.kind === "over" && <b>{play.isWon ? "You win. " : "Not this time. "}</b>}
         {play.text}

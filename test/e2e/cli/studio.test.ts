@@ -3,7 +3,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { quorateHere } from "./command.ts";
+import { exampleLesson, exampleWithGame } from "../../support/example-lesson.ts";
+import { quorate, quorateHere } from "./command.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-site-"));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -82,5 +83,35 @@ describe("quorate studio", () => {
       status: 64,
       stderr: expect.stringMatching(sentence),
     });
+  });
+});
+
+describe("quorate studio --lessons", () => {
+  const changed = (from: string, to: string, text = exampleLesson) => text.replace(from, to);
+
+  it.each([
+    ["a syntax error", "export const lesson = {", /my\.lesson\.ts:1/],
+    ["no lesson", "export const one = 1;", /exports no lesson/],
+    ["the id of a lesson of the course", changed("sender-crashes", "paxos"), /already a lesson "paxos"/],
+    ["a misspelt field", changed("caption:", "captoin:"), /step 1: the field "captoin" is unknown\. Use caption/],
+    ["a scenario that does not exist", changed("best-effort", "nope"), /"scenario" must be of the type object/],
+    [
+      "a caption that the run does not bear out",
+      changed("[crashes]", "[restarts]"),
+      /no such event\. The labels are: /,
+    ],
+    ["a wrong verdict", changed('"violated"', '"holds"'), /RB4 is violated here/],
+    ["a question without a right answer", changed(", isRight: true", ""), /exactly one option/],
+    [
+      "code that throws",
+      changed("runs: [", "picture: { views: () => null.length }, runs: ["),
+      /throws: .*my\.lesson\.ts:\d+/,
+    ],
+    ["a solution that loses", changed('solution: ["Lose', 'solution: ["Deliver', exampleWithGame), /does not win/],
+  ])("refuses a file with %s, and writes nothing", (_, text, sentence) => {
+    const folder = folderWith({ "my.lesson.ts": text });
+    const { status, stderr } = quorate(["studio", "--out", join(folder, "site"), join(folder, "my.lesson.ts")]);
+    expect([status, stderr.replace(/\s+/g, " ")]).toEqual([64, expect.stringMatching(sentence)]);
+    expect(namesIn(folder)).toEqual(["my.lesson.ts"]);
   });
 });

@@ -1,0 +1,101 @@
+import { describe, expect, it } from "vitest";
+import {
+  allArrive,
+  arrives,
+  at,
+  calls,
+  crashes,
+  cutsOff,
+  drains,
+  fires,
+  heals,
+  type Lesson,
+  type LessonStep,
+  loses,
+  type Move,
+  starts,
+  summary,
+} from "../../lesson/index.ts";
+import { bestEffortScenario } from "../../textbook/broadcast/best-effort.scenario.ts";
+import { showLesson } from "./show-lesson.ts";
+
+const broadcast = calls("p0", "broadcast", "hi");
+const lessonOf = (moves: readonly Move[], model: Lesson["model"], step: Partial<LessonStep> = {}): Lesson => ({
+  id: "test",
+  number: 1,
+  title: "",
+  problem: "",
+  rule: "",
+  scenario: bestEffortScenario,
+  model: model!,
+  parameters: { asReliable: true },
+  property: { id: "RB4", name: "Agreement" },
+  picture: { time: (ms) => `${ms}` },
+  runs: [{ steps: [{ part: "watch", title: "", caption: "", moves, ...step }] }],
+});
+const frameOf = (...args: Parameters<typeof lessonOf>) => showLesson(lessonOf(...args), () => "").frames[0]!;
+const fates = (...args: Parameters<typeof lessonOf>) =>
+  frameOf(...args)
+    .figure.arrows.map(({ to, fate }) => `${to} ${fate}`)
+    .sort();
+const reliable = { network: "reliable" } as const;
+
+describe("the system model decides which moves are possible", () => {
+  it("a reliable network loses a message only with its sender or receiver", () => {
+    expect(() => frameOf([broadcast, loses("p0", "p1")], reliable)).toThrow("the network does not lose this message");
+    expect(fates([broadcast, crashes("p0"), loses("p0", "p1")], reliable)).toEqual(["1 lost", "2 in transit"]);
+    expect(fates([broadcast, crashes("p1"), loses("p0", "p1")], reliable)).toEqual(["1 lost", "2 in transit"]);
+  });
+
+  it("a partition drops messages on a fair-loss network, and delays them on a reliable one", () => {
+    const moves = [cutsOff("p2"), broadcast, heals(), allArrive({ from: "p0" })];
+    expect(fates(moves, {}).filter((fate) => fate.startsWith("2"))).toEqual(["2 lost"]);
+    expect(fates(moves, reliable)).toEqual(["1 delivered", "2 delivered"]);
+    expect(frameOf(moves, reliable).figure.cuts).toEqual([{ afterLane: 1, fromRow: 0, toRow: 2 }]);
+  });
+
+  it("a process restarts only in the crash-recovery model, and its lane is down in between", () => {
+    const moves = [crashes("p1"), starts("p1")];
+    expect(() => frameOf(moves, {})).toThrow("the system model does not allow");
+    expect(frameOf(moves, { nodes: "crash-recovery" }).figure.bands).toMatchObject([
+      { lane: 1, isDown: true, fromRow: 0, toRow: 1 },
+    ]);
+  });
+
+  it("a message cannot be late in the synchronous model", () => {
+    const moves = [broadcast, at(5_000, arrives("p0", "p1"))];
+    expect(() => frameOf(moves, { ...reliable, timing: "synchronous" })).toThrow("the synchronous model forbids");
+    expect(frameOf(moves, reliable).figure.times.map(({ text }) => text)).toEqual(["1", "5000"]);
+  });
+
+  it("time does not go back", () => {
+    expect(() => frameOf([at(9, broadcast), at(3, broadcast)], {})).toThrow("write at least 10");
+  });
+
+  it("an unknown timer or process gets the list of those that exist", () => {
+    expect(() => frameOf([broadcast, fires("p0", "nope")], {})).toThrow(
+      /no running timer "nope". Its timers are: links/,
+    );
+    expect(() => frameOf([crashes("p9")], {})).toThrow('no process "p9", only p0, p1, p2');
+  });
+});
+
+describe("a liveness property", () => {
+  const half = [broadcast, arrives("p0", "p1"), crashes("p0")];
+  const expecting = (verdict: LessonStep["verdict"], moves: readonly Move[]) => () =>
+    frameOf(moves, reliable, { verdict: verdict! });
+
+  it("is pending, and not violated, while a message is on its way", () => {
+    expect(expecting("pending", half)().verdict?.outcome).toBe("pending");
+    expect(expecting("violated", half)).toThrow("RB4 is pending here");
+    expect(expecting("holds", half)).toThrow("RB4 is pending here");
+  });
+
+  it("is violated once nothing can happen", () => {
+    expect(expecting("violated", [...half, loses("p0", "p2")])().verdict?.outcome).toBe("violated");
+  });
+
+  it("holds once it is met", () => {
+    expect(expecting("holds", [...half, summary("the rest", drains())])().verdict?.outcome).toBe("holds");
+  });
+});
