@@ -125,7 +125,7 @@ describe("the search for lessons", () => {
   it.each(lessons)("finds lesson $id by its title, id, number and keywords", ({ id, number, title, keywords }) => {
     for (const query of [title, id, `lesson/${id}`, `Lesson ${number}`])
       expect([query, lessonsFor(query)[0]]).toEqual([query, id]);
-    expect(keywords.filter((keyword) => !lessonsFor(keyword).includes(id))).toEqual([]);
+    expect(keywords!.filter((keyword) => !lessonsFor(keyword).includes(id))).toEqual([]);
   });
 
   it("lists no lesson for a topic that has none", () => {

@@ -97,12 +97,15 @@ const sizeOf = (content: string, { fontSize }: Grid): readonly [number, number] 
   content.split("\n").length * (fontSize + 2) + 5,
 ];
 
-/** No label is wider than half of the figure. */
-const folded = (content: string, { width, fontSize }: Grid): string =>
-  content
-    .split("\n")
-    .flatMap((line) => wrapped(line, width / 2 / widthOf("x", fontSize)))
-    .join("\n");
+/** No label is wider than half of the figure. It breaks at a comma or a colon if it can. */
+const folded = (content: string, { width, fontSize }: Grid): string => {
+  const columns = width / 2 / widthOf("x", fontSize);
+  const linesOf = (line: string): readonly string[] => {
+    const halves = /^(.{6,}[,:]) (.{4,})$/.exec(line)?.slice(1) ?? [line];
+    return line.length > columns && halves.every(({ length }) => length <= columns) ? halves : wrapped(line, columns);
+  };
+  return content.split("\n").flatMap(linesOf).join("\n");
+};
 
 const pointLabel = (point: Point, grid: Grid, placer: LabelPlacer, palette: Palette): Label => {
   const content = folded(point.detail === undefined ? point.text : `${point.text}\n${point.detail}`, grid);
@@ -140,8 +143,16 @@ const arrowLabel = (
       return boxAround(x, y + by * height, width, height);
     }),
   );
+  // A label would hide all of a short arrow. One that is lost has room behind its end.
+  const behind = boxAround(
+    segment.x2 + Math.sign(segment.x2 - segment.x1) * (width / 2 + 20),
+    segment.y2,
+    width,
+    height,
+  );
+  const wanted = arrow.fate === "lost" && lengthOf(segment) < width + 20 ? [behind, ...boxes] : boxes;
   const look = arrow.isCurrent ? "outlined" : "context";
-  return { text: content, colour: palette[arrow.tone], look, box: placer.place(boxes, segment) };
+  return { text: content, colour: palette[arrow.tone], look, box: placer.place(wanted, segment) };
 };
 
 /** Equal messages from one event share the label of the longest arrow that is not lost. So do three or more to one event. */

@@ -35,15 +35,17 @@ const wallWord = "partition";
 
 /** The partitions that are in view, each with the box of its label. */
 export const wallsOf = (
-  { cuts }: Figure,
+  { cuts, summaries }: Figure,
   grid: Grid,
 ): readonly { readonly x: number; readonly y1: number; readonly y2: number; readonly label: Box }[] =>
   cuts
+    .filter(({ toRow = Number.POSITIVE_INFINITY }) => toRow > grid.firstRow)
     .map((cut) => ({ x: grid.xOf(cut.afterLane + 0.5), ...heightsOf(cut, grid) }))
-    .filter(({ y1, y2 }) => y2 > y1)
     .map((wall) => {
       const [width, height] = [widthOf(wallWord, grid.fontSize) + 10, grid.fontSize + 6];
-      const y = Math.max(grid.headHeight - 4, wall.y1 - height / 2);
+      const top = Math.max(grid.headHeight, wall.y1 - height / 2);
+      const bar = summaries.find(({ row }) => row >= grid.firstRow && Math.abs(grid.yOf(row) - top) < 2 * height);
+      const y = bar === undefined ? top : grid.yOf(bar.row) + height * 0.75;
       return { ...wall, label: { x: wall.x - width / 2, y, width, height } };
     });
 

@@ -53,7 +53,7 @@ export const Pager = ({ walk }: WalkProps): JSX.Element => {
         {at + 1} / {frames.length}
       </small>
       <Button class={walk.isWaiting ? "go" : `go primary${breaks ? " breaks" : ""}`} onClick={goOn}>
-        {walk.isWaiting ? "Answer the question to go on" : label}
+        {walk.isWaiting ? "Answer to go on" : label}
       </Button>
     </div>
   );

@@ -59,6 +59,14 @@ const Caption = ({ frame: { title, caption, verdict, condition } }: { readonly f
   </div>
 );
 
+/** The last step before a game states the rule. */
+const Rule = ({ walk: { at, lesson } }: WalkProps): JSX.Element | false =>
+  at.value === lesson.frames.findLastIndex(({ part }) => part !== "play") && (
+    <p class="card rule">
+      <b>The rule.</b> {lesson.rule}
+    </p>
+  );
+
 /** The state after the step, and what the student or the checker says about it. */
 const Side = ({ walk, scale }: WalkProps & { readonly scale: number }): JSX.Element => {
   const { views, viewsBefore, question, verdict, play } = walk.frame.value;
@@ -84,11 +92,7 @@ const Side = ({ walk, scale }: WalkProps & { readonly scale: number }): JSX.Elem
           {verdict.outcome === "pending" ? "…" : marks[verdict.outcome]} {verdict.sentence}
         </p>
       )}
-      {walk.at.value === walk.lesson.frames.findLastIndex(({ part }) => part !== "play") && (
-        <p class="card rule">
-          <b>The rule.</b> {walk.lesson.rule}
-        </p>
-      )}
+      {walk.mode.value !== "present" && <Rule walk={walk} />}
     </div>
   );
 };
@@ -117,6 +121,7 @@ export const LessonView = ({ walk }: WalkProps): JSX.Element => {
         <LectureTools walk={walk} />
       </div>
       <p class="problem">{lesson.problem}</p>
+      {mode === "present" && <Rule walk={walk} />}
       <Caption frame={frame} />
       <Pager walk={walk} />
       <div class="card space-time">

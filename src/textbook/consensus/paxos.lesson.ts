@@ -53,7 +53,7 @@ const oneValue: readonly LessonStep[] = [
     part: "watch",
     title: "Phase 1: ask for promises",
     caption:
-      "Proposers suggest values, and acceptors vote. Proposer A [wants cat]. It numbers its attempt with a ballot that no other proposer uses, and sends [prepare(3)]. Each acceptor promises to refuse lower ballots, and reports any value that it has accepted.",
+      "Proposers suggest values, and acceptors vote. A [wants cat], and sends [prepare(3)]: 3 is its ballot, a number for this attempt that no other proposer uses. With [promise(3)], an acceptor promises to refuse lower ballots, and reports any value that it has accepted.",
     moves: prepareA,
     handler: "prepare",
   },
@@ -148,7 +148,7 @@ const twoValues: readonly LessonStep[] = [
     part: "watch",
     title: "The report with the highest ballot wins",
     caption:
-      "Had cat been chosen in ballot 3, ballot 5 would have carried it. So of the two, only dog can already have been chosen. Proposer A follows [promise(6, dog in 5)], sends [accept(6, dog)] and [decides dog].",
+      "If cat had been chosen in ballot 3, B would have heard of it and proposed cat in ballot 5. B proposed dog, so only dog can have been chosen. A follows [promise(6, dog in 5)], sends [accept(6, dog)] and [decides dog].",
     moves: [replies(A, promise, 1, 2), loses(A, "p2"), ...accepts(A, 6, "dog", 1, 2)],
     handler: "promise",
     verdict: "holds",
@@ -222,7 +222,7 @@ export const paxosLesson: Lesson = {
           part: "fix",
           title: "Every higher ballot carries the chosen value",
           caption:
-            "After [promise(5, cat in 3)], B sends [accept(5, cat)] and [decides cat]. The same happens to every later ballot: the acceptors' ballots change, but the value stays.",
+            "After [promise(5, cat in 3)], B sends [accept(5, cat)] and [decides cat]. Every later proposer needs a majority too, so it hears of cat, and must propose it. The ballots go up, but the value stays.",
           moves: [
             summary("as before: cat is chosen, B prepares 5", ...catIsChosen, ...prepareB),
             ...promisesB,

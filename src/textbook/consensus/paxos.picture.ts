@@ -87,7 +87,7 @@ const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
 export const paxosPicture: Picture = {
   lanes: ["proposer A", ...acceptors, "proposer B"],
   legend:
-    "“cat in 3” is the value cat, accepted in ballot 3. There are three machines: A also runs acceptor 1, and B acceptor 3. Acceptors send “accepted” to every machine, but here only the proposer's copy arrives, and only it is drawn. A grey bar stands for more messages.",
+    "“cat in 3” is the value cat, accepted in ballot 3. A shares a machine with acceptor 1, and B with acceptor 3. Only the proposer's copy of “accepted” is drawn.",
   message: messageLabel,
   event: ({ kind, name, node = 0, data }) => {
     if (kind !== "call" && kind !== "answer") return null;
