@@ -27,7 +27,7 @@ export const drawSequence = ({ items }: SequenceView, before: SequenceView | und
 export const drawLists = ({ rows }: ListsView, before: ListsView | undefined, pen: Pen): Drawing => {
   const left = namesWidth(rows, pen);
   const drawn = rows.map(({ name, items }, row) => {
-    const list = drawItems(items, before?.rows[row]?.items, "", { ...pen, width: pen.width - left });
+    const list = drawItems(items, before && (before.rows[row]?.items ?? []), "", { ...pen, width: pen.width - left });
     return { ...list, width: pen.width, shapes: [...rowName(name, pen.size + 2, pen), moved(list, left, 0)] };
   });
   return stacked(drawn, 2);
