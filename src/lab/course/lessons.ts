@@ -3,8 +3,13 @@ import { raftElectionLesson } from "../../consensus/raft/verification/figure-2/r
 import { raftLogLesson } from "../../consensus/raft/verification/figure-2/raft-log.lesson.ts";
 import { splitBrainLesson } from "../../consensus/raft/verification/figure-2/split-brain.lesson.ts";
 import type { Lesson } from "../../lesson/index.ts";
+import { causalBroadcastLesson } from "../../textbook/broadcast/causal.lesson.ts";
 import { byzantineGeneralsLesson } from "../../textbook/byzantine/byzantine-generals.lesson.ts";
+import { happensBeforeLesson } from "../../textbook/clocks/happens-before.lesson.ts";
 import { lamportLesson } from "../../textbook/clocks/lamport.lesson.ts";
+import { ntpLesson } from "../../textbook/clocks/ntp.lesson.ts";
+import { monotonicClocksLesson } from "../../textbook/clocks/stopwatch.lesson.ts";
+import { vectorClocksLesson } from "../../textbook/clocks/vector.lesson.ts";
 import { twoPhaseCommitLesson } from "../../textbook/commit/two-phase-commit.lesson.ts";
 import { flpLesson } from "../../textbook/consensus/flp.lesson.ts";
 import { paxosLesson } from "../../textbook/consensus/paxos.lesson.ts";
@@ -15,6 +20,7 @@ import { systemModelsLesson } from "../../textbook/links/system-models.lesson.ts
 import { membershipLesson } from "../../textbook/membership/membership.lesson.ts";
 import { linearizabilityLesson } from "../../textbook/registers/linearizability.lesson.ts";
 import { quorumsLesson } from "../../textbook/registers/quorums.lesson.ts";
+import { totalOrderLesson } from "../../textbook/replication/bank.lesson.ts";
 import { noReplyLesson } from "../../textbook/rpc/no-reply.lesson.ts";
 import { rpcLesson } from "../../textbook/rpc/rpc.lesson.ts";
 
@@ -25,8 +31,14 @@ export const lessons: readonly Lesson[] = [
   twoGeneralsLesson,
   byzantineGeneralsLesson,
   systemModelsLesson,
+  ntpLesson,
+  monotonicClocksLesson,
+  happensBeforeLesson,
   lamportLesson,
+  vectorClocksLesson,
   failureDetectorsLesson,
+  causalBroadcastLesson,
+  totalOrderLesson,
   quorumsLesson,
   splitBrainLesson,
   flpLesson,

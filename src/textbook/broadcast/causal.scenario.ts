@@ -4,6 +4,7 @@ import { type AnyScenario, scenario } from "../../simulate/index.ts";
 import { answerBeforeQuestion } from "./answer-before-question.story.ts";
 import { detector, everybodyBroadcasts, group, processes, reliable, timing } from "./broadcasting.setup.ts";
 import { garbageCollectingCausalBroadcast } from "./garbage-collecting-causal-broadcast.ts";
+import { causalViews } from "./hold-back.views.ts";
 import { gossipLabels } from "./labels.setup.ts";
 import { type NoWaitingCausalRules, noWaitingCausalBroadcast } from "./no-waiting-causal-broadcast.ts";
 import { causalOrder, reliableBroadcastProperties } from "./properties.ts";
@@ -20,6 +21,7 @@ export const waitingCausalScenario: AnyScenario = scenario({
     "Each message carries a vector clock of what its sender had delivered. A receiver holds the message back until it has delivered as much.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   labels: gossipLabels,
+  views: causalViews,
   parameters: group(3, 3, 2),
   setup: ({ n, messages, f }, model, rules: Partial<WaitingCausalRules>) => ({
     processes: processes(n, stack(waitingCausalBroadcast<string>({ rules }), { reliable: reliable(model) })),

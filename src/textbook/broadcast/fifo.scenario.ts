@@ -1,9 +1,10 @@
 import { properties } from "../../check/index.ts";
 import { stack } from "../../model/index.ts";
-import { type AnyScenario, scenario } from "../../simulate/index.ts";
+import { type AnyScenario, scenario, toggle } from "../../simulate/index.ts";
 import { everybodyBroadcasts, group, processes, reliable, timing } from "./broadcasting.setup.ts";
 import { type FifoRules, fifoBroadcast } from "./fifo-broadcast.ts";
-import { fifoOrder, reliableBroadcastProperties } from "./properties.ts";
+import { fifoViews } from "./hold-back.views.ts";
+import { causalOrder, fifoOrder, reliableBroadcastProperties } from "./properties.ts";
 
 /** The scenario `broadcast/fifo`. */
 export const fifoScenario: AnyScenario = scenario({
@@ -12,11 +13,19 @@ export const fifoScenario: AnyScenario = scenario({
   title: "FIFO broadcast: each sender's messages are delivered in order",
   about: "Each sender numbers its messages. A receiver holds back a message that arrives too early.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
-  parameters: group(3, 3, 2),
-  setup: ({ n, messages, f }, model, rules: Partial<FifoRules>) => ({
+  views: fifoViews,
+  parameters: {
+    ...group(3, 3, 2),
+    asCausal: toggle("check causal order too, which FIFO broadcast does not promise", false),
+  },
+  setup: ({ n, messages, f, asCausal }, model, rules: Partial<FifoRules>) => ({
     processes: processes(n, stack(fifoBroadcast<string>({ rules }), { reliable: reliable(model) })),
     workload: everybodyBroadcasts(n, messages, 10),
-    properties: properties(...reliableBroadcastProperties("FRB"), fifoOrder("FRB5")),
+    properties: properties(
+      ...reliableBroadcastProperties("FRB"),
+      fifoOrder("FRB5"),
+      ...(asCausal ? [causalOrder("CRB5")] : []),
+    ),
     f,
     ...timing,
   }),

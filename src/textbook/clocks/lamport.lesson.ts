@@ -1,62 +1,18 @@
 import { arrives, calls, type EventLabel, type Lesson, type LessonStep, type Picture } from "../../lesson/index.ts";
 import type { TraceEvent } from "../../model/index.ts";
-import { hueOf, type Snapshot, type StateView } from "../../simulate/index.ts";
-import { processName } from "./conversation.setup.ts";
+import { hueOf } from "../../simulate/index.ts";
 import { lamportScenario } from "./lamport.scenario.ts";
-import { compareLamport, type LamportStamp } from "./lamport-clock.ts";
+import type { LamportStamp } from "./lamport-clock.ts";
+import { type Stamped, stampedOf } from "./stamped-events.setup.ts";
 import type { Carried } from "./stamped-links.ts";
 
-const nodes = [0, 1, 2];
-
-/** An event as the protocol stamped it. `carried` is the stamp of a received message. */
-interface Stamped {
-  readonly text: string;
-  readonly stamp: LamportStamp;
-  readonly carried?: LamportStamp;
-}
-
-const stampedOf = ({ kind, name, data }: TraceEvent): readonly Stamped[] => {
-  if (kind !== "answer") return [];
-  if (name === "local") {
-    const [text, stamp] = data as [string, LamportStamp];
-    return [{ text, stamp }];
-  }
-  const [, message, stamp, carried] = data as [number, string, LamportStamp, LamportStamp];
-  return [name === "sent" ? { text: `send ${message}`, stamp } : { text: `receive ${message}`, stamp, carried }];
-};
-
-const labelOf = ({ text, stamp, carried }: Stamped, before: readonly TraceEvent[]): EventLabel => {
-  const own = before.flatMap(stampedOf).findLast((one) => one.stamp.node === stamp.node)?.stamp.time ?? 0;
-  const label = { text, tone: hueOf(stamp.node + 1), stamp: `${stamp.time}` };
+const labelOf = ({ node, text, stamp, carried }: Stamped<LamportStamp>, before: readonly TraceEvent[]): EventLabel => {
+  const own = stampedOf<LamportStamp>(before).findLast((one) => one.node === node)?.stamp.time ?? 0;
+  const label = { text, tone: hueOf(node + 1), stamp: `${stamp.time}` };
   if (carried === undefined) return label;
   const isMerged = stamp.time === Math.max(own, carried.time) + 1;
   return { ...label, detail: isMerged ? `max(${own}, ${carried.time}) + 1` : `${own} + 1` };
 };
-
-const views = ({ events, state, atFault }: Snapshot): readonly StateView[] => [
-  {
-    kind: "table",
-    title: "Counters",
-    columns: nodes.map(processName),
-    rows: [
-      {
-        name: "counter",
-        cells: nodes.map((node) => ({ text: `${state<{ time: number }>(node, "").time}`, tone: hueOf(node + 1) })),
-      },
-    ],
-  },
-  {
-    kind: "sequence",
-    title: "Sorted by stamp, then by process",
-    items: events
-      .flatMap((event) => stampedOf(event).map((one) => ({ ...one, isAtFault: atFault.has(event.id) })))
-      .toSorted((one, other) => compareLamport(one.stamp, other.stamp))
-      .map(({ text, stamp, isAtFault }) => ({
-        text: `${stamp.time}: ${text}`,
-        tone: isAtFault ? "bad" : hueOf(stamp.node + 1),
-      })),
-  },
-];
 
 const picture: Picture = {
   legend: "Each dot is an event, and the number in it is its stamp.",
@@ -64,8 +20,7 @@ const picture: Picture = {
     const { message, stamp } = data as Carried<string, LamportStamp>;
     return { text: `${message} carries ${stamp.time}`, tone: hueOf(node! + 1) };
   },
-  event: (event, before) => stampedOf(event).map((one) => labelOf(one, before))[0] ?? null,
-  views,
+  event: (event, before) => stampedOf<LamportStamp>([event]).map((one) => labelOf(one, before))[0] ?? null,
 };
 
 const localEvents = [calls("A", "local", "a1"), calls("B", "local", "b1"), calls("A", "local", "a2")];

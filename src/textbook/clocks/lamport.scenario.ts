@@ -2,6 +2,7 @@ import { properties } from "../../check/index.ts";
 import { type AnyScenario, integer, scenario, toggle } from "../../simulate/index.ts";
 import { conversationTimes, everybodyTalks, stamping } from "./conversation.setup.ts";
 import { clockLabels } from "./labels.setup.ts";
+import { lamportViews } from "./lamport.views.ts";
 import { compareLamport, type LamportRules, type LamportStamp, lamportClock } from "./lamport-clock.ts";
 import { clockCondition, ordersOnlyCausality, totalOrderOfStamps } from "./properties.ts";
 
@@ -17,6 +18,7 @@ export const lamportScenario: AnyScenario = scenario({
     "If a happened before b, then a has the smaller timestamp. The converse is false: the event with the smaller timestamp may be concurrent. With ties broken by process id, timestamps are a total order that contains happens-before.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
   labels: clockLabels,
+  views: lamportViews,
   parameters: {
     n: integer("processes", 3, 2, 10),
     events: integer("events of each process, besides receipts", 4, 1, 50),

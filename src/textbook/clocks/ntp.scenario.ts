@@ -3,6 +3,7 @@ import { type Bound, type Nothing, network, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, integer, type Process, type Script, scenario } from "../../simulate/index.ts";
 import { cristianEstimate, ntpEstimate } from "./clock-estimate.ts";
 import { clockLabels } from "./labels.setup.ts";
+import { ntpViews } from "./ntp.views.ts";
 import { offsetErrorWithin } from "./properties.ts";
 import { type TimeSource, timeClient } from "./time-client.ts";
 import { timeServer } from "./time-server.ts";
@@ -41,6 +42,7 @@ export const ntpScenario: AnyScenario = scenario({
     "One exchange gives four timestamps, and these give an offset and a delay. The estimated offset is off by at most half of the delay, so the exchange with the shortest delay is the best.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
   labels: clockLabels,
+  views: ntpViews,
   parameters: {
     algorithm: choice("how the offset is reckoned", algorithms),
     times: integer("exchanges", 4, 1, 100),
@@ -82,6 +84,7 @@ export const ntpSymmetricScenario: AnyScenario = scenario({
     "If both directions take equally long, the estimated offset is exact. Otherwise it is off by half of the difference, and nothing in the four timestamps shows that.",
   model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
   labels: clockLabels,
+  views: ntpViews,
   parameters: {
     times: integer("exchanges", 3, 1, 100),
     offsetMs: integer(offsetText, 200_000, 0, 2_000_000),

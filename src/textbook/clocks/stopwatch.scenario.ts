@@ -3,6 +3,7 @@ import { type Bound, stack } from "../../model/index.ts";
 import { type AnyScenario, choice, integer, numbered, scenario } from "../../simulate/index.ts";
 import { elapsedIsNotNegative, monotonicNeverDecreases } from "./properties.ts";
 import { type Stopwatch, stopwatch } from "./stopwatch.ts";
+import { stopwatchViews } from "./stopwatch.views.ts";
 
 /** The scenario `clocks/stopwatch`. */
 export const stopwatchScenario: AnyScenario = scenario({
@@ -12,6 +13,7 @@ export const stopwatchScenario: AnyScenario = scenario({
   about:
     "NTP or an operator sets the time-of-day clock now and then. A duration measured on it can be negative; on a monotonic clock it cannot.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
+  views: stopwatchViews,
   parameters: {
     n: integer("processes", 2, 1, 10),
     measurements: integer("measurements of each process", 4, 1, 100),

@@ -3,6 +3,7 @@ import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 import { conversationTimes, everybodyTalks, stamping } from "./conversation.setup.ts";
 import { clockLabels } from "./labels.setup.ts";
 import { characterisesCausality } from "./properties.ts";
+import { vectorViews } from "./vector.views.ts";
 import { isVectorBefore, mergeVectors, type VectorRules, vectorClock } from "./vector-clock.ts";
 
 /** The scenario `clocks/vector`. */
@@ -14,6 +15,7 @@ export const vectorScenario: AnyScenario = scenario({
     "A timestamp has one counter for each process. Timestamps are ordered exactly when the events are, and incomparable exactly when the events are concurrent. No smaller timestamp can do this.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
   labels: clockLabels,
+  views: vectorViews,
   parameters: {
     n: integer("processes", 3, 2, 10),
     events: integer("events of each process, besides receipts", 4, 1, 50),

@@ -11,27 +11,12 @@ import {
   toggle,
 } from "../../simulate/index.ts";
 import { operationTermination } from "../registers/properties.ts";
+import { type AccountCommand, account } from "./account.setup.ts";
+import { accountViews } from "./bank.views.ts";
 import { replicationLabels } from "./labels.setup.ts";
 import { faultsOf, type Order, orderStack, orders } from "./order-stacks.setup.ts";
 import { everybodyApplies, sameCommandOrder, sameState } from "./properties.ts";
 import { replicatedStateMachine, type StateMachineRules } from "./replicated-state-machine.ts";
-import type { StateMachine } from "./state-machine.ts";
-
-/** The commands of an account. */
-export type AccountCommand =
-  | { readonly kind: "deposit"; readonly dollars: number }
-  | { readonly kind: "interest"; readonly percent: number };
-
-/** An account of 1,000 dollars. Each command returns the balance. Deposits and interest don't commute. */
-const account: StateMachine<number, AccountCommand, number> = {
-  name: "account",
-  initial: 1_000,
-  apply(balance, command) {
-    const state =
-      command.kind === "deposit" ? balance + command.dollars : balance + Math.floor((balance * command.percent) / 100);
-    return { state, result: state };
-  },
-};
 
 const deposit: AccountCommand = { kind: "deposit", dollars: 100 };
 const interest: AccountCommand = { kind: "interest", percent: 1 };
@@ -68,6 +53,7 @@ export const bankScenario: AnyScenario = scenario({
     "An account holds $1,000. One branch deposits $100 while another adds 1 % interest. In one order the account ends at $1,111, in the other at $1,110. Replicas agree only if all of them apply the same commands in the same order.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   labels: replicationLabels,
+  views: accountViews,
   parameters: {
     n: integer("replicas", 3, 2, 9),
     commands: integer("commands of each replica's customer", 3, 1, 50),

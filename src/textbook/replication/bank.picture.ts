@@ -1,0 +1,73 @@
+import type { EventLabel, Picture } from "../../lesson/index.ts";
+import type { NodeId, TraceEvent } from "../../model/index.ts";
+import type { Relayed } from "../broadcast/eager-reliable-broadcast.ts";
+import type { Sequenced } from "../broadcast/fifo-broadcast.ts";
+import type { Ordered, Submitted } from "../broadcast/sequencer-broadcast.ts";
+import type { AccountCommand } from "./account.setup.ts";
+import { accountViews, commandLabel, dollarsText, numberedLabel } from "./bank.views.ts";
+
+type Message = Submitted<AccountCommand> | Relayed<Sequenced<AccountCommand> | Ordered<AccountCommand>>;
+
+const labelOf = (sent: Message): ReturnType<typeof commandLabel> => {
+  if (!("origin" in sent)) return commandLabel(sent.message);
+  return "place" in sent.message ? numberedLabel(sent.message) : commandLabel(sent.message.message);
+};
+
+const arrivalLabel = (sent: Message, effects: readonly TraceEvent[]): EventLabel => {
+  const { tone } = labelOf(sent);
+  const numbered = effects.find(({ kind }) => kind === "send")?.data as Relayed<Ordered<AccountCommand>>;
+  if (!("origin" in sent)) return { text: `number it #${numbered.message.place + 1}`, tone };
+  const applied = effects.filter(({ kind, name }) => kind === "answer" && name === "applied");
+  const results = applied.map(({ data }) => data as [AccountCommand, number]);
+  if (results.length === 0) return { text: "hold back", tone };
+  const commands = results.map(([command]) => commandLabel(command).text);
+  return { text: `apply ${commands.join(", ")}`, detail: `= ${dollarsText(results.at(-1)![1])}`, tone };
+};
+
+const eventLabel = (
+  event: TraceEvent,
+  before: readonly TraceEvent[],
+  after: readonly TraceEvent[],
+): EventLabel | null => {
+  const { kind, id, cause, data } = event;
+  if (kind === "call") {
+    const [command] = data as [AccountCommand];
+    return { text: command.kind, tone: commandLabel(command).tone };
+  }
+  if (kind !== "deliver") return null;
+  const sent = before.find((send) => send.id === cause)!.data as Message;
+  return arrivalLabel(
+    sent,
+    after.filter((one) => one.cause === id),
+  );
+};
+
+/** Branches of a bank, each with a replica of one account. `nodes` are their processes from left to right. */
+const branchesPicture = (lanes: readonly string[], nodes: readonly NodeId[]): Picture => ({
+  lanes,
+  legend: "+$500 is a deposit, and +10% is interest. Copies that receivers forward are slower, and not drawn.",
+  message: ({ node, peer, data }) => {
+    const sent = data as Message;
+    if ("origin" in sent && sent.origin !== node) return null;
+    return { ...labelOf(sent), from: nodes.indexOf(node!), to: nodes.indexOf(peer!) };
+  },
+  event: (event, before, after) => {
+    const label = eventLabel(event, before, after);
+    return label && { ...label, lane: nodes.indexOf(event.node!) };
+  },
+  views: (snapshot) =>
+    accountViews({
+      ...snapshot,
+      names: lanes,
+      events: snapshot.events.map((event) => ({ ...event, node: nodes.indexOf(event.node ?? -1) })),
+      state: (lane, module) => snapshot.state(nodes[lane]!, module),
+    }),
+});
+
+export const twoBranchesPicture: Picture = branchesPicture(["Paris", "Rome"], [0, 1]);
+
+/** The sequencer stands in the middle, so that its broadcasts cross no lane. */
+export const sequencerPicture: Picture = {
+  ...branchesPicture(["Paris", "London", "Rome"], [1, 0, 2]),
+  role: (lane) => (lane === 1 ? { text: "sequencer", tone: "amber" } : null),
+};
