@@ -12,7 +12,7 @@ const rowOf = (name: string, stamp: VectorStamp, tone: Tone): { name: string; ce
 });
 
 /** The vector of each process. */
-export const clocksView = ({ names, state }: Snapshot): StateView => ({
+const clocksView = ({ names, state }: Snapshot): StateView => ({
   kind: "table",
   title: "Vectors: how many events each one knows",
   columns: names.map((name) => `of ${name}`),
@@ -23,7 +23,7 @@ export const clocksView = ({ names, state }: Snapshot): StateView => ({
 });
 
 /** How the latest event got its vector, if it is a receipt. */
-export const receiptViews = ({ names, events }: Snapshot): readonly StateView[] => {
+const receiptViews = ({ names, events }: Snapshot): readonly StateView[] => {
   const stamped = stampedOf<VectorStamp>(events);
   const last = stamped.at(-1);
   if (last?.carried === undefined) return [];
