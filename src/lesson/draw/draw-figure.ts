@@ -126,6 +126,9 @@ const shares = [0.55, 0.65, 0.45, 0.75, 0.35, 0.85, 0.25, 0.15];
 /** Arrows that meet in one event can be told apart only near their senders. */
 const sharesOfConverging = [0.3, 0.2, 0.4, 0.12, 0.5, 0.6];
 
+/** Different messages from one event can be told apart only near their receivers. */
+const sharesOfDiverging = [0.75, 0.82, 0.65, 0.55, 0.45, 0.35];
+
 const arrowLabel = (
   arrow: Arrow,
   all: readonly Arrow[],
@@ -137,15 +140,18 @@ const arrowLabel = (
   const content = folded(arrow.text, grid);
   const [width, height] = sizeOf(content, grid);
   const converges = all.some((other) => other !== arrow && other.to === arrow.to && other.endRow === arrow.endRow);
+  const diverges = all.some(
+    (other) => other.text !== arrow.text && other.from === arrow.from && other.sentRow === arrow.sentRow,
+  );
   const boxes = [0, -0.6, 0.6, -1.1, 1.1].flatMap((by) =>
-    (converges ? sharesOfConverging : shares).map((share) => {
+    (diverges ? sharesOfDiverging : converges ? sharesOfConverging : shares).map((share) => {
       const [x, y] = along(segment, share);
       return boxAround(x, y + by * height, width, height);
     }),
   );
-  // A label would hide all of a short arrow. One that is lost has room behind its end.
+  // A label would hide all of a short arrow, so it goes behind the sender.
   const behind = boxAround(
-    segment.x2 + Math.sign(segment.x2 - segment.x1) * (width / 2 + 20),
+    segment.x1 - Math.sign(segment.x2 - segment.x1) * (width / 2 + 12),
     segment.y2,
     width,
     height,

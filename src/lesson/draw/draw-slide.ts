@@ -6,6 +6,7 @@ import {
   type Drawing,
   markupOf,
   moved,
+  type Shape,
   shape,
   stacked,
   svgOf,
@@ -24,12 +25,31 @@ const paragraph = (content: string, style: TextStyle): Drawing => {
   return { width, height: lines.length * pitch, shapes };
 };
 
-const captionText = ({ caption }: Frame): string => caption.map((phrase) => phrase.text).join("");
+/** The names of events keep their colours, and stay on one line. */
+const drawCaption = ({ caption }: Frame): Drawing => {
+  const [size, pitch] = [17, 25];
+  const words = caption.flatMap(({ text: content, tone }) =>
+    (tone === undefined ? content.split(/(?<= )/) : [content]).map((word) => ({ word, tone })),
+  );
+  const lines: Shape[][] = [[]];
+  let x = 0;
+  for (const { word, tone } of words) {
+    const isFull = x + widthOf(word, size) > width - 2 * margin && !/^[ ,.:;]/.test(word);
+    if (isFull) lines.push([]);
+    x = (isFull ? 0 : x) + widthOf(word, size);
+    lines.at(-1)!.push(shape("tspan", tone === undefined ? {} : { fill: palette[tone], "font-weight": 700 }, word));
+  }
+  const shapes = lines.map((spans, at) => ({
+    ...text("", 0, (at + 0.5) * pitch, { size, fill: palette.text, anchor: "start" }),
+    children: spans,
+  }));
+  return { width, height: lines.length * pitch, shapes };
+};
 
 /** One step as an SVG file: its title, caption, figure, state and verdict. */
 export const slideOf = (lesson: PerformedLesson, frame: Frame): string => {
   const { verdict } = frame;
-  const title = `${lesson.title}: ${frame.title}`;
+  const title = `${lesson.title}: ${frame.title}${frame.condition === undefined ? "" : ` (${frame.condition})`}`;
   const figure = drawFigure(frame.figure, { width: figureWidth, height: 460 }, palette);
   const views = drawViews(frame.views, frame.viewsBefore, width - figureWidth - 3 * margin, palette);
   const pictures = [moved(figure, 0, 0), moved(views, figureWidth + margin, 8)];
@@ -37,7 +57,7 @@ export const slideOf = (lesson: PerformedLesson, frame: Frame): string => {
   const page = stacked(
     [
       paragraph(title, { size: 24, fill: palette.text, isBold: true }),
-      paragraph(captionText(frame), { size: 17, fill: palette.text }),
+      drawCaption(frame),
       { width, height: Math.max(figure.height, views.height + 8), shapes: pictures },
       ...(verdict === undefined ? [] : [paragraph(verdict.sentence, { size: 15, fill, isBold: true })]),
       paragraph(frame.legend, { size: 13, fill: palette.plain }),

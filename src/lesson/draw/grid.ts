@@ -39,7 +39,8 @@ export const gridOf = (figure: Figure, { width, height }: Room): Grid => {
   const headHeight = Math.max(2, ...heads.map(({ name, role }) => name.length + role.length)) * (fontSize + 3) + 6;
   const pitchMin = fontSize * (isNarrow || points.some(({ stamp }) => stamp !== undefined) ? 3 : 2.4);
   // Earlier rows are drawn only while they leave this step ample room, and only back to the last summary.
-  const fitting = rows - Math.floor((height - headHeight) / (fontSize * 3.2));
+  const isBusy = figure.arrows.filter(({ isCurrent }) => isCurrent).length > 6;
+  const fitting = rows - Math.floor((height - headHeight) / (fontSize * (isBusy ? 4.8 : 3.2)));
   // The start of a message that ends in this step stays in view, unless it is far away.
   const starts = figure.arrows.flatMap(({ isCurrent, sentRow }) =>
     isCurrent && sentRow >= figure.firstRow - 3 && rows - sentRow <= 8 ? sentRow : [],

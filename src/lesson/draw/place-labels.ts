@@ -26,6 +26,9 @@ const hiddenShare = (segment: Segment, { x, y, width, height }: Box): number =>
     return atX >= x && atX <= x + width && atY >= y && atY <= y + height;
   }).length / samples.length;
 
+/** A label on two arrows may be read for the wrong one, however little it hides. */
+const crossingCost = (share: number): number => (share === 0 ? 0 : 5 + 60 * share);
+
 /** Puts labels, one after the other, where they hide least. */
 export class LabelPlacer {
   readonly #area: Box;
@@ -45,7 +48,7 @@ export class LabelPlacer {
     const costOf = (box: Box, rank: number): number =>
       rank +
       this.#taken.reduce((sum, other) => sum + 3 * overlapOf(box, other), 0) +
-      this.#segments.reduce((sum, other) => sum + (other === own ? 0 : 60 * hiddenShare(other, box)), 0);
+      this.#segments.reduce((sum, other) => sum + (other === own ? 0 : crossingCost(hiddenShare(other, box))), 0);
     const [best] = wanted
       .map((box) => ({
         ...box,
