@@ -48,6 +48,20 @@ export const logsView = (snapshot: Snapshot): LogsView => ({
   })),
 });
 
+const entriesShownMax = 5;
+
+/** The boxes of a long log would be too narrow to read, so only its end is listed. */
+const shortened = (logs: LogsView): StateView => {
+  if (logs.rows.every(({ entries }) => entries.length <= entriesShownMax)) return logs;
+  const rows = logs.rows.map(({ name, entries, commitIndex }) => ({
+    name,
+    items: entries
+      .map(({ text, tone = "plain" }, at) => ({ text: at < commitIndex ? `${text} ✔` : text, tone }))
+      .slice(-entriesShownMax),
+  }));
+  return { kind: "lists", title: "The ends of the logs (✔ is committed)", rows };
+};
+
 const timersView = ({ names, timers, nowMs, isUp }: Snapshot): BarsView => {
   const running = timers.filter(({ name }) => name === "log.election");
   const longestMs = Math.max(1, ...running.map(({ setAtMs, dueAtMs }) => dueAtMs - setAtMs));
@@ -99,6 +113,6 @@ export const electionViews = (snapshot: Snapshot): readonly StateView[] => [
 
 /** The logs, and the state of the election. */
 export const figure2Views = (snapshot: Snapshot): readonly StateView[] => [
-  logsView(snapshot),
+  shortened(logsView(snapshot)),
   ...electionViews(snapshot),
 ];
