@@ -195,7 +195,7 @@ export const twoPhaseCommitLesson: Lesson = {
   runs: [
     { steps: commit },
     { action: "Next: bank B votes no", steps: [abort] },
-    { action: "Break it: crash the coordinator", condition: "the coordinator crashes", steps: [crash, blocked] },
+    { action: "Break it: crash the coordinator", condition: "with a crash", steps: [crash, blocked] },
     {
       action: "Next: what if B gives up?",
       bug: "aborts-after-yes",

@@ -114,7 +114,7 @@ const fourReplicas: readonly LessonStep[] = [
     part: "fix",
     title: "Any two quorums share a correct replica",
     caption:
-      "R1 and R3 are [prepared] for skip, so pay can never get three votes here. Two quorums of 2f + 1 among 3f + 1 replicas share at least f + 1. One of those is correct, and votes for only one proposal.",
+      "R1 and R3 are [prepared] for skip. A quorum for pay would need one of them too, but a correct replica votes only once. In general, two quorums of 2f + 1 among 3f + 1 share at least f + 1 replicas: more than can lie.",
     moves: [among(backups, "prepare")],
     handler: "advance",
   },
