@@ -73,7 +73,10 @@ const labelMessage = (
   const hasRoomForContent = room >= roomForContent * (arrives ? 1 : 3);
   const isLie = isFalse(messages.traits[row]!);
   const texts = formsWithin(whole, isLie || (arrives && room >= roomForWhole) ? 80 : hasRoomForContent ? 56 : 18);
-  const shares = Math.abs(toY - fromY) > 110 ? [0.75, 0.25, 0.66, 0.34, 0.84, 0.16, 0.58, 0.42] : [0.5, 0.32, 0.68];
+  const shares =
+    Math.abs(toY - fromY) > 130
+      ? [0.75, 0.25, 0.66, 0.34, 0.84, 0.16, 0.58, 0.42]
+      : [0.5, 0.36, 0.64, 0.3, 0.7, 0.22, 0.78];
   pen.label({
     texts: texts.map((text) => (trait === "" ? text : `${trait}: ${text}`)),
     places: shares.map((share) => [fromX + (toX - fromX) * share, fromY + (toY - fromY) * share]),

@@ -13,14 +13,13 @@ export interface Lanes {
 /** Pixels above the lanes, for the axis. */
 export const axisHeight = 26;
 const clientHeight = 38;
-/** Few lanes share this height. */
-const heightUsual = 330;
+/** The most for one lane, and the height that few lanes share. */
+const sizes = { compact: [72, 330], usual: [104, 330], tall: [128, 400] } as const;
 
 /** Processes from top to bottom, then a row for each client. */
-export const lanesOf = ({ operations }: Scene, order: readonly NodeId[], isCompact: boolean): Lanes => {
-  const laneHeight = Math.round(
-    Math.min(isCompact ? 72 : 104, Math.max(order.length > 12 ? 28 : 54, heightUsual / order.length)),
-  );
+export const lanesOf = ({ operations }: Scene, order: readonly NodeId[], size: keyof typeof sizes): Lanes => {
+  const [laneMax, height] = sizes[size];
+  const laneHeight = Math.round(Math.min(laneMax, Math.max(order.length > 12 ? 28 : 54, height / order.length)));
   const calling = new Set(operations.map(({ node }) => node));
   const callers = order.filter((node) => calling.has(node));
   const historyTop = axisHeight + laneHeight * order.length + 8;

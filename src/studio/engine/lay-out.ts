@@ -27,6 +27,8 @@ import { type Transmission, transmissionsOf } from "./transmissions.ts";
 /** Unless the user decides otherwise, runs with more messages are folded, and those with more events are drawn by time. */
 const unfoldedMessagesMax = 40;
 const orderedEventsMax = 5_000;
+/** Less than a message takes in an example, so that a hidden message still separates its cause from its effect. */
+const exampleColumnMsMax = 3;
 
 /** Numbers texts, so that each is stored once. */
 class Labels {
@@ -161,15 +163,18 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
   const layout: Layout = { axis: isTimed ? axis : "order", isFocused, isFolded, labels: labelling };
   // A timeout is drawn after the message that it waited for.
   const breaks = new Set([...captions.map(({ last }) => last), ...(all.awaited ?? [])]);
+  const columnMsMax = isTimed && captions.length > 0 ? exampleColumnMsMax : undefined;
   const { positions, timesMs } =
     layout.axis === "time"
       ? positionsByTime(view)
-      : positionsByOrder(view, new Set(eventsIn(drawn).map(({ id }) => id)), breaks, clocks?.dots);
+      : positionsByOrder(view, new Set(eventsIn(drawn).map(({ id }) => id)), breaks, clocks?.dots, columnMsMax);
   const [start, end] = [positions[0] ?? 0, (positions.at(-1) ?? 0) + 1];
   const positionOf: PositionOf = (id) => positions[view.indexOf(id)] ?? start;
   const labels = new Labels(trace.events.length > labelledEventsMax);
   const calls = new Set(drawn.locals.map(({ id }) => id));
   const operations = operationsOf(view, run.replies, positionOf, end).filter(({ call }) => calls.has(call));
+  // An example ends before its run does, so a pending operation may take effect later.
+  const linearized = excerpt === undefined ? operations : operations.filter(({ answer }) => answer !== null);
   const loop = trace.header.violation?.loop;
   return {
     layout,
@@ -183,7 +188,7 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
     labels: labels.texts,
     stamps: clocks === undefined ? [] : stampsOf(eventsIn(drawn), clocks, labelling, positionOf),
     operations,
-    linearization: linearizationOf(operations, run.linearization ?? [], end),
+    linearization: linearizationOf(linearized, run.linearization ?? [], end),
     terms: termsOf(view, positionOf, end),
     bands: [...faultBandsOf(view, positionOf, end), ...holdBackBandsOf(view, positionOf)],
     foldable: all.arrows.length - few.arrows.length,

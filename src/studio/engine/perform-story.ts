@@ -18,7 +18,7 @@ import { plainRequest } from "./run-request.ts";
 import { traceOf, verdictsOf } from "./run-verdicts.ts";
 
 /** The diagram of a longer story leaves out the messages that play no part in it. */
-const messagesDrawnMax = 19;
+const messagesDrawnMax = 20;
 
 /** The telling runs of a scenario. */
 export const storiesOf = (scenario: AnyScenario): readonly TellingRun[] => {
@@ -58,7 +58,7 @@ export const performStory = (scenario: StudioScenario, number: number, code: str
   const { watched, seen } = observed(prepared);
   const { result } = runSteps(watched, script, false, { trace: true, code, stopAtViolation: false });
   const recorded = recordedRun(traceOf(prepared, result), title);
-  const sends = recorded.trace.events.filter(({ kind, node, peer }) => kind === "send" && node !== peer);
+  const sends = recorded.trace.events.filter(({ kind }) => kind === "send");
   const run: PerformedRun = {
     ...recorded,
     ...seen,

@@ -27,13 +27,16 @@ export const positionsByOrder = (
   breaksAfter: ReadonlySet<EventId>,
   /** If the dots get stamps: the dot of each event. Two dots of a process then never share a column. */
   dots?: ReadonlyMap<EventId, EventId>,
+  /** Events that are further apart in time never share a column. */
+  columnMsMax: number = Number.POSITIVE_INFINITY,
 ): Positions => {
   const positions = new Float64Array(events.length);
   const timesMs = [events[0]?.at ?? 0];
   const busy = new Set<NodeId | undefined>();
   const answering = new Set<NodeId | undefined>();
   let isClosed = true;
-  const needsColumn = ({ id, kind, node, cause }: TraceEvent): boolean => {
+  const needsColumn = ({ id, kind, node, cause, at }: TraceEvent): boolean => {
+    if (at - timesMs.at(-1)! > columnMsMax) return true;
     if (dots?.get(id) === id && busy.has(node)) return true;
     if (kind === "answer") return dots === undefined && answering.has(node);
     if (partsOfStep.has(kind) || kind === "drop") return false;

@@ -1,6 +1,6 @@
 import type { EventId, TraceEvent } from "../../model/index.ts";
 import { eventText, isForgery, type TraceView } from "../../trace/index.ts";
-import { isSameMessage } from "../../trace/view/event-text.ts";
+import { comparedText, isSameMessage } from "../../trace/view/event-text.ts";
 import { nameIn } from "./scene.ts";
 
 /** One arrow of the diagram. A message that is delivered twice has two. */
@@ -32,10 +32,17 @@ const endsBySend = ({ events }: TraceView): ReadonlyMap<EventId, readonly TraceE
   return ends;
 };
 
+type Sent = Pick<Transmission, "send" | "text">;
+
+/** Texts are slow to write, so they only decide if the messages differ and their labels don't, as in a retried call. */
+const repeats = (one: Sent, other: Sent, view: TraceView): boolean =>
+  one.text === other.text &&
+  (isSameMessage(one.send, other.send) || comparedText(one.send, view) === comparedText(other.send, view));
+
 /** The messages between different processes, in the order of their sends. */
 export const transmissionsOf = (view: TraceView): readonly Transmission[] => {
   const ends = endsBySend(view);
-  const latest = new Map<string, TraceEvent>();
+  const latest = new Map<string, Sent>();
   const routine = new Set<EventId | undefined>();
   const found: Transmission[] = [];
   for (const send of view.events) {
@@ -45,15 +52,15 @@ export const transmissionsOf = (view: TraceView): readonly Transmission[] => {
       send,
       view,
       valueLengthMax[view.events.length <= smallRunEventsMax ? "smallRun" : "largeRun"],
-    );
+    ).replace(isForgery(send) ? `forged to ${view.nameOf(peer)}: ` : "", "");
     const copies = ends.get(id) ?? [undefined];
     const key = `${node} ${peer} ${copies[0]?.kind} ${nameIn(text)}`;
     // The same words for a new request of a client are not a repetition.
     const cause = view.events[view.indexOf(send.cause ?? -1)];
     const isPeriodic = cause?.kind === "timer" || cause?.kind === "settled" || routine.has(cause?.cause);
-    const isRepeated = isPeriodic && latest.has(key) && isSameMessage(latest.get(key)!, send);
+    const isRepeated = isPeriodic && latest.has(key) && repeats(latest.get(key)!, { send, text }, view);
     const isRoutine = isRepeated || routineNames.test(text) || isUpkeep(send);
-    latest.set(key, send);
+    latest.set(key, { send, text });
     if (isRoutine) routine.add(id);
     for (const [copy, end] of copies.entries()) found.push({ send, end, text, isDuplicate: copy > 0, isRoutine });
   }

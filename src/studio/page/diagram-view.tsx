@@ -13,10 +13,16 @@ import type { View } from "./view.ts";
 
 /** Drags that are shorter are clicks. */
 const clickReach = 4;
+/** From this width on, an example has room for taller lanes, between which more labels fit. */
+const tallWidthMin = 900;
 
 const usePicture = ({ view, selected, relation }: RunStore): ReadonlySignal<Picture> => {
   const index = useComputed(() => indexOf(view.scene.value!));
-  const lanes = useComputed(() => lanesOf(view.scene.value!, view.lanes.value, view.divergence.value !== null));
+  const size = useComputed(() => {
+    if (view.divergence.value !== null) return "compact";
+    return view.scene.value!.captions.length > 0 && view.viewport.value.width >= tallWidthMin ? "tall" : "usual";
+  });
+  const lanes = useComputed(() => lanesOf(view.scene.value!, view.lanes.value, size.value));
   const highlighted = useComputed(() => {
     const events = relation.value?.chain.map(({ id }) => id) ?? view.matches.value?.map(({ event }) => event);
     return events === undefined && !view.isDimmed.value ? null : new Set(events);

@@ -138,7 +138,7 @@ const selectScene = (
   const { scenario, seed, violation } = trace.header;
   const { narration } = trace as NarratedTrace;
   if (narration !== undefined) {
-    const scene = sceneOf(narratedPart(trace), { marked: new Set(violation?.events) });
+    const scene = sceneOf(narratedPart(trace), { marked: new Set(violation?.events) }, true);
     return {
       scene,
       title: narration.title,

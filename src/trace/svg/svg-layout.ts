@@ -18,6 +18,8 @@ const GAP_MAX = 160;
 /** Minimum horizontal extent of an arrow, which leaves room for its label: a base plus an amount per lane crossed. */
 const ARROW_WIDTH_MIN = 46;
 const ARROW_WIDTH_PER_LANE = 40;
+/** How much longer than its label an arrow is, so that the label can avoid a crossing. */
+const ARROW_SLACK = 110;
 const STEP_GAP = 30;
 export const CHARACTER_WIDTH = 6.2;
 /** Offsets from a lane to the baselines of its upper and lower labels. */
@@ -64,11 +66,13 @@ class EventPlacer {
   readonly #scale: number;
   readonly #lastOnLane = new Map<NodeId, { x: number; event: TraceEvent }>();
   readonly #labelEnds = new Map<string, number>();
+  readonly #fitsLabels: boolean;
   #at: number | undefined;
   #start: number;
   #furthest: number;
 
-  constructor(view: TraceView, drawn: readonly TraceEvent[], marginLeft: number) {
+  constructor(view: TraceView, drawn: readonly TraceEvent[], marginLeft: number, fitsLabels: boolean) {
+    this.#fitsLabels = fitsLabels;
     this.#view = view;
     this.#start = marginLeft;
     this.#furthest = marginLeft;
@@ -98,10 +102,16 @@ class EventPlacer {
   }
 
   /** Minimum horizontal distance between an event and its cause. */
-  #distanceFromCause({ kind, node, peer }: TraceEvent): number {
+  #distanceFromCause(event: TraceEvent): number {
+    const { kind, node, peer } = event;
     if ((kind !== "deliver" && kind !== "drop") || node === peer) return STEP_GAP / 2;
     const lanes = this.#view.header.nodes.map(({ id }) => id);
-    return ARROW_WIDTH_MIN + ARROW_WIDTH_PER_LANE * Math.abs(lanes.indexOf(node ?? 0) - lanes.indexOf(peer ?? 0));
+    const crossed = Math.abs(lanes.indexOf(node ?? 0) - lanes.indexOf(peer ?? 0));
+    const width = ARROW_WIDTH_MIN + ARROW_WIDTH_PER_LANE * crossed;
+    if (!this.#fitsLabels) return width;
+    const length = displayWidth(eventText(event, this.#view, LABEL_WIDTH)) * CHARACTER_WIDTH + ARROW_SLACK;
+    const height = crossed * LANE_GAP;
+    return Math.max(width, Math.sqrt(Math.max(0, length * length - height * height)));
   }
 
   #startInstant(at: number): void {
@@ -129,11 +139,11 @@ class EventPlacer {
   }
 }
 
-/** Lays out the given events, which must be in trace order. */
-export const layoutSvg = (view: TraceView, drawn: readonly TraceEvent[]): SvgLayout => {
+/** Lays out the given events, which must be in trace order. With `fitsLabels`, each arrow is as long as its label. */
+export const layoutSvg = (view: TraceView, drawn: readonly TraceEvent[], fitsLabels = false): SvgLayout => {
   const names = view.header.nodes.map(({ name }) => Math.min(LABEL_CHARACTERS_MAX, displayWidth(name)));
   const marginLeft = 36 + 8 * Math.max(2, ...names);
-  const placer = new EventPlacer(view, drawn, marginLeft);
+  const placer = new EventPlacer(view, drawn, marginLeft, fitsLabels);
   for (const event of drawn) placer.add(event);
   const lanes = new Map(view.header.nodes.map(({ id }, lane): [NodeId, number] => [id, MARGIN_TOP + lane * LANE_GAP]));
   return {

@@ -77,7 +77,11 @@ const occupancyOf = (drawn: readonly TraceEvent[], layout: SvgLayout): Occupancy
 };
 
 /** Selects, lays out and numbers the events to draw. */
-export const sceneOf = (trace: Trace, { only, marked = new Set(), kinds = kindsDrawn }: SvgOptions): Scene => {
+export const sceneOf = (
+  trace: Trace,
+  { only, marked = new Set(), kinds = kindsDrawn }: SvgOptions,
+  fitsLabels = false,
+): Scene => {
   const view = viewOf(trace);
   const chosen = selectedEvents(view, { kinds, only, marked });
   const landing = new Set(chosen.flatMap((event) => view.sendOf(event)?.id ?? []));
@@ -85,7 +89,7 @@ export const sceneOf = (trace: Trace, { only, marked = new Set(), kinds = kindsD
   const isUnlandedSend = ({ id, kind }: TraceEvent): boolean => kind === "send" && !landing.has(id) && !marked.has(id);
   const selected = only === undefined ? chosen : chosen.filter((event) => !isUnlandedSend(event));
   const drawn = selected.slice(0, SVG_EVENTS_MAX);
-  const layout = layoutSvg(view, drawn);
+  const layout = layoutSvg(view, drawn, fitsLabels);
   const counted = drawn.filter((event) => countedAs(event) !== undefined);
   return {
     view,

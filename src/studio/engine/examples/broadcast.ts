@@ -170,12 +170,11 @@ export const broadcastExamples: TimedExamples = {
     ],
   },
   "broadcast/gossip-eager": {
-    set: { n: 6, fanOut: 2, rounds: 3 },
+    set: { n: 6, fanOut: 2, rounds: 2 },
     calls: one,
-    hidesCopies: true,
     parts: [
       [7, "p0 tells two processes, chosen at random."],
-      [20, "Each of them tells two more, for three rounds. No process sends to all, yet the message spreads."],
+      [20, "Each of them tells two more. No process sends to all, yet the message spreads."],
     ],
   },
   "broadcast/gossip-lazy": {

@@ -132,9 +132,14 @@ export const clocksExamples: TimedExamples = {
   "clocks/moon": {
     set: { stamps: "time of day" },
     late: [[0, 2, 0]],
-    hides: { ...requests, "other steps": ["sent(", "local("] },
+    calls: [
+      [5, "A", "send", 1, "question"],
+      [6, "A", "send", 2, "question"],
+      [15, "B", "send", 2, "reply"],
+    ],
+    hides: requests,
     parts: [
-      ["B deliver", "A sends its claim to B and C. The message to C is slow."],
+      ["B deliver", "A sends a question to B and C. The message to C is slow."],
       ["C deliver", "B replies, and C receives the reply first."],
       ["C deliver", "B's clock is behind A's, so the reply also has the earlier timestamp. Sorting does not help."],
     ],

@@ -274,7 +274,11 @@ export const consensusExamples: TimedExamples = {
   },
   "consensus/raft-limits": {
     ...raft,
-    hides: { ...raft.hides, notes: ["from an earlier"] },
+    hides: {
+      ...raft.hides,
+      notes: ["from an earlier"],
+      "entries of retried writes": ['AppendEntries(t1, ["a"], prev 2', 'AppendEntries(t1, ["b"], prev 4'],
+    },
     from: 120,
     faults: [oneWay([1, 2], [0], 119, 135)],
     calls: [

@@ -335,7 +335,7 @@ export const replicationExamples: TimedExamples = {
         262,
         "Each group has one replica here, which takes 10 ms for a command. The two clients write to different groups, so both finish after 10 ms.",
       ],
-      [272, "Two groups commit twice as much as one. With load = hot, all commands queue at one group."],
+      [271.2, "Two groups commit twice as much as one. With load = hot, all commands queue at one group."],
     ],
   },
 };
