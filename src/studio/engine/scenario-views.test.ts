@@ -5,14 +5,16 @@ import { printPalette } from "../../lesson/draw/palette.ts";
 import { markupOf, svgOf } from "../../lesson/draw/shapes.ts";
 import type { Scenario } from "../../simulate/index.ts";
 import { Engine } from "./engine.ts";
-import { plainRequest } from "./run-request.ts";
+import { plainRequest, type RunRequest } from "./run-request.ts";
 
+const isCampaign = process.env["QUORATE_CAMPAIGN"] === "1";
 const { answers } = new Engine("test", () => 0);
 
-/** The defaults, each other option of a choice, and each number at its lowest value and above its default. */
-const settingsOf = ({ parameters }: Scenario) => [
+/** The defaults, each other option of a choice, and each number at its lowest value and above its default. Outside the campaign, only `n` changes. */
+const settingsOf = ({ parameters }: Scenario): RunRequest["set"][] => [
   {},
-  ...Object.entries(parameters).flatMap(([name, definition]) => {
+  ...Object.entries(parameters).flatMap(([name, definition]): RunRequest["set"][] => {
+    if (!isCampaign && name !== "n") return [];
     if (definition.type === "boolean") return [{ [name]: !definition.default }];
     const values =
       "options" in definition ? definition.options : [definition.min, Math.min(definition.max, definition.default + 1)];
