@@ -108,7 +108,11 @@ const drawable = (view: TraceView, isFocused: boolean, isCrowded: boolean, marke
     event.kind === "deliver" || event.kind === "send"
       ? showsOwn && event.node === event.peer && !delivered.has(event.id)
       : symbolOf(event) >= 0 && !isForgery(event) && !isTreason(event);
-  const locals = view.events.filter((event) => event.node !== undefined && isLocal(event));
+  const locals = view.events.flatMap((event) => {
+    if (event.node !== undefined) return isLocal(event) ? [event] : [];
+    // A leap second happens on every clock.
+    return event.name === "leap-second begin" ? view.header.nodes.map(({ id }) => ({ ...event, node: id })) : [];
+  });
   if (!isFocused || violation === undefined || marked.size === 0) return { arrows, locals };
   const awaited = awaitedMessages(view, arrows, sliceOf(view, [...marked], violation.kind), marked);
   const slice = sliceOf(view, [...marked, ...awaited], violation.kind);

@@ -26,6 +26,11 @@ describe("the first view of a scenario", () => {
     expect(unreadable).toEqual([]);
   }, 60_000);
 
+  it("draws a leap second, which belongs to no process", async () => {
+    const scenario = findScenario("clocks/leap-second")!;
+    expect(layOut(performExample(scenario, timedExamples[scenario.id]!, "test")).labels).toContain("leap-second");
+  });
+
   it("counts what it leaves out, and draws that on request", async () => {
     const few = (await answers.tell({ id: "service/counter", story: 0 })).scene;
     const all = (await answers.layOut({ layout: { isFolded: false } })).scene;
