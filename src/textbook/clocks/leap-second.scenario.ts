@@ -19,6 +19,7 @@ export const leapSecondScenario: AnyScenario = scenario({
   about:
     "A clock that inserts a leap second shows the last second of the day twice, so a duration across it can be negative, on all computers at once. A smeared clock runs a little slower for a while instead: every duration is slightly off, but none is negative.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
+  labels: { "request measure": "measure({0}, {1} ms)", "indication elapsed": "elapsed({0}, {1} ms)" },
   parameters: {
     n: integer("processes", 2, 1, 10),
     measurements: integer("measurements of each process", 4, 1, 100),
