@@ -3,9 +3,10 @@ import { describeStep, modelsAround } from "../../lab/catalog/claimed-models.ts"
 import { scenariosByChapter } from "../../lab/course/chapters.ts";
 import { findInCourse } from "../../lab/course/find-in-course.ts";
 import type { Concept } from "../../lab/course/index.ts";
-import { findScenario as findInLab } from "../../lab/index.ts";
+import { findScenario } from "../../lab/index.ts";
 import type { Lesson } from "../../lesson/index.ts";
 import type { SystemModel } from "../../model/index.ts";
+import { storiesOf } from "../../search/story.ts";
 import {
   type AnyScenario,
   type ExpectedCounterexample,
@@ -16,16 +17,9 @@ import {
 import { timedExamples } from "./examples/all-examples.ts";
 import { exampleTitle } from "./examples/perform-example.ts";
 import type { ModelColumn } from "./model-cell.ts";
-import { type StudioScenario, storiesOf, timedExample, timedExampleOf } from "./perform-story.ts";
 import { plainRequest, type RunRequest } from "./run-request.ts";
 
-/** A scenario of the lab, with its timed example. */
-export const findScenario = (id: string): StudioScenario | undefined => {
-  const scenario = findInLab(id);
-  const example = scenario && timedExamples[scenario.id];
-  if (scenario === undefined || example === undefined) return scenario;
-  return { ...scenario, [timedExample]: example };
-};
+export { findScenario };
 
 /** A scenario in the list of the lab. */
 export interface ListedScenario {
@@ -142,8 +136,8 @@ const withControls = (about: string): string => about.replace(/`[^`]*`|--[\w-]+/
 /** Describes a scenario. */
 export const cardOf = (scenario: AnyScenario): ScenarioCard => {
   const { id, title, about = "", model, parameters } = known(scenario);
-  const stories = storiesOf(scenario).map((story) => story.title);
-  if (timedExampleOf(scenario) !== undefined) stories.push(exampleTitle);
+  const stories = storiesOf(known(scenario)).map((story) => story.title);
+  if (Object.hasOwn(timedExamples, id)) stories.push(exampleTitle);
   return {
     id,
     title,

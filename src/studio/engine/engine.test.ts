@@ -73,16 +73,12 @@ it("folding keeps equal messages that belong to different operations", async () 
   expect((await run("registers/abd")).scene.foldable).toBe(0);
 });
 
-it("FLP opens on the schedule that never decides", async () => {
-  const request = await answers.openingRun({ request: plainRequest("consensus/flp") });
+it("the adversary of FLP finds a schedule that never decides", async () => {
+  const request = await answers.adversary({ request: plainRequest("consensus/flp") });
   expect((await run("consensus/flp", request)).summary.violated).toBe("C1");
 });
 
-it("an opening run satisfies every property, and a scenario's description mentions no command-line option", async () => {
-  const id = "broadcast/fifo";
-  const { summary } = await run(id, await answers.openingRun({ request: plainRequest(id) }));
-  expect(summary.untried).toContain("crash");
-  expect(new Set(summary.verdicts.map(({ verdict }) => verdict))).toEqual(new Set(["holds"]));
+it("a scenario's description mentions no command-line option", async () => {
   const [chapter] = await answers.list({});
   expect((await answers.describe(chapter!.scenarios[0]!)).about).not.toContain("--");
 });

@@ -6,9 +6,7 @@ import { findViolation, minimized } from "./find-violation.ts";
 import { layOut } from "./lay-out.ts";
 import { firstPath, pathBefore, pathWithFate } from "./manual-steps.ts";
 import { nearestPassing } from "./nearest-passing.ts";
-import { openingRun } from "./opening-run.ts";
 import { type PerformedRun, performRun } from "./perform-run.ts";
-import { performStory } from "./perform-story.ts";
 import { readTraceFile } from "./read-trace-file.ts";
 import { recordedRun } from "./recorded-run.ts";
 import { type RunRequest, requestOf } from "./run-request.ts";
@@ -50,7 +48,8 @@ export class Engine {
       return this.#show(perform(prepared, request, this.#code), layout);
     },
     read: async ({ file, name }) => this.#show(recordedRun(await readTraceFile(file, name), name)),
-    tell: async ({ id, story }) => this.#show(performStory(await this.#scenario(id), story, this.#code)),
+    tell: async ({ id, story }) =>
+      this.#show((await import("./perform-story.ts")).performStory(await this.#scenario(id), story, this.#code)),
     layOut: ({ layout }) => ({ summary: this.#present.run.summary, scene: layOut(this.#present.run, layout) }),
     export: ({ format, all }) => {
       const { trace } = this.#present.run;
@@ -71,12 +70,6 @@ export class Engine {
       ),
     adversary: async ({ request }) =>
       (await import("./perform-schedule.ts")).adversaryRequest(await this.#prepare(request), request),
-    openingRun: async ({ request }) => {
-      const prepared = await this.#prepare(request);
-      // Random schedules decide, which is the opposite of what a scenario about the adversary says.
-      const isAboutAdversary = prepared.setup.adversaryIn === prepared.scenario.id;
-      return isAboutAdversary ? this.answers.adversary({ request }) : openingRun(prepared, request);
-    },
     firstStep: async ({ request }) => firstPath(await this.#prepare(request)),
     rewind: async ({ request, id }) => pathBefore(await this.#prepare(request), request.steps!, id),
     minimize: async ({ request }) => minimized(await this.#prepare(request), request, this.#timeout(searchMsMax)),

@@ -1,16 +1,9 @@
-import {
-  type AnyScenario,
-  prepare,
-  runStory,
-  type Scenario,
-  type StoryResult,
-  type TellingRun,
-} from "../../simulate/index.ts";
+import { storiesOf } from "../../search/story.ts";
+import { type AnyScenario, prepare, runStory, type Scenario, type StoryResult } from "../../simulate/index.ts";
 import { runSteps } from "../../simulate/replay/scripted-run.ts";
 import { countedAs } from "../../trace/index.ts";
+import { timedExamples } from "./examples/all-examples.ts";
 import { performExample } from "./examples/perform-example.ts";
-import { staleReadExample } from "./examples/stale-read.ts";
-import type { TimedExample } from "./examples/timed-example.ts";
 import { narrated } from "./narrated.ts";
 import { hashText, observed, type PerformedRun } from "./perform-run.ts";
 import { recordedRun } from "./recorded-run.ts";
@@ -19,12 +12,6 @@ import { traceOf, verdictsOf } from "./run-verdicts.ts";
 
 /** The diagram of a longer story leaves out the messages that play no part in it. */
 const messagesDrawnMax = 20;
-
-/** The telling runs of a scenario. */
-export const storiesOf = (scenario: AnyScenario): readonly TellingRun[] => {
-  const { tellingRun, moreTellingRuns = [] } = scenario as unknown as Scenario;
-  return tellingRun === undefined ? moreTellingRuns : [tellingRun, ...moreTellingRuns];
-};
 
 /** A caption lasts until the event before the first row of the next one. */
 const captionsOf = ({ scenes, trace: { events } }: StoryResult): NonNullable<PerformedRun["captions"]> => {
@@ -36,19 +23,10 @@ const captionsOf = ({ scenes, trace: { events } }: StoryResult): NonNullable<Per
   });
 };
 
-/** A scenario of the lab may have a timed example after its stories. It is loaded with the lab. */
-export const timedExample: unique symbol = Symbol("timed example");
-
-/** The key is a symbol, because `prepare` warns of unknown fields. */
-export type StudioScenario = AnyScenario & { readonly [timedExample]?: TimedExample };
-
-export const timedExampleOf = (scenario: StudioScenario): TimedExample | undefined =>
-  scenario.id === "consensus/raft-stale-read" ? staleReadExample : scenario[timedExample];
-
-/** Runs one of the examples of a scenario. */
-export const performStory = (scenario: StudioScenario, number: number, code: string): PerformedRun => {
-  const stories = storiesOf(scenario);
-  const example = number === stories.length ? timedExampleOf(scenario) : undefined;
+/** Runs one of the examples of a scenario: its stories, and then its timed example. */
+export const performStory = (scenario: AnyScenario, number: number, code: string): PerformedRun => {
+  const stories = storiesOf(scenario as unknown as Scenario);
+  const example = number === stories.length ? timedExamples[scenario.id] : undefined;
   if (example !== undefined) return narrated(performExample(scenario, example, code), scenario.title);
   const story = stories[number];
   if (story === undefined) throw new Error(`${scenario.id} has no such telling run.`);

@@ -49,7 +49,6 @@ export interface Questions {
   readonly open: Exchange<{ readonly replay: string }, OpenedReplay>;
   /** Searches runs with other seeds for a violation. */
   readonly find: Exchange<{ readonly request: RunRequest }, Search>;
-  readonly openingRun: Exchange<{ readonly request: RunRequest }, RunRequest>;
   /** The path that stops at the last choice before an event. */
   readonly rewind: Exchange<{ readonly request: RunRequest; readonly id: EventId }, StepPath>;
   /** The path that stops at the first choice of a run. */

@@ -26,12 +26,6 @@ const servedTrace = async (): Promise<File> => {
   return new File([await response.blob()], decodeURIComponent(response.headers.get("File-Name") ?? "trace"));
 };
 
-const showOpeningRun = async (store: RunStore, id: string): Promise<void> => {
-  await store.start(await store.simulator.ask("openingRun", { request: plainRequest(id) }), "first run");
-  if (store.summary.value?.origin === "seed")
-    store.notice.value = "This first run has no random faults. “Random run” has them.";
-};
-
 const showRun = async (
   store: RunStore,
   id: string,
@@ -42,7 +36,6 @@ const showRun = async (
   store.card.value = await store.simulator.ask("describe", { id });
   if (request !== undefined) await store.start({ ...withTaken(request, options), scenario: id }, "from the link");
   else if (store.card.value.stories.length > 0) await store.tell(exampleIn(store, options));
-  else if (store.file.value === null) return showOpeningRun(store, id);
   else await store.start(plainRequest(id), "seed 1");
   const isRepaired =
     request?.violates !== undefined && store.summary.value !== null && store.violation.value === undefined;

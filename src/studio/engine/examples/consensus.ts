@@ -216,6 +216,21 @@ export const consensusExamples: TimedExamples = {
       [41, "s3 times out and wins term 2. This is one order of events: quorate explore tries them all, up to term 2."],
     ],
   },
+  "consensus/raft-stale-read": {
+    ...raft,
+    set: { n: 3 },
+    from: 500,
+    calls: [
+      [500, "s1", "write", "1"],
+      [800, "s2", "write", "2"],
+      [830, "s1", "read"],
+    ],
+    parts: [
+      ["s1 writeReturn", "The leader s1 commits the value 1."],
+      ["s2 writeReturn", "The network cuts s1 off. The others elect s2, which commits 2."],
+      [900, "s1 still has 1. No majority confirms that it leads, so it does not answer the read."],
+    ],
+  },
   "consensus/raft-members": {
     ...raft,
     from: 150,
