@@ -96,6 +96,8 @@ const stepsOf = (input: Input, ms: number, run: ScriptedRun, earlier: readonly S
       return [end.step];
     }
     case "fault":
+      if ("node" in input.fault && run.snapshot.names[input.fault.node] === undefined)
+        throw new UsageError(`there is no process with the id ${input.fault.node}: ids count from 0`);
       return fault({ ...input.fault, until: input.lastsMs === undefined ? neverMs : ms + input.lastsMs });
   }
 };

@@ -24,7 +24,7 @@ export const verdictOf = ({ id, name }: LessonProperty, progress: Progress): Ver
   const isSafety = properties.some((one) => one.id === id && one.kind === "safety");
   const sentence = isSafety
     ? `In this run the checker found no violation of “${name}”.`
-    : `The checker found that this run has achieved “${name}” so far.`;
+    : `In this run, “${name}” has come true.`;
   return { outcome: "holds", sentence };
 };
 

@@ -1,5 +1,6 @@
-import { type EventId, equal, type NodeId, type TraceEvent } from "../model/index.ts";
+import { type EventId, equal, type TraceEvent } from "../model/index.ts";
 import type { Cell, Fault, Snapshot } from "../simulate/index.ts";
+import { isTraitor } from "./event-tests.ts";
 import type { Arrow, Band, Cut, Figure, Point } from "./frame.ts";
 import { type Labeller, labellerOf } from "./label-events.ts";
 import type { Picture } from "./lesson.ts";
@@ -118,15 +119,12 @@ interface Moment {
   readonly events: readonly TraceEvent[];
 }
 
-const isTraitor = (node: NodeId, { events }: Snapshot): boolean =>
-  events.some((event) => event.name === "byzantine begin" && event.node === node);
-
 const roleOf = (picture: Picture, lane: number, snapshot: Snapshot): (Cell & { readonly isDown?: true }) | null => {
   if (lane < snapshot.names.length && !snapshot.isUp(lane)) {
     const crash = snapshot.events.findLast(({ kind, node }) => kind === "crash" && node === lane);
     return { text: crash === undefined ? "not started" : crash.name === "leaves" ? "has left" : "down", isDown: true };
   }
-  return picture.role?.(lane, snapshot) ?? (isTraitor(lane, snapshot) ? { text: "traitor", tone: "bad" } : null);
+  return picture.role?.(lane, snapshot) ?? (isTraitor(lane, snapshot.events) ? { text: "traitor", tone: "bad" } : null);
 };
 
 const bandsOf = (picture: Picture, lane: number, moments: readonly Moment[]): readonly Band[] => {

@@ -138,6 +138,15 @@ const refuseLateMessages = ({ model, dials }: Prepared, { pending, snapshot }: S
       );
 };
 
+/** Nor may a timer be late there, by more than a message may. */
+const refuseLateTimers = ({ model, dials }: Prepared, { timers, names }: Snapshot, { nowMs, isUp }: Snapshot): void => {
+  const late = timers.find(({ node, dueAtMs }) => isUp(node) && nowMs - dueAtMs > dials.delayMsMax);
+  if (model.timing === "synchronous" && late !== undefined)
+    throw new UsageError(
+      `the timer ${late.name} of ${names[late.node]} was due at ${late.dueAtMs} ms, and the synchronous model forbids that it waits until ${nowMs} ms: let it fire earlier, or give the run another timing`,
+    );
+};
+
 /** A run in which the processes have only started. */
 export const startOf = (prepared: Prepared, decisions: readonly Edit[]): Progress => {
   const names = prepared.setup.processes.map(({ name }) => name);
@@ -150,5 +159,7 @@ export const makeMoves = (start: Progress, moves: readonly Move[]): Progress =>
     if (move.kind === "drain") throw new UsageError("`drains` has no row of its own: put it inside a summary");
     const { run, lost } = effectOf(prepared, before, move);
     refuseLateMessages(prepared, run);
+    // A summary's own moves may have fired the timers in time.
+    refuseLateTimers(prepared, (move.kind === "summary" ? run : before).snapshot, run.snapshot);
     return { prepared, run, made: [...made, { move, fromMs: nextMsOf(before), lost, snapshot: run.snapshot }] };
   }, start);

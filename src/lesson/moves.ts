@@ -88,6 +88,7 @@ export const decides = (...edits: readonly Edit[]): Move => ({ kind: "decisions"
 
 const inputsOf = (move: Move): readonly Input[] => {
   assert(move.kind === "inputs", "`together` and `at` take only inputs: put a loss or a summary beside them");
+  assert(move.atMs === undefined, "`at` goes around `together`, not inside it or another `at`");
   return move.inputs;
 };
 

@@ -1,4 +1,4 @@
-import type { TraceEvent } from "../model/index.ts";
+import type { Edit, TraceEvent } from "../model/index.ts";
 import { type AnyScenario, prepare, type Snapshot, type StateView, UsageError } from "../simulate/index.ts";
 import type { Frame, PerformedLesson } from "./frame.ts";
 import { judgeStep, refuseFailures } from "./judge-step.ts";
@@ -6,6 +6,7 @@ import { eventsByMove, layOutFigure } from "./lay-out-figure.ts";
 import type { Lesson, LessonProperty, LessonRun, LessonStep, Picture } from "./lesson.ts";
 import { linkCaption } from "./link-caption.ts";
 import { makeMoves, type Progress, startOf } from "./make-moves.ts";
+import type { Move } from "./moves.ts";
 import { playGame } from "./play-game.ts";
 import { validateLesson } from "./validate-lesson.ts";
 
@@ -105,6 +106,15 @@ const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: r
   };
 };
 
+const editsOf = (move: Move): readonly Edit[] =>
+  move.kind === "summary" ? move.moves.flatMap(editsOf) : move.kind === "decisions" ? move.edits : [];
+
+const refuseUnusedDecisions = ({ decisions = [] }: LessonRun, { run: { drawn }, made }: Progress): void => {
+  const unused = [...decisions, ...made.flatMap(({ move }) => editsOf(move))].find(({ name }) => !drawn.has(name));
+  if (unused !== undefined)
+    throw new UsageError(`the run draws no decision "${unused.name}", only: ${[...drawn].slice(0, 20).join(", ")}`);
+};
+
 const framesOf = (stage: Stage, chosen: readonly string[] = []): readonly Frame[] => {
   let progress = stage.start;
   return stage.run.steps.map((step) =>
@@ -112,6 +122,7 @@ const framesOf = (stage: Stage, chosen: readonly string[] = []): readonly Frame[
       const before = progress;
       if (step.game !== undefined) return gameFrameOf(stage, step, before, chosen);
       progress = makeMoves(before, step.moves);
+      if (step === stage.run.steps.at(-1)) refuseUnusedDecisions(stage.run, progress);
       return frameOf(stage, step, before, progress);
     }),
   );

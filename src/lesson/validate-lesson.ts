@@ -97,6 +97,11 @@ const checkStep = (step: LessonStep, isLast: boolean, place: string): void => {
   const isMove = (move: unknown): boolean => moveKinds.includes(Object(move).kind);
   refuseUnless(moves.every(isMove), place, "each move must be the result of a function such as `calls` or `arrives`");
   if (property !== undefined) checkShape(property, propertyShape, `${place}, property`);
+  refuseUnless(
+    property === undefined || (verdict ?? game) !== undefined,
+    place,
+    "its property needs a verdict or a game",
+  );
   if (question !== undefined) {
     checkShape(question, { text: "string", options: "array" }, `${place}, question`);
     for (const option of question.options)
@@ -107,6 +112,7 @@ const checkStep = (step: LessonStep, isLast: boolean, place: string): void => {
   if (game === undefined) return;
   checkShape(game, gameShape, `${place}, game`);
   checkOneOf(game.goal, outcomes, "the goal of the game", place);
+  refuseUnless(verdict === undefined, place, "a game gets its verdict at its end: remove the step's verdict");
   refuseUnless(isLast, place, "only the last step of a run may have a game");
 };
 

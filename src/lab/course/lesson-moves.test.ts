@@ -6,17 +6,21 @@ import {
   calls,
   crashes,
   cutsOff,
+  decides,
   drains,
   fires,
   heals,
+  injects,
   type Lesson,
   type LessonStep,
   loses,
   type Move,
   starts,
   summary,
+  together,
 } from "../../lesson/index.ts";
 import { bestEffortScenario } from "../../textbook/broadcast/best-effort.scenario.ts";
+import { perfectDetectorScenario } from "../../textbook/detectors/perfect-detector.scenario.ts";
 import { showLesson } from "./show-lesson.ts";
 
 const broadcast = calls("p0", "broadcast", "hi");
@@ -66,6 +70,23 @@ describe("the system model decides which moves are possible", () => {
     const moves = [broadcast, at(5_000, arrives("p0", "p1"))];
     expect(() => frameOf(moves, { ...reliable, timing: "synchronous" })).toThrow("the synchronous model forbids");
     expect(frameOf(moves, reliable).figure.times.map(({ text }) => text)).toEqual(["1", "5000"]);
+  });
+
+  it("a timer cannot be late in the synchronous model", () => {
+    const lesson = {
+      ...lessonOf([at(5_000, fires("p0", "timeout"))], {}),
+      scenario: perfectDetectorScenario,
+      parameters: {},
+    };
+    expect(() => showLesson(lesson, () => "")).toThrow(/timer timeout of p0 was due at \d+ ms/);
+  });
+
+  it("a time, a decision or a fault that would have no effect is refused", () => {
+    expect(() => together(at(500, broadcast))).toThrow("`at` goes around `together`");
+    expect(() => frameOf([broadcast, decides({ name: "nope", which: 0, count: 0, value: 1 })], {})).toThrow(
+      'draws no decision "nope"',
+    );
+    expect(() => frameOf([injects({ kind: "clock-step", node: 9, byMs: 1 })], {})).toThrow("no process with the id 9");
   });
 
   it("time does not go back", () => {

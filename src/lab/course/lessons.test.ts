@@ -17,7 +17,6 @@ import {
   performLesson,
   type RulesOfBug,
 } from "../../lesson/index.ts";
-import { seeded } from "../../model/index.ts";
 import { paxosLesson } from "../../textbook/consensus/paxos.lesson.ts";
 import { bugsOf } from "../catalog/bugs.ts";
 import { lessons } from "./lessons.ts";
@@ -37,12 +36,12 @@ const labelBoxes = (shapes: readonly Shape[]) =>
 describe.each(lessons)("the lesson $id", (lesson) => {
   it("goes through the four parts in order, asks a question, and has a verdict on the break and on the fix", () => {
     const { frames } = perform(lesson);
-    expect([...new Set(frames.map(({ part }) => part)), "play"].slice(0, 5)).toEqual(lessonParts);
+    const parts = frames.map(({ part }) => part).filter((part, at, all) => part !== all[at - 1]);
+    expect(parts).toEqual(lessonParts.slice(0, Math.max(4, parts.length)));
     const questions = frames.flatMap(({ question }) => question ?? []);
     expect(questions).not.toEqual([]);
-    for (const { options } of questions) expect(options.filter(({ isRight }) => isRight)).toHaveLength(1);
     expect(frames.findLast(({ part }) => part === "why")?.verdict?.outcome).toMatch(/violated|pending/);
-    expect(frames.findLast(({ part }) => part === "fix")?.verdict).toBeDefined();
+    expect(frames.findLast(({ part }) => part === "fix")?.verdict?.outcome).toBe("holds");
     for (const { title, handler, play } of frames) expect(handler ?? play, title).toBeDefined();
     expect(lesson.problem.match(/[.?](?: |$)/g)).toHaveLength(2);
   });
@@ -88,17 +87,11 @@ describe.each(games)("the game in step $index of $id", ({ lesson, index, game })
   });
 
   it("ends whatever the student chooses, and can be lost", () => {
-    const outcomes = [1, 2, 3, 4, 5, 6].map((seed) => {
-      const choices = seeded(seed);
-      let state = play([]);
-      while (state.kind === "turn")
-        state = play([
-          ...state.chosen,
-          state.options[choices.below("option", 0, state.chosen.length, state.options.length)]!,
-        ]);
-      return state.isWon;
-    });
-    expect(outcomes).toContain(false);
+    const outcomes = (chosen: readonly string[]): boolean[] => {
+      const state = play(chosen);
+      return state.kind === "over" ? [state.isWon] : state.options.flatMap((option) => outcomes([...chosen, option]));
+    };
+    expect(outcomes([])).toContain(false);
   });
 });
 

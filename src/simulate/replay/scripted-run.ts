@@ -1,4 +1,4 @@
-import { ChannelTable, type Edit, edited, harmless, programOf } from "../../model/index.ts";
+import { ChannelTable, type Edit, edited, harmless, observing, programOf } from "../../model/index.ts";
 import { livenessTimeoutMsDefault } from "../engine/liveness.ts";
 import type { Owed } from "../engine/recorder.ts";
 import { type RunOptions, runInputOf } from "../engine/run.ts";
@@ -56,6 +56,8 @@ export interface FollowedSteps {
   readonly taken: readonly SavedStep[];
   pending(): ScriptedAgenda["pending"];
   outstanding(): readonly Owed[];
+  /** The names of the decisions that the run has drawn. */
+  readonly drawn: ReadonlySet<string>;
 }
 
 /** Runs a scenario by following steps. An impossible step throws StepError, or is skipped if `skips` is set. */
@@ -69,11 +71,14 @@ export const runSteps = (
   const duplicates = prepared.model.network !== "reliable" && prepared.dials.duplication > 0;
   const agenda = new ScriptedAgenda(steps, namesOf(prepared), skips, duplicates);
   const source: RunSource = { kind: "seed", seed: 0, edits: [] };
-  const input = runInputOf(scripted(prepared, recorded), source, edited(harmless, decisions), { ...options, agenda });
+  const drawn = new Set<string>();
+  const choices = observing(edited(harmless, decisions), ({ name }) => drawn.add(name));
+  const input = runInputOf(scripted(prepared, recorded), source, choices, { ...options, agenda });
   const simulation = new Simulation(input);
   return {
     result: simulation.run(),
     taken: agenda.taken,
+    drawn,
     pending: () => agenda.pending,
     outstanding: () => simulation.outstanding(),
   };

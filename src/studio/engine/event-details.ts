@@ -140,7 +140,7 @@ export class EventBook {
   /** What a scenario draws after the step to which an event belongs. Nothing if the run cannot be repeated. */
   views(views: AnyScenario["views"], id: EventId = this.#view.events.at(-1)?.id ?? 0): readonly StateView[] {
     const { events, header } = this.#view;
-    if (views === undefined || this.#listen === null || events.length > eventsFollowedMax) return [];
+    if (views === undefined || this.#listen === null) return [];
     const step = this.#stepAt(id);
     const isInput = ({ kind }: TraceEvent): boolean =>
       /^(?:boot|recover|call|deliver|timer|settled|durable)$/.test(kind);

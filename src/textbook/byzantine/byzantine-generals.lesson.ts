@@ -97,7 +97,7 @@ const three: readonly LessonRun[] = [
         part: "why",
         title: "With three generals, Ann can't tell who lies",
         caption:
-          "Ann heard the same as in case 1, so she [retreats], against a loyal commander's [^attack]. Should lieutenants trust the commander on a tie? Then in case 1 Ann attacks while Bob retreats. No rule gets both cases right.",
+          "Ann heard the same as in case 1, so she [retreats], against a loyal commander's [^attack]. Attacking on a tie fails when a loyal commander orders retreat, and trusting the commander splits Ann and Bob in case 1. No rule gets every case right.",
         moves: [roundEnds(3)],
         handler: "majority",
         verdict: "violated",
@@ -182,7 +182,7 @@ const turns = [
 const treason: Game = {
   turn: (_snapshot, chosen) => turns[chosen.length] ?? null,
   goal: "violated",
-  won: "One attacks and one retreats. Four generals withstand one traitor; against two it takes 3 × 2 + 1 = 7.",
+  won: "One attacks and one retreats. Four generals withstand one traitor; against two it takes 7 generals, and a second round of reports.",
   lost: "Ann and Bob did the same. Give both a tie with the orders, then let Cem break it in opposite ways.",
   solution: ["Ann: attack, Bob: retreat", "Ann: attack, Bob: retreat"],
 };
@@ -196,7 +196,7 @@ export const byzantineGeneralsLesson: Lesson = {
   title: "The Byzantine generals problem",
   problem:
     "Every message arrives, but some generals are traitors who tell different lies to different people. How many generals does it take for the loyal ones to agree?",
-  rule: "Report what you heard to all others, and follow the majority. Without signatures, it takes at least 3f + 1 generals to withstand f traitors: four can outvote one traitor, and three cannot.",
+  rule: "Report what you heard to all others, and follow the majority. Without signatures, it takes at least 3f + 1 generals to withstand f traitors: four can outvote one traitor, and three cannot. Each further traitor also takes one more round of reports.",
   keywords: ["Byzantine fault", "traitor", "oral messages", "3f + 1", "interactive consistency", "Byzantine agreement"],
   scenario: oralMessagesScenario,
   parameters: { n: 3 },

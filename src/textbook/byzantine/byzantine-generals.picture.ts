@@ -1,4 +1,4 @@
-import type { Picture } from "../../lesson/index.ts";
+import { isTraitor, type Picture } from "../../lesson/index.ts";
 import type { NodeId, TraceEvent } from "../../model/index.ts";
 import type { Cell, Snapshot, StateView, Tone } from "../../simulate/index.ts";
 import { commander } from "./council.setup.ts";
@@ -9,9 +9,6 @@ const names = ["commander", "Ann", "Bob", "Cem"];
 const toneOf = (order: string): Tone => (order === "attack" ? "teal" : "purple");
 const oralOf = ({ data }: TraceEvent): Oral<string> => data as Oral<string>;
 const argumentOf = ({ data }: TraceEvent): string => (data as [string])[0];
-
-const isTraitor = (node: NodeId | undefined, events: readonly TraceEvent[]): boolean =>
-  events.some((event) => event.name === "byzantine begin" && event.node === node);
 
 const sendOf = (from: NodeId | undefined, to: NodeId | undefined, events: readonly TraceEvent[]) =>
   events.find(({ kind, node, peer }) => kind === "send" && node === from && peer === to);

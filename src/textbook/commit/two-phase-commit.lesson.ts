@@ -5,6 +5,7 @@ import {
   crashes,
   fires,
   type Handler,
+  isArrivalOf,
   type Lesson,
   type LessonProperty,
   type LessonStep,
@@ -127,6 +128,7 @@ const askOthers: LessonStep = {
     "The coordinator does not answer, so bank B sends [outcome?] to bank A. A answers [commit], and B [commits] without the coordinator. This is called cooperative termination.",
   moves: [crashAsBefore, ...asksBank(B, A)],
   handler: "receiveAtBank",
+  property: nonBlocking,
   verdict: "holds",
 };
 
@@ -155,6 +157,7 @@ const recovery: readonly LessonStep[] = [
       "The coordinator [restarts], finds its decision on disk, and sends [commit] again. Each bank [commits]. To avoid waiting for one machine, databases such as Spanner replicate the coordinator with a consensus algorithm.",
     moves: [starts(coordinator), allArrive(), allArrive()],
     handler: "restart",
+    property: { id: "AC4", name: "Once all are up, every bank learns the outcome" },
     verdict: "holds",
   },
 ];
@@ -164,10 +167,7 @@ const handler = (role: string, anchor: string, handles: Handler["handles"]): Han
   anchor,
   handles,
 });
-const receives =
-  (wanted: CommitFrame["kind"]): Handler["handles"] =>
-  ({ kind, data }) =>
-    kind === "deliver" && (data as CommitFrame).kind === wanted;
+const receives = (kind: CommitFrame["kind"]): Handler["handles"] => isArrivalOf({ kind });
 
 const cooperative = { scenario: cooperativeTerminationScenario, parameters };
 
@@ -182,7 +182,7 @@ export const twoPhaseCommitLesson: Lesson = {
   keywords: ["2PC", "atomic commit", "distributed transaction", "coordinator crash", "blocking", "in doubt"],
   scenario: twoPhaseCommitScenario,
   parameters,
-  property: { id: "AC1", name: "All reach the same outcome" },
+  property: { id: "AC1", name: "No two reach different outcomes" },
   picture: twoPhaseCommitPicture,
   handlers: {
     vote: handler("participant", "const promise = ", receives("prepare")),

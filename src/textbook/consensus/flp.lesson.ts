@@ -4,6 +4,7 @@ import {
   fires,
   type Game,
   type Handler,
+  isArrivalOf,
   type Lesson,
   type LessonStep,
   type Move,
@@ -176,7 +177,7 @@ const play: LessonStep = {
 const handler = (file: string, anchor: string, wanted: string): Handler => ({
   file: `src/textbook/consensus/paxos/${file}.ts`,
   anchor,
-  handles: ({ kind, data }) => kind === "deliver" && (data as { readonly kind?: string }).kind === wanted,
+  handles: isArrivalOf({ kind: wanted }),
 });
 
 /** The lesson `flp`. */
@@ -186,7 +187,7 @@ export const flpLesson: Lesson = {
   title: "FLP impossibility",
   problem:
     "Processes must agree on one value, but one of them may crash, and there is no limit on how long a message takes. Can an algorithm guarantee that they always reach a decision?",
-  rule: "Fischer, Lynch and Paterson (FLP): in an asynchronous system where one process may crash, no deterministic algorithm guarantees agreement, validity and termination together, even if no message is lost. Real systems always keep agreement, and rely on timing assumptions or randomness to terminate.",
+  rule: "Fischer, Lynch and Paterson (FLP): in an asynchronous system where one process may crash, no deterministic algorithm guarantees agreement, validity and termination together, even if no message is lost. Paxos and Raft always keep agreement, and rely on timing assumptions to terminate; other algorithms use randomness.",
   keywords: [
     "Fischer Lynch Paterson",
     "impossibility of consensus",

@@ -3,6 +3,7 @@ import {
   calls,
   fires,
   type Handler,
+  isArrivalOf,
   type Lesson,
   type LessonStep,
   loses,
@@ -158,7 +159,7 @@ const twoValues: readonly LessonStep[] = [
 const handler = (file: string, anchor: string, kind: string): Handler => ({
   file: `src/textbook/consensus/paxos/${file}.ts`,
   anchor,
-  handles: (one) => one.kind === "deliver" && (one.data as { readonly kind?: string } | undefined)?.kind === kind,
+  handles: isArrivalOf({ kind }),
 });
 
 /** The lesson `paxos`. */
@@ -171,7 +172,7 @@ export const paxosLesson: Lesson = {
   rule: "A value is chosen once a majority accepts it in one ballot. Acceptors refuse ballots below their promise. A proposer gets promises from a majority, and proposes the reported value of the highest ballot, or else its own. Rival proposers can delay a choice, but never change it.",
   keywords: ["consensus", "single-decree Paxos", "synod", "proposer", "acceptor", "ballot", "prepare promise accept"],
   scenario: paxosScenario,
-  property: { id: "C4", name: "All processes decide the same value" },
+  property: { id: "C4", name: "No two processes decide differently" },
   picture: paxosPicture,
   handlers: {
     prepare: handler("acceptor", 'if (m.kind === "prepare") {', "prepare"),

@@ -109,7 +109,7 @@ export const eventualConsistencyLesson: Lesson = {
   keywords: ["CRDT", "convergence", "last writer wins", "anti-entropy", "conflict resolution", "CAP", "availability"],
   scenario: counterScenario,
   parameters: { n: 2, counter: "grow-only" },
-  property: { id: "CRDT1", name: "No update is lost or counted twice" },
+  property: { id: "CRDT1", name: "A replica counts each update that it has seen exactly once" },
   picture: counterPicture,
   handlers: {
     update: handler("update(s, io, update) {", "call"),

@@ -154,7 +154,7 @@ export const failureDetectorsLesson: Lesson = {
       action: "Fix it: learn from mistakes",
       scenario: eventuallyPerfectDetectorScenario,
       parameters: { n: 2, stepMs: 30 },
-      property: { id: "EPFD1", name: "Every crashed process is eventually suspected" },
+      property: { id: "EPFD2", name: "Eventually no live process is suspected" },
       steps: fix,
     },
   ],

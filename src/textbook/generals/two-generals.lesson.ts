@@ -136,7 +136,7 @@ const proof: readonly LessonRun[] = [
         part: "why",
         title: "No plan works, however long it is",
         caption:
-          "In any plan, both attack if all arrive, and general 2 stays if none does. From row to row one more messenger is missing, and his sender can't notice it in time. So the generals can't switch together: in some row, one [attacks] alone.",
+          "In any useful plan, both attack if all arrive, and general 2 stays if none does. From row to row one more messenger is missing, and his sender can't notice it in time. So the generals can't switch together: in some row, one [attacks] alone.",
         moves: [...inTurn(3), caught(1), sunset],
         handler: "decide",
         verdict: "violated",
@@ -173,8 +173,8 @@ export const twoGeneralsLesson: Lesson = {
   number: 3,
   title: "The two generals problem",
   problem:
-    "Two generals must attack together or not at all, and any messenger between them may be caught. Can they make a plan that never leaves one attacking alone?",
-  rule: "The sender of the last message never knows whether it arrived. So if messages can be lost, no finite exchange guarantees that two parties act together. Repeating only lowers the risk.",
+    "Two generals must attack together or not at all, and any messenger between them may be caught. Is there a plan that attacks when all messengers arrive, and never leaves one attacking alone?",
+  rule: "The sender of the last message never knows whether it arrived. So if messages can be lost, no finite exchange guarantees that both parties act or neither does, unless they never act. Repeating only lowers the risk.",
   keywords: ["coordinated attack", "two armies", "common knowledge", "acknowledgement", "impossibility", "messengers"],
   scenario: twoGeneralsScenario,
   model: { network: "fair-loss" },

@@ -1,7 +1,20 @@
-import { arrives, at, calls, crashes, fires, type Lesson, type LessonRun, loses, starts } from "../../lesson/index.ts";
+import {
+  alsoChecking,
+  arrives,
+  at,
+  calls,
+  crashes,
+  fires,
+  type Lesson,
+  type LessonRun,
+  loses,
+  starts,
+} from "../../lesson/index.ts";
 import type { SystemModel } from "../../model/index.ts";
 import { loggedLinkScenario } from "./logged-link.scenario.ts";
+import { stubbornLinkScenario } from "./lossy-link.scenario.ts";
 import { perfectLinkScenario } from "./perfect-link.scenario.ts";
+import { noDuplication, reliableDelivery } from "./properties.ts";
 import { linkPicture } from "./system-models.picture.ts";
 import { eventuallySynchronousScenario, synchronousScenario } from "./timing.scenario.ts";
 
@@ -15,7 +28,7 @@ const numbering = (model: SystemModel) => ({ model, picture: linkPicture(model, 
 
 const pays = at(10, calls("p0", "send", 1, "pay $10"));
 const arrival = (ms: number) => at(ms, arrives("p0", "p1"));
-const resends = (ms: number) => [at(ms, fires("p0", "stubborn.retransmit")), arrival(ms + 5)];
+const resends = (ms: number, timer = "stubborn.retransmit") => [at(ms, fires("p0", timer)), arrival(ms + 5)];
 const restart = [at(30, crashes("p1")), at(40, starts("p1"))];
 
 const arrivesEventually = { id: "PL1", name: "Every message is delivered" };
@@ -79,9 +92,8 @@ const models: readonly LessonRun[] = [
 const stubborn: LessonRun = {
   ...bare(lossy),
   action: "Try: resend forever",
-  scenario: perfectLinkScenario,
+  scenario: alsoChecking(stubbornLinkScenario, reliableDelivery("PL1"), noDuplication("PL2")),
   parameters: { n: 2 },
-  bug: "no-deduplication",
   condition: "stubborn link",
   property: once,
   steps: [
@@ -90,7 +102,7 @@ const stubborn: LessonRun = {
       title: "A stubborn link resends forever",
       caption:
         "The first copy is lost, but Ann's link [resends] the message every 50 ms. Some copy must get through a fair-loss link, and the bank [delivers] it. The loss is repaired.",
-      moves: [pays, loses("p0", "p1"), ...resends(60)],
+      moves: [pays, loses("p0", "p1"), ...resends(60, "retransmit")],
       handler: "resend",
       verdict: "holds",
       property: arrivesEventually,
@@ -100,7 +112,7 @@ const stubborn: LessonRun = {
       title: "But every copy that arrives is delivered",
       caption:
         "Ann's link doesn't know that a copy has arrived, so it [resends] again. The bank [delivers] this one too. Ann sent one payment, and pays twice.",
-      moves: resends(110),
+      moves: resends(110, "retransmit"),
       handler: "resend",
       verdict: "violated",
     },
@@ -172,7 +184,7 @@ const fixes: readonly LessonRun[] = [
         part: "fix",
         title: "A harsher model needs a stronger algorithm",
         caption:
-          "A logged link writes each message to disk before it [delivers] it. The bank [restarts], rebuilds its state from that log, and so [drops the copy]. Byzantine nodes, which may do anything and even lie, need still more.",
+          "A logged link writes each message to disk before it [delivers] it. The bank [restarts] with an empty memory, [replays its log] to rebuild its state, and so [drops the copy]. Byzantine nodes, which may do anything and even lie, need still more.",
         moves: [pays, arrival(15), ...restart, ...resends(110)],
         handler: "log",
         verdict: "holds",

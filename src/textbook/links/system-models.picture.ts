@@ -1,4 +1,4 @@
-import type { EventLabel, Picture } from "../../lesson/index.ts";
+import { type EventLabel, isReplay, type Picture } from "../../lesson/index.ts";
 import type { SystemModel, TraceEvent } from "../../model/index.ts";
 import type { Cell, Snapshot, StateView, TableView } from "../../simulate/index.ts";
 import type { NumberSet } from "./number-set.ts";
@@ -33,10 +33,6 @@ const modelView = (model: SystemModel): TableView => ({
 
 const contentOf = ({ data }: TraceEvent): string => (data as [number, string])[1];
 
-/** After a restart, a logged link hands its log to the application before any message arrives. */
-const isReplay = (before: readonly TraceEvent[]): boolean =>
-  before.findLast(({ kind }) => kind === "deliver" || kind === "recover")?.kind === "recover";
-
 const applications = ({ events }: Snapshot): StateView => {
   const itemsOf = (kind: TraceEvent["kind"]): readonly Cell[] =>
     events
@@ -48,7 +44,7 @@ const applications = ({ events }: Snapshot): StateView => {
     title: "What the applications see",
     rows: [
       { name: "Ann sent", items: itemsOf("call") },
-      { name: "delivered", items: itemsOf("answer") },
+      { name: "delivered as new", items: itemsOf("answer") },
     ],
   };
 };
@@ -68,18 +64,21 @@ const remembered = ({ state, entries }: Snapshot): StateView => {
   };
 };
 
-/** Whether the receiver has had this message, and has not lost that knowledge in a crash. */
-const isKnown = (before: readonly TraceEvent[]): boolean =>
-  before.findLast(({ kind }) => kind === "answer" || kind === "crash")?.kind === "answer";
-
-const eventLabel = (event: TraceEvent, before: readonly TraceEvent[], filters: boolean): EventLabel | null => {
+const eventLabel = (
+  event: TraceEvent,
+  before: readonly TraceEvent[],
+  after: readonly TraceEvent[],
+): EventLabel | null => {
   if (event.kind === "call") return { text: "sends", tone: "blue" };
   if (event.kind === "timer") return { text: "resends", tone: "amber" };
-  if (event.kind === "deliver" && filters && isKnown(before)) return { text: "drops the copy", tone: "good" };
-  if (event.kind !== "answer" || isReplay(before)) return null;
+  if (event.kind === "deliver" && !after.some(({ kind, cause }) => kind === "answer" && cause === event.id))
+    return { text: "drops the copy", tone: "good" };
+  if (event.kind !== "answer") return null;
+  if (isReplay(before)) return { text: "replays its log", tone: "teal" };
   const send = before.findLast(({ kind }) => kind === "send")!;
   // Only the runs on the bare network are about delays.
-  const delay = typeof send.data === "string" && { detail: `after ${event.at - send.at} ms` };
+  const delay = before.every(({ kind }) => kind !== "timer") &&
+    typeof send.data === "string" && { detail: `after ${event.at - send.at} ms` };
   return { text: "delivers", tone: "purple", ...delay };
 };
 
@@ -92,7 +91,7 @@ export const linkPicture = (model: SystemModel, filters: boolean): Picture => ({
     const { sequence, message } = data as Numbered<string>;
     return { text: filters ? `#${sequence} ${message}` : message, tone: "blue" };
   },
-  event: (event, before) => eventLabel(event, before, filters),
+  event: eventLabel,
   time: (ms) => `${ms} ms`,
   views: (snapshot) => [modelView(model), applications(snapshot), ...(filters ? [remembered(snapshot)] : [])],
 });

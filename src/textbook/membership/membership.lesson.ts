@@ -95,7 +95,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Silence is only a suspicion",
     caption:
-      "p2 might just be slow, so p0 notes only that [p2 is suspect #0]. The rumor travels on its next message, [ping: p2 suspect #0]. If p2 were alive, the rumor would reach it, and it could object.",
+      "p2 might just be slow, so p0 notes only that [p2 is suspect #0]. The rumor travels on its next message, [ping: p2 suspect #0]. If p2 is alive and the rumor reaches it in time, it can object.",
     moves: suspicion,
     handler: "learn",
   },
@@ -103,7 +103,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Without an objection, the member is declared dead",
     caption:
-      "A suspicion has a timeout. No objection comes before it ends, so both members note that [p2 is dead #0]. They keep this entry, so that they can recognize older news.",
+      "A suspicion has a timeout. No objection comes before it ends, so both members note that [p2 is dead #0]. Here that is true, but a member that is only cut off would be declared dead too.",
     moves: [together(timeout, fires("p1", "suspicion"))],
     handler: "suspicion",
   },

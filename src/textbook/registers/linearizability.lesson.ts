@@ -23,12 +23,12 @@ const [alice, bob, carol] = ["writer", "p1", "p2"];
 const contradiction = (snapshot: Snapshot): StateView => {
   const [earlier, later] = operationsOf(snapshot)
     .slice(-2)
-    .map((one) => operationCell(one, snapshot).text);
+    .map((one) => ({ reader: people[one.node], read: operationCell(one, snapshot).text }));
   const write = operationCell(operationsOf(snapshot).findLast(({ input }) => input.kind === "write")!, snapshot).text;
   const lines = [
-    `Bob saw it: ${write} < ${earlier}`,
-    `Bob was first: ${earlier} < ${later}`,
-    `Carol missed it: ${later} < ${write}`,
+    `${earlier!.reader} saw it: ${write} < ${earlier!.read}`,
+    `${earlier!.reader} was first: ${earlier!.read} < ${later!.read}`,
+    `${later!.reader} missed it: ${later!.read} < ${write}`,
   ];
   return { kind: "lines", title: "No order fits all three", lines: lines.map((text) => ({ text, tone: "bad" })) };
 };

@@ -86,7 +86,7 @@ export const intervalsView = (
   points: Points,
 ): IntervalsView => ({
   kind: "intervals",
-  title: "Operations, from call to return",
+  title: `${all.length > shownMax ? `The last ${shownMax} operations` : "Operations"}, from call to return`,
   rows: snapshot.names.map((name, node) => ({
     name,
     intervals: all

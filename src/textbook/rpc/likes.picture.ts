@@ -1,4 +1,4 @@
-import type { EventLabel, MessageLabel, Picture } from "../../lesson/index.ts";
+import { type EventLabel, isReplay, type MessageLabel, type Picture } from "../../lesson/index.ts";
 import type { TraceEvent } from "../../model/index.ts";
 import type { Cell, Snapshot, StateView } from "../../simulate/index.ts";
 import type { AtMostOnceMessage } from "./at-most-once.ts";
@@ -100,8 +100,7 @@ const retryEvent = (event: TraceEvent, before: readonly TraceEvent[]): EventLabe
     !before.some((one) => isAnswer(one, "executed") && one.id > before.findLast(({ kind }) => kind === "deliver")!.id);
   if (isRepeated) return { text: "finds the id", tone: "teal" };
   // A restart replays the log. Those effects are not new.
-  const isReplay = before.findLast(({ kind }) => kind === "deliver" || kind === "recover")?.kind === "recover";
-  if (!isAnswer(event, "executed") || isReplay) return null;
+  if (!isAnswer(event, "executed") || isReplay(before)) return null;
   const [, , method] = event.data as [number, number, string];
   return { text: method === "like" ? "adds 1" : "adds Ann", tone: "purple" };
 };

@@ -60,6 +60,7 @@ const silences: readonly LessonStep[] = [
       "The server gets [request 3] after the phone has given up, and [stores the like]. The phone no longer waits for [reply 3], and ignores it.",
     moves: [request, stores, reply],
     handler: "work",
+    verdict: "violated",
     question: {
       text: "The next request arrives in time, but its reply is lost. What does the phone see?",
       options: [
@@ -114,9 +115,9 @@ export const noReplyLesson: Lesson = {
     "what is a distributed system",
   ],
   scenario: noReplyScenario,
-  parameters: { deadlineMs: 60 },
+  parameters: { deadlineMs: 60, retryMs: 1_000 },
   model: { network: "fair-loss", timing: "asynchronous" },
-  property: { id: "no-answer-not-executed", name: "A timeout means: not stored" },
+  property: { id: "no-answer-not-executed", name: "No request that times out is stored" },
   picture: silencePicture,
   handlers: {
     work: {
@@ -145,7 +146,7 @@ export const noReplyLesson: Lesson = {
     { action: "Break it: no reply comes", condition: "messages and machines fail", steps: silences },
     {
       action: "Live with it: ask again",
-      parameters: { deadlineMs: 200 },
+      parameters: { deadlineMs: 200, retryMs: 50 },
       steps: [
         {
           part: "fix",
@@ -155,7 +156,6 @@ export const noReplyLesson: Lesson = {
           moves: [...firstLike, loses("server", client), fires(client, "calls.silence"), request, reply],
           handler: "retry",
           verdict: "holds",
-          property: { id: "RPC4", name: "Every call ends" },
         },
       ],
     },

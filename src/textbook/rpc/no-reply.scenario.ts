@@ -36,18 +36,24 @@ const faultOf = (trouble: string): readonly Fault[] => {
 };
 
 /** A common false belief of callers: no answer means not executed. The run with the lost reply refutes it. */
-const noAnswerMeansNotExecuted: AnyProperty = property<{ readonly executed: Map<string, number> }>({
+const noAnswerMeansNotExecuted: AnyProperty = property<Record<"executed" | "failed", Map<string, number>>>({
   id: "no-answer-not-executed",
   kind: "safety",
-  text: "A call that fails was not executed.",
-  init: () => ({ executed: new Map() }),
+  text: "A call that fails was not executed, and is not executed later.",
+  init: () => ({ executed: new Map(), failed: new Map() }),
   on(s, { kind, node, event, name, args }, report) {
     if (kind === "request") report.premise();
-    if (kind !== "indication") return;
-    if (name === "executed") s.executed.set(`${String(args[0])}:${String(args[1])}`, event);
-    const executed = s.executed.get(`${node}:${String(args[0])}`);
-    if (name === "failed" && executed !== undefined)
-      report.violated(`call ${String(args[0])} of process ${node} failed, but it was executed`, executed, event);
+    if (kind !== "indication" || (name !== "executed" && name !== "failed")) return;
+    const [caller, call] = (name === "executed" ? args : [node, args[0]]).map(String);
+    const key = `${caller}:${call}`;
+    s[name].set(key, event);
+    const [executed, failed] = [s.executed.get(key), s.failed.get(key)];
+    if (executed !== undefined && failed !== undefined)
+      report.violated(
+        `call ${call} of process ${caller} failed, but it was executed`,
+        Math.min(executed, failed),
+        event,
+      );
   },
 });
 
@@ -63,12 +69,13 @@ export const noReplyScenario: AnyScenario = scenario({
   parameters: {
     trouble: choice("why no reply comes", troubles),
     deadlineMs: integer("time that the caller waits; the default follows the delays", deadlineMsUsual, 60, 60_000),
+    retryMs: integer("time after which the caller sends its request again", 50, 10, 60_000),
   },
-  setup: ({ trouble, ...values }, _model, { bug }: Pick<AtMostOnceClientOptions, "bug">, settings) => {
+  setup: ({ trouble, retryMs, ...values }, _model, { bug }: Pick<AtMostOnceClientOptions, "bug">, settings) => {
     const deadlineMs = timeoutOf(values.deadlineMs, deadlineMsUsual, slowdownOf(settings));
     const counting: Bound<Serving> = stack(atMostOnceServer(likes(12_300)), { links: network("rpc") });
     const calling: Bound<Stub<Likes>> = stack(stub<Likes>("like", "likeAs"), {
-      calls: stack(atMostOnceClient({ server, deadlineMs, bug }), { links: network("rpc") }),
+      calls: stack(atMostOnceClient({ server, deadlineMs, retryMs, bug }), { links: network("rpc") }),
     });
     return {
       processes: serverAndClients(1, counting, calling),

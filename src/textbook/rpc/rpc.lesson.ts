@@ -153,7 +153,7 @@ export const rpcLesson: Lesson = {
   title: "RPC, retries and idempotence",
   problem:
     "A client that gets no reply must retry, or its request may never run. How can it retry without the server doing the work twice?",
-  rule: "Retries execute a call at least once, and possibly twice. Make the operation idempotent, or let the server save each reply under the request's id: then the call takes effect exactly once.",
+  rule: "Retries execute a call at least once, and possibly many times. Make the operation idempotent, or let the server save each reply under the request's id: then the call takes effect exactly once.",
   keywords: ["remote procedure call", "idempotent", "at-least-once", "at-most-once", "exactly-once", "deduplication"],
   scenario: atLeastOnceScenario,
   parameters: { clients: 1 },

@@ -5,6 +5,7 @@ import {
   drains,
   fires,
   type Handler,
+  isArrivalOf,
   type Lesson,
   type LessonStep,
   type Move,
@@ -153,7 +154,7 @@ const fourReplicas: readonly LessonStep[] = [
 const handler = (file: string, name: string, wanted: Kind): Handler => ({
   file: `src/consensus/pbft/${file}.ts`,
   anchor: `export const ${name} = `,
-  handles: ({ kind, data }) => kind === "deliver" && (data as PbftMessage).kind === wanted,
+  handles: isArrivalOf({ kind: wanted }),
 });
 
 /** The lesson `pbft`. */
@@ -167,7 +168,7 @@ export const pbftLesson: Lesson = {
   keywords: ["Practical Byzantine Fault Tolerance", "BFT", "3f + 1", "pre-prepare", "view change", "equivocation"],
   scenario: pbftScenario,
   parameters: { clients: 1, operations: 1, checkpointEvery: 8 },
-  property: { id: "PBFT1", name: "Correct replicas execute the same requests in the same order" },
+  property: { id: "PBFT1", name: "Correct replicas have the same state after each request number" },
   handlers: {
     propose: handler("normal-case", "propose", "request"),
     prePrepare: handler("normal-case", "advance", "pre-prepare"),

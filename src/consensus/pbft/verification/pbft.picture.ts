@@ -43,7 +43,11 @@ const signersView = ({ events }: Snapshot, members: readonly string[], quorum: n
   });
   const sets = [...new Set(votes.map(({ body }) => body.digest))].map((digest) => {
     const { text, tone } = batchCell(digest, events);
-    return { name: text, tone, members: votes.flatMap(({ body, signer }) => (body.digest === digest ? signer : [])) };
+    return {
+      name: text,
+      tone,
+      members: [...new Set(votes.flatMap(({ body, signer }) => (body.digest === digest ? signer : [])))],
+    };
   });
   return { kind: "quorums", title: `Who voted (a quorum is ${quorum} of ${members.length})`, members, sets };
 };
@@ -105,7 +109,7 @@ export const pbftPicture = ({ n, faulty, omitted }: Cast): Picture => {
   };
   return {
     lanes: [...names, "client"],
-    legend: `“#1 pay” means that request number 1 is “pay”. Not drawn: what other replicas send to R${faulty}${omitted === undefined ? "" : `, ${omitted.text}`}.`,
+    legend: `“#1 pay” means that request number 1 is “pay”. Not drawn: greetings, progress reports, what other replicas send to R${faulty}${omitted === undefined ? "" : `, ${omitted.text}`}.`,
     message: (send, before) =>
       (send.peer === faulty && send.node !== n) || omitted?.fits(send.data as PbftMessage, send.node!)
         ? null

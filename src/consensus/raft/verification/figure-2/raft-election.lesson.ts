@@ -5,6 +5,7 @@ import {
   crashes,
   fires,
   type Handler,
+  isArrivalOf,
   type Lesson,
   type LessonStep,
   loses,
@@ -111,10 +112,7 @@ const handler = (anchor: string, handles: Handler["handles"]): Handler => ({
   anchor,
   handles,
 });
-const receives =
-  (wanted: Figure2Message<string>["kind"]): Handler["handles"] =>
-  ({ kind, data }) =>
-    kind === "deliver" && (data as Figure2Message<string>).kind === wanted;
+const receives = (kind: Figure2Message<string>["kind"]): Handler["handles"] => isArrivalOf({ kind });
 
 /** The lesson `raft-election`. */
 export const raftElectionLesson: Lesson = {

@@ -23,7 +23,9 @@ const bullyEvent = ({ kind, name, node, data, at }: TraceEvent, before: readonly
   if (kind === "timer" && name === "noReply" && hasPinged) return { text: "timeout", tone: "amber" };
   if (kind !== "answer" || at === 0) return null;
   const [leader] = data as [NodeId];
-  return { text: leader === node ? "takes over" : `follows ${lanes[leader]}`, tone: toneOfLeader(leader) };
+  if (leader !== node) return { text: `follows ${lanes[leader]}`, tone: toneOfLeader(leader) };
+  const hasWaited = before.findLast((one) => one.node === node && /timer|deliver/.test(one.kind))?.kind === "timer";
+  return { text: "takes over", tone: toneOfLeader(leader), ...(hasWaited && { detail: "after a timeout" }) };
 };
 
 const beliefs = (snapshot: Snapshot): readonly StateView[] => {

@@ -1,0 +1,11 @@
+import type { AnyProperty } from "../check/index.ts";
+import type { AnyScenario } from "../simulate/index.ts";
+
+/** The same protocol, also held to properties that it does not promise. */
+export const alsoChecking = (scenario: AnyScenario, ...properties: readonly AnyProperty[]): AnyScenario => ({
+  ...scenario,
+  setup: (...settings) => {
+    const setup = scenario.setup(...settings);
+    return { ...setup, properties: [...setup.properties, ...properties] };
+  },
+});
