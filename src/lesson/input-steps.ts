@@ -12,7 +12,9 @@ const idOf = (process: string, { snapshot: { names } }: ScriptedRun): NodeId => 
   return names.indexOf(process);
 };
 
-const matcherOf = ({ from, to, message }: Messages, run: ScriptedRun): ((step: SavedStep) => boolean) => {
+const matcherOf = ({ from, to, message, ...rest }: Messages, run: ScriptedRun): ((step: SavedStep) => boolean) => {
+  const [unknown] = Object.keys(rest);
+  if (unknown !== undefined) throw new UsageError(`messages have no field "${unknown}": use from, to or message`);
   for (const process of [from ?? [], to ?? []].flat()) idOf(process, run);
   const isAmong = (name: string, names: Messages["to"] = name): boolean => [names].flat().includes(name);
   return (step) =>

@@ -28,11 +28,10 @@ export const verdictOf = ({ id, name }: LessonProperty, progress: Progress): Ver
   return { outcome: "holds", sentence };
 };
 
-/** A broken run may violate other properties on the way to the lesson's. No run may throw. */
-export const refuseFailures = ({ prepared, run }: Progress, mayViolate: boolean): void => {
-  const isStated = (id: string): boolean => prepared.setup.properties.some((one) => one.id === id);
-  const failure = run.result.violations.find(({ property }) => !mayViolate || !isStated(property));
-  if (failure !== undefined) throw new UsageError(`the run fails (${failure.property}): ${failure.clause}`);
+/** Only a broken run may violate other properties on the way to the lesson's. */
+export const refuseViolations = ({ run }: Progress): void => {
+  const [first] = run.result.violations;
+  if (first !== undefined) throw new UsageError(`the run violates ${first.property}: ${first.clause}`);
 };
 
 /** The verdict that a step shows. Throws `UsageError` unless it is the expected one. */
@@ -47,6 +46,9 @@ export const judgeStep = (
   if (verdict === undefined && expected !== "violated")
     throw new UsageError(`${property.id} was never checked up to here: remove the step's verdict`);
   if (verdict?.outcome === expected) return verdict;
-  const actual = { holds: "not violated", violated: "violated", pending: "pending" }[verdict?.outcome ?? "holds"];
-  throw new UsageError(`${property.id} is ${actual} here: correct the step's verdict`);
+  const actual =
+    verdict === undefined
+      ? "is not violated"
+      : { holds: "holds", violated: "is violated", pending: "is pending" }[verdict.outcome];
+  throw new UsageError(`${property.id} ${actual} here: correct the step's verdict`);
 };

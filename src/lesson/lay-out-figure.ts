@@ -49,11 +49,11 @@ class FigureBuilder {
       this.#end(id, Math.max(row, this.#sent.get(id)!.sentRow + 1), "lost", isCurrent);
   }
 
-  /** A message that is sent in a summary is drawn only if it arrives after it. Returns the row of the summary. */
+  /** A message that is sent in a summary is drawn only if it outlasts it. Returns the row of the summary. */
   addSummary(text: string, events: readonly TraceEvent[], lost: readonly EventId[]): number {
     const row = this.rows++;
     for (const event of events) {
-      if (event.kind === "send") this.#send(event, row, false);
+      if (event.kind === "send" && this.#send(event, row, false)) this.#inTransit.add(event.id);
       if (event.kind === "deliver" || event.kind === "drop") this.#inTransit.delete(event.cause!);
     }
     for (const id of lost) this.#inTransit.delete(id);

@@ -31,12 +31,15 @@ export const linkCaption = (
   figure: Figure,
 ): { readonly caption: readonly Phrase[]; readonly figure: Figure } => {
   const named = new Set<Mark>();
-  const caption = text.split(reference).map((part, at): Phrase => {
+  const caption = text.split(reference).flatMap((part, at): Phrase | readonly Phrase[] => {
     if (at % 2 === 0) return { text: part };
     const name = part.replace(/^\^/, "");
     const marks = marksNamed(name, name !== part, figure);
     for (const mark of marks) named.add(mark);
-    return { text: name, tone: marks.some((mark) => "isAtFault" in mark && mark.isAtFault) ? "bad" : marks[0]!.tone };
+    const tone = marks.some((mark) => "isAtFault" in mark && mark.isAtFault) ? "bad" : marks[0]!.tone;
+    // The fate is a word of the sentence, and not a part of the label.
+    const { text: label } = marks[0]!;
+    return [...(label === name ? [] : [{ text: name.slice(0, -label.length) }]), { text: label, tone }];
   });
   const current = <One extends Mark>(mark: One): One => (named.has(mark) ? { ...mark, isCurrent: true } : mark);
   const firstRow = Math.min(figure.firstRow, ...[...named].map((mark) => ("row" in mark ? mark.row : mark.endRow)));

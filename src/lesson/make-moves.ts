@@ -52,6 +52,11 @@ const extended = (
     steps: [...taken, ...steps, ...housekeeping(snapshot.names, ms + syncMs)],
     decisions: [...script.decisions, ...decisions],
   });
+  // A later move would fail for lack of a message, and hide the cause.
+  const thrown = run.result.violations.find(({ property }) =>
+    prepared.setup.properties.every(({ id }) => id !== property),
+  );
+  if (thrown !== undefined) throw new UsageError(`the run fails (${thrown.property}): ${thrown.clause}`);
   const { ms: _ms, ...skipped } = steps.find((step) => !run.taken.includes(step)) ?? { ms };
   if ("step" in skipped) throw new UsageError(`the system model does not allow ${describe(skipped, 120)} here`);
   return run;

@@ -1,7 +1,7 @@
 import type { Edit, TraceEvent } from "../model/index.ts";
 import { type AnyScenario, prepare, type Snapshot, type StateView, UsageError } from "../simulate/index.ts";
 import type { Frame, PerformedLesson } from "./frame.ts";
-import { judgeStep, refuseFailures } from "./judge-step.ts";
+import { judgeStep, refuseViolations } from "./judge-step.ts";
 import { eventsByMove, layOutFigure } from "./lay-out-figure.ts";
 import type { Lesson, LessonProperty, LessonRun, LessonStep, Picture } from "./lesson.ts";
 import { linkCaption } from "./link-caption.ts";
@@ -62,7 +62,8 @@ const legendOf = ({ legend }: Picture, { arrows }: Frame["figure"]): string =>
 const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progress): Frame => {
   const { lesson, run, picture, start } = stage;
   const isBroken = run.bug !== undefined || run.condition !== undefined;
-  refuseFailures(after, step.verdict === "violated" || (isBroken && step.verdict !== "holds"));
+  const verdict = judgeStep(step.property ?? stage.property, step, after);
+  if (step.verdict !== "violated" && (!isBroken || step.verdict === "holds")) refuseViolations(after);
   const firstMove = before.made.length;
   // A step without moves looks back at the run so far.
   const events = eventsByMove(after).slice(step.moves.length === 0 ? 0 : firstMove);
@@ -83,10 +84,12 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
     question: step.question,
     views: stage.views(after.run.snapshot),
     viewsBefore: stage.views(opening?.move.kind === "summary" ? opening.snapshot : before.run.snapshot),
-    verdict: judgeStep(step.property ?? stage.property, step, after),
+    verdict,
     handler: step.handler === undefined ? undefined : handlerOf(lesson, step.handler, [...boots, ...events.flat()]),
   };
 };
+
+const gameRowsMax = 12;
 
 const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: readonly string[]): Frame => {
   const { picture, start, property } = stage;
@@ -95,7 +98,12 @@ const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: r
   const { previous, last, play, verdict } = playGame(step.game!, step.property ?? property, opening, chosen);
   const viewsOf = ({ run: { snapshot } }: Progress, answers: readonly string[]): readonly StateView[] =>
     step.game!.views?.(snapshot, answers) ?? stage.views(snapshot);
-  const figure = layOutFigure(picture, start.run.snapshot, last, previous.made.length);
+  const latest = layOutFigure(picture, start.run.snapshot, last, previous.made.length);
+  // Any earlier choice may have decided the game, so they stay in view as far as there is room.
+  const figure = {
+    ...latest,
+    firstRow: Math.min(latest.firstRow, Math.max(frame.figure.firstRow, latest.rows - gameRowsMax)),
+  };
   return {
     ...frame,
     ...(last.made.length > opening.made.length && { figure, legend: legendOf(picture, figure) }),

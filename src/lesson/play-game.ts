@@ -1,6 +1,6 @@
 import { UsageError } from "../simulate/index.ts";
 import type { Play } from "./frame.ts";
-import { refuseFailures, verdictOf } from "./judge-step.ts";
+import { verdictOf } from "./judge-step.ts";
 import type { Game, LessonProperty, Verdict } from "./lesson.ts";
 import { makeMoves, type Progress } from "./make-moves.ts";
 
@@ -30,7 +30,6 @@ export const playGame = (
     if (option === undefined) throw new UsageError(`turn ${at + 1} of the game has no option "${text}"`);
     [previous, last] = [last, makeMoves(last, option.moves)];
   }
-  refuseFailures(last, true);
   const turn = game.turn(last.run.snapshot, chosen);
   const played = { chosen, solution: game.solution };
   if (turn !== null) {

@@ -116,6 +116,13 @@ const checkStep = (step: LessonStep, isLast: boolean, place: string): void => {
   refuseUnless(isLast, place, "only the last step of a run may have a game");
 };
 
+const refuseFailedLookUp = (setting: Lesson | LessonRun, place: string): void =>
+  refuseUnless(
+    !("scenario" in setting) || setting.scenario !== undefined,
+    place,
+    "its scenario was not found: `quorate lab` lists the ids",
+  );
+
 const checkSetting = ({ scenario, property, picture }: Lesson | LessonRun, place: string): void => {
   const isScenario = scenario === undefined || typeof scenario.setup === "function";
   refuseUnless(isScenario, place, "the scenario must come from `scenario({ … })` or `findScenario(id)`");
@@ -126,6 +133,7 @@ const checkSetting = ({ scenario, property, picture }: Lesson | LessonRun, place
 /** Throws `UsageError` unless a value has the form of a lesson. */
 export const validateLesson = (lesson: Lesson): void => {
   const place = `lesson ${typeof lesson.id === "string" ? lesson.id : "without an id"}`;
+  refuseFailedLookUp(lesson, place);
   checkShape(lesson, lessonShape, place);
   const isId = /^[a-z][a-z\d-]{0,39}$/.test(lesson.id);
   refuseUnless(
@@ -139,6 +147,7 @@ export const validateLesson = (lesson: Lesson): void => {
   refuseUnless(lesson.runs.length > 0, place, "it needs at least one run");
   let number = 0;
   for (const [at, run] of lesson.runs.entries()) {
+    refuseFailedLookUp(Object(run), `${place}, run ${at + 1}`);
     checkShape(run, runShape, `${place}, run ${at + 1}`);
     checkSetting(run, `${place}, run ${at + 1}`);
     refuseUnless(run.steps.length > 0, `${place}, run ${at + 1}`, "it needs at least one step");

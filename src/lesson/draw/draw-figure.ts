@@ -193,7 +193,9 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
   const points = figure.points.filter(({ row }) => row >= firstRow);
   const summaries = figure.summaries.filter(({ row }) => row >= firstRow);
   const arrows = figure.arrows
-    .filter(({ endRow, sentRow, isCurrent }) => (isCurrent ? endRow : sentRow) >= firstRow)
+    .filter(
+      ({ endRow, sentRow, isCurrent, fate }) => (isCurrent || fate === "in transit" ? endRow : sentRow) >= firstRow,
+    )
     .toSorted((one, other) => Number(one.isCurrent) - Number(other.isCurrent));
   const segments = arrows.map((arrow) => segmentOf(arrow, figure, grid));
   const area = { x: grid.left + 1, y: headHeight, width: width - grid.left - 2, height: height - headHeight };
@@ -211,7 +213,7 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
     ...points.map((point) => pointLabel(point, grid, placer, palette)),
     ...arrows
       .map((arrow, at) => ({ arrow, segment: segments[at]! }))
-      .filter(({ arrow }) => hasLabel(arrow, arrows) && (arrow.isCurrent || !isCrowded))
+      .filter(({ arrow }) => hasLabel(arrow, arrows) && (arrow.isCurrent || arrow.fate === "in transit" || !isCrowded))
       .toReversed()
       .map(({ arrow, segment }) => arrowLabel(arrow, arrows, segment, grid, placer, palette)),
   ];

@@ -1,4 +1,5 @@
 import type { JSX } from "preact";
+import { useEffect, useRef } from "preact/hooks";
 import type { Play } from "../../lesson/index.ts";
 import { Button } from "../page/controls.tsx";
 import type { WalkProps } from "./lesson-controls.tsx";
@@ -7,9 +8,14 @@ import type { WalkProps } from "./lesson-controls.tsx";
 export const PlayBox = ({ walk, play }: WalkProps & { readonly play: Play }): JSX.Element => {
   const { chosen } = play;
   const choose = (choices: readonly string[]) => (): void => void walk.play(choices);
+  const status = useRef<HTMLParagraphElement>(null);
+  // The button that had the focus is gone when a game ends.
+  useEffect(() => {
+    if (play.kind === "over") status.current?.focus({ preventScroll: true });
+  }, [play]);
   return (
     <div class="card asks game" data-turn={chosen.length}>
-      <p role="status">
+      <p ref={status} role="status" tabIndex={-1}>
         {play.kind === "over" && <b>{play.isWon ? "You win. " : "Not this time. "}</b>}
         {play.text}
       </p>

@@ -94,7 +94,9 @@ describe("quorate studio --lessons", () => {
     ["no lesson", "export const one = 1;", /exports no lesson/],
     ["the id of a lesson of the course", changed("sender-crashes", "paxos"), /already a lesson "paxos"/],
     ["a misspelt field", changed("caption:", "captoin:"), /step 1: the field "captoin" is unknown\. Use caption/],
-    ["a scenario that does not exist", changed("best-effort", "nope"), /"scenario" must be of the type object/],
+    ["a scenario that does not exist", changed("best-effort", "nope"), /scenario was not found/],
+    ["an unknown request", changed('"broadcast", "hi"', '"brodcast", "hi"'), /no request brodcast; it has broadcast/],
+    ["a misspelt field of a move", changed("allArrive()", 'allArrive({ too: "p1" })'), /no field "too"/],
     [
       "a caption that the run does not bear out",
       changed("[crashes]", "[restarts]"),
