@@ -61,13 +61,13 @@ const lostLikes = ({ events, atFault }: Snapshot): readonly StateView[] => {
   return [{ kind: "lines", title: "The likes", lines: [{ text, tone: "bad" }] }];
 };
 
-export const counterPicture = pictureOf<Counts>(
+export const counterPicture: Picture = pictureOf<Counts>(
   "Each message is the sender's whole state: its count for Oslo | its count for Lima.",
   "adds",
   (counts) => `counts ${countsText(counts)}`,
   (snapshot) => [...counterViews(snapshot), ...lastMerge(snapshot)],
 );
-export const registerPicture = pictureOf<LastWrite<number>>(
+export const registerPicture: Picture = pictureOf<LastWrite<number>>(
   "Each message is the sender's whole state. A write's timestamp is one more than that of the value it replaces.",
   "writes total",
   ({ value, time }) => `total ${value}, timestamp ${time}`,
