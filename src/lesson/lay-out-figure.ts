@@ -3,7 +3,7 @@ import type { Cell, Fault, Snapshot } from "../simulate/index.ts";
 import { isTraitor } from "./event-tests.ts";
 import type { Arrow, Band, Cut, Figure, Point } from "./frame.ts";
 import { type Labeller, labellerOf } from "./label-events.ts";
-import type { Picture } from "./lesson.ts";
+import type { EventLabel, Picture } from "./lesson.ts";
 import { type MadeMove, type Progress, sendsOf } from "./make-moves.ts";
 
 type Sent = Omit<Arrow, "endRow" | "fate">;
@@ -19,20 +19,25 @@ class FigureBuilder {
   readonly #inTransit = new Set<EventId>();
   readonly #labeller: Labeller;
   readonly #atFault: Snapshot["atFault"];
+  readonly #msPerRow: number | undefined;
+  #uses = 0;
   rows = 0;
 
-  constructor(labeller: Labeller, atFault: Snapshot["atFault"]) {
+  constructor(labeller: Labeller, atFault: Snapshot["atFault"], msPerRow: number | undefined) {
+    this.#msPerRow = msPerRow;
     this.#labeller = labeller;
     this.#atFault = atFault;
   }
 
   /** Returns the row of the inputs. */
-  addInputs(events: readonly TraceEvent[], ms: number, isCurrent: boolean): number {
+  addInputs(events: readonly TraceEvent[], ms: number, isCurrent: boolean, instant?: EventLabel | null): number {
     // A fan of arrows needs the height of two rows for its labels.
     const sentRows = events.flatMap(({ kind, cause }) =>
       kind === "deliver" ? (this.#sent.get(cause!)?.sentRow ?? []) : [],
     );
-    const row = Math.max(this.rows, sentRows.length > 1 ? Math.max(...sentRows) + 2 : 0);
+    const row = this.#rowToScale(ms) ?? Math.max(this.rows, sentRows.length > 1 ? Math.max(...sentRows) + 2 : 0);
+    const marks = this.#uses;
+    if (instant) this.#addLabel(instant, 0, row, isCurrent, false);
     for (const event of events) {
       if (event.kind === "send" && this.#send(event, row, isCurrent)) this.#inTransit.add(event.id);
       if (event.kind === "deliver") this.#end(event.cause!, row, "delivered", isCurrent);
@@ -40,7 +45,7 @@ class FigureBuilder {
       if (isPartition(event)) this.#use(row);
       this.#addPoint(event, events, row, isCurrent);
     }
-    if (this.rows > row) this.times.push({ row, ms });
+    if (this.#uses > marks) this.times.push({ row, ms });
     return row;
   }
 
@@ -64,13 +69,25 @@ class FigureBuilder {
   /** A message that is on its way reaches down to the present. */
   endPending(): void {
     const last = this.rows - 1;
-    for (const id of this.#inTransit) {
-      const { sentRow, isCurrent } = this.#sent.get(id)!;
-      this.#end(id, Math.max(last + Number(!isCurrent), sentRow + 2), "in transit", isCurrent);
+    const pending = [...this.#inTransit].map((id) => ({ id, ...this.#sent.get(id)! }));
+    for (const { id, from, to, sentRow, isCurrent } of pending) {
+      // A slow message must not seem to arrive before a later one of another sender.
+      const later = pending.filter((one) => one.to === to && one.from !== from && one.sentRow > sentRow + 1);
+      const ends = [last + Number(!isCurrent), sentRow + 2, ...later.map((one) => one.sentRow + 2.7)];
+      this.#end(id, Math.max(...ends), "in transit", isCurrent);
     }
   }
 
+  /** Rows to scale are fractions. The first row, and the first after a summary, is simply the next one. */
+  #rowToScale(ms: number): number | undefined {
+    const last = this.times.at(-1);
+    if (this.#msPerRow === undefined || last === undefined || (this.summaries.at(-1)?.row ?? -1) > last.row)
+      return undefined;
+    return last.row + (ms - last.ms) / this.#msPerRow;
+  }
+
   #use(row: number): void {
+    this.#uses++;
     this.rows = Math.max(this.rows, row + 1);
   }
 
@@ -78,11 +95,15 @@ class FigureBuilder {
     const label = this.#labeller.event(event);
     if (label === null) return;
     const isAtFault = events.some(({ id, node }) => node === event.node && this.#atFault.has(id));
+    this.#addLabel(label, event.node ?? 0, row, isCurrent, isAtFault);
+  }
+
+  #addLabel(label: EventLabel, lane: number, row: number, isCurrent: boolean, isAtFault: boolean): void {
     const { beside = [], ...main } = label;
     for (const one of [main, ...beside])
       this.points.push({
         ...one,
-        lane: one.lane ?? event.node ?? 0,
+        lane: one.lane ?? lane,
         row,
         isCurrent,
         isAtFault: isAtFault && one === main,
@@ -163,7 +184,7 @@ export const eventsByMove = ({ run: { snapshot }, made }: Progress): readonly (r
 /** Gives each move that is drawn a row. The moves from `firstMove` on are the current step. */
 export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progress, firstMove: number): Figure => {
   const { snapshot: last, result } = progress.run;
-  const builder = new FigureBuilder(labellerOf(picture, result.trace!), last.atFault);
+  const builder = new FigureBuilder(labellerOf(picture, result.trace!), last.atFault, picture.msPerRow);
   const [sends, byMove] = [sendsOf(last), eventsByMove(progress)];
   const boots = last.events.filter(({ at }) => at < 1);
   const moments: Moment[] = [{ row: -1, snapshot: start, events: [] }];
@@ -171,13 +192,14 @@ export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progre
     const ids = lost.map((at) => sends[at]!.id);
     if (move.kind === "loss") builder.addLosses(ids, isCurrent);
     if (move.kind === "summary") moments.push({ row: builder.addSummary(move.text, events, ids), snapshot, events });
-    if (move.kind === "inputs")
-      moments.push({ row: builder.addInputs(events, snapshot.nowMs, isCurrent), snapshot, events });
+    if (move.kind !== "inputs") return;
+    const instant = move.inputs.length === 0 ? picture.instant?.(snapshot) : null;
+    moments.push({ row: builder.addInputs(events, snapshot.nowMs, isCurrent, instant), snapshot, events });
   };
   let firstRow = firstMove === 0 ? 0 : undefined;
   builder.addInputs(boots, 0, firstMove === 0);
   for (const [index, made] of progress.made.entries()) {
-    if (index === firstMove) firstRow ??= builder.rows;
+    if (index === firstMove) firstRow ??= builder.rows - (picture.msPerRow === undefined ? 0 : 1);
     add(made, byMove[index]!, index >= firstMove);
   }
   builder.endPending();

@@ -131,6 +131,10 @@ export interface Picture {
   role?(lane: number, snapshot: Snapshot): Cell | null;
   /** Writes the virtual time beside each row. */
   time?(ms: number): string;
+  /** Draws time to scale: the height of one row stands for this many milliseconds. Default: one row for each move. */
+  readonly msPerRow?: number;
+  /** Labels a move without inputs, `at(ms)`, such as a deadline or the tick of a clock. */
+  instant?(snapshot: Snapshot): EventLabel | null;
   readonly views?: (snapshot: Snapshot) => readonly StateView[];
 }
 

@@ -52,6 +52,8 @@ const pictureShape: Shape<Picture> = {
   event: "function?",
   role: "function?",
   time: "function?",
+  msPerRow: "number?",
+  instant: "function?",
   views: "function?",
 };
 const gameShape: Shape<Game> = {
@@ -128,6 +130,7 @@ const checkSetting = ({ scenario, property, picture }: Lesson | LessonRun, place
   refuseUnless(isScenario, place, "the scenario must come from `scenario({ … })` or `findScenario(id)`");
   if (property !== undefined) checkShape(property, propertyShape, `${place}, property`);
   if (picture !== undefined) checkShape(picture, pictureShape, `${place}, picture`);
+  refuseUnless((picture?.msPerRow ?? 1) >= 1, `${place}, picture`, "msPerRow must be at least 1");
 };
 
 /** Throws `UsageError` unless a value has the form of a lesson. */
