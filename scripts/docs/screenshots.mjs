@@ -51,6 +51,7 @@ const models = async (page) => {
 
 const views = {
   story: ["", story],
+  lesson: ["#lesson/paxos/4", (page) => page.locator(".state svg").waitFor()],
   example: ["#broadcast/causal-waiting", (page) => page.locator("canvas").waitFor()],
   causality: ["#registers/abd", causality],
   steps: [

@@ -22,7 +22,7 @@ const drawHead = (lane: number, { bands }: Figure, grid: Grid, palette: Palette)
   const { name, role } = grid.heads[lane]!;
   const tone = bands.find((band) => band.lane === lane && band.toRow === undefined)?.tone ?? "plain";
   const { fontSize } = grid;
-  const top = grid.heads.some((head) => head.role.length > 0) ? 2 : grid.headHeight - 8 - name.length * (fontSize + 3);
+  const top = grid.heads.some((head) => head.role.length > 0) ? 2 : grid.headHeight - 3 - name.length * (fontSize + 3);
   return [
     ...name.map((line) => ({ line, size: fontSize + 1, fill: palette.text })),
     ...role.map((line) => ({ line, size: fontSize - 1, fill: palette[tone] })),
