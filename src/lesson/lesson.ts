@@ -135,6 +135,7 @@ export interface Picture {
   readonly msPerRow?: number;
   /** Labels a move without inputs, `at(ms)`, such as a deadline or the tick of a clock. */
   instant?(snapshot: Snapshot): EventLabel | null;
+  /** Default: the views of the scenario. */
   readonly views?: (snapshot: Snapshot) => readonly StateView[];
 }
 
@@ -144,6 +145,7 @@ export interface Handler {
   readonly file: string;
   /** A text that stands in the block's first line, and in no other line of the file. */
   readonly anchor: string;
+  /** Whether this event runs the block. */
   handles(event: TraceEvent): boolean;
 }
 

@@ -117,9 +117,12 @@ export interface Snapshot {
   /** The events that the checker names in a violation. */
   readonly atFault: ReadonlySet<EventId>;
   readonly timers: readonly RunningTimer[];
+  /** Whether a process has started, and has not crashed or left since. */
   isUp(node: NodeId): boolean;
   /** The state of a module, by its path. The top module has the path "". Undefined until the process has started. */
   state<State>(node: NodeId, module: string): State;
+  /** A record on the disk of a module. */
   record<Value>(node: NodeId, module: string, name: string): Value | undefined;
+  /** The entries of a log on the disk of a module. */
   entries<Entry>(node: NodeId, module: string, name: string): readonly Entry[];
 }
