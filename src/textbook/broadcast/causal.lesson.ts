@@ -32,13 +32,13 @@ const fifo: LessonRun = {
       part: "watch",
       title: "Receiving is not yet delivering",
       caption:
-        "Bob broadcasts [#1 “Meet at 8”]: one copy goes to each member of the chat. Alice's phone receives it from the network, and then decides to [deliver “Meet at 8”], which means to show it. The copy for Carol is slow.",
-      moves: [...says(bob, "“Meet at 8”"), reaches(bob, alice)],
+        "Bob broadcasts when to meet, [#1 “At 8”]: one copy goes to each member of the chat. Alice's phone receives it from the network, and then decides to [deliver “At 8”], which means to show it. The copy for Carol is slow.",
+      moves: [...says(bob, "“At 8”"), reaches(bob, alice)],
       handler: "fifo",
       question: {
-        text: "Bob's next message is “No, at 9”. It reaches Carol first. What should Carol's phone do with it?",
+        text: "Bob's next message is “No, 9”. It reaches Carol first. What should Carol's phone do with it?",
         options: [
-          { text: "Deliver it", reply: "Then “Meet at 8” would appear last, and Carol would come at 8." },
+          { text: "Deliver it", reply: "Then “At 8” would appear last, and Carol would come at 8." },
           { text: "Keep it for later", reply: "Its number, #2, shows that #1 is still missing.", isRight: true },
           { text: "Drop it", reply: "Then Carol would never see the correction." },
         ],
@@ -48,15 +48,15 @@ const fifo: LessonRun = {
       part: "watch",
       title: "An early message waits in a queue",
       caption:
-        "FIFO (first in, first out) broadcast numbers each sender's messages. Carol receives [#2 “No, at 9”] while #1 is missing. So she must [hold back “No, at 9”]: it waits in her hold-back queue, unseen.",
-      moves: [...says(bob, "“No, at 9”"), reaches(bob, alice, 1), reaches(bob, carol, 1)],
+        "FIFO (first in, first out) broadcast numbers each sender's messages. Carol receives [#2 “No, 9”] while #1 is missing. So she must [hold back “No, 9”]: it waits in her hold-back queue, unseen.",
+      moves: [...says(bob, "“No, 9”"), reaches(bob, alice, 1), reaches(bob, carol, 1)],
       handler: "fifo",
     },
     {
       part: "watch",
       title: "The missing message releases the queue",
       caption:
-        "At last [#1 “Meet at 8”] arrives. Carol can [deliver “Meet at 8”], and then the message from her queue. She received them in the wrong order, but delivers them in Bob's order.",
+        "At last [#1 “At 8”] arrives. Carol can [deliver “At 8”], and then the message from her queue. She received them in the wrong order, but delivers them in Bob's order.",
       moves: [reaches(bob, carol)],
       handler: "fifo",
       verdict: "holds",

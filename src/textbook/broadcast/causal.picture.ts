@@ -16,8 +16,7 @@ const eventLabel = (
   before: readonly TraceEvent[],
   after: readonly TraceEvent[],
 ): EventLabel | null => {
-  const { kind, node, peer, id, data, cause } = event;
-  if (kind === "call") return { text: "broadcast", tone: messageTone([...before, event], (data as [string])[0]) };
+  const { kind, node, peer, id, cause } = event;
   if (kind !== "deliver" || peer === node) return null;
   const text = textOf(before.find((send) => send.id === cause)!.data as Chat);
   const tone = messageTone(before, text);

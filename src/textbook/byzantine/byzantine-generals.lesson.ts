@@ -9,16 +9,18 @@ import {
   type LessonProperty,
   type LessonRun,
   type Move,
+  performLesson,
   together,
 } from "../../lesson/index.ts";
 import type { NodeId } from "../../model/index.ts";
-import { generalsPicture } from "./byzantine-generals.picture.ts";
+import type { Snapshot, StateView, TableView } from "../../simulate/index.ts";
+import { generalsPicture, votesView } from "./byzantine-generals.picture.ts";
 import { commander, orders, waysOf } from "./council.setup.ts";
 import { oralMessagesScenario } from "./oral-messages.scenario.ts";
 
 type Order = (typeof orders)[number];
 
-const [bob, cem] = [2, 3];
+const [ann, bob, cem] = [1, 2, 3];
 const sameOrder: LessonProperty = { id: "IC1", name: "All loyal lieutenants do the same" };
 
 const betrays = (node: NodeId): Move => injects({ kind: "byzantine", node, behaviour: "arbitrary" });
@@ -36,6 +38,47 @@ const timers = (generals: number): readonly Move[] =>
   ["g2", "g3", "g4"].slice(0, generals - 1).map((name) => fires(name, "roundEnds"));
 const roundEnds = (generals: number): Move => together(...timers(generals));
 const reports = (generals: number): readonly Move[] => [...timers(generals), allArrive()];
+
+const lyingCommander: LessonRun = {
+  action: "Break it: the commander lies",
+  condition: "3 generals, 1 traitor",
+  property: sameOrder,
+  steps: [
+    {
+      part: "break",
+      title: "Case 1: the commander is the traitor",
+      caption:
+        "He gives two different orders, [Ann: attack] and [Bob: retreat]. Bob honestly reports [he said retreat]. Each lieutenant has a tie and [retreats], so they still act as one. Note Ann's column.",
+      moves: [betrays(commander), says(commander, 3, "attack", "retreat"), ...command, ...reports(3), roundEnds(3)],
+      handler: "majority",
+      verdict: "holds",
+    },
+  ],
+};
+
+/** Once Ann has decided, her column stands beside the one from the run of case 1. */
+const bothCases = (snapshot: Snapshot): readonly StateView[] => {
+  const now = votesView(snapshot);
+  if (!snapshot.events.some(({ kind }) => kind === "answer")) return [now];
+  const { frames } = performLesson({ ...byzantineGeneralsLesson, runs: [lyingCommander] }, () => ({}));
+  const earlier = frames[0]!.views[0] as TableView;
+  const rows = now.rows.map(({ name, cells }) => ({
+    name,
+    cells: [earlier.rows.find((row) => row.name === name)!.cells[0]!, ...cells],
+  }));
+  const traitors = {
+    name: "traitor (hidden)",
+    cells: ["commander", "Bob"].map((text) => ({ text, tone: "bad" as const })),
+  };
+  return [
+    {
+      kind: "table",
+      title: "Ann receives the same in both cases",
+      columns: ["case 1", "case 2"],
+      rows: [...rows, traitors],
+    },
+  ];
+};
 
 const three: readonly LessonRun[] = [
   {
@@ -59,36 +102,25 @@ const three: readonly LessonRun[] = [
       },
     ],
   },
-  {
-    action: "Break it: the commander lies",
-    condition: "3 generals, 1 traitor",
-    property: sameOrder,
-    steps: [
-      {
-        part: "break",
-        title: "Case 1: the commander is the traitor",
-        caption:
-          "He tells Ann [attack] and Bob [retreat]. Bob honestly reports [he said retreat]. Each lieutenant has a tie and [retreats], so they still act as one. Note Ann's column.",
-        moves: [betrays(commander), says(commander, 3, "attack", "retreat"), ...command, ...reports(3), roundEnds(3)],
-        handler: "majority",
-        verdict: "holds",
-      },
-    ],
-  },
+  lyingCommander,
   {
     action: "Next: a lieutenant lies",
+    picture: { ...generalsPicture(3), views: bothCases },
     condition: "3 generals, 1 traitor",
     steps: [
       {
         part: "break",
         title: "Case 2: Bob is the traitor",
-        caption: "Now the commander is loyal, and orders both to [attack]. Bob lies to Ann: [he said retreat].",
+        caption: "Now the commander is loyal, and orders both to [attack]. Bob tells Ann: [he said retreat (lie)].",
         moves: [betrays(bob), says(bob, 3, "retreat"), ...command, ...reports(3)],
         handler: "report",
         question: {
           text: "Can Ann tell this case from case 1, where the commander lied?",
           options: [
-            { text: "Yes", reply: "Only we see the red. In both cases she hears “attack”, then “he said retreat”." },
+            {
+              text: "Yes",
+              reply: "Only we see who lies. In both cases she receives “attack”, then “he said retreat”.",
+            },
             { text: "No", reply: "She has received exactly the same two messages.", isRight: true },
           ],
         },
@@ -97,7 +129,7 @@ const three: readonly LessonRun[] = [
         part: "why",
         title: "With three generals, Ann can't tell who lies",
         caption:
-          "Ann heard the same as in case 1, so she [retreats], against a loyal commander's [^attack]. Attacking on a tie fails when a loyal commander orders retreat, and trusting the commander splits Ann and Bob in case 1. No rule gets every case right.",
+          "Ann has received the same as in case 1, so she [retreats], against a loyal commander's [^attack]. Would obeying the commander help? Then Ann and Bob would split in case 1. With three generals, no rule gets every case right.",
         moves: [roundEnds(3)],
         handler: "majority",
         verdict: "violated",
@@ -105,6 +137,9 @@ const three: readonly LessonRun[] = [
     ],
   },
 ];
+
+/** The loyal reports share a row, so that the orders stay in view. */
+const reportsOfFour = [roundEnds(3), fires("g4", "roundEnds"), allArrive()];
 
 const withFour = { parameters: { n: 4 }, picture: generalsPicture(4) };
 
@@ -117,8 +152,8 @@ const four: readonly LessonRun[] = [
         part: "fix",
         title: "With four generals, everyone hears three voices",
         caption:
-          "The loyal commander orders [attack]. This time Cem is the traitor, and claims [he said retreat]. But Ann and Bob also hear from each other: [he said attack].",
-        moves: [betrays(cem), says(cem, 4, "retreat", "retreat"), ...command, ...reports(4)],
+          "The loyal commander orders [attack]. This time Cem is the traitor, and claims [he said retreat (lie)]. But Ann and Bob also hear from each other: [he said attack].",
+        moves: [betrays(cem), says(cem, 4, "retreat", "retreat"), ...command, ...reportsOfFour],
         handler: "report",
         question: {
           text: "What does Ann do?",
@@ -132,7 +167,7 @@ const four: readonly LessonRun[] = [
         part: "fix",
         title: "Two honest voices outvote one lie",
         caption:
-          "Ann and Bob both count 2 to 1, and each [attacks]. They still don't know who the traitor is, and they don't need to.",
+          "Ann and Bob both count 2 to 1, and each [attacks], as the commander ordered: [^attack]. They still don't know who the traitor is, and they don't need to.",
         moves: [roundEnds(4)],
         handler: "majority",
         verdict: "holds",
@@ -142,18 +177,20 @@ const four: readonly LessonRun[] = [
   {
     ...withFour,
     action: "Next: the commander lies to three",
+    picture: generalsPicture(4, ann),
     property: sameOrder,
     steps: [
       {
         part: "fix",
         title: "Four generals also survive a lying commander",
         caption:
-          "He tells only Cem [retreat]. After the honest reports, every column has the same three votes, so everyone [attacks]. To withstand f traitors takes at least 3f + 1 generals, unless messages are signed.",
+          "Only one order differs, [Cem: retreat]. Ann counts two votes for attack and one against, and [attacks]. Bob and Cem get the same three votes. To withstand f traitors takes at least 3f + 1 generals, unless messages are signed.",
         moves: [
           betrays(commander),
           says(commander, 4, "attack", "attack", "retreat"),
           ...command,
-          ...reports(4),
+          roundEnds(4),
+          allArrive(),
           roundEnds(4),
         ],
         handler: "majority",
@@ -175,7 +212,7 @@ const turns = [
   },
   {
     text: "Ann and Bob will report honestly. What does Cem claim that the commander said?",
-    options: optionsOf((toAnn, toBob) => [says(cem, 4, toAnn, toBob), ...reports(4), roundEnds(4)]),
+    options: optionsOf((toAnn, toBob) => [says(cem, 4, toAnn, toBob), ...reportsOfFour, roundEnds(4)]),
   },
 ];
 

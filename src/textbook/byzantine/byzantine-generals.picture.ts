@@ -1,6 +1,6 @@
-import { isTraitor, type Picture } from "../../lesson/index.ts";
+import { isTraitor, type MessageLabel, type Picture } from "../../lesson/index.ts";
 import type { NodeId, TraceEvent } from "../../model/index.ts";
-import type { Cell, Snapshot, StateView, Tone } from "../../simulate/index.ts";
+import type { Cell, Snapshot, TableView, Tone } from "../../simulate/index.ts";
 import { commander } from "./council.setup.ts";
 import type { Oral } from "./oral-messages.ts";
 
@@ -13,16 +13,12 @@ const argumentOf = ({ data }: TraceEvent): string => (data as [string])[0];
 const sendOf = (from: NodeId | undefined, to: NodeId | undefined, events: readonly TraceEvent[]) =>
   events.find(({ kind, node, peer }) => kind === "send" && node === from && peer === to);
 
-/** A commander lies if he departs from his own order, and a lieutenant if he departs from the order that he got. */
-const isLie = (send: TraceEvent, events: readonly TraceEvent[]): boolean => {
-  const truth =
-    send.node === commander
-      ? argumentOf(events.find(({ kind }) => kind === "call")!)
-      : oralOf(sendOf(commander, send.node, events)!).value;
-  return oralOf(send).value !== truth;
-};
+/** A report is a lie if it departs from the order of a loyal commander. A traitor has no true order to depart from. */
+const isLie = (report: TraceEvent, events: readonly TraceEvent[]): boolean =>
+  !isTraitor(commander, events) && oralOf(report).value !== oralOf(sendOf(commander, report.node, events)!).value;
 
-const votes = ({ events, names: processes }: Snapshot): readonly StateView[] => {
+/** What each loyal lieutenant has received, and decided. */
+export const votesView = ({ events, names: processes }: Snapshot): TableView => {
   const nodes = [...processes.keys()];
   const loyal = nodes.filter((node) => node !== commander && !isTraitor(node, events));
   const heard = (from: NodeId, to: NodeId): Cell => {
@@ -30,38 +26,42 @@ const votes = ({ events, names: processes }: Snapshot): readonly StateView[] => 
     if (send === undefined || !events.some(({ kind, cause }) => kind === "deliver" && cause === send.id))
       return { text: from === to ? "" : "–" };
     const { value } = oralOf(send);
-    return { text: value, tone: isLie(send, events) ? "bad" : toneOf(value) };
+    return { text: value, tone: toneOf(value) };
   };
   const obeys = (lieutenant: NodeId): Cell => {
     const order = events.filter(({ kind, node }) => kind === "answer" && node === lieutenant).map(argumentOf)[0];
     return order === undefined ? { text: "–" } : { text: `${order}s`, tone: toneOf(order) };
   };
-  return [
-    {
-      kind: "table",
-      title: "What the loyal lieutenants have heard",
-      columns: loyal.map((node) => names[node]!),
-      rows: [
-        ...nodes
-          .filter((from) => loyal.some((to) => to !== from))
-          .map((from) => ({ name: `from ${names[from]}`, cells: loyal.map((to) => heard(from, to)) })),
-        { name: "decision", cells: loyal.map(obeys) },
-      ],
-    },
-  ];
+  return {
+    kind: "table",
+    title: "What the loyal lieutenants have received",
+    columns: loyal.map((node) => names[node]!),
+    rows: [
+      ...nodes
+        .filter((from) => loyal.some((to) => to !== from))
+        .map((from) => ({ name: `from ${names[from]}`, cells: loyal.map((to) => heard(from, to)) })),
+      { name: "decision", cells: loyal.map(obeys) },
+    ],
+  };
 };
 
-/** Draws three or four generals who relay an order once. */
-export const generalsPicture = (generals: number): Picture => ({
+const messageLabel = (send: TraceEvent, before: readonly TraceEvent[]): MessageLabel | null => {
+  const { node, peer } = send;
+  const { value } = oralOf(send);
+  const tone = toneOf(value);
+  if (isTraitor(peer, before) && (node !== commander || isTraitor(node, before))) return null;
+  if (node === commander) return { text: isTraitor(node, before) ? `${names[peer!]}: ${value}` : value, tone };
+  return { text: `he said ${value}${isLie(send, before) ? " (lie)" : ""}`, tone };
+};
+
+/** Draws three or four generals who relay an order once. With a `listener`, it draws only the reports to that one. */
+export const generalsPicture = (generals: number, listener?: NodeId): Picture => ({
   lanes: names.slice(0, generals),
-  legend:
-    "Red marks traitors and their lies; the loyal generals can't see that. “he said” reports the commander's order. Reports to a traitor are not drawn.",
-  message: (send, before) => {
-    const { value } = oralOf(send);
-    if (send.node !== commander && isTraitor(send.peer, before)) return null;
-    const text = send.node === commander ? value : `he said ${value}`;
-    return { text, tone: isLie(send, before) ? "bad" : toneOf(value) };
-  },
+  legend: `A red lane is a traitor, which the others can't see. A red ring is a violation. “he said” reports the commander's order. ${
+    listener === undefined ? "Reports to a traitor are not drawn." : `Only the reports to ${names[listener]} are drawn.`
+  }`,
+  message: (send, before) =>
+    listener === undefined || send.node === commander || send.peer === listener ? messageLabel(send, before) : null,
   event: (event, before) => {
     if (event.kind !== "answer" || isTraitor(event.node, before)) return null;
     const order = argumentOf(event);
@@ -69,5 +69,5 @@ export const generalsPicture = (generals: number): Picture => ({
     const inFavour = heard.filter(({ value }) => value === order).length;
     return { text: `${order}s`, detail: `${inFavour} to ${heard.length - inFavour}`, tone: toneOf(order) };
   },
-  views: votes,
+  views: (snapshot) => [votesView(snapshot)],
 });

@@ -1,5 +1,5 @@
 import { arrives, at, calls, fires, injects, type Lesson, type LessonRun, type Move } from "../../lesson/index.ts";
-import { boundsPicture, driftPicture, exchangePicture, travelPicture } from "./ntp.picture.ts";
+import { boundsPicture, delayPicture, driftPicture, exchangePicture, travelPicture } from "./ntp.picture.ts";
 import { ntpScenario, ntpSymmetricScenario } from "./ntp.scenario.ts";
 
 const minuteMs = 60_000;
@@ -36,6 +36,7 @@ const drift: LessonRun = {
 
 const normal: LessonRun = {
   action: "Ask the server for the time",
+  picture: delayPicture,
   steps: [
     {
       part: "watch",
@@ -60,12 +61,18 @@ const normal: LessonRun = {
       moves: symmetric.slice(2),
       handler: "estimate",
     },
+  ],
+};
+
+const offset: LessonRun = {
+  action: "Next: find the offset",
+  steps: [
     {
       part: "watch",
       title: "Half of the delay gives the offset",
       caption:
-        "The client assumes that the reply took half of the delay, 10 ms. Then the server's clock has moved on from [^t3 = 180] to 190, while its own shows [^t4 = 130]. So the offset is 60 ms, and the client can correct its clock by that much.",
-      moves: [],
+        "The client assumes that the reply took half of the delay, 10 ms. Then the server's clock has moved on from [t3 = 180] to 190, while its own shows [t4 = 130]. So the offset is 60 ms, and the client can correct its clock by that much.",
+      moves: [drifts, ...symmetric],
       handler: "estimate",
       verdict: "holds",
     },
@@ -97,7 +104,7 @@ const asymmetric: LessonRun = {
       part: "why",
       title: "Half of the delay is only a guess",
       caption:
-        "At [t4 = 190] the client finds a delay of 80 ms and guesses 40 ms for the [reply], which took 10 ms. So it estimates an offset of 90 ms, but the true offset is 60 ms.",
+        "At [t4 = 190] the client finds a delay of 80 ms and guesses 40 ms for the [reply], which took 10 ms, far less than the [^request]. So it estimates an offset of 90 ms, but the true offset is 60 ms.",
       moves: slowRequest.slice(2),
       handler: "estimate",
       verdict: "violated",
@@ -131,7 +138,7 @@ const bounded: LessonRun = {
       part: "fix",
       title: "The error is at most half of the delay",
       caption:
-        "Back to the slow [request]. The [reply] took between 0 ms and the whole delay of 80 ms, so the guess of 40 ms is off by at most 40 ms. The client knows that the offset is 90 ± 40 ms, and the true 60 ms is in that range.",
+        "Back to the slow [request]. The [reply] took between 0 ms and the whole delay of 80 ms, so the guess of 40 ms is off by at most 40 ms. The client knows that the offset is 90 ± 40 ms: between 50 and 130.",
       moves: [drifts, ...slowRequest],
       handler: "estimate",
       verdict: "holds",
@@ -140,8 +147,8 @@ const bounded: LessonRun = {
       part: "fix",
       title: "Ask several times, and trust the shortest delay",
       caption:
-        "The second try, from [t1 = 300] to [t4 = 320], has a delay of only 10 ms. Its estimate of 62 ms is still not exact, but it is off by at most 5 ms. That is why NTP prefers the exchange with the shortest delay.",
-      moves: exchange(360, 367, 377, 380),
+        "The second try, from [t1 = 220] to [t4 = 260], has a delay of only 10 ms. Its estimate of 62 ms is not exact, but the offset must lie between 57 and 67 ms. That is why NTP prefers the exchange with the shortest delay.",
+      moves: exchange(280, 287, 317, 320),
       handler: "estimate",
       verdict: "holds",
     },
@@ -187,5 +194,5 @@ export const ntpLesson: Lesson = {
       handles: ({ name }) => name === "estimate",
     },
   },
-  runs: [drift, normal, asymmetric, lookalike, bounded],
+  runs: [drift, normal, offset, asymmetric, lookalike, bounded],
 };

@@ -1,6 +1,6 @@
 import type { EventLabel, Picture } from "../../lesson/index.ts";
 import type { TraceEvent } from "../../model/index.ts";
-import type { Snapshot, StateView } from "../../simulate/index.ts";
+import type { IntervalsView, Snapshot, StateView } from "../../simulate/index.ts";
 import type { ClockEstimate } from "./clock-estimate.ts";
 import { numberText, timeOfDayText, wallClockAt } from "./clock-readings.setup.ts";
 import { clockTones, ntpViews } from "./ntp.views.ts";
@@ -62,8 +62,8 @@ const timestampLabel = ({ kind, node, wall }: TraceEvent): EventLabel | null => 
 /** The four timestamps of each exchange. */
 export const exchangePicture: Picture = {
   lanes,
-  legend:
-    "Each timestamp is read from the clock of its own lane, in milliseconds after 08:20:00. Arrows are not to scale.",
+  legend: "Each timestamp is read from the clock of its own lane, in milliseconds after 08:20:00. Time is to scale.",
+  msPerRow: 15,
   message: ({ node, peer, data }) => ({
     text: (data as TimeMessage).kind === "ask" ? "request" : "reply",
     tone: toneOf(node!),
@@ -73,9 +73,19 @@ export const exchangePicture: Picture = {
   event: timestampLabel,
 };
 
+/** The same before the offset is explained: only the timestamps, and the calculation of the delay. */
+export const delayPicture: Picture = {
+  ...exchangePicture,
+  views: (snapshot) =>
+    ntpViews(snapshot)
+      .slice(0, 2)
+      .map((view) => (view.kind === "lines" ? { ...view, lines: view.lines.slice(0, 2) } : view)),
+};
+
 /** The same, with the true travel time of each message. */
 export const travelPicture: Picture = {
   ...exchangePicture,
+  msPerRow: 24,
   legend: `${exchangePicture.legend} The client cannot see the travel times.`,
   event: (event, before) => {
     const label = timestampLabel(event);
@@ -84,25 +94,38 @@ export const travelPicture: Picture = {
   },
 };
 
-const boundsView = ({ events }: Snapshot): StateView => ({
-  kind: "table",
-  title: "Error bound: delay / 2",
-  columns: ["delay", "estimate", "offset is in"],
-  rows: events
+const tickMs = 10;
+
+/** A view of intervals gives each end the same room. Ticks between the ends keep it close to scale. */
+const rulerOf = (ends: readonly number[]): IntervalsView["rows"][number] => {
+  const [least, most] = [Math.min(...ends), Math.max(...ends)];
+  const ticks = Array.from({ length: (most - least) / tickMs }, (_, at) => least + at * tickMs).filter((tick) =>
+    ends.every((end) => Math.abs(end - tick) > tickMs / 2),
+  );
+  const marks = [...ends, ...ticks].sort((one, other) => one - other);
+  return { name: "ms", intervals: marks.map((ms) => ({ text: numberText(ms), from: ms, to: ms })) };
+};
+
+const boundsView = ({ events, nowMs }: Snapshot): StateView => {
+  const [own, theirs] = readingsOf(events, nowMs);
+  const point = theirs - own;
+  const ranges = events
     .filter(({ name }) => name === "estimate")
-    .map(({ data }, at) => {
+    .map(({ data }) => {
       const [{ offset, delay }] = data as [ClockEstimate];
-      const cells = [
-        { text: `${numberText(delay)} ms` },
-        { text: `${numberText(offset)} ± ${numberText(delay / 2)}` },
-        { text: `${numberText(offset - delay / 2)} to ${numberText(offset + delay / 2)}` },
-      ];
-      return { name: `try ${at + 1}`, cells: cells.map((cell) => ({ ...cell, tone: "teal" as const })) };
-    }),
-});
+      const [from, to] = [Math.round(offset - delay / 2), Math.round(offset + delay / 2)];
+      return { text: `${numberText(offset)} ± ${numberText(delay / 2)}`, tone: "teal" as const, from, to, point };
+    });
+  const rows = ranges.map((range, at) => ({ name: `try ${at + 1}`, intervals: [range] }));
+  return {
+    kind: "intervals",
+    title: `Possible offsets (● the true ${numberText(point, 0)} ms)`,
+    rows: rows.length === 0 ? [] : [...rows, rulerOf(ranges.flatMap(({ from, to }) => [from, to]))],
+  };
+};
 
 /** The same, with the interval that each estimate guarantees in place of the table of timestamps. */
 export const boundsPicture: Picture = {
   ...travelPicture,
-  views: (snapshot) => [boundsView(snapshot), ...ntpViews(snapshot).slice(1)],
+  views: (snapshot) => [boundsView(snapshot), ...ntpViews(snapshot).slice(1, 2)],
 };

@@ -1,6 +1,23 @@
-import { at, calls, fires, injects, type Lesson, type LessonRun } from "../../lesson/index.ts";
+import { type AnyProperty, property } from "../../check/index.ts";
+import { alsoChecking, at, calls, fires, injects, type Lesson, type LessonRun } from "../../lesson/index.ts";
 import { twoClocksPicture, twoComputersPicture } from "./stopwatch.picture.ts";
 import { stopwatchScenario } from "./stopwatch.scenario.ts";
+
+/** Stricter than the scenario's property, which allows a duration that is too long. No clock drifts in these runs. */
+const durationIsTrue: AnyProperty = property<{ readonly startedAt: Map<number, number> }>({
+  id: "true-duration",
+  kind: "safety",
+  text: "A measured duration is the time that has really passed.",
+  init: () => ({ startedAt: new Map() }),
+  on({ startedAt }, { name, node, event, at: nowMs, args: [, measuredMs] }, report) {
+    if (name === "measure") startedAt.set(node, nowMs);
+    if (name !== "elapsed") return;
+    report.premise();
+    const trueMs = nowMs - startedAt.get(node)!;
+    if (Math.abs((measuredMs as number) - trueMs) >= 1)
+      report.violated(`process ${node} measures ${String(measuredMs)} ms for a task of ${trueMs} ms`, event);
+  },
+});
 
 /** A run starts at 08:00:00. This moves it to two seconds before midnight, when leap seconds are inserted. */
 const lateEvening = at(1, injects({ kind: "clock-step", node: 0, byMs: 16 * 3_600_000 - 2_000 }));
@@ -8,16 +25,23 @@ const lateEvening = at(1, injects({ kind: "clock-step", node: 0, byMs: 16 * 3_60
 const uploads = (process: string) => calls(process, "measure", "upload", 300);
 const ends = fires("p0", "done");
 const earlyStart = [lateEvening, at(200, uploads("p0"))];
-const acrossMidnight = [lateEvening, at(1_800, uploads("p0")), at(2_000, injects({ kind: "leap-second" }))];
+const ticksMs = [1_000, 1_100, 1_500];
+const acrossMidnight = [
+  lateEvening,
+  ...ticksMs.map((ms) => at(ms)),
+  at(1_800, uploads("p0")),
+  at(2_000, injects({ kind: "leap-second" })),
+];
 
 const normal: LessonRun = {
+  picture: twoClocksPicture("wall", [100, 300, 400]),
   steps: [
     {
       part: "watch",
       title: "A computer has two clocks",
       caption:
         "A program wants to time an upload, so it reads a clock when the [upload starts]. The time-of-day clock, or wall clock, shows [23:59:58.2]. The monotonic clock shows [5.2 s]: it only counts up from some arbitrary moment, such as the boot.",
-      moves: earlyStart,
+      moves: [lateEvening, at(100), at(200, uploads("p0"))],
       handler: "start",
     },
     {
@@ -25,7 +49,7 @@ const normal: LessonRun = {
       title: "A duration is end minus start",
       caption:
         "At the end the program reads the time of day again, [23:59:58.5], and subtracts: the upload [took 0.3 s]. The monotonic clock, now at [5.5 s], would give the same result. So far either clock will do.",
-      moves: [ends],
+      moves: [at(300), at(400), ends],
       handler: "end",
       verdict: "holds",
     },
@@ -35,14 +59,16 @@ const normal: LessonRun = {
 const stepped: LessonRun = {
   action: "Break it: set the clock meanwhile",
   condition: "the clock is set",
+  picture: twoClocksPicture("wall", [300]),
   steps: [
     {
       part: "break",
       title: "The time-of-day clock can jump",
       caption:
-        "The same upload runs again. Meanwhile the time service NTP finds the time-of-day clock 1 s behind, so [NTP sets it] forward. The program counts the jump as work, and reports that the upload [took 1.3 s].",
-      moves: [...earlyStart, at(300, injects({ kind: "clock-step", node: 0, byMs: 1_000 })), ends],
+        "The same upload runs again. Meanwhile the time service NTP finds the time-of-day clock 1 s behind, so [NTP sets the clock] forward. The program counts the jump as work: it reports that the upload [took 1.3 s], instead of 0.3 s.",
+      moves: [...earlyStart, at(300), at(400, injects({ kind: "clock-step", node: 0, byMs: 1_000 })), ends],
       handler: "end",
+      verdict: "violated",
     },
   ],
 };
@@ -50,12 +76,13 @@ const stepped: LessonRun = {
 const leaping: LessonRun = {
   action: "Break it: insert a leap second",
   condition: "a leap second",
+  picture: twoClocksPicture("wall", ticksMs),
   steps: [
     {
       part: "break",
       title: "A leap second sets the clock back",
       caption:
-        "Now the upload starts at [23:59:59.8]. This day gets a [leap second]: an extra second that keeps official time (UTC) in step with the Earth's rotation. The computer's clock has no 23:59:60, so at midnight it jumps back and repeats the last second.",
+        "Now the upload starts at [23:59:59.8]. This day gets a [leap second], an extra second that keeps clocks in step with the Earth. The computer has no 23:59:60, so at midnight it jumps back and shows [23:59:59.0] again.",
       moves: acrossMidnight,
       handler: "start",
       question: {
@@ -82,7 +109,7 @@ const leaping: LessonRun = {
 const fixed: LessonRun = {
   action: "Fix it: use the monotonic clock",
   parameters: { clock: "monotonic" },
-  picture: twoClocksPicture("monotonic"),
+  picture: twoClocksPicture("monotonic", ticksMs),
   steps: [
     {
       part: "fix",
@@ -148,10 +175,9 @@ export const monotonicClocksLesson: Lesson = {
     "clock step",
     "nanoTime",
   ],
-  scenario: stopwatchScenario,
+  scenario: alsoChecking(stopwatchScenario, durationIsTrue),
   parameters: { n: 1, clock: "time of day" },
-  property: { id: "MC1", name: "No duration is negative" },
-  picture: twoClocksPicture("wall"),
+  property: { id: "true-duration", name: "Every measured duration is right" },
   handlers: {
     start: { file, anchor: "measure(s, io, name, milliseconds)", handles: ({ kind }) => kind === "call" },
     end: { file, anchor: "done(s, io, name)", handles: ({ kind }) => kind === "timer" },

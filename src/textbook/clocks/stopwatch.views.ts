@@ -24,12 +24,16 @@ export const latestTaskOf = (events: readonly TraceEvent[], node: number): reado
 };
 
 /** The rows start, end and difference for one clock. */
-export const columnOf = (clock: ClockKind, [start, end]: readonly TraceEvent[]): readonly Cell[] => {
+export const columnOf = (
+  clock: ClockKind,
+  [start, end]: readonly TraceEvent[],
+  atFault?: Snapshot["atFault"],
+): readonly Cell[] => {
   const reading = (event: TraceEvent | undefined): Cell => (event ? readingOf(clock, event[clock]!) : { text: "" });
   if (start === undefined || end === undefined) return [reading(start), { text: "" }, { text: "" }];
   const elapsedMs = end[clock]! - start[clock]!;
   const isReported = Math.abs((end.data as [string, number])[1] - elapsedMs) < 0.001;
-  const tone = elapsedMs < 0 && isReported ? "bad" : kindTones[clock];
+  const tone = (elapsedMs < 0 || atFault?.has(end.id)) && isReported ? "bad" : kindTones[clock];
   return [reading(start), reading(end), { text: secondsText(elapsedMs), tone }];
 };
 
@@ -45,15 +49,15 @@ export const durationsView = (title: string, columns: { readonly [name: string]:
 });
 
 /** Both clocks at the start and the end of the latest task. */
-export const stopwatchViews = ({ events, names }: Snapshot): readonly StateView[] => {
+export const stopwatchViews = ({ events, names, atFault }: Snapshot): readonly StateView[] => {
   const node = events.findLast(({ kind, name }) => kind === "call" || name === "elapsed")?.node;
   if (node === undefined) return [];
   const task = latestTaskOf(events, node);
   const [name] = task[0]!.data as [string];
   return [
     durationsView(names.length > 1 ? `${name} at ${names[node]}, on both clocks` : `The ${name} on both clocks`, {
-      "time-of-day clock": columnOf("wall", task),
-      "monotonic clock": columnOf("monotonic", task),
+      "time-of-day clock": columnOf("wall", task, atFault),
+      "monotonic clock": columnOf("monotonic", task, atFault),
     }),
   ];
 };

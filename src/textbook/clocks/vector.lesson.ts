@@ -52,9 +52,9 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "No entry larger: happened before",
+    title: "Nowhere larger means happened before",
     caption:
-      "Carol edits next: [title “Cats” [2,3,2]]. No entry of [^title “Cat” [1,0,0]] is larger, so Alice's edit happened before Carol's. Carol knew the old title, and hers can safely replace it.",
+      "Carol edits next: [title “Cats” [2,3,2]]. No entry of [^title “Cat” [1,0,0]] is larger than the same entry of Carol's, so Alice's edit happened before. Carol knew the old title, and hers can safely replace it.",
     moves: [secondTitle],
     handler: "tick",
     question: {
@@ -117,7 +117,7 @@ export const vectorClocksLesson: Lesson = {
           moves: untilSecondSend,
           handler: "carried",
           question: {
-            text: "Carol receives m2 and changes the title. How will her vector compare with the [1,0,0] of “Cat”?",
+            text: "Carol receives m2. How will the vector of her receipt compare with the [1,0,0] of “Cat”?",
             options: [
               { text: "Concurrent", reply: "Her entry for Alice stays 0, which is less than 1.", isRight: true },
               { text: "After it", reply: "That needs at least 1 in Alice's entry, and m2 carries 0." },
@@ -126,10 +126,10 @@ export const vectorClocksLesson: Lesson = {
         },
         {
           part: "why",
-          title: "The vectors report a false conflict",
+          title: "The vectors lose a real dependency",
           caption:
-            "Carol saw Alice's title, by way of Bob. But [title “Cats” [0,3,2]] has 0 in Alice's entry, so it looks concurrent with [^title “Cat” [1,0,0]]. The vectors have lost a real dependency.",
-          moves: [receiveSecond, secondTitle],
+            "Carol gets Alice's title, by way of Bob. But [receive m2 [0,3,1]] has 0 in Alice's entry, so it looks concurrent with [^title “Cat” [1,0,0]]. If Carol now edits the title, that will look like a conflict.",
+          moves: [receiveSecond],
           handler: "receive",
           verdict: "violated",
         },

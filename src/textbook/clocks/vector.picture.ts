@@ -6,9 +6,14 @@ import type { Carried } from "./stamped-links.ts";
 import { comparisonViews, vectorText, vectorViews } from "./vector.views.ts";
 import { isVectorBefore, type VectorStamp } from "./vector-clock.ts";
 
-/** The story compares the events that set the document's title. */
-const titlesOf = (events: readonly TraceEvent[]): readonly Stamped<VectorStamp>[] =>
-  stampedOf<VectorStamp>(events).filter(({ text }) => text.startsWith("title"));
+/** The story compares the latest two titles. If a receipt has lost the only title, it compares these two. */
+const pairOf = (events: readonly TraceEvent[]): readonly Stamped<VectorStamp>[] => {
+  const stamped = stampedOf<VectorStamp>(events);
+  const titles = stamped.filter(({ text }) => text.startsWith("title")).slice(-2);
+  const last = stamped.at(-1);
+  const isLost = titles.length === 1 && last?.carried !== undefined && !isVectorBefore(titles[0]!.stamp, last.stamp);
+  return isLost ? [...titles, last] : titles;
+};
 
 const eventLabel = (
   event: TraceEvent,
@@ -17,14 +22,14 @@ const eventLabel = (
 ): EventLabel | null => {
   const [own] = stampedOf<VectorStamp>([event]);
   if (own === undefined) return null;
-  const [one, other] = titlesOf([...before, event, ...after]).slice(-2);
+  const [one, other] = pairOf([...before, event, ...after]);
   const isMarked =
     other !== undefined && [one!.id, other.id].includes(own.id) && !isVectorBefore(one!.stamp, other.stamp);
   return { text: `${own.text} ${vectorText(own.stamp)}`, tone: hueOf(own.node + 1), ...(isMarked && { stamp: "||" }) };
 };
 
 const views = (snapshot: Snapshot): readonly StateView[] => {
-  const [one, other] = titlesOf(snapshot.events).slice(-2);
+  const [one, other] = pairOf(snapshot.events);
   return other === undefined
     ? vectorViews({ ...snapshot, names: people })
     : comparisonViews(people, one!, other, snapshot.atFault.size > 0);

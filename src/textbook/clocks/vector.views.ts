@@ -55,7 +55,7 @@ export const comparisonViews = (
   const isBefore = isVectorBefore(one.stamp, other.stamp);
   const tone = isWrong ? "bad" : isBefore ? "good" : "amber";
   const conclusion = isBefore
-    ? `No entry is larger: ${one.text} happened before ${other.text}.`
+    ? `No entry of ${one.text} is larger, so it happened before ${other.text}.`
     : `Each is larger somewhere: ${isWrong ? "they look" : "they are"} concurrent.`;
   const rows = [
     rowOf(one.text, one.stamp, hueOf(one.node + 1)),

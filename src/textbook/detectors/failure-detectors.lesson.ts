@@ -31,7 +31,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Ask, and start a timer",
     caption:
-      "In each round, A sends a [ping] and starts a timer of 30 ms. B answers with a [pong]. On this network a message takes at most 10 ms, so a live B always beats the timer.",
+      "In each round, A sends a [ping], and its [timer starts] to run for 30 ms. B answers with a [pong]. On this network a message takes at most 10 ms, so a live B always beats the timer.",
     moves: [...round(30), ping(40), pong(50)],
     handler: "reply",
   },
@@ -39,7 +39,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A crash sends no message",
     caption:
-      "B [crashes], and nothing notifies A. In the next round there is only a [lost ping], and the timer runs down. A still believes that B is alive.",
+      "B [crashes], and nothing notifies A. In the next round there is only a [lost ping], and the timer has [5 ms left]. A still believes that B is alive.",
     moves: [at(55, crashes("p1")), ...roundWithoutB(60), ping(70), at(85)],
     handler: "timeout",
   },
@@ -60,7 +60,8 @@ const mistake: readonly LessonStep[] = [
   {
     part: "break",
     title: "A real network has no known bound",
-    caption: "This time B is alive and answers the [ping], but its [pong] is stuck in a queue. A's timer runs down.",
+    caption:
+      "This time B is alive and answers the [ping], but its [pong] is stuck in a queue. A's timer has [5 ms left].",
     moves: [...slowPong, at(55)],
     handler: "reply",
     question: {
@@ -87,8 +88,8 @@ const fix: readonly LessonStep[] = [
     part: "fix",
     title: "Only suspect, and keep asking",
     caption:
-      "The same delay, with another detector. At 60 ms A only [suspects B], and sends the next [ping]. Then the late [pong] arrives, and so does the next.",
-    moves: [...slowPong, ...round(60), pong(70), ping(75), pong(80)],
+      "The same delay, with another detector. At 60 ms A only [suspects B], and sends the next [ping]. Then the late [pong] of the first round arrives, and so does that of this round. A looks at them when the timer runs out.",
+    moves: [...slowPong, ...round(60), pong(70), ping(75), pong(82)],
     handler: "adapt",
     question: {
       text: "The pong proves A wrong. What should A do with its timeout of 30 ms?",
@@ -127,7 +128,7 @@ export const failureDetectorsLesson: Lesson = {
   title: "Failure detectors",
   problem:
     "A process that crashes just falls silent. How can another process tell that it has crashed, and is not only slow?",
-  rule: "A timeout proves a crash only if delays have a known bound. Otherwise it is a suspicion: take it back when a reply comes, and raise the timeout.",
+  rule: "A timeout proves a crash only if delays have a known bound. Otherwise it is a suspicion: if a reply still comes, take it back at the end of that round, and raise the timeout.",
   keywords: ["heartbeat", "timeout", "perfect", "eventually perfect", "false suspicion", "completeness", "accuracy"],
   scenario: perfectDetectorScenario,
   parameters: { n: 2, f: 1, timeoutMs: 30 },

@@ -1,7 +1,7 @@
 import type { EventLabel, MessageLabel, Picture } from "../../lesson/index.ts";
 import type { TraceEvent } from "../../model/index.ts";
-import type { BarsView, Cell, Snapshot, StateView } from "../../simulate/index.ts";
-import { opinionOf, timerBar } from "./detectors.views.ts";
+import type { BarsView, Cell, RunningTimer, Snapshot, StateView } from "../../simulate/index.ts";
+import { opinionOf } from "./detectors.views.ts";
 
 const [watcher, watched] = [0, 1];
 
@@ -25,30 +25,63 @@ const messageLabel = ({ node, peer, data }: TraceEvent, before: readonly TraceEv
   return isPing && !isSettled(before) ? { text: "ping", tone: "blue" } : null;
 };
 
-/** A bar for each round with a ping. It stops running down at the round's first pong. */
+const isRoundStart = ({ kind, node }: TraceEvent): boolean => kind === "timer" && node === watcher;
+
+const isPong = ({ kind, node, peer, data }: TraceEvent): boolean =>
+  kind === "deliver" && node === watcher && peer === watched && data === "reply";
+
+const timerOf = ({ timers }: Snapshot): RunningTimer => timers.find(({ node }) => node === watcher)!;
+
+/** The longest timeout of the story fills a bar. */
+const barMs = 60;
+
+/** A bar for each round with a ping, as long as its timeout. */
 const rounds = (snapshot: Snapshot): BarsView["rows"] => {
-  const { events, timers } = snapshot;
-  const starts = events.flatMap(({ kind, node, at }) => (kind === "timer" && node === watcher ? at : []));
-  const pongs = events.filter(
-    ({ kind, node, peer, data }) => kind === "deliver" && node === watcher && peer === watched && data === "reply",
-  );
+  const { events } = snapshot;
+  const starts = events.filter(isRoundStart).map(({ at }) => at);
+  const pongs = events.filter(isPong);
   return starts.slice(0, isSettled(events) ? -1 : undefined).map((fromMs, round) => {
-    const toMs = starts[round + 1] ?? Math.round(timers.find(({ node }) => node === watcher)!.dueAtMs);
-    const name = `${fromMs}–${toMs} ms`;
-    const pong = pongs.find(({ at }) => at > fromMs && at < toMs);
-    if (pong === undefined)
-      return round + 1 < starts.length
-        ? { name, text: "ran out: no pong", tone: "purple", share: 0 }
-        : { name, ...timerBar(watcher, snapshot) };
-    const leftMs = toMs - pong.at;
-    return { name, text: `pong with ${leftMs} ms left`, tone: "teal", share: leftMs / (toMs - fromMs) };
+    const toMs = starts[round + 1] ?? Math.round(timerOf(snapshot).dueAtMs);
+    // The pongs arrive in the order of their pings, one for each round.
+    const own = pongs.flatMap(({ at }, ping) =>
+      at > fromMs && at < toMs ? (ping < round ? "late pong" : "pong") : [],
+    );
+    const silence: Cell =
+      round + 1 < starts.length ? { text: "no pong", tone: "purple" } : { text: "waiting", tone: "amber" };
+    const { text, tone = "teal" }: Cell = own.length === 0 ? silence : { text: own.join(" + ") };
+    return {
+      name: `from ${fromMs} ms`,
+      text: `${toMs - fromMs} ms timer: ${text}`,
+      tone,
+      share: (toMs - fromMs) / barMs,
+    };
   });
+};
+
+/** A's lane shows its timer, and whether a pong has come since the timer started. */
+const timerRole = (lane: number, snapshot: Snapshot): Cell | null => {
+  const { events } = snapshot;
+  const start = events.findLastIndex(isRoundStart);
+  if (lane !== watcher || start < 0 || isSettled(events)) return null;
+  const { setAtMs, dueAtMs } = timerOf(snapshot);
+  const text = `timer: ${Math.round(dueAtMs - setAtMs)} ms`;
+  return { text, tone: events.slice(start).some(isPong) ? "teal" : "amber" };
+};
+
+const eventLabel = (
+  event: TraceEvent,
+  before: readonly TraceEvent[],
+  after: readonly TraceEvent[],
+): EventLabel | null => {
+  if (isReport(event)) return reports[event.name!] ?? null;
+  if (!isRoundStart(event) || after.some((one) => isReport(one) && one.at === event.at)) return null;
+  return { text: before.some(isRoundStart) ? "timer restarts" : "timer starts", tone: "amber" };
 };
 
 const views = (snapshot: Snapshot): readonly StateView[] => {
   const truth: Cell = snapshot.isUp(watched) ? { text: "alive", tone: "teal" } : { text: "crashed", tone: "purple" };
   return [
-    { kind: "bars", title: "A's timer in each round", rows: rounds(snapshot) },
+    { kind: "bars", title: "A's timer in each round, and what came", rows: rounds(snapshot) },
     {
       kind: "table",
       title: "Is B alive?",
@@ -61,9 +94,13 @@ const views = (snapshot: Snapshot): readonly StateView[] => {
 /** Draws how one process watches another. */
 export const watchingPicture: Picture = {
   lanes: ["A", "B"],
-  legend: "B watches A in the same way. That is not drawn, nor are the pings after A's last report.",
+  legend:
+    "Time is to scale. A's lane is amber while its timer runs without a pong, then has the pong's colour. Not drawn: B watching A, and pings after A's last report.",
+  msPerRow: 10,
+  role: timerRole,
+  instant: (snapshot) => ({ text: `${Math.round(timerOf(snapshot).dueAtMs - snapshot.nowMs)} ms left`, tone: "amber" }),
   message: messageLabel,
-  event: (event) => (isReport(event) ? (reports[event.name!] ?? null) : null),
+  event: eventLabel,
   time: (ms) => `${ms} ms`,
   views,
 };

@@ -15,16 +15,20 @@ import { loggedLinkScenario } from "./logged-link.scenario.ts";
 import { stubbornLinkScenario } from "./lossy-link.scenario.ts";
 import { perfectLinkScenario } from "./perfect-link.scenario.ts";
 import { noDuplication, reliableDelivery } from "./properties.ts";
-import { linkPicture } from "./system-models.picture.ts";
+import { diskPicture, linkPicture, timingPicture } from "./system-models.picture.ts";
 import { eventuallySynchronousScenario, synchronousScenario } from "./timing.scenario.ts";
 
 const ideal: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
 const slow: SystemModel = { ...ideal, timing: "asynchronous" };
+const calming: SystemModel = { ...ideal, timing: "eventually-synchronous" };
 const lossy: SystemModel = { ...slow, network: "fair-loss" };
 const restarting: SystemModel = { ...lossy, nodes: "crash-recovery" };
 
 const bare = (model: SystemModel) => ({ model, picture: linkPicture(model, false) });
 const numbering = (model: SystemModel) => ({ model, picture: linkPicture(model, true), parameters: { n: 2 } });
+
+/** From this time on, the partially synchronous scenario keeps its bound. */
+const calmMs = 300;
 
 const pays = at(10, calls("p0", "send", 1, "pay $10"));
 const arrival = (ms: number) => at(ms, arrives("p0", "p1"));
@@ -36,29 +40,55 @@ const once = { id: "PL2", name: "No message is delivered twice" };
 
 const models: readonly LessonRun[] = [
   {
-    ...bare(ideal),
+    model: ideal,
+    picture: timingPicture(ideal),
     steps: [
       {
         part: "watch",
         title: "A model says what may go wrong, in three parts",
         caption:
-          "Here the network is reliable: it loses nothing. Nodes are crash-stop: they fail only by stopping forever. Timing is synchronous: delays have a known bound, so [pay $10] arrives within 10 ms.",
-        moves: [pays, arrival(15)],
+          "This run assumes the best of the network, the nodes and the timing: see the table. Its timing is synchronous: delays have a known bound, here 10 ms. So [pay $10] must arrive before the [10 ms are over].",
+        moves: [pays, arrival(15), at(20)],
         handler: "network",
       },
     ],
   },
   {
-    ...bare(slow),
+    model: slow,
+    picture: timingPicture(slow),
     scenario: eventuallySynchronousScenario,
     action: "Next: drop the bound on delays",
     steps: [
       {
         part: "watch",
-        title: "Timing: how late can a message be?",
+        title: "Asynchronous timing: delays have no bound",
         caption:
-          "An asynchronous model has no bound: [pay $10] takes almost a second, and could take a day. Real networks lie in between, and are called partially synchronous: a bound holds, but only after some unknown time.",
-        moves: [pays, arrival(900)],
+          "The [10 ms are over], and [pay $10] is still on its way. The bank [delivers] it after 30 ms, and it could have taken a day. In this model, waiting never shows that a message is lost.",
+        moves: [pays, at(20), arrival(40)],
+        handler: "network",
+      },
+    ],
+  },
+  {
+    model: calming,
+    picture: timingPicture(calming, calmMs),
+    scenario: eventuallySynchronousScenario,
+    action: "Next: a bound that holds later",
+    steps: [
+      {
+        part: "watch",
+        title: "Partial synchrony: the bound holds eventually",
+        caption:
+          "Real networks lie in between. At first there is no bound, and [pay $10] is late. At some time that no node knows, the [network calms down]. From then on every message is in time, like [pay $20].",
+        moves: [
+          at(calmMs - 25, calls("p0", "send", 1, "pay $10")),
+          at(calmMs - 15),
+          arrival(calmMs - 5),
+          at(calmMs),
+          at(calmMs + 5, calls("p0", "send", 1, "pay $20")),
+          arrival(calmMs + 10),
+          at(calmMs + 15),
+        ],
         handler: "network",
       },
     ],
@@ -72,7 +102,7 @@ const models: readonly LessonRun[] = [
         part: "break",
         title: "Network: a fair-loss link may lose messages",
         caption:
-          "Ann [sends] once, and the bank gets nothing. A fair-loss link may drop any message, but not all copies of one that is sent forever. An arbitrary network may even forge messages.",
+          "Ann [sends] once, and the bank gets nothing. A fair-loss link may drop any message, but not all copies of one that is sent forever.",
         moves: [pays, loses("p0", "p1")],
         handler: "network",
         verdict: "violated",
@@ -101,7 +131,7 @@ const stubborn: LessonRun = {
       part: "break",
       title: "A stubborn link resends forever",
       caption:
-        "The first copy is lost, but Ann's link [resends] the message every 50 ms. Some copy must get through a fair-loss link, and the bank [delivers] it. The loss is repaired.",
+        "The first copy is lost, but Ann's link [resends] the message again and again. Some copy must get through a fair-loss link, and the bank [delivers] it. The loss is repaired.",
       moves: [pays, loses("p0", "p1"), ...resends(60, "retransmit")],
       handler: "resend",
       verdict: "holds",
@@ -148,7 +178,7 @@ const fixes: readonly LessonRun[] = [
         part: "fix",
         title: "Nodes: under crash-recovery, memory is lost",
         caption:
-          "Under crash-stop, a crashed node stays down. Under crash-recovery it comes back, with its disk but without its memory. The bank [delivers] the payment, [crashes] and [restarts].",
+          "Under crash-stop, a crashed node stays down. Under crash-recovery it may restart, with its disk but without its memory. The bank [delivers] the payment, [crashes] and [restarts].",
         moves: [pays, arrival(15), ...restart],
         handler: "filter",
         question: {
@@ -177,14 +207,15 @@ const fixes: readonly LessonRun[] = [
   {
     ...numbering(restarting),
     action: "Fix it: keep a log on disk",
+    picture: diskPicture(restarting),
     scenario: loggedLinkScenario,
-    property: { id: "LPL2", name: "No copy of a logged message is delivered" },
+    property: { id: "LPL2", name: "Replays aside, no message is delivered twice" },
     steps: [
       {
         part: "fix",
         title: "A harsher model needs a stronger algorithm",
         caption:
-          "A logged link writes each message to disk before it [delivers] it. The bank [restarts] with an empty memory, [replays its log] to rebuild its state, and so [drops the copy]. Byzantine nodes, which may do anything and even lie, need still more.",
+          "A logged link [writes #0] to disk before it [delivers]. After the crash the bank [reads #0] and [replays its log], so it [drops the copy]. A replay only rebuilds the lost memory, so the checker now doesn't count it as a second delivery.",
         moves: [pays, arrival(15), ...restart, ...resends(110)],
         handler: "log",
         verdict: "holds",

@@ -18,7 +18,19 @@ const usualNames: { readonly [choice: string]: string } = {
   "eventually-synchronous": "partially sync.",
 };
 
-const modelView = (model: SystemModel): TableView => ({
+const meanings: { readonly [choice: string]: string } = {
+  reliable: "loses nothing",
+  "fair-loss": "may lose",
+  arbitrary: "may forge",
+  "crash-stop": "stay down",
+  "crash-recovery": "may restart",
+  byzantine: "may lie",
+  synchronous: "known bound",
+  "eventually-synchronous": "bound, later",
+  asynchronous: "no bound",
+};
+
+const modelView = (model: SystemModel, explains: boolean): TableView => ({
   kind: "table",
   title: "The model of this run (✔)",
   columns: ["least goes wrong", "", "most goes wrong"],
@@ -26,7 +38,8 @@ const modelView = (model: SystemModel): TableView => ({
     name: part,
     cells: all.map((choice): Cell => {
       const text = usualNames[choice] ?? choice;
-      return choice === model[part] ? { text: `✔ ${text}`, tone: "teal" } : { text };
+      const meaning = explains && { detail: meanings[choice]! };
+      return choice === model[part] ? { text: `✔ ${text}`, tone: "teal", ...meaning } : { text, ...meaning };
     }),
   })),
 });
@@ -71,15 +84,12 @@ const eventLabel = (
 ): EventLabel | null => {
   if (event.kind === "call") return { text: "sends", tone: "blue" };
   if (event.kind === "timer") return { text: "resends", tone: "amber" };
-  if (event.kind === "deliver" && !after.some(({ kind, cause }) => kind === "answer" && cause === event.id))
+  // A logged link delivers only after its write, so the arrival is not the direct cause.
+  if (event.kind === "deliver" && !after.some(({ kind, at }) => kind === "answer" && at < event.at + 1))
     return { text: "drops the copy", tone: "good" };
   if (event.kind !== "answer") return null;
   if (isReplay(before)) return { text: "replays its log", tone: "teal" };
-  const send = before.findLast(({ kind }) => kind === "send")!;
-  // Only the runs on the bare network are about delays.
-  const delay = before.every(({ kind }) => kind !== "timer") &&
-    typeof send.data === "string" && { detail: `after ${event.at - send.at} ms` };
-  return { text: "delivers", tone: "purple", ...delay };
+  return { text: "delivers", tone: "purple" };
 };
 
 /** Draws one payment on a link beside the model of the run. `filters` says that the link drops duplicates by number. */
@@ -92,6 +102,42 @@ export const linkPicture = (model: SystemModel, filters: boolean): Picture => ({
     return { text: filters ? `#${sequence} ${message}` : message, tone: "blue" };
   },
   event: eventLabel,
+  views: (snapshot) => [modelView(model, !filters), applications(snapshot), ...(filters ? [remembered(snapshot)] : [])],
+});
+
+/** The same with the bank's disk on a lane of its own. */
+export const diskPicture = (model: SystemModel): Picture => ({
+  ...linkPicture(model, true),
+  lanes: [...lanes, "bank's disk"],
+  event: (event, before, after) => {
+    const label = eventLabel(event, before, after);
+    if (event.kind !== "answer") return label;
+    const { sequence } = before.findLast(({ kind }) => kind === "send")!.data as Numbered<string>;
+    // The logged link delivers only what it has just appended to its log, or read from it.
+    const text = `${isReplay(before) ? "reads" : "writes"} #${sequence}`;
+    return { ...label!, beside: [{ text, tone: "blue", lane: lanes.length }] };
+  },
+});
+
+const boundMs = 10;
+
+const sinceSendMs = (events: readonly TraceEvent[], nowMs: number): number =>
+  nowMs - (events.findLast(({ kind }) => kind === "send")?.at ?? Number.NEGATIVE_INFINITY);
+
+/** Draws delays to scale, beside the bound of the synchronous model. `calmMs` is when the bound starts to hold. */
+export const timingPicture = (model: SystemModel, calmMs?: number): Picture => ({
+  ...linkPicture(model, false),
+  legend: `Time is to scale. Green: the first ${boundMs} ms after a send. “delivers”: the link hands a message to the bank's application.`,
+  msPerRow: 5,
   time: (ms) => `${ms} ms`,
-  views: (snapshot) => [modelView(model), applications(snapshot), ...(filters ? [remembered(snapshot)] : [])],
+  role: (lane, { events, nowMs }) =>
+    lane === 1 && sinceSendMs(events, nowMs) < boundMs ? { text: "in time", tone: "good" } : null,
+  instant: ({ nowMs }) =>
+    nowMs === calmMs
+      ? { text: "network calms down", tone: "teal", lane: 0 }
+      : { text: `${boundMs} ms are over`, tone: "good", lane: 1 },
+  event: (event, before, after) => {
+    const label = eventLabel(event, before, after);
+    return event.kind === "answer" ? { ...label!, detail: `after ${sinceSendMs(before, event.at)} ms` } : label;
+  },
 });

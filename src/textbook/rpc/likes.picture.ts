@@ -40,14 +40,14 @@ const silenceMessage = ({ data }: TraceEvent): MessageLabel | null => {
 
 const silenceEvent = (event: TraceEvent): EventLabel | null => {
   if (event.kind === "call") return { text: `likes post ${argsOf(event)[0]}`, tone: "blue" };
-  if (event.kind === "timer" && event.name === "silence") return { text: "asks again", tone: "blue" };
+  if (event.kind === "timer" && event.name === "silence") return { text: "retries", tone: "blue" };
   if (isAnswer(event, "executed")) return { text: "stores the like", tone: "purple" };
   if (isAnswer(event, "failed")) return { text: "timeout", tone: "amber" };
   return isAnswer(event, "like") ? { text: "done", tone: "good" } : null;
 };
 
-/** Why a call timed out, which only an observer of the whole run can say. */
-const causeOf = (call: number, { events, isUp }: Snapshot): string => {
+/** What went wrong with a call, which only an observer of the whole run can say. */
+const causeOf = (call: number, hasFailed: boolean, { events, isUp }: Snapshot): string => {
   const sends = events.filter(
     ({ kind, data }) => kind === "send" && (data as { readonly call?: number }).call === call,
   );
@@ -55,6 +55,7 @@ const causeOf = (call: number, { events, isUp }: Snapshot): string => {
     events.some(({ kind, cause }) => kind === end && cause === id);
   const lost = sends.find((send) => hasEnd("drop", send));
   if (lost !== undefined) return lost.node === server ? "reply lost" : "request lost";
+  if (!hasFailed) return "–";
   return !isUp(server) && sends.every(({ node }) => node !== server) ? "crash" : "slow";
 };
 
@@ -64,7 +65,7 @@ const outcomes = (snapshot: Snapshot): readonly StateView[] => {
     const isStored = events.some((one) => isAnswer(one, "executed") && argsOf(one)[1] === call);
     const end = events.find((one) => isAnswer(one, "like", "failed") && argsOf(one)[0] === call);
     return [
-      { text: end?.name === "failed" ? causeOf(call, snapshot) : "–" },
+      { text: causeOf(call, end?.name === "failed", snapshot) },
       isStored ? { text: "stored", tone: "purple" } : { text: "not stored" },
       end === undefined ? { text: "nothing yet" } : silenceEvent(end)!,
     ];
@@ -74,7 +75,7 @@ const outcomes = (snapshot: Snapshot): readonly StateView[] => {
     {
       kind: "table",
       title: "What happened, and what the phone sees",
-      columns: ["cause", "on the server", "the phone sees"],
+      columns: ["fault", "server", "phone"],
       rows: calls.map((call) => ({ name: `request ${call}`, cells: cellsOf(call) })),
     },
   ];

@@ -1,4 +1,15 @@
-import { arrives, calls, crashes, fires, type Lesson, type LessonStep, loses, summary } from "../../lesson/index.ts";
+import { type AnyProperty, property } from "../../check/index.ts";
+import {
+  alsoChecking,
+  arrives,
+  calls,
+  crashes,
+  fires,
+  type Lesson,
+  type LessonStep,
+  loses,
+  summary,
+} from "../../lesson/index.ts";
 import { client, silencePicture } from "./likes.picture.ts";
 import { noReplyScenario } from "./no-reply.scenario.ts";
 
@@ -98,6 +109,21 @@ const silences: readonly LessonStep[] = [
   },
 ];
 
+/** The scenario does not promise this, and each timeout of the broken run violates it. */
+const outcomeIsKnown: AnyProperty = property<Record<never, never>>({
+  id: "outcome-known",
+  kind: "safety",
+  text: "A call ends with a reply, and not with a timeout.",
+  init: () => ({}),
+  on(_s, { kind, name, event, args: [call] }, report) {
+    if (kind !== "indication") return;
+    if (name === "like") report.premise();
+    if (name === "failed") report.violated(`call ${String(call)} ends without a reply`, event);
+  },
+});
+
+const unreliable = { network: "fair-loss", timing: "asynchronous" } as const;
+
 const clientFile = "src/textbook/rpc/at-most-once-client.ts";
 
 /** The lesson `no-reply`. */
@@ -116,7 +142,7 @@ export const noReplyLesson: Lesson = {
   ],
   scenario: noReplyScenario,
   parameters: { deadlineMs: 60, retryMs: 1_000 },
-  model: { network: "fair-loss", timing: "asynchronous" },
+  model: unreliable,
   property: { id: "no-answer-not-executed", name: "No request that times out is stored" },
   picture: silencePicture,
   handlers: {
@@ -145,14 +171,17 @@ export const noReplyLesson: Lesson = {
     { steps: watch },
     { action: "Break it: no reply comes", condition: "messages and machines fail", steps: silences },
     {
-      action: "Live with it: ask again",
+      action: "Live with it: retry",
+      scenario: alsoChecking(noReplyScenario, outcomeIsKnown),
+      model: unreliable,
+      property: { id: "outcome-known", name: "The phone learns what became of its request" },
       parameters: { deadlineMs: 200, retryMs: 50 },
       steps: [
         {
           part: "fix",
           title: "Only a reply can end the doubt",
           caption:
-            "A timeout means “unknown”, so a good client doesn't guess. After the [lost reply 1], the phone [asks again]. This server recognizes the request and only repeats [reply 1]. If no reply ever comes, the outcome stays unknown.",
+            "A timeout means “unknown”, so a good client doesn't guess. After the [lost reply 1], the phone [retries]. This server recognizes the request and only repeats [reply 1]. If no reply ever comes, the outcome stays unknown.",
           moves: [...firstLike, loses("server", client), fires(client, "calls.silence"), request, reply],
           handler: "retry",
           verdict: "holds",
