@@ -2,7 +2,7 @@ import type { NodeId } from "../../model/index.ts";
 import type { BarsView, Cell, Snapshot, StateView } from "../../simulate/index.ts";
 
 /** The time that is left of a process's current round. */
-export const timerBar = (node: NodeId, { timers, nowMs }: Snapshot): Omit<BarsView["rows"][number], "name"> => {
+const timerBar = (node: NodeId, { timers, nowMs }: Snapshot): Omit<BarsView["rows"][number], "name"> => {
   const timer = timers.find((one) => one.node === node);
   if (timer === undefined) return { text: "not running", share: 0 };
   const [lengthMs, leftMs] = [timer.dueAtMs - timer.setAtMs, Math.max(0, timer.dueAtMs - nowMs)];
