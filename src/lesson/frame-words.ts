@@ -36,7 +36,9 @@ const rowWords = (view: StateView): readonly string[] => {
           `${name}, ${role.text}: ${listed(entries)}, commit index ${commitIndex}`,
       );
     case "quorums":
-      return view.sets.map(({ name, members }) => `${name}: ${members.map((one) => view.members[one]).join(", ")}`);
+      return view.sets
+        .map(({ name, members }) => `${name}: ${members.map((one) => view.members[one]).join(", ")}`)
+        .concat(view.note?.text ?? []);
     case "sequence":
       return [listed(view.items)];
     case "lists":

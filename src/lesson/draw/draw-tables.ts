@@ -1,7 +1,8 @@
 import { equal } from "../../model/index.ts";
 import type { QuorumsView, TableView } from "../../simulate/index.ts";
 import { caption, drawCell, heightOfCell, namesWidth, type Pen, rowName } from "./draw-cells.ts";
-import { type Box, type Drawing, rectangle, type Shape, sizeToFit, text } from "./shapes.ts";
+import { drawLines } from "./draw-lists.ts";
+import { type Box, type Drawing, rectangle, type Shape, sizeToFit, stacked, text } from "./shapes.ts";
 
 type BoxOf = (row: number, column: number) => Box;
 
@@ -36,11 +37,16 @@ export const drawTable = ({ columns, rows }: TableView, before: TableView | unde
   return { width: pen.width, height: boxOf(rows.length, 0).y - 4, shapes: [...heads(columns, boxOf, pen), ...shapes] };
 };
 
-export const drawQuorums = ({ members, sets }: QuorumsView, pen: Pen): Drawing => {
+const overlapOf = ({ members, sets }: QuorumsView): NonNullable<QuorumsView["framed"]> =>
+  [...members.keys()]
+    .filter((member) => sets.length > 1 && sets.every((set) => set.members.includes(member)))
+    .map((member) => ({ member, text: sets.length > 2 ? "in all" : "in both" }));
+
+export const drawQuorums = (view: QuorumsView, pen: Pen): Drawing => {
+  const { members, sets, framed = overlapOf(view), note } = view;
   const { palette, size } = pen;
   const boxOf = gridOf(members.length, sets, heightOfCell(pen), pen);
   const bottom = boxOf(sets.length, 0).y;
-  const shared = [...members.keys()].filter((one) => sets.length > 1 && sets.every((set) => set.members.includes(one)));
   const shapes = [
     ...heads(members, boxOf, pen),
     ...sets.flatMap((set, row) => [
@@ -51,23 +57,17 @@ export const drawQuorums = ({ members, sets }: QuorumsView, pen: Pen): Drawing =
           : drawCell({ text: "" }, boxOf(row, one), false, pen),
       ),
     ]),
-    ...shared.flatMap((one) => {
-      const { x, y, width } = boxOf(0, one);
+    ...framed.flatMap(({ member, text: word, tone }) => {
+      const { x, y, width } = boxOf(0, member);
       const frame = { x: x - 3, y: y - 3, width: width + 6, height: bottom - y + size * 1.6 };
+      const colour = palette[tone ?? "text"];
+      const style = { size: sizeToFit(word, size, width), fill: colour, isBold: true };
       return [
-        rectangle(frame, { fill: "none", stroke: palette.text, "stroke-width": 2.5 }),
-        text(sets.length > 2 ? "in all" : "in both", x + width / 2, bottom + size * 0.5, {
-          size,
-          fill: palette.text,
-          isBold: true,
-        }),
+        rectangle(frame, { fill: "none", stroke: colour, "stroke-width": 2.5 }),
+        text(word, x + width / 2, bottom + size * 0.5, style),
       ];
     }),
   ];
-  const isDisjoint = sets.length > 1 && shared.length === 0 && sets.every((set) => set.members.length > 0);
-  const note = isDisjoint
-    ? [caption(sets.length > 2 ? "none is in all" : "no overlap", pen.width / 2, bottom + size * 0.5, pen)]
-    : [];
-  const height = bottom + (shared.length > 0 || isDisjoint ? size * 1.6 : -4);
-  return { width: pen.width, height, shapes: [...shapes, ...note] };
+  const table = { width: pen.width, height: bottom + (framed.length > 0 ? size * 1.6 : -4), shapes };
+  return note === undefined ? table : stacked([table, drawLines({ kind: "lines", title: "", lines: [note] }, pen)], 4);
 };

@@ -37,12 +37,16 @@ export interface LogsView {
   }[];
 }
 
-/** Sets of processes. The members of all sets are marked as their overlap. */
+/** Sets of processes, one in each row. */
 export interface QuorumsView {
   readonly kind: "quorums";
   readonly title: string;
   readonly members: readonly string[];
   readonly sets: readonly { readonly name: string; readonly tone: Tone; readonly members: readonly number[] }[];
+  /** The members to frame, each with a word. Default: those that are in all sets. */
+  readonly framed?: readonly (Cell & { readonly member: number })[];
+  /** A sentence under the rows, such as "no overlap". */
+  readonly note?: Cell;
 }
 
 /** Items in a sorted order, with `<` between them. */

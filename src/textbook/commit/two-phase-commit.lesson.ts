@@ -104,7 +104,7 @@ const blocked: LessonStep = {
   part: "why",
   title: "A participant in doubt is blocked",
   caption:
-    "Bank B keeps asking the coordinator, but each [lost outcome?] goes unanswered. With its yes, B gave up the right to decide alone. Its account stays locked for as long as this lasts.",
+    "Bank B asks again and again, but the coordinator is down and receives nothing: [lost outcome?] With its yes, B gave up the right to decide alone. Its account stays locked for as long as this lasts.",
   moves: [...asksCoordinator(B), ...asksCoordinator(B)],
   handler: "doubt",
   property: nonBlocking,
@@ -115,7 +115,7 @@ const guess: LessonStep = {
   part: "why",
   title: "Giving up would lose the money",
   caption:
-    "Suppose that bank B stops waiting after a timeout, and [aborts]. But bank A [commits], so $100 have left A and never reach B. Blocking is the price of preventing this.",
+    "Suppose that bank B stops waiting after a timeout, and [aborts]. That contradicts the coordinator, which [decides commit]. Bank A [commits] as told, so $100 leave A and never reach B. Blocking is the price of preventing this.",
   moves: [bothVoteYes, ...onlyAKnows, timesOut(B)],
   handler: "doubt",
   verdict: "violated",
@@ -137,7 +137,7 @@ const recovery: readonly LessonStep[] = [
     part: "fix",
     title: "If all are in doubt, asking does not help",
     caption:
-      "This time the coordinator [crashes] before its decision reaches either bank. B asks A, but A can only answer [don't know]. Both stay blocked: two-phase commit cannot avoid this case.",
+      "This time both commit messages are lost, and the coordinator [crashes] before it can resend them. B asks A, but A can only answer [don't know]. Both stay blocked: two-phase commit cannot avoid this case.",
     moves: [
       bothVoteYes,
       allArrive(),

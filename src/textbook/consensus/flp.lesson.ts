@@ -65,7 +65,7 @@ const duel: readonly LessonStep[] = [
     part: "break",
     title: "An adversary delays the deciding message",
     caption:
-      "In an asynchronous system, a message may take any finite time. Imagine an adversary who picks the delays. It holds back [accept(3, cat)], the step that would settle the outcome.",
+      "In an asynchronous system, a message may take any finite time. Imagine an adversary who picks the delays. A's [accept(3, cat)] would settle the outcome, so the adversary delays it: [accept held back].",
     moves: phaseOneOfA,
     handler: "promise",
     question: {
@@ -80,7 +80,7 @@ const duel: readonly LessonStep[] = [
     part: "break",
     title: "B cannot tell slow from crashed, and goes ahead",
     caption:
-      "B tries a higher ballot: [prepare(4)]. The acceptors answer [promise(4)], while A's [delayed accept(3, cat)] is still on its way.",
+      "B hears of no decision, [times out], and tries its own ballot: [prepare(4)]. The acceptors answer [promise(4)], while the adversary still holds A's [accept(3, cat)].",
     moves: [tries(B), requests(B, "prepare")],
     handler: "prepare",
     question: {
@@ -101,10 +101,10 @@ const duel: readonly LessonStep[] = [
   },
   {
     part: "why",
-    title: "The same trick works again, forever",
+    title: "The same trick works again, with swapped roles",
     caption:
-      "A tries [prepare(6)], and only then [accept(4, dog)] arrives: [refuse(4, promised 6)]. The roles have swapped, and this can repeat without end. No process crashes, every message arrives, and nothing is decided.",
-    moves: [tries(A), requests(A, "prepare"), ...isRefused(B)],
+      "A [times out] and sends [prepare(6)], its next ballot (5 is reserved for a third proposer). Only then [accept(4, dog)] arrives: [refuse(4, promised 6)]. Again one accept is refused, and the next is held back.",
+    moves: [tries(A), requests(A, "prepare"), ...isRefused(B), replies(A, "promise")],
     handler: "accept",
     verdict: "pending",
   },
@@ -112,8 +112,8 @@ const duel: readonly LessonStep[] = [
     part: "why",
     title: "The theorem: no deterministic algorithm always decides",
     caption:
-      "Our finite run, up to the [delayed accept(6, cat)], only illustrates it. Suppose that delays have no bound, and one process may crash. Then every deterministic algorithm that ensures agreement on a proposed value has a run that never decides.",
-    moves: [replies(A, "promise")],
+      "Ballots 3, 4, 6, and now [prepare(7)]: the table can grow forever, though no process crashes and every message arrives. FLP proves this in general. If delays have no bound and one process may crash, every deterministic consensus algorithm has a run that never decides.",
+    moves: [tries(B), requests(B, "prepare"), ...isRefused(A), replies(B, "promise")],
     handler: "promise",
     verdict: "pending",
   },
@@ -121,8 +121,8 @@ const duel: readonly LessonStep[] = [
     part: "fix",
     title: "There is no fix, except to assume more",
     caption:
-      "FLP does not say that runs usually fail: once [accept(6, cat)] is on time, each proposer [decides cat]. Paxos and Raft always keep agreement, and count on delays being short at some point. Some randomized algorithms decide with probability 1.",
-    moves: wins(A),
+      "FLP does not say that runs usually fail: once [accept(7, dog)] is on time, each proposer [decides dog]. Paxos and Raft always keep agreement, and count on delays being short at some point. Some randomized algorithms decide with probability 1.",
+    moves: wins(B),
     handler: "accept",
     verdict: "holds",
   },
@@ -151,7 +151,7 @@ const game: Game = {
   },
   goal: "pending",
   won: "Still undecided, and you are back at the start, with higher ballots and swapped roles. So you could go on forever, and still deliver every message.",
-  lost: "That accept had the promised ballot, so it settled the outcome. Let the rival's higher prepare arrive first.",
+  lost: "That accept had the promised ballot, so it settled the outcome. Hold it until the rival's higher prepare has arrived. If the rival has none on its way, deliver its old accept first: the refusal makes it retry.",
   solution: [
     "B's prepare(4)",
     "A's accept(3, cat)",

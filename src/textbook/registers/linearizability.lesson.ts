@@ -1,5 +1,7 @@
+import { linearizableRegister } from "../../check/index.ts";
 import {
   allArrive,
+  alsoChecking,
   arrives,
   calls,
   type Lesson,
@@ -10,7 +12,7 @@ import {
   type Picture,
   summary,
 } from "../../lesson/index.ts";
-import type { Snapshot, StateView } from "../../simulate/index.ts";
+import type { Cell, Snapshot, StateView } from "../../simulate/index.ts";
 import { oneWriterRegisterScenario } from "./atomic-register.scenario.ts";
 import { linearizationGame, orderView, people } from "./linearization-game.picture.ts";
 import { isAck, isQuery, isReport, isStore, receives, registerEvent, registerMessage } from "./register.picture.ts";
@@ -23,31 +25,47 @@ const [alice, bob, carol] = ["writer", "p1", "p2"];
 const contradiction = (snapshot: Snapshot): StateView => {
   const [earlier, later] = operationsOf(snapshot)
     .slice(-2)
-    .map((one) => ({ reader: people[one.node], read: operationCell(one, snapshot).text }));
-  const write = operationCell(operationsOf(snapshot).findLast(({ input }) => input.kind === "write")!, snapshot).text;
+    .map(({ node, output }) => ({ name: people[node], output }));
   const lines = [
-    `${earlier!.reader} saw it: ${write} < ${earlier!.read}`,
-    `${earlier!.reader} was first: ${earlier!.read} < ${later!.read}`,
-    `${later!.reader} missed it: ${later!.read} < ${write}`,
+    `${earlier!.name} got ${earlier!.output}: write before ${earlier!.name}`,
+    `The bars say: ${earlier!.name} before ${later!.name}`,
+    `${later!.name} got ${later!.output}: ${later!.name} before write`,
   ];
-  return { kind: "lines", title: "No order fits all three", lines: lines.map((text) => ({ text, tone: "bad" })) };
+  return {
+    kind: "lines",
+    title: "No order of dots fits all three",
+    lines: lines.map((text) => ({ text, tone: "bad" })),
+  };
+};
+
+/** Colours a lane from a call to its return. */
+const pendingOperation = (lane: number, snapshot: Snapshot): Cell | null => {
+  const pending = operationsOf(snapshot).find(({ node, returnedAt }) => node === lane && returnedAt === undefined);
+  if (pending === undefined) return null;
+  const { input } = pending;
+  return input.kind === "read"
+    ? { text: "reading", tone: "amber" }
+    : { ...operationCell(pending, snapshot), text: `writing ${input.value}` };
 };
 
 const picture: Picture = {
   lanes: people,
   legend:
-    "Everyone keeps a copy. An operation needs two of the three copies: its own and one more. “v2” is version 2; the higher version wins. A dashed bar has not returned yet.",
+    "A bar runs from call to return, on a lane and in the chart. Everyone keeps a copy, and an operation needs two: its own and one more. “v2” is version 2; the higher version wins.",
   message: (send, before) => {
     const label = registerMessage(send, before);
     return send.node === 0 ? label : { ...label, text: label.text.replace("store", "write back") };
   },
   event: registerEvent,
+  role: pendingOperation,
   views: (unnamed) => {
     const snapshot = { ...unnamed, names: people };
     const operations = operationsOf(snapshot);
     const points = linearizationPoints(operations);
     const order = snapshot.atFault.size > 0 ? contradiction(snapshot) : orderView(snapshot, points);
-    return [intervalsView(snapshot, operations, points), order, copiesView(snapshot)];
+    // The checker names the first write too, but the contradiction is among the last three operations.
+    const wrong = operations.slice(-3).filter(({ events: [call] }) => snapshot.atFault.has(call!.id));
+    return [intervalsView(snapshot, operations, points, wrong), order, copiesView(snapshot)];
   },
 };
 
@@ -61,24 +79,24 @@ const consults = (reader: string, other: string): readonly Move[] => exchange(is
 const stores = (caller: string, other: string): readonly Move[] => exchange(isStore, isAck, caller, other);
 const reads = (reader: string, other: string): readonly Move[] => [calls(reader, "read"), ...consults(reader, other)];
 
-const kickOff = [calls(alice, "write", "0:0"), allArrive(), allArrive()];
-const goal = [calls(alice, "write", "1:0"), arrives(alice, alice), arrives(alice, alice)];
-const goalAsBefore = summary("as before: Alice's write of 1:0 is slow", ...kickOff, ...goal);
+const writePark = [calls(alice, "write", "park"), allArrive(), allArrive()];
+const writeCafe = [calls(alice, "write", "cafe"), arrives(alice, alice), arrives(alice, alice)];
+const slowWriteAsBefore = summary("as before: Alice's write of cafe is slow", ...writePark, ...writeCafe);
 
 const watch: readonly LessonStep[] = [
   {
     part: "watch",
     title: "An operation takes time",
     caption:
-      "Three friends share a football score. Alice [writes 0:0], and messages travel until [write done]. The bar shows this interval, from call to return. Its dot is a moment at which the write seems to take effect.",
-    moves: kickOff,
+      "Three friends store where they will meet. Alice [writes park], and messages travel until [write done]. The bar on her lane shows this interval, from call to return. In the chart, its dot is a moment at which the write seems to take effect.",
+    moves: writePark,
     handler: "store",
   },
   {
     part: "watch",
     title: "The copies should act like a single one",
     caption:
-      "Carol [reads] and [gets 0:0]. A run is linearizable if you can put one dot in each bar so that every read returns the latest write before its dot. The dots are called linearization points.",
+      "Carol [reads] and [gets park]. A run is linearizable if you can put one dot in each bar so that every read returns the latest write before its dot. The dots are called linearization points.",
     moves: [calls(carol, "read"), allArrive(), allArrive()],
     handler: "choose",
   },
@@ -86,14 +104,14 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A slow write leaves the copies different",
     caption:
-      "A goal! Alice [writes 1:0] and updates her own copy, but [store 1:0 (v2)] is slow. Her write has not returned, so its bar stays open.",
-    moves: goal,
+      "It rains, so Alice [writes cafe] and updates her own copy, but [store cafe (v2)] is slow. Her write has not returned, so its bar stays open.",
+    moves: writeCafe,
     handler: "store",
     question: {
       text: "Bob reads now. Which result would be linearizable?",
       options: [
-        { text: "Only 0:0", reply: "A write may take effect before it returns." },
-        { text: "Only 1:0", reply: "A write need not take effect as soon as it is called." },
+        { text: "Only park", reply: "A write may take effect before it returns." },
+        { text: "Only cafe", reply: "A write need not take effect as soon as it is called." },
         { text: "Either", reply: "The bars overlap, so the two dots can be in either order.", isRight: true },
       ],
     },
@@ -102,9 +120,10 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A read during a write may return the old value",
     caption:
-      "Bob [reads], and hears from Carol, who [has 0:0 (v1)]. He [gets 0:0]. That is linearizable, because the write's dot can still go after his.",
+      "Bob [reads], and hears from Carol, who [has park (v1)]. He [gets park]. That is linearizable, because the write's dot can still go after his.",
     moves: reads(bob, carol),
     handler: "choose",
+    verdict: "holds",
   },
 ];
 
@@ -113,22 +132,22 @@ const backInTime: readonly LessonStep[] = [
     part: "break",
     title: "It may also return the new value",
     caption:
-      "This time Bob hears from Alice, who [has 1:0 (v2)], so he [gets 1:0]. That is linearizable too: the write's dot goes before his. But his own copy still says 0:0.",
-    moves: [goalAsBefore, ...reads(bob, alice)],
+      "This time Bob hears from Alice, who [has cafe (v2)], so he [gets cafe]. That is linearizable too: the write's dot goes before his. But his own copy still says park.",
+    moves: [slowWriteAsBefore, ...reads(bob, alice)],
     handler: "return",
     question: {
-      text: "Bob cheers, and then Carol reads. The write is still open. Which result would be linearizable?",
+      text: "Bob has finished, and then Carol reads. The write is still open. Which result would be linearizable?",
       options: [
-        { text: "Only 1:0", reply: "Her dot comes after Bob's, which comes after the write's.", isRight: true },
+        { text: "Only cafe", reply: "Her dot comes after Bob's, which comes after the write's.", isRight: true },
         { text: "Either", reply: "Bob's read has pinned the write's dot: it is already in the past." },
       ],
     },
   },
   {
     part: "why",
-    title: "The score goes back in time",
+    title: "A later read returns an older value",
     caption:
-      "Bob [^gets 1:0]. Later Carol sees only her own copy and Bob's, and [gets 0:0]. The write's dot would have to be before Bob's read and also after Carol's. No dots fit, so this run is not linearizable.",
+      "Bob [^gets cafe]. Later Carol sees only her own copy and Bob's, and [gets park]. The write's dot would have to be before Bob's read and also after Carol's. No dots fit, so this run is not linearizable.",
     moves: reads(carol, bob),
     handler: "return",
     verdict: "violated",
@@ -140,15 +159,15 @@ const writeBack: readonly LessonStep[] = [
     part: "fix",
     title: "A reader writes the value back before it returns",
     caption:
-      "Again Alice [has 1:0 (v2)]. But now Bob first makes sure that two copies have it, his own and one more: [write back 1:0 (v2)]. After that he [gets 1:0]. This is the ABD algorithm, after Attiya, Bar-Noy and Dolev.",
-    moves: [goalAsBefore, ...reads(bob, alice), ...stores(bob, alice)],
+      "Again Alice [has cafe (v2)]. But now Bob first makes sure that two copies have it, his own and one more: [write back cafe (v2)]. After that he [gets cafe]. This is the ABD algorithm, after Attiya, Bar-Noy and Dolev.",
+    moves: [slowWriteAsBefore, ...reads(bob, alice), ...stores(bob, alice)],
     handler: "return",
   },
   {
     part: "fix",
     title: "No later read can miss the value",
     caption:
-      "Two of three copies had 1:0 when Bob returned, so any two include one of them. Carol asks Bob again, who now [has 1:0 (v2)]. She writes back too, and [gets 1:0]: the dots fit.",
+      "Two of three copies had cafe when Bob returned, so any two include one of them. Carol asks Bob again, who now [has cafe (v2)]. She writes back too, and [gets cafe]: the dots fit.",
     moves: [...reads(carol, bob), ...stores(carol, bob)],
     handler: "return",
     verdict: "holds",
@@ -159,11 +178,11 @@ const play: LessonStep = {
   part: "play",
   title: "Place the linearization points",
   caption:
-    "The score is 0:0, and then three operations overlap. Put one dot in each bar, so that every read returns the latest write before its dot.",
+    "The stored place is “park”, and then three operations overlap. Put one dot in each bar, so that every read returns the latest write before its dot.",
   moves: [
-    summary("the score is 0:0", ...kickOff),
+    summary("the stored place is “park”", ...writePark),
     calls(carol, "read"),
-    calls(alice, "write", "1:0"),
+    calls(alice, "write", "cafe"),
     calls(bob, "read"),
     ...consults(bob, carol),
     ...consults(carol, alice),
@@ -171,7 +190,7 @@ const play: LessonStep = {
     ...stores(alice, bob),
     ...stores(bob, carol),
   ],
-  game: linearizationGame("0:0"),
+  game: linearizationGame("park"),
 };
 
 const voting = "src/textbook/registers/majority-voting-register.ts";
@@ -197,7 +216,7 @@ export const linearizabilityLesson: Lesson = {
     return: { file: atomic, anchor: "gathered(s, io, answers) {", handles: receives(isReport) },
   },
   runs: [
-    { scenario: regularRegisterScenario, model, property: { id: "ONRR2", name: "No read is stale" }, steps: watch },
+    { scenario: alsoChecking(regularRegisterScenario, linearizableRegister("LIN")), model, steps: watch },
     {
       action: "Break it: two readers, one slow write",
       bug: "no-write-back",
@@ -207,7 +226,11 @@ export const linearizabilityLesson: Lesson = {
     { action: "Fix it: readers write back", steps: writeBack },
     {
       action: "Play: place the points",
-      picture: { ...picture, legend: "Only calls and returns are drawn.", message: () => null },
+      picture: {
+        ...picture,
+        legend: "A bar runs from call to return. Messages are not drawn. Your dots appear in the chart.",
+        message: () => null,
+      },
       steps: [play],
     },
   ],

@@ -1,17 +1,40 @@
 import { checkLinearizability, specifications } from "../../check/index.ts";
 import type { Game } from "../../lesson/index.ts";
-import type { Snapshot, StateView } from "../../simulate/index.ts";
+import type { Cell, Snapshot, StateView } from "../../simulate/index.ts";
 import { intervalsView, operationCell, operationsOf, type Points, type RegisterOperation } from "./register.views.ts";
 
 /** The people at the three processes. */
 export const people: readonly string[] = ["Alice", "Bob", "Carol"];
 
-/** The operations in the order of their points. */
-export const orderView = (snapshot: Snapshot, points: Points): StateView => ({
+const inOrder = (points: Points): readonly RegisterOperation[] =>
+  [...points].toSorted(([, one], [, other]) => one - other).map(([one]) => one);
+
+/** An operation with the person who called it: "Bob reads park". */
+const namedCell = (one: RegisterOperation, snapshot: Snapshot): Cell => {
+  const cell = operationCell(one, snapshot);
+  return { ...cell, text: `${people[one.node]} ${cell.text.replace(/^\w+/, "$&s")}` };
+};
+
+/** The operations in the order of their points. The `wrong` ones are red. */
+export const orderView = (snapshot: Snapshot, points: Points, wrong: readonly RegisterOperation[] = []): StateView => ({
   kind: "sequence",
   title: "In the order of the dots",
-  items: [...points].toSorted(([, one], [, other]) => one - other).map(([one]) => operationCell(one, snapshot)),
+  items: inOrder(points).map((one) => ({
+    ...namedCell(one, snapshot),
+    ...(wrong.includes(one) && { tone: "bad" as const }),
+  })),
 });
+
+/** The reads that do not return the latest write before their points, each with the value of that write. */
+const wrongReads = (points: Points, initial: string) =>
+  inOrder(points).flatMap((read, at, all) => {
+    const latest =
+      all
+        .slice(0, at)
+        .flatMap(({ input }) => (input.kind === "write" ? [input.value] : []))
+        .at(-1) ?? initial;
+    return read.input.kind === "read" && read.output !== latest ? { read, latest } : [];
+  });
 
 const inset = 0.15;
 const places: { readonly [text: string]: (from: number, to: number) => number } = {
@@ -20,7 +43,7 @@ const places: { readonly [text: string]: (from: number, to: number) => number } 
   "Near its end": (_from, to) => to - inset,
 };
 
-/** The first write of the run only sets the score. The student places the other operations, process by process. */
+/** The first write of the run only sets the initial value. The student places the other operations, process by process. */
 const puzzleOf = (snapshot: Snapshot): readonly RegisterOperation[] =>
   operationsOf(snapshot)
     .slice(1)
@@ -45,22 +68,30 @@ export const linearizationGame = (initial: string): Game => ({
     };
   },
   judge: (snapshot, chosen) => {
-    const history = [...pointsOf(puzzleOf(snapshot), chosen)].map(([one, at]) => ({
+    const points = pointsOf(puzzleOf(snapshot), chosen);
+    const reasons = wrongReads(points, initial).map(
+      ({ read, latest }) => `${namedCell(read, snapshot).text}, but the value at that dot is ${latest}.`,
+    );
+    const history = [...points].map(([one, at]) => ({
       ...one,
       invokedAt: at,
       returnedAt: at,
     }));
     return checkLinearizability(history, specifications.register<string | null>(initial)).verdict === "holds"
       ? { outcome: "holds", sentence: "The checker accepts your points: each read returns the latest write before it." }
-      : { outcome: "violated", sentence: "The checker rejects your points: a read does not return the latest write." };
+      : { outcome: "violated", sentence: `The checker rejects your points. ${reasons.join(" ")}` };
   },
   views: (snapshot, chosen) => {
     const operations = puzzleOf(snapshot);
     const points = pointsOf(operations, chosen);
-    return [intervalsView({ ...snapshot, names: people }, operations, points), orderView(snapshot, points)];
+    const wrong = points.size < operations.length ? [] : wrongReads(points, initial).map(({ read }) => read);
+    return [
+      intervalsView({ ...snapshot, names: people }, operations, points, wrong),
+      orderView(snapshot, points, wrong),
+    ];
   },
   goal: "holds",
-  won: "Bob returned last, and with the older score. That is linearizable, because his read overlaps both other operations.",
-  lost: "The read of the old score needs its dot before the write's, and the read of the new score after it. Look where all three bars overlap.",
+  won: "Bob returned last, and with the older value. That is linearizable, because his read overlaps both other operations.",
+  lost: "A red read does not fit its dot. Bob read the old value, so his dot must come before Alice's. Carol read the new one, so hers must come after Alice's. Look where all three bars overlap.",
   solution: ["In the middle", "Near its start", "Near its end"],
 });

@@ -56,7 +56,12 @@ const withQuorums = (r: number, w: number): Pick<LessonRun, "parameters" | "pict
 
 const acks = allArrive({ message: isAck });
 const reports = allArrive({ message: isReport });
-const writeMonday = [calls(alice, "write", "Mon"), allArrive({ message: isStore }), acks];
+const writeMonday = [
+  calls(alice, "write", "Mon"),
+  allArrive({ message: isStore }),
+  allArrive({ from: [first, second], message: isAck }),
+  acks,
+];
 const tuesdayReachesTwo = [calls(alice, "write", "Tue"), allArrive({ to: [first, second], message: isStore }), acks];
 const writeTuesday = tuesdayReachesTwo.toSpliced(1, 0, loses(alice, third));
 const asksTwo = [calls(bob, "read"), loses(bob, first), allArrive({ message: isQuery })];
@@ -68,7 +73,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Three replicas store the same value",
     caption:
-      "The day of an exam is stored on n = 3 servers, the replicas. Alice [writes Mon], gives it a version number, and sends it to all: [store Mon (v1)]. She counts only the first two [ok], because a replica might be down.",
+      "The day of an exam is stored on n = 3 servers, the replicas. Alice [writes Mon], gives it a version number, and sends it to all: [store Mon (v1)]. A replica might be down, so she does not wait for the third [ok]: [write done].",
     moves: writeMonday,
     handler: "store",
   },
@@ -76,7 +81,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A write waits for only w replicas",
     caption:
-      "The exam moves, so Alice [writes Tue]. Replica 3 misses it: [lost store Tue (v2)]. The w = 2 replicas that answer are a write quorum, and that is enough: [write done].",
+      "The exam moves, so Alice [writes Tue], but her message to replica 3 is lost. She needs only w = 2 answers, and after two [ok] she reports [write done]. The replicas that answered are her write quorum.",
     moves: writeTuesday,
     handler: "store",
     question: {

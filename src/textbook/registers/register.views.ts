@@ -79,11 +79,12 @@ export const linearizationPoints = (operations: readonly RegisterOperation[]): P
   );
 };
 
-/** The latest operations as intervals, with their points. */
+/** The latest operations as intervals, with their points. The `wrong` ones are red. */
 export const intervalsView = (
   snapshot: Snapshot,
   all: readonly RegisterOperation[],
   points: Points,
+  wrong: readonly RegisterOperation[] = [],
 ): IntervalsView => ({
   kind: "intervals",
   title: `${all.length > shownMax ? `The last ${shownMax} operations` : "Operations"}, from call to return`,
@@ -94,6 +95,7 @@ export const intervalsView = (
       .filter((one) => one.node === node)
       .map((one) => ({
         ...operationCell(one, snapshot),
+        ...(wrong.includes(one) && { tone: "bad" as const }),
         from: one.invokedAt,
         to: one.returnedAt,
         point: points.get(one),
@@ -142,9 +144,22 @@ const quorumsView = (snapshot: Snapshot): readonly QuorumsView[] => {
     const latest = operations.findLast(({ input }) => input.kind === kind);
     if (latest === undefined) return [];
     const tone = kind === "read" ? "amber" : operationCell(latest, snapshot).tone!;
-    return { name: `${kind} quorum`, tone, members: answerersOf(latest) };
+    return { name: `${kind} quorum`, tone, members: answerersOf(latest), isDone: latest.returnedAt !== undefined };
   });
-  return sets.length === 0 ? [] : [{ kind: "quorums", title: "Who has answered", members: snapshot.names, sets }];
+  if (sets.length === 0) return [];
+  // The answers are a quorum only once the operation has returned.
+  const [write, read] = sets;
+  const isDisjoint = write?.isDone && read?.isDone && !write.members.some((one) => read.members.includes(one));
+  const note = isDisjoint ? { note: { text: "The two quorums do not overlap." } } : {};
+  return [
+    {
+      kind: "quorums",
+      title: "Who has answered",
+      members: snapshot.names,
+      sets: sets.map(({ isDone: _isDone, ...set }) => set),
+      ...note,
+    },
+  ];
 };
 
 /** For a register whose operations have one phase: the copies, and the quorums of the latest write and read. */

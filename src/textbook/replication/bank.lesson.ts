@@ -54,7 +54,7 @@ const atOnce = ([paris, rome]: readonly [string, string]): LessonRun => ({
       part: "why",
       title: "Different orders, different balances",
       caption:
-        "No message is lost, yet Paris ends with [apply +10%] at $1,650, and Rome with [apply +$500] at $1,600. The replicas have diverged. Causal broadcast would allow this too, because neither command caused the other.",
+        "No message is lost, but the orders differ: Paris starts with [apply +$500], and Rome with [apply +10%]. So Paris ends at $1,650, and Rome at $1,600. Causal broadcast would allow this too, because neither command caused the other.",
       moves: [
         together(reaches(paris, [paris]), reaches(rome, [rome])),
         together(reaches(paris, [rome]), reaches(rome, [paris])),

@@ -66,8 +66,13 @@ const branchesPicture = (lanes: readonly string[], nodes: readonly NodeId[]): Pi
 
 export const twoBranchesPicture: Picture = branchesPicture(["Paris", "Rome"], [0, 1]);
 
-/** The sequencer stands in the middle, so that its broadcasts cross no lane. */
+const threeBranches = branchesPicture(["Paris", "London", "Rome"], [1, 0, 2]);
+
+/** The sequencer stands in the middle, so that its broadcasts cross no lane. Its own results would cover them. */
 export const sequencerPicture: Picture = {
-  ...branchesPicture(["Paris", "London", "Rome"], [1, 0, 2]),
+  ...threeBranches,
+  legend: `${threeBranches.legend} London applies the commands too: see its balance.`,
+  event: (event, before, after) =>
+    event.node === 0 && event.peer === 0 ? null : threeBranches.event!(event, before, after),
   role: (lane) => (lane === 1 ? { text: "sequencer", tone: "amber" } : null),
 };

@@ -8,6 +8,7 @@ import {
   isArrivalOf,
   type Lesson,
   type LessonStep,
+  loses,
   type Move,
   summary,
   together,
@@ -93,21 +94,30 @@ const threeReplicas: readonly LessonStep[] = [
     part: "why",
     title: "Two quorums overlap only in the traitor",
     caption:
-      "With the traitor's vote, each backup is [prepared]; it cannot wait for the other, which might be the faulty one. After [commit #1 skip], R1 skips #1. After [commit #1 pay], R2 [executes] the payment as #1: two correct replicas disagree.",
+      "With the traitor's vote, each backup is [prepared]; it cannot wait for the other, which might be the faulty one. After [commit #1 skip], R1 [skips #1]. After [commit #1 pay], R2 [executes] the payment as #1: two correct replicas disagree.",
     moves: [all("pre-prepare"), all("prepare"), all("commit")],
     handler: "execute",
     verdict: "violated",
   },
 ];
 
+const [R1, R2, R3] = [replica(1), replica(2), replica(3)];
+
 const isBeforeLastPhase = (m: PbftMessage): boolean => m.kind !== "progress" && (m.kind !== "commit" || m.sequence < 2);
+
+/** Votes from all to all would hide each other. */
+const isLeftOutOfFour = (m: PbftMessage, _from: number, to: number): boolean => {
+  if (m.kind === "prepare") return to !== 2 || m.order.body.view > 0;
+  if (m.kind === "commit") return to !== 2 || m.sequence < 2;
+  return m.kind === "view-change" && to !== 1;
+};
 
 const fourReplicas: readonly LessonStep[] = [
   {
     part: "fix",
     title: "The same lie among four replicas",
     caption:
-      "Now a quorum is 3 of 4. The traitor tells R2 [pre-prepare #1 pay], and the other two [pre-prepare #1 skip]. Its vote and a backup's own are no longer enough, so the backups have to hear from each other.",
+      "Now a quorum is 3 of 4. The traitor tells R2 [pre-prepare #1 pay], and the other two [pre-prepare #1 skip]. Its vote and a backup's own are no longer enough. We follow R2, and draw only the votes that it receives.",
     moves: [summary("as before: the client sends “pay”", ...greeting, ...request), all("pre-prepare")],
     handler: "prePrepare",
   },
@@ -115,7 +125,7 @@ const fourReplicas: readonly LessonStep[] = [
     part: "fix",
     title: "Any two quorums share a correct replica",
     caption:
-      "R1 and R3 are [prepared] for skip. A quorum for pay would need one of them too, but a correct replica votes only once. In general, two quorums of 2f + 1 among 3f + 1 share at least f + 1 replicas: more than can lie.",
+      "R1 and R3 have three votes for skip, and are [prepared]. R2 has [no quorum]: pay would need R1 or R3 too, and a correct replica votes only once. Two quorums of 2f + 1 among 3f + 1 always share f + 1 replicas: more than can lie.",
     moves: [among(backups, "prepare")],
     handler: "advance",
   },
@@ -123,16 +133,18 @@ const fourReplicas: readonly LessonStep[] = [
     part: "fix",
     title: "A primary that makes no progress is replaced",
     caption:
-      "The payment is stuck, so each backup [times out] and sends a [view-change], with proof of what it has prepared. With a quorum of these, R1 takes over as primary: [new-view]. It must keep skip as #1, which might have been executed.",
+      "The payment is stuck. A backup that [times out] sends a [view-change], with proof of what it has prepared. With these two and its own, R1 has a quorum and becomes the primary. Skip might have been executed, so R1 must keep it: [new-view: #1 skip].",
     moves: [
       summary(
-        "the client repeats its request to all",
+        "the client's retry reaches R2 and R3",
         among(backups, "commit"),
         fires(client, "retry"),
+        loses(client, R1),
         among(backups, "request"),
       ),
-      together(...backups.map((one) => fires(one, "replica.suspect"))),
+      together(fires(R2, "replica.suspect"), fires(R3, "replica.suspect")),
       among(backups, "view-change"),
+      among(backups, "new-view"),
     ],
     handler: "viewChange",
   },
@@ -140,9 +152,11 @@ const fourReplicas: readonly LessonStep[] = [
     part: "fix",
     title: "The lie has only cost time",
     caption:
-      "All correct replicas skip #1, and the new primary gives the payment #2. After [commit #2 pay], each [executes] it in the same place, and the client [gets the result].",
+      "The backups pass the waiting [request] on, and R1 gives it the next number: [pre-prepare #2 pay]. Each correct replica skips #1 and [executes] the payment as #2, and the client [gets the result].",
     moves: [
-      summary("the usual phases for #1, then for #2", drains({ to: backups, message: isBeforeLastPhase })),
+      among([R1], "request"),
+      among(backups, "pre-prepare"),
+      summary("all phases for #1, and prepare for #2", drains({ to: backups, message: isBeforeLastPhase })),
       among(backups, "commit"),
       all("reply"),
     ],
@@ -186,7 +200,7 @@ export const pbftLesson: Lesson = {
         n: 3,
         faulty: 0,
         omitted: {
-          text: "the backups' commits, and replies",
+          text: "Only the traitor's commits are drawn, and no replies.",
           fits: ({ kind }, from) => kind === "reply" || (kind === "commit" && from > 0),
         },
       }),
@@ -195,7 +209,14 @@ export const pbftLesson: Lesson = {
     {
       action: "Fix it: 3f + 1 replicas",
       parameters: { lies: "orders" },
-      picture: pbftPicture({ n: 4, faulty: 0 }),
+      picture: pbftPicture({
+        n: 4,
+        faulty: 0,
+        omitted: {
+          text: "Only prepares of #1 and commits of #2 to R2, and view-changes to R1, are drawn.",
+          fits: isLeftOutOfFour,
+        },
+      }),
       steps: fourReplicas,
     },
   ],

@@ -1,7 +1,6 @@
 import {
   allArrive,
   arrives,
-  at,
   crashes,
   fires,
   type Handler,
@@ -15,7 +14,7 @@ import {
 import { type Edit, hashText } from "../../../../model/index.ts";
 import type { Figure2Message } from "../../figure-2/figure-2-types.ts";
 import { figure2Scenario } from "../scenarios/figure-2.ts";
-import { raftElectionPicture } from "./raft-election.picture.ts";
+import { raftElectionPicture, raftVotesPicture } from "./raft-election.picture.ts";
 
 const shortestMs = 60;
 
@@ -40,8 +39,8 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Every follower runs a random timer",
     caption:
-      "Each server [starts] as a follower, which waits to hear from a leader. It sets an election timer to a random time between 60 and 120 ms. There is no leader yet, so the timers run down: the bars show them after 40 ms.",
-    moves: [at(40)],
+      "Each server [starts] as a follower, which waits to hear from a leader. It sets an election timer to a random time between 60 and 120 ms. The bars show the time that is left, and there is no leader yet to restart them.",
+    moves: [],
     handler: "timer",
   },
   {
@@ -64,7 +63,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Without heartbeats, the timers run out",
     caption:
-      "The leader [crashes]. By bad luck, s1 and s3 have drawn the same timeout. Each [times out], votes for itself in term 2, and asks: [vote for me in 2?]",
+      "The leader [crashes], and by bad luck the timers of s1 and s3 run out at the same moment. Each [times out], votes for itself in term 2, and asks: [vote for me in 2?] The bars already show their next timers.",
     moves: [crashes("s2"), timeOut("s1", "s3"), loses("s1", "s2"), loses("s3", "s2")],
     handler: "start",
     question: {
@@ -140,6 +139,7 @@ export const raftElectionLesson: Lesson = {
       action: "Break it: vote for every candidate",
       bug: "votes-twice",
       decisions: rivals,
+      picture: raftVotesPicture,
       steps: [
         {
           part: "break",
@@ -163,6 +163,7 @@ export const raftElectionLesson: Lesson = {
     {
       action: "Fix it: one vote per term",
       decisions: rivals,
+      picture: raftVotesPicture,
       steps: [
         {
           part: "fix",

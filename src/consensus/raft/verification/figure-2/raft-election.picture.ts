@@ -31,3 +31,9 @@ export const raftElectionPicture: Picture = {
   time: (ms) => `${ms} ms`,
   views: electionViews,
 };
+
+/** The same without the timers, for runs that are only about votes. */
+export const raftVotesPicture: Picture = {
+  ...raftElectionPicture,
+  views: (snapshot) => electionViews(snapshot).filter(({ kind }) => kind !== "bars"),
+};

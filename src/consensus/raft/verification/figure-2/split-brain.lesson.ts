@@ -29,7 +29,7 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "A silent leader starts an election",
+    title: "If the leader is silent, a follower starts an election",
     caption:
       "s3 [crashes]. After a [lost ping] and a [timeout], s2 starts an election: it asks every server with a higher number to take over. Here that is only s3.",
     moves: [crashes("p2"), fires("p1", "ping"), arrives("p1", "p2"), timeout, arrives("p1", "p2")],
@@ -67,7 +67,7 @@ const splitBrain: readonly LessonStep[] = [
     part: "why",
     title: "Split brain: two leaders at once",
     caption:
-      "s2 [takes over], but its [I lead] never reaches s3. Each leader would confirm its own clients' writes, and could sell the same seat to a different person. The flaw: one server may lead without anyone's consent.",
+      "s2 [takes over], but its [I lead] never reaches s3. Each leader would confirm its own clients' writes, and could sell the same seat to a different person. The flaw: a server may lead without a majority, as s3 does now.",
     moves: takeover,
     handler: "timeout",
     verdict: "violated",
@@ -79,7 +79,7 @@ const fix: readonly LessonStep[] = [
     part: "fix",
     title: "A leader needs the votes of a majority",
     caption:
-      "Now elections have numbers, called terms, and each server votes once per term. Behind the same partition, s2 asks [vote for me, term 2]. With its own vote and one [yes] it has 2 of 3, and [takes over].",
+      "Now elections have numbers, called terms, and each server votes once per term. s2 asks [vote for me, term 2], has 2 of 3 with one [yes], and [takes over]. s3 still acts as a leader, so we now check a weaker rule: at most one leader per term.",
     moves: [
       summary(
         "s3 wins term 1 with the vote of s1",
