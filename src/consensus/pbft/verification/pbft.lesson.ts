@@ -125,7 +125,7 @@ const fourReplicas: readonly LessonStep[] = [
     part: "fix",
     title: "Any two quorums share a correct replica",
     caption:
-      "R1 and R3 have three votes for skip, and are [prepared]. R2 has [no quorum]: pay would need R1 or R3 too, and a correct replica votes only once. Two quorums of 2f + 1 among 3f + 1 always share f + 1 replicas: more than can lie.",
+      "R1 and R3 have three votes for skip, and are [prepared]. R2 has [no quorum]: pay would need R1 or R3 too, and a correct replica votes only once. Two quorums of 2f + 1 among 3f + 1 share at least f + 1 replicas: more than can lie.",
     moves: [among(backups, "prepare")],
     handler: "advance",
   },
@@ -136,11 +136,11 @@ const fourReplicas: readonly LessonStep[] = [
       "The payment is stuck. A backup that [times out] sends a [view-change], with proof of what it has prepared. With these two and its own, R1 has a quorum and becomes the primary. Skip might have been executed, so R1 must keep it: [new-view: #1 skip].",
     moves: [
       summary(
-        "the client's retry reaches R2 and R3",
+        "the client retries, but R1 misses it",
         among(backups, "commit"),
         fires(client, "retry"),
         loses(client, R1),
-        among(backups, "request"),
+        allArrive({ from: client }),
       ),
       together(fires(R2, "replica.suspect"), fires(R3, "replica.suspect")),
       among(backups, "view-change"),
@@ -213,7 +213,7 @@ export const pbftLesson: Lesson = {
         n: 4,
         faulty: 0,
         omitted: {
-          text: "Only prepares of #1 and commits of #2 to R2, and view-changes to R1, are drawn.",
+          text: "Votes are drawn only to R2 (prepare #1, commit #2), view-changes only to R1.",
           fits: isLeftOutOfFour,
         },
       }),

@@ -147,7 +147,7 @@ const proofsView = ({ events, names }: Snapshot): readonly ListsView[] =>
     .slice(0, 1)
     .map(({ newView }) => ({
       kind: "lists",
-      title: "Prepared, says each view-change",
+      title: "The proofs in the view-changes",
       rows: newView.body.changes
         .toSorted((one, other) => one.signer - other.signer)
         .map(({ signer, body }) => ({
