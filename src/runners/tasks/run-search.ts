@@ -4,7 +4,7 @@ import { exampleRun } from "../../search/example-run.ts";
 import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
 import type { RandomSearchOptions } from "../../search/random-search.ts";
 import type { RunReport } from "../../search/reports.ts";
-import { tellStory } from "../../search/story.ts";
+import { tellExample, tellStory } from "../../search/story.ts";
 import {
   type AnyScenario,
   type CampaignOptions,
@@ -80,6 +80,11 @@ const savedRunOf = ({ scenario }: Loaded, prepared: Prepared, result: CampaignRe
     throw thrown;
   }
 };
+
+/** A user's file may reuse the id of a scenario of the lab, whose example would not fit it. */
+const storyOf = ({ scenario }: Loaded, task: RunTask, name: string | undefined): RunReport["story"] =>
+  tellStory(scenario, task.drawing, task.code, name) ??
+  (task.scenario.kind === "id" ? tellExample(scenario, task.drawing, task.code) : undefined);
 
 /** Runs that the search for an example may take. Counted, so that the example is the same on a busy machine. */
 const exampleRunsMax = 600;
@@ -184,7 +189,7 @@ export const searchRuns = (
   const tells = tellsStory !== false && result.verdicts.every(({ verdict }) => verdict === "holds");
   const storyName = tellsStory === true ? undefined : tellsStory || undefined;
   const { seconds } = clock;
-  const story = tells ? tellStory(loaded.scenario, task.drawing, task.code, storyName) : undefined;
+  const story = tells ? storyOf(loaded, task, storyName) : undefined;
   return {
     ...head,
     ...withUnshrunkReplays(report, known),

@@ -5,7 +5,8 @@ import { type Terminal, wrapText } from "./terminal-text.ts";
 const indent = 9;
 
 /** The captions of a telling run, each with the rows of the diagram that it is about, and the diagram. */
-export const storyText = ({ title, scenes, diagram }: Story, { paint, width, ascii }: Terminal): string => {
+export const storyText = (story: Story, { paint, width, ascii }: Terminal): string => {
+  const { title, scenes, diagram, settings, violations, omitted } = story;
   const lines = scenes.map(({ caption, rows }) => {
     const dash = ascii ? "-" : "–";
     const numbers =
@@ -13,5 +14,10 @@ export const storyText = ({ title, scenes, diagram }: Story, { paint, width, asc
     const text = wrapText(caption, width, " ".repeat(indent));
     return `  ${paint(numbers.padEnd(indent - 2), "cyan")}${text.slice(indent)}`;
   });
-  return `${paint(title, "bold")}\n${lines.join("\n")}\n\n${diagram.trimEnd()}`;
+  const notes = [
+    `This run has its own settings: ${settings}.`,
+    ...(omitted === undefined ? [] : [`Not drawn: ${ascii ? omitted.replaceAll("×", "x") : omitted}.`]),
+    ...violations.map((violation) => `It violates ${violation}`),
+  ].map((note) => wrapText(note, width, "  "));
+  return `${paint(title, "bold")}\n${lines.join("\n")}\n\n${diagram.trimEnd()}\n\n${notes.join("\n")}`;
 };

@@ -3,6 +3,7 @@ import { shorterLabels } from "../../trace/view/shorter-labels.ts";
 import { eventOfMessage, outcomes, symbols, traits } from "../engine/scene.ts";
 import { abridged } from "./abridged.ts";
 import { traitText } from "./entries.ts";
+import { clearestFirst, colourOfKind, repeatsLabel } from "./message-labels.ts";
 import type { Palette } from "./palette.ts";
 import type { Pen } from "./pen.ts";
 import {
@@ -61,12 +62,12 @@ const formsWithin = (whole: string, most: number): readonly string[] => {
 
 const labelMessage = (
   pen: Pen,
-  { scene }: Picture,
+  picture: Picture,
   row: number,
   [fromX, fromY, toX, toY]: Segment,
   room: number,
 ): void => {
-  const { messages, labels } = scene;
+  const { messages, labels } = picture.scene;
   const whole = labels[messages.label[row]!]!;
   const trait = traitText(messages.traits[row]!);
   const arrives = messages.outcome[row] === outcomes.delivered;
@@ -79,24 +80,28 @@ const labelMessage = (
       : [0.5, 0.36, 0.64, 0.3, 0.7, 0.22, 0.78];
   pen.label({
     texts: texts.map((text) => (trait === "" ? text : `${trait}: ${text}`)),
-    places: shares.map((share) => [fromX + (toX - fromX) * share, fromY + (toY - fromY) * share]),
-    colour: isLie ? pen.palette.violation : arrives ? pen.palette.text : pen.palette.faint,
+    places: clearestFirst(
+      picture,
+      row,
+      texts[0]!,
+      shares.map((share) => [fromX + (toX - fromX) * share, fromY + (toY - fromY) * share]),
+    ),
+    colour: isLie
+      ? pen.palette.violation
+      : arrives
+        ? (colourOfKind(picture.scene, pen.palette, row) ?? pen.palette.text)
+        : pen.palette.faint,
     rank: room === Number.POSITIVE_INFINITY ? 1 : isLie ? 2 : arrives ? 4 : 6,
   });
 };
-
-/** One label is enough for the copies of a broadcast. */
-const repeatsLabel = ({ scene: { messages } }: Picture, row: number): boolean =>
-  [messages.label, messages.from, messages.sentAt, messages.outcome, messages.traits].every(
-    (column) => column[row] === column[row - 1],
-  );
 
 const drawMessage = (pen: Pen, picture: Picture, row: number, room: number): void => {
   const arrow = arrowOf(picture, row);
   if (arrow === null) return;
   const { messages, layout } = picture.scene;
   const [send, event] = [messages.send[row]!, eventOfMessage(messages, row)];
-  const [colour, width, opacity] = inkOf(picture, pen.palette, send, event);
+  const [ink, width, opacity] = inkOf(picture, pen.palette, send, event);
+  const colour = ink === pen.palette.message ? (colourOfKind(picture.scene, pen.palette, row) ?? ink) : ink;
   const [outcome, bits] = [messages.outcome[row], messages.traits[row]!];
   const [fromX, fromY, toX, toY] = arrow;
   const hasEnded = messages.endsAt[row]! <= picture.playhead;
@@ -111,7 +116,7 @@ const drawMessage = (pen: Pen, picture: Picture, row: number, room: number): voi
   if (opacity === dimmed || !hasEnded) return;
   if (layout.labels !== "messages") return;
   if (picture.selection?.id === event) labelMessage(pen, picture, row, arrow, Number.POSITIVE_INFINITY);
-  else if (room >= roomForName && !repeatsLabel(picture, row)) labelMessage(pen, picture, row, arrow, room);
+  else if (room >= roomForName && !repeatsLabel(picture.scene, row)) labelMessage(pen, picture, row, arrow, room);
 };
 
 const barWidth = 4;

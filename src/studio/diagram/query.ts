@@ -1,4 +1,5 @@
-import { nameIn, type Scene } from "../engine/scene.ts";
+import { nameIn } from "../../trace/view/event-text.ts";
+import type { Scene } from "../engine/scene.ts";
 import type { Entry } from "./entries.ts";
 
 type Test = (entry: Entry) => boolean;

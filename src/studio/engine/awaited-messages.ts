@@ -1,6 +1,6 @@
 import type { EventId } from "../../model/index.ts";
+import type { Transmission } from "../../search/examples/transmissions.ts";
 import type { TraceView } from "../../trace/index.ts";
-import type { Transmission } from "./transmissions.ts";
 
 /** Timeouts that a process acts on: it gives a result, or sends something new. */
 const decisiveTimeouts = (

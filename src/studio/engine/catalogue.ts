@@ -3,9 +3,11 @@ import { describeStep, modelsAround } from "../../lab/catalog/claimed-models.ts"
 import { scenariosByChapter } from "../../lab/course/chapters.ts";
 import { findInCourse } from "../../lab/course/find-in-course.ts";
 import type { Concept } from "../../lab/course/index.ts";
+import { timedExamples } from "../../lab/examples/all-examples.ts";
 import { findScenario } from "../../lab/index.ts";
 import type { Lesson } from "../../lesson/index.ts";
 import type { SystemModel } from "../../model/index.ts";
+import { exampleTitle } from "../../search/examples/run-example.ts";
 import { storiesOf } from "../../search/story.ts";
 import {
   type AnyScenario,
@@ -14,8 +16,6 @@ import {
   prepare,
   type Scenario,
 } from "../../simulate/index.ts";
-import { timedExamples } from "./examples/all-examples.ts";
-import { exampleTitle } from "./examples/perform-example.ts";
 import type { ModelColumn } from "./model-cell.ts";
 import { plainRequest, type RunRequest } from "./run-request.ts";
 

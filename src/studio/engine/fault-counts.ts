@@ -1,6 +1,6 @@
 import type { Trace, TraceEvent } from "../../model/index.ts";
 import { isForgery } from "../../trace/index.ts";
-import { isTreason } from "./lies.ts";
+import { isTreason } from "../../trace/view/lies.ts";
 
 const nounOf = (event: TraceEvent, isRepeated: boolean): string | undefined => {
   const { kind, name = "" } = event;

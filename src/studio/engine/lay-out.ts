@@ -1,28 +1,28 @@
 import type { EventId, TraceEvent } from "../../model/index.ts";
+import { type Drawn, excerptOf } from "../../search/examples/excerpt.ts";
+import { localEventsOf, symbolOf } from "../../search/examples/local-events.ts";
+import { type Transmission, transmissionsOf } from "../../search/examples/transmissions.ts";
 import { sliceOf } from "../../simulate/index.ts";
 import { focusOn, isForgery, type TraceView, viewOf } from "../../trace/index.ts";
+import { localText, nameIn } from "../../trace/view/event-text.ts";
+import { liesOf } from "../../trace/view/lies.ts";
 import { awaitedMessages } from "./awaited-messages.ts";
 import { faultBandsOf, holdBackBandsOf, sendsAcrossPartitions } from "./bands.ts";
-import { type Drawn, excerptOf } from "./excerpt.ts";
-import { isTreason, liesOf } from "./lies.ts";
 import { logicalClocksOf } from "./logical-clocks.ts";
-import { linearizationOf, localText, operationsOf } from "./operations.ts";
+import { linearizationOf, operationsOf } from "./operations.ts";
 import type { PerformedRun } from "./perform-run.ts";
 import { type PositionOf, positionsByOrder, positionsByTime } from "./positions.ts";
 import {
   type Layout,
   labelledEventsMax,
   type MessageColumns,
-  nameIn,
   outcomes,
   type PointColumns,
   type Scene,
-  symbols,
   traits,
 } from "./scene.ts";
 import { stampsOf } from "./stamps.ts";
 import { termsOf } from "./terms.ts";
-import { type Transmission, transmissionsOf } from "./transmissions.ts";
 
 /** Unless the user decides otherwise, runs with more messages are folded, and those with more events are drawn by time. */
 const unfoldedMessagesMax = 40;
@@ -78,8 +78,6 @@ const messagesOf = (
   };
 };
 
-const symbolOf = ({ kind }: TraceEvent): number => (symbols as readonly string[]).indexOf(kind);
-
 const pointsOf = (
   view: TraceView,
   events: readonly TraceEvent[],
@@ -101,18 +99,7 @@ const drawable = (view: TraceView, isFocused: boolean, isCrowded: boolean, marke
   const arrows = transmissionsOf(view);
   // In a long random run, the messages of a process to itself would crowd its lane.
   const showsOwn = !isCrowded || arrows.length <= unfoldedMessagesMax;
-  const delivered = new Set(
-    showsOwn ? view.events.filter(({ kind }) => kind === "deliver").map(({ cause }) => cause) : [],
-  );
-  const isLocal = (event: TraceEvent): boolean =>
-    event.kind === "deliver" || event.kind === "send"
-      ? showsOwn && event.node === event.peer && !delivered.has(event.id)
-      : symbolOf(event) >= 0 && !isForgery(event) && !isTreason(event);
-  const locals = view.events.flatMap((event) => {
-    if (event.node !== undefined) return isLocal(event) ? [event] : [];
-    // A leap second happens on every clock.
-    return event.name === "leap-second begin" ? view.header.nodes.map(({ id }) => ({ ...event, node: id })) : [];
-  });
+  const locals = localEventsOf(view, showsOwn);
   if (!isFocused || violation === undefined || marked.size === 0) return { arrows, locals };
   const awaited = awaitedMessages(view, arrows, sliceOf(view, [...marked], violation.kind), marked);
   const slice = sliceOf(view, [...marked, ...awaited], violation.kind);

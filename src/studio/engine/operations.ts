@@ -1,16 +1,11 @@
-import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
-import { eventText, LABEL_WIDTH, type TraceView } from "../../trace/index.ts";
+import type { EventId, NodeId } from "../../model/index.ts";
+import type { TraceView } from "../../trace/index.ts";
+import { localText } from "../../trace/view/event-text.ts";
 import type { PositionOf } from "./positions.ts";
 import type { LinearizationPoint, Operation } from "./scene.ts";
 
 /** For each request, the indications that complete it. */
 export type Replies = ReadonlyMap<string, readonly string[]>;
-
-/** A local event in few words: `write("4")`. */
-export const localText = (event: TraceEvent, view: TraceView): string =>
-  eventText(event, view, LABEL_WIDTH)
-    .replace(/^(?:request|indication) /, "")
-    .replace(/\(\)$/, "");
 
 /** A trace does not say which indication answers a request. The textbook's names do: `read`, `readReturn`. */
 const repliesByName = ({ events }: TraceView): Replies =>
@@ -19,6 +14,9 @@ const repliesByName = ({ events }: TraceView): Replies =>
       .filter(({ kind, name }) => kind === "answer" && name?.endsWith("Return"))
       .map(({ name = "" }) => [name.replace(/Return$/, ""), [name]]),
   );
+
+/** A client of a lock waits for `exit` before it asks again, but its request is granted at `enter`. */
+const isEntry = (replies: readonly string[], name: string): boolean => name === "enter" && replies.includes("exit");
 
 /** The operations of a run in the order of their calls. */
 export const operationsOf = (
@@ -38,7 +36,10 @@ export const operationsOf = (
       pending.set(node, { row: operations.length, names: replies.get(name)! });
       const text = localText(event, view);
       operations.push({ node, call: id, answer: null, from: positionOf(id), until: end, text, result: "" });
-    } else if (open !== undefined && (kind === "crash" || (kind === "answer" && open.names.includes(name)))) {
+    } else if (
+      open !== undefined &&
+      (kind === "crash" || (kind === "answer" && (open.names.includes(name) || isEntry(open.names, name))))
+    ) {
       const text = localText(event, view);
       const result = open.names.length > 1 ? text : (/\((.*)\)$/s.exec(text)?.[1] ?? (text === name ? "ok" : text));
       const reply = kind === "crash" ? {} : { answer: id, result };

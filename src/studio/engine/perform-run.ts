@@ -1,11 +1,12 @@
 import type { AnyProperty } from "../../check/index.ts";
 import type { EventId } from "../../model/index.ts";
+import type { Excerpt } from "../../search/examples/excerpt.ts";
+import { beginningOf, traceOf } from "../../search/run-trace.ts";
 import { countEvents, sliceOf } from "../../simulate/campaign/causal-slice.ts";
 import {
   type AfterStep,
   declaredFaults,
   type Prepared,
-  type RunResult,
   replayString,
   runOnce,
   type Script,
@@ -13,13 +14,12 @@ import {
 } from "../../simulate/index.ts";
 import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
 import type { NarratedTrace } from "../../trace/view/narration.ts";
-import type { Excerpt } from "./excerpt.ts";
 import { faultsIn } from "./fault-counts.ts";
 import { callText, type NextSteps, nextStepsOf } from "./manual-steps.ts";
 import { MessageControl, NotingAgenda } from "./message-control.ts";
 import type { Replies } from "./operations.ts";
 import { type RunRequest, sourceOf } from "./run-request.ts";
-import { type RunVerdict, traceOf, verdictsOf } from "./run-verdicts.ts";
+import { type RunVerdict, verdictsOf } from "./run-verdicts.ts";
 
 /** A run without its trace. */
 export interface RunSummary {
@@ -93,14 +93,6 @@ export const observed = (prepared: Prepared): { readonly watched: Prepared; read
   };
   return { watched: { ...prepared, setup: { ...setup, workload, properties: setup.properties.map(watch) } }, seen };
 };
-
-/** What has happened up to the user's next choice. */
-export const beginningOf = (result: RunResult, events: number): RunResult => ({
-  ...result,
-  events,
-  violations: result.violations.filter(({ event }) => event < events),
-  trace: { ...result.trace!, events: result.trace!.events.slice(0, events) },
-});
 
 const removedCallsOf = ({ setup }: Prepared, { edits }: RunRequest, scripts: readonly Script[]): readonly string[] =>
   edits.flatMap(({ name, which, count, value }) => {

@@ -1,14 +1,16 @@
+import { timedExamples } from "../../lab/examples/all-examples.ts";
+import type { TimedExample } from "../../lab/examples/timed-example.ts";
+import { narrated } from "../../search/examples/narrated.ts";
+import { exampleTitle, runExample } from "../../search/examples/run-example.ts";
+import { traceOf } from "../../search/run-trace.ts";
 import { storiesOf } from "../../search/story.ts";
 import { type AnyScenario, prepare, runStory, type Scenario, type StoryResult } from "../../simulate/index.ts";
 import { runSteps } from "../../simulate/replay/scripted-run.ts";
 import { countedAs } from "../../trace/index.ts";
-import { timedExamples } from "./examples/all-examples.ts";
-import { performExample } from "./examples/perform-example.ts";
-import { narrated } from "./narrated.ts";
 import { hashText, observed, type PerformedRun } from "./perform-run.ts";
 import { recordedRun } from "./recorded-run.ts";
 import { plainRequest } from "./run-request.ts";
-import { traceOf, verdictsOf } from "./run-verdicts.ts";
+import { verdictsOf } from "./run-verdicts.ts";
 
 /** The diagram of a longer story leaves out the messages that play no part in it. */
 const messagesDrawnMax = 20;
@@ -23,11 +25,35 @@ const captionsOf = ({ scenes, trace: { events } }: StoryResult): NonNullable<Per
   });
 };
 
+/** Runs a timed example for the page. */
+export const performExample = (scenario: AnyScenario, example: TimedExample, code: string): PerformedRun => {
+  let observer: ReturnType<typeof observed> | undefined;
+  const { prepared, result, ...told } = runExample(scenario, example, code, (one) => {
+    observer = observed(one);
+    return observer.watched;
+  });
+  const recorded = recordedRun(traceOf(prepared, result), exampleTitle);
+  return {
+    ...recorded,
+    ...observer?.seen,
+    ...told,
+    trace: narrated(recorded.trace, scenario.title, told),
+    summary: {
+      ...recorded.summary,
+      origin: "story",
+      request: { ...plainRequest(scenario.id), set: example.set ?? {}, model: prepared.model },
+      hash: hashText(result.hash),
+      verdicts: verdictsOf(prepared, result, "A scripted run is only an example."),
+    },
+    isTimed: true,
+  };
+};
+
 /** Runs one of the examples of a scenario: its stories, and then its timed example. */
 export const performStory = (scenario: AnyScenario, number: number, code: string): PerformedRun => {
   const stories = storiesOf(scenario as unknown as Scenario);
   const example = number === stories.length ? timedExamples[scenario.id] : undefined;
-  if (example !== undefined) return narrated(performExample(scenario, example, code), scenario.title);
+  if (example !== undefined) return performExample(scenario, example, code);
   const story = stories[number];
   if (story === undefined) throw new Error(`${scenario.id} has no such telling run.`);
   const { title, parameters = {}, model, scenes, decisions = [] } = story;
@@ -52,5 +78,5 @@ export const performStory = (scenario: AnyScenario, number: number, code: string
     captions: captionsOf(runStory(scenario, story, code)),
     ...(sends.length > messagesDrawnMax && { excerpt: { first: 0, hidesUndelivered: true } }),
   };
-  return narrated(run, title);
+  return { ...run, trace: narrated(run.trace, title, run) };
 };

@@ -1,7 +1,6 @@
 import type { Verdict } from "../../check/index.ts";
-import type { Trace } from "../../model/index.ts";
 import type { Prepared, RunResult } from "../../simulate/index.ts";
-import { sentenceOf, withViolation } from "../../trace/index.ts";
+import { sentenceOf } from "../../trace/index.ts";
 
 /** The verdict of one run on a property. */
 export interface RunVerdict extends Pick<Verdict, "property" | "kind" | "text" | "verdict"> {
@@ -39,13 +38,4 @@ export const verdictsOf = ({ setup }: Prepared, result: RunResult, whyIncomplete
       sentence: sentenceOf(clause),
     };
   });
-};
-
-/** The trace of a run, with the wanted violation or else its first one. */
-export const traceOf = ({ setup }: Prepared, { trace, violations }: RunResult, wanted?: string): Trace => {
-  const violation = violations.find(({ property }) => property === wanted) ?? violations[0];
-  if (violation === undefined) return trace!;
-  const { property, clause, events } = violation;
-  const kind = setup.properties.find(({ id }) => id === property)?.kind ?? "safety";
-  return withViolation(trace!, { property, kind, clause, events });
 };

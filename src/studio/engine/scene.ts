@@ -10,19 +10,7 @@ export const outcomes = { delivered: 0, dropped: 1, pending: 2 } as const;
 /** What is special about a message, as bits. */
 export const traits = { duplicate: 1, held: 2, forged: 4, lie: 8 } as const;
 
-/** Local events that have a symbol. A message of a process to itself is a `deliver`, or a `send` if it has not arrived. */
-export const symbols = [
-  "timer",
-  "call",
-  "answer",
-  "crash",
-  "recover",
-  "pause",
-  "fault",
-  "note",
-  "deliver",
-  "send",
-] as const;
+export { symbols } from "../../search/examples/local-events.ts";
 
 /** Up to this many events, labels have the content of messages and can be clock stamps. */
 export const labelledEventsMax = 200_000;
@@ -144,9 +132,6 @@ export interface Scene {
 /** The event that stands for a message: its delivery says more than its send. */
 export const eventOfMessage = ({ send, end }: MessageColumns, row: number): EventId =>
   end[row]! < 0 ? send[row]! : end[row]!;
-
-/** The name of a message without its content. */
-export const nameIn = (label: string): string => /^[\w-]+(?=\()/.exec(label)?.[0] ?? label;
 
 /** The columns of a scene that can be transferred to another thread. */
 export const transferableIn = ({ messages, points }: Scene): ArrayBuffer[] =>

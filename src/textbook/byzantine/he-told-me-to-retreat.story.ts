@@ -26,7 +26,7 @@ export const heToldMeToRetreat: TellingRun = {
     },
     {
       caption:
-        "g2 heard “attack” once and “retreat” once. Had the commander lied, g2 would have heard the same. It falls back to retreat, against the order of a loyal commander. With a fourth general the majority decides.",
+        "g2 heard “attack” once and “retreat” once. Had the commander lied, g2 would have heard the same. It falls back to retreat, against the order of a loyal commander. So three generals cannot tolerate a traitor. Four can: a second loyal lieutenant would repeat “attack”, and g2 would follow two of three.",
       steps: [{ ms: 40, step: "timer", process: "g2", timer: "roundEnds", args: [] }],
     },
   ],

@@ -9,6 +9,7 @@ export const clockLabels: Labels = {
   "indication sent": "sent({1}), stamp {2}",
   "timeout answer": "answer({0:process})",
   "indication estimate": "{1:text}: offset {0.offset} ms, delay {0.delay} ms",
+  "timeout patience": "for replies",
   adjust: "adjust({byMs} ms)",
   "indication adjust": "adjust({0} ms, error at most {1} ms)",
   "indication stepped": "steps by {0} ms",

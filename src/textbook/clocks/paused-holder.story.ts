@@ -28,7 +28,7 @@ export const pausedHolder: TellingRun = {
     },
     {
       caption:
-        "Holder 1 wakes up and first goes on with what it was doing, such as a write. For a moment two processes hold the lease. So the storage must refuse old holders, by a fencing token that grows with each grant.",
+        "Holder 1 resumes, and only then does its timer fire. Until that moment both believe that they hold the lease. A fencing token protects shared data from the old holder: see mutex/fencing.",
       steps: [{ ms: 90, step: "timer", process: "holder 1", timer: "expiry", args: [] }],
     },
   ],

@@ -11,8 +11,17 @@ import { describe, type NodeId } from "../../model/index.ts";
 /** Whether one stamp precedes another in the order of the clock. */
 export type StampOrder<Stamp> = (a: Stamp, b: Stamp) => boolean;
 
+/** A larger stamp is a time of day, which diagrams show as hours, minutes and seconds. */
+const calendarMsMin = 1e12;
+
+const stampText = (stamp: unknown): string => {
+  if (typeof stamp !== "number" || stamp < calendarMsMin) return describe(stamp);
+  const part = (unitMs: number, count: number, digits = 2): string => `${Math.floor(Math.round(stamp) / unitMs) % count}`.padStart(digits, "0");
+  return `${part(3_600_000, 24)}:${part(60_000, 60)}:${part(1_000, 60)}.${part(1, 1_000, 3)}`;
+};
+
 const at = ({ what, node, stamp }: StampedEvent<unknown>): string =>
-  `the ${what} at process ${node} (${describe(stamp)})`;
+  `the ${what} at process ${node} (${stampText(stamp)})`;
 
 /** A clock property that checks each event as it happens. */
 const watching = <Stamp>(

@@ -16,7 +16,7 @@ export const detectorsMutants: readonly Mutant[] = [
   {
     id: "detectors/fixed-timeout",
     scenario: "detectors/eventually-perfect",
-    change: "The timeout is fixed, although the bound on delays is unknown.",
+    change: "The timeout never grows, although the bound on delays is unknown.",
     rules: neverRaised,
     violates: ["EPFD2"],
   },

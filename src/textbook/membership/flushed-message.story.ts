@@ -20,15 +20,15 @@ export const flushedMessage: TellingRun = {
   decisions: lossesWithSender(3, [2, 0, 0]),
   scenes: [
     {
-      caption: "p2 broadcasts c1 and crashes. Only p1 receives the message.",
-      steps: [calls(0, "p2", "broadcast", "c1"), receives(1, "p1", "p2"), crashes(2, 2)],
+      caption: "p2 broadcasts c1 and crashes. Only p1 receives the message: the copy for p0 is lost.",
+      steps: [calls(0, "p2", "broadcast", "c1"), receives(1, "p1", "p2"), crashes(2, 2), receives(3, "p0", "p2")],
     },
     {
-      caption: "The failure detectors exchange heartbeats. p2 does not reply.",
+      caption: "The failure detectors of p0 and p1 get heartbeats from each other, but none from p2.",
       steps: [...timeouts(40), ...allToAll(41), ...allToAll(42)],
     },
     {
-      caption: "p0 and p1 detect the crash, stop sending, and flush. The flush of p1 contains c1.",
+      caption: "Both detect the crash and stop sending. p1 flushes: it tells p0 that it has delivered c1.",
       steps: [...timeouts(80), receives(81, "p0", "p1", "flush")],
     },
     {
@@ -42,9 +42,8 @@ export const flushedMessage: TellingRun = {
       ],
     },
     {
-      caption:
-        "p0 delivers c1 first, so both install view 1 with the same messages. The copy that p2 sent to p0 is lost.",
-      steps: [...learns(91, "p0"), ...learns(92, "p1"), receives(93, "p0", "p2")],
+      caption: "p0 delivers c1 first, so both install view 1 with the same messages.",
+      steps: [...learns(91, "p0"), ...learns(92, "p1")],
     },
   ],
 };

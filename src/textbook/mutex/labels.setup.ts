@@ -2,7 +2,7 @@ import type { Labels } from "../../simulate/index.ts";
 
 /** Diagram labels for locks. */
 export const mutexLabels: Labels = {
-  token: "token(served {served}, queue {queue:process?})",
+  token: "token(entries {served}, queue {queue:process?})",
   "indication stored": "stored({0}, token {1})",
   "indication granted": "granted(token {0})",
   grant: "grant(token {token})",

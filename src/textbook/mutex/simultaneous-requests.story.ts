@@ -14,14 +14,14 @@ export const sharedQueue: TellingRun = {
   scenes: [
     tie,
     {
-      caption: "Each queues the other's request and acknowledges it.",
+      caption: "Each acknowledges the other's request. Both sort the requests by timestamp and id: p0, then p1.",
       steps: [receives(1, "p1", "p0"), receives(2, "p0", "p1")],
     },
     {
-      caption: "Both now know that no earlier request can arrive. p0 is first in the queue and enters.",
+      caption: "Both now know that no earlier request can arrive. The request of p0 is first, so p0 enters.",
       steps: [receives(3, "p1", "p0"), receives(4, "p0", "p1")],
     },
-    { caption: "The release removes p0 from the queue, and p1 enters.", steps: handOver },
+    { caption: "p0 leaves and sends a release. Now the request of p1 is first, and p1 enters.", steps: handOver },
   ],
 };
 

@@ -5,6 +5,7 @@ import { paxosLabels } from "../consensus/labels.setup.ts";
 export const replicationLabels: Labels = {
   ...paxosLabels,
   "indication applied": "applied({0}) = {1}",
+  "indication served": "served({0}, view {1})",
   append: "append({item})",
   reply: "reply({items?})",
   "indication view": "view({0.number}, primary {0.primary:process}, backup {0.backup:process?})",
@@ -19,4 +20,12 @@ export const replicationLabels: Labels = {
   forward: "forward(view {view?}, {request?}, {updates?})",
   "indication readReturn": "readReturn({0})",
   route: "route({number}, {updates:process}, reads {reads:process})",
+};
+
+/** One server takes both reads and updates, and the view service's own lane shows who is in a view. */
+export const primaryBackupLabels: Labels = {
+  ...replicationLabels,
+  ping: "ping",
+  view: "view {number}",
+  route: "use {updates:process}",
 };

@@ -1,7 +1,7 @@
 import { type AnyScenario, integer, scenario, toggle } from "../../simulate/index.ts";
 import { idsFrom, processesOf } from "../roles.setup.ts";
 import { deposedPrimary } from "./deposed-primary.story.ts";
-import { replicationLabels } from "./labels.setup.ts";
+import { primaryBackupLabels } from "./labels.setup.ts";
 import { appendsAndReads, linearizableList, listTermination } from "./list-workload.setup.ts";
 import { backupFirst, onePrimaryPerView, terminationWithState } from "./primary-backup.properties.ts";
 import { primaryBackup } from "./primary-backup.ts";
@@ -17,7 +17,7 @@ export const primaryBackupScenario: AnyScenario = scenario({
   about:
     "A view service names the primary and the backup, and promotes the backup if the primary stops sending pings. The old primary may only be cut off, and clients may still reach it. So it forwards every request, reads too, and the backup refuses requests of an old view. The view service does not crash.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "eventually-synchronous" },
-  labels: replicationLabels,
+  labels: primaryBackupLabels,
   parameters: {
     n: integer("servers", 3, 2, 9),
     clients: integer("clients", 3, 1, 9),

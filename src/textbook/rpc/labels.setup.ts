@@ -2,6 +2,7 @@ import type { Labels } from "../../simulate/index.ts";
 
 /** Diagram labels for remote calls. */
 export const rpcLabels: Labels = {
+  "timeout silence": "for call {0}",
   reply: "reply {call}: {answer}",
   "indication executed": "executed({2:text}, call {1} of {0:process})",
   "request like": "like(call {0})",

@@ -6,7 +6,7 @@ export const snapshotLabels: Labels = {
   "indication sent": "sent({1}), {2:text}",
   "indication deliver": "deliver({1}), {2:text}",
   "message, stamp": "{message}, {stamp:text}",
-  transfer: "transfer({name}, {amount})",
-  "request transfer": "transfer({2}, {1} to {0:process})",
-  "name, amount": "({name}, {amount})",
+  transfer: "transfer({name:text}: amount {amount})",
+  "request transfer": "transfer({2:text}: amount {1} to {0:process})",
+  "name, amount": "{name:text}: amount {amount}",
 };

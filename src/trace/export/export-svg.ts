@@ -79,8 +79,15 @@ const axis = ({ layout }: Scene): string => {
   return `${text({ x: layout.marginLeft - 18, y: y + 3 }, "ms", "faint", ' font-size="10" text-anchor="end"')}${marks.join("")}`;
 };
 
-const legend =
-  "● delivered · ◆ timeout · ■ request · □ indication · ✕ lost, or crashed until ▲ · ‖ paused · gaps in time not to scale";
+const legendOf = ({ marked, drawn, landed }: Scene): string =>
+  [
+    "● delivered · ◆ timeout · ■ request · □ indication · ✕ lost, or crashed until ▲ · ‖ paused",
+    ...(drawn.some(({ kind, id, node, peer }) => kind === "send" && node !== peer && !landed.has(id))
+      ? ["┄ in transit"]
+      : []),
+    ...(marked.size > 0 ? ["red ring: violation"] : []),
+    "time not to scale",
+  ].join(" · ");
 
 /** The elements from back to front. All label backgrounds precede all label texts, so no background hides a text. */
 const layersOf = (scene: Scene): readonly string[] => {
@@ -88,14 +95,19 @@ const layersOf = (scene: Scene): readonly string[] => {
   const arrows = drawn
     .filter(({ kind }) => kind === "deliver" || kind === "drop")
     .map((event) => messageArrow(event, scene));
-  const unlanded = drawn.filter(({ kind, id }) => kind === "send" && !landed.has(id));
-  const caption = [...arrows.map((arrow) => arrow.label), ...drawn.map((event) => eventLabel(event, scene))];
+  const unlanded = drawn
+    .filter(({ kind, id }) => kind === "send" && !landed.has(id))
+    .map((event) => unlandedArrow(event, scene));
+  const caption = [
+    ...[...arrows, ...unlanded].map((arrow) => arrow.label),
+    ...drawn.map((event) => eventLabel(event, scene)),
+  ];
   return [
     ...drawn.map((event) => band(event, scene)),
     laneLines(scene),
     laneNames(scene),
     ...arrows.map(({ lines }) => lines),
-    ...unlanded.map((event) => unlandedArrow(event, scene)),
+    ...unlanded.map(({ lines }) => lines),
     ...caption.map(({ background: patch }) => patch),
     ...drawn.map((event) => eventShape(event, scene)),
     ...caption.map((each) => each.text),
@@ -189,7 +201,7 @@ export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => {
     `<rect y="${-top}" width="100%" height="100%" class="f-paper"/>`,
     `<g transform="translate(0 ${-top})">${head.parts}</g>`,
     ...strips.parts,
-    text({ x: 16, y: strips.height - 10 }, legend, "faint", ' font-size="10"'),
+    text({ x: 16, y: strips.height - 10 }, legendOf(scene), "faint", ' font-size="10"'),
     ...captions.map((words, at) =>
       text(
         { x: 16, y: strips.height + (at + 1) * CAPTION_LINE },

@@ -7,6 +7,7 @@
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
 import { displayWidth, truncate } from "../text/text-line.ts";
 import { eventText } from "../view/event-text.ts";
+import { textWithLie } from "../view/lies.ts";
 import { LABEL_WIDTH } from "../view/message-text.ts";
 import type { TraceView } from "../view/trace-view.ts";
 
@@ -20,6 +21,8 @@ const ARROW_WIDTH_MIN = 46;
 const ARROW_WIDTH_PER_LANE = 40;
 /** How much longer than its label an arrow is, so that the label can avoid a crossing. */
 const ARROW_SLACK = 110;
+/** The part of its way that the arrow of a lost message covers. */
+export const LOST_SHARE = 0.6;
 const STEP_GAP = 30;
 export const CHARACTER_WIDTH = 6.2;
 /** Offsets from a lane to the baselines of its upper and lower labels. */
@@ -109,7 +112,9 @@ class EventPlacer {
     const crossed = Math.abs(lanes.indexOf(node ?? 0) - lanes.indexOf(peer ?? 0));
     const width = ARROW_WIDTH_MIN + ARROW_WIDTH_PER_LANE * crossed;
     if (!this.#fitsLabels) return width;
-    const length = displayWidth(eventText(event, this.#view, LABEL_WIDTH)) * CHARACTER_WIDTH + ARROW_SLACK;
+    const length =
+      (displayWidth(textWithLie(event, this.#view, LABEL_WIDTH)) * CHARACTER_WIDTH + ARROW_SLACK) /
+      (kind === "drop" ? LOST_SHARE : 1);
     const height = crossed * LANE_GAP;
     return Math.max(width, Math.sqrt(Math.max(0, length * length - height * height)));
   }

@@ -1,8 +1,24 @@
 import type { TraceEvent } from "../../model/index.ts";
+import { displayWidth } from "../text/text-line.ts";
 import { eventText } from "../view/event-text.ts";
+import { isLie, textWithLie } from "../view/lies.ts";
+import { LABEL_WIDTH } from "../view/message-text.ts";
+import { shorterLabels } from "../view/shorter-labels.ts";
 import { arrowLabel } from "./arrow-labels.ts";
+import { samplePoints } from "./occupancy-grid.ts";
+import { CHARACTER_WIDTH, LOST_SHARE } from "./svg-layout.ts";
 import { numberBeside, positionOf, RADIUS, type Scene, TEXT_LENGTH_MAX } from "./svg-scene.ts";
-import { arrowHead, cross, type LabelParts, line, type Point, path, pointBefore, px } from "./svg-shapes.ts";
+import {
+  arrowHead,
+  cross,
+  type LabelParts,
+  labelWithBackground,
+  line,
+  type Point,
+  path,
+  pointBefore,
+  px,
+} from "./svg-shapes.ts";
 
 /** The SVG of a message's arrow and its label. */
 export interface Arrow {
@@ -22,7 +38,7 @@ const selfArrow = (from: Point, to: Point): string =>
 
 /** The arrow of a lost message ends with a cross, partway to the receiver. */
 const lostArrow = (event: TraceEvent, from: Point, to: Point, scene: Scene): Arrow => {
-  const end = { x: from.x + 0.6 * (to.x - from.x), y: from.y + 0.6 * (to.y - from.y) };
+  const end = { x: from.x + LOST_SHARE * (to.x - from.x), y: from.y + LOST_SHARE * (to.y - from.y) };
   const number = numberBeside(event, { x: end.x + 10, y: end.y + 4 }, scene);
   return {
     lines: line(from, end, "loss", ' stroke-width="1.6"') + cross(end, 6, "loss") + number,
@@ -52,14 +68,25 @@ export const messageArrow = (event: TraceEvent, scene: Scene): Arrow => {
   if (sender === event.node) return { lines: isSent ? selfArrow(from, to) : "", label: noLabel };
   const isCopy = duplicates.has(event.id);
   const origin = send === undefined ? "of unknown origin: " : isSent ? "" : "forged: ";
-  const label = `${origin}${isCopy ? "copy: " : ""}${eventText(event, view, TEXT_LENGTH_MAX)}`;
-  return { lines: arrowLines(from, to, isSent, isCopy), label: arrowLabel(from, to, label, "message", scene.occupied) };
+  const label = `${origin}${isCopy ? "copy: " : ""}${textWithLie(event, view, TEXT_LENGTH_MAX)}`;
+  const colour = isLie(event, view) ? "loss" : "message";
+  return { lines: arrowLines(from, to, isSent, isCopy), label: arrowLabel(from, to, label, colour, scene.occupied) };
 };
 
-/** A short dashed stub for a message whose delivery or loss is not in the diagram. */
-export const unlandedArrow = (event: TraceEvent, scene: Scene): string => {
-  if (event.node === undefined || event.peer === undefined || event.node === event.peer) return "";
+/** A dashed stub for a message whose delivery or loss is not in the diagram. */
+export const unlandedArrow = (event: TraceEvent, scene: Scene): Arrow => {
+  const { node, peer } = event;
+  if (node === undefined || peer === undefined || node === peer) return { lines: "", label: noLabel };
   const from = positionOf(event, scene);
-  const down = scene.layout.y(event.peer) > from.y ? 1 : -1;
-  return line(from, { x: from.x + 18, y: from.y + 26 * down }, "message", ' stroke-width="1.6" stroke-dasharray="3 3"');
+  const to = { x: from.x + 30, y: from.y + (scene.layout.y(peer) > from.y ? 44 : -44) };
+  const lines = line(from, to, "message", ' stroke-width="1.6" stroke-dasharray="3 3"');
+  const at = { x: to.x + 3, y: to.y + 4 };
+  for (const form of shorterLabels(textWithLie(event, scene.view, LABEL_WIDTH))) {
+    const end = at.x + displayWidth(form) * CHARACTER_WIDTH;
+    const points = samplePoints({ x: at.x, y: to.y }, { x: end, y: to.y });
+    if (end > scene.layout.end + 24 || !scene.occupied.isFree(points)) continue;
+    scene.occupied.occupy(points);
+    return { lines, label: labelWithBackground(at, form, 11, "faint", "start") };
+  }
+  return { lines, label: noLabel };
 };

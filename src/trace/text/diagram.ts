@@ -6,7 +6,8 @@ import type { EventId, NodeId, Trace, TraceKind } from "../../model/index.ts";
 import { condense } from "../view/condense.ts";
 import { kindsDrawn } from "../view/diagram-kinds.ts";
 import { type ArrowRow, type BandRow, type DiagramRow, diagramRows, type SendsRow } from "../view/diagram-rows.ts";
-import { eventText, oneLine } from "../view/event-text.ts";
+import { oneLine } from "../view/event-text.ts";
+import { textWithLie } from "../view/lies.ts";
 import { LABEL_WIDTH } from "../view/message-text.ts";
 import { shorterLabels } from "../view/shorter-labels.ts";
 import { type TraceView, viewOf } from "../view/trace-view.ts";
@@ -185,7 +186,7 @@ const descriptionOf = (row: DiagramRow, layout: Layout): readonly string[] => {
   // A late or duplicate message was described on an earlier row, so one line, or even its name, is enough.
   const isRepeated = row.kind === "arrow" && (row.line === "late" || row.line === "again");
   const linesMax = isRepeated ? 1 : Math.min(TEXT_LINES_MAX, Math.max(2, Math.ceil(TEXT_LENGTH_WANTED / textWidth)));
-  const text = eventText(row.event, view, Math.max(TEXT_LENGTH_WANTED, linesMax * textWidth));
+  const text = textWithLie(row.event, view, Math.max(TEXT_LENGTH_WANTED, linesMax * textWidth));
   const wrapped = (form: string, count: number): readonly string[] =>
     wrap(prefixOf(row, layout) + glyphs.transliterate(form), textWidth, count, glyphs.ellipsis);
   const forms = shorterLabels(text).filter((form) => isRepeated || form === text || form.includes("…"));

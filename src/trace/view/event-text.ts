@@ -1,7 +1,8 @@
 import type { TraceEvent } from "../../model/index.ts";
 import { equal } from "../../model/index.ts";
 import { unwrapped } from "./envelopes.ts";
-import { inParentheses, type LabelContext, messageText, writeLabel } from "./message-text.ts";
+import { inParentheses, LABEL_WIDTH, type LabelContext, messageText, writeLabel } from "./message-text.ts";
+import { isRestored } from "./restored.ts";
 import { isForgery, type TraceView } from "./trace-view.ts";
 
 /** Control and format characters (including bidirectional overrides), line separators and lone surrogates. */
@@ -154,7 +155,7 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
     case "call":
       return `request ${callText("request", event, view, limit)}`;
     case "answer":
-      return `indication ${callText("indication", event, view, limit)}`;
+      return `indication ${callText("indication", event, view, limit)}${isRestored(event, view) ? " from the log" : ""}`;
     case "timer":
       return timeoutText(event, view, limit);
     case "request":
@@ -200,3 +201,12 @@ export const comparedText = (event: TraceEvent, view: TraceView): string => unab
 /** Whether two sends carry the same message, apart from the envelopes of their links. */
 export const isSameMessage = (one: TraceEvent, other: TraceEvent): boolean =>
   one.data === other.data || equal(unwrapped(one.data), unwrapped(other.data));
+
+/** A local event in few words: `write("4")`. */
+export const localText = (event: TraceEvent, view: TraceView): string =>
+  eventText(event, view, LABEL_WIDTH)
+    .replace(/^(?:request|indication) /, "")
+    .replace(/\(\)$/, "");
+
+/** The name of a message without its content. */
+export const nameIn = (label: string): string => /^[\w-]+(?=\()/.exec(label)?.[0] ?? label;

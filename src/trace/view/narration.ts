@@ -21,7 +21,9 @@ const LINES_MAX = 12;
 /** The events of a story that a diagram draws. */
 export const narratedPart = ({ header, events, narration }: NarratedTrace): Trace => {
   const shown = narration?.excerpt?.events;
-  return { header, events: shown === undefined ? events : events.filter(({ id }) => shown.has(id)) };
+  // Requests between layers are not drawn, but they tell a lie from an honest message.
+  const kept = events.filter(({ id, kind }) => shown === undefined || shown.has(id) || kind === "request");
+  return { header, events: kept };
 };
 
 /** The numbered captions and the statement of what is left out, wrapped. */

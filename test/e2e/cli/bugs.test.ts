@@ -63,11 +63,16 @@ describe("quorate run --story", () => {
     expect(quorate(args).stdout).not.toContain("The acknowledgement is lost");
   });
 
-  it("shows a short run, with one request and three decisions, for a scenario without a story", () => {
-    const { stdout } = quorate(["run", "consensus/paxos", "--runs", "20", "--story"]);
-    const [, example = ""] = stdout.split("A short run:");
-    expect(example.match(/request propose/g)).toHaveLength(1);
-    expect(example.match(/indication decide/g)).toHaveLength(3);
+  it("prints the studio's timed example with its captions", () => {
+    const { stdout } = quorate(["run", "registers/abd-of-four", "--runs", "20", "--story"]);
+    expect(stdout).toMatch(
+      /What this run shows\n {2}1\S+ +A majority of four[\s\S]*readReturn\("a"\)[\s\S]*Not drawn: /,
+    );
+  });
+
+  it("states the settings, the lie and the violation of a story", () => {
+    const { stdout } = quorate(["run", "byzantine/oral-messages", "--runs", "20", "--story"]);
+    expect(stdout).toMatch(/lie: [\s\S]*own settings: n=3[\s\S]*It violates Validity/);
   });
 });
 

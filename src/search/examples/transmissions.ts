@@ -1,7 +1,6 @@
 import type { EventId, TraceEvent } from "../../model/index.ts";
 import { eventText, isForgery, type TraceView } from "../../trace/index.ts";
-import { comparedText, isSameMessage } from "../../trace/view/event-text.ts";
-import { nameIn } from "./scene.ts";
+import { comparedText, isSameMessage, nameIn } from "../../trace/view/event-text.ts";
 
 /** One arrow of the diagram. A message that is delivered twice has two. */
 export interface Transmission {

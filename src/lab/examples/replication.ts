@@ -116,11 +116,12 @@ export const replicationExamples: TimedExamples = {
   },
   "registers/abd-of-four": {
     calls: writeThenRead("p0", "p2"),
-    hides: acks,
+    faults: [crash(3, 0)],
+    hidesToCrashed: true,
     parts: [
       [
         "p0 writeReturn",
-        "A majority of four is three. The write asks for the latest timestamp, then stores its value with a higher one.",
+        "A majority of four is three, so with p3 down the write needs all others. It asks for the latest timestamp, then stores its value with a higher one.",
       ],
       [
         'p2 readReturn("a")',
@@ -170,8 +171,11 @@ export const replicationExamples: TimedExamples = {
     ],
     hidesCopies: true,
     parts: [
-      [8, "p1 and p2 both try to replace null. The sequencer p0 orders the two commands."],
-      ["p2 casReturn(false)", "Every replica applies them in that order: the first succeeds, and the second fails."],
+      [8, "p1 and p2 both try to replace null. The sequencer p0 gives each command its place in the order, from 0."],
+      [
+        "p2 casReturn(false)",
+        "The replicas follow that order. The command of p1 finds null and returns true. That of p2 finds “a” and returns false.",
+      ],
     ],
   },
   "replication/compare-and-set-consensus": {

@@ -75,7 +75,7 @@ export const broadcastExamples: TimedExamples = {
     parts: [
       [
         8,
-        "p3 has crashed. p1 and p2 receive m and relay it. Two of four are not a majority, so no process delivers yet.",
+        "p3 has crashed. p1 and p2 receive m and relay it. Each knows only that the sender and itself have m. That is not a majority of four, so neither delivers yet.",
       ],
       ["p0 deliver", "Each process delivers when it knows that three have m."],
     ],
@@ -162,7 +162,10 @@ export const broadcastExamples: TimedExamples = {
     late: [[1, 0, 0]],
     hidesCopies: true,
     parts: [
-      [20, "The second message of p1 overtakes the first, so the sequencer p0 gives it place 0. All hold it back."],
+      [
+        20,
+        "The second message of p1 overtakes the first, so the sequencer p0 gives it the first place in the order, place 0. All hold it back.",
+      ],
       [
         'p2 deliver(p1, "second")',
         "The first message gets place 1. All processes deliver in the same order, and it is the sender's.",

@@ -142,7 +142,7 @@ export const basicsExamples: TimedExamples = {
       [1, 0, 0],
     ],
     parts: [
-      [10, "The message is lost."],
+      [10, "m1 is lost. The link numbers its messages from 0, so the acknowledgement of m1 will carry 0."],
       ["p1 deliver", "p0 retransmits it, and p1 delivers it. The acknowledgement is lost."],
       [
         "p0 acknowledgement",
@@ -213,9 +213,9 @@ export const basicsExamples: TimedExamples = {
     calls: threeSends,
     late: [[0, 1, 1]],
     parts: [
-      ['p1 deliver(p0, "m1"', "m1 takes 5 ms."],
-      ['p1 deliver(p0, "m2"', "m2 takes 9 ms. The bound is 10 ms, and every process knows it."],
-      ['p1 deliver(p0, "m3"', "No message takes longer, in any run."],
+      ['p1 deliver(p0, "m1"', "m1 takes 4.5 ms."],
+      ['p1 deliver(p0, "m2"', "m2 takes 9.3 ms. The bound is 10 ms, and every process knows it."],
+      ['p1 deliver(p0, "m3"', "No message takes longer than 10 ms, in any run."],
     ],
   },
   "links/eventually-synchronous": {
@@ -308,7 +308,7 @@ export const basicsExamples: TimedExamples = {
       [1, "client 2", "like", 1],
       [2, "client 3", "like", 1],
     ],
-    hides: { ...binding, "progress checks": ["under way", "timeout silence", "an answer"] },
+    hides: { ...binding, "progress checks": ["under way", "timeout for call", "an answer"] },
     hidesRoutine: true,
     parts: [
       [17, "Three clients call, each with a deadline of 60 ms. A call takes the server 25 ms."],

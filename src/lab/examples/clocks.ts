@@ -56,10 +56,10 @@ export const clocksExamples: TimedExamples = {
   },
   "clocks/berkeley": {
     parts: [
-      ["master tell", "The master asks for all clocks. They differ by up to eight seconds."],
+      ["master tell", "The coordinator, called master, asks for all clocks. They differ by up to eight seconds."],
       [
         "p1 adjust",
-        "It sends each process its difference from the mean. The clocks then agree, although none knows the true time.",
+        "It averages the readings, and sends each process the correction that takes its clock to that mean. The clocks then agree, although none knows the true time.",
       ],
     ],
   },

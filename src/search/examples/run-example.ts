@@ -1,12 +1,20 @@
-import { type Choices, type EventId, edited, seeded, type Trace, type TraceEvent } from "../../../model/index.ts";
-import { type AnyScenario, type Prepared, prepare, runWith, type Setup, withFaults } from "../../../simulate/index.ts";
-import { viewOf } from "../../../trace/index.ts";
-import { localText } from "../operations.ts";
-import { beginningOf, hashText, observed, type PerformedRun } from "../perform-run.ts";
-import { recordedRun } from "../recorded-run.ts";
-import { plainRequest } from "../run-request.ts";
-import { traceOf, verdictsOf } from "../run-verdicts.ts";
-import type { MessageOnLink, Moment, TimedExample } from "./timed-example.ts";
+import type { MessageOnLink, Moment, TimedExample } from "../../lab/examples/timed-example.ts";
+import { type Choices, type EventId, edited, seeded, type Trace, type TraceEvent } from "../../model/index.ts";
+import {
+  type AfterStep,
+  type AnyScenario,
+  type Prepared,
+  prepare,
+  type RunResult,
+  runWith,
+  type Setup,
+  withFaults,
+} from "../../simulate/index.ts";
+import { viewOf } from "../../trace/index.ts";
+import { localText } from "../../trace/view/event-text.ts";
+import type { Narration } from "../../trace/view/narration.ts";
+import { beginningOf } from "../run-trace.ts";
+import type { Excerpt } from "./excerpt.ts";
 
 /** An example shows the beginning of a run. The limit bounds the time until its first frame. */
 const eventsMax = 4_000;
@@ -63,7 +71,7 @@ const timeOf = (trace: Trace, moment: Moment, after: EventId): number => {
   return found.at;
 };
 
-const captionsOf = (trace: Trace, { parts }: TimedExample, first: EventId): NonNullable<PerformedRun["captions"]> => {
+const captionsOf = (trace: Trace, { parts }: TimedExample, first: EventId): Narration["captions"] => {
   let last = first - 1;
   return parts.map(([until, text]) => {
     const ms = timeOf(trace, until, last);
@@ -72,34 +80,39 @@ const captionsOf = (trace: Trace, { parts }: TimedExample, first: EventId): NonN
   });
 };
 
-/** Runs an example, and cuts the run after its last caption. */
-export const performExample = (scenario: AnyScenario, example: TimedExample, code: string): PerformedRun => {
+/** A timed example that has run. */
+export interface ExampleResult {
+  readonly prepared: Prepared;
+  readonly result: RunResult;
+  readonly captions: Narration["captions"];
+  readonly excerpt: Excerpt;
+  /** Repeats the run and listens to its steps. */
+  readonly listen: (afterStep: AfterStep) => void;
+}
+
+/** Runs an example, and cuts the run after its last caption. `watch` may add observers to the scenario. */
+export const runExample = (
+  scenario: AnyScenario,
+  example: TimedExample,
+  code: string,
+  watch = (prepared: Prepared): Prepared => prepared,
+): ExampleResult => {
   const { set = {}, model, seed = 1, faults = [], from = 0 } = example;
   const prepared = withCalls(withFaults(prepare(scenario, set, model), faults), example);
-  const run = (one: Prepared, options: object): ReturnType<typeof runWith> =>
+  const run = (one: Prepared, options: object): RunResult =>
     runWith(one, { kind: "seed", seed, edits: [] }, calmChoices(example, one.setup.processes.length), {
       stopAtViolation: false,
       eventsMax,
       ...options,
     });
-  const { watched, seen } = observed(prepared);
-  const whole = run(watched, { trace: true, code });
+  const whole = run(watch(prepared), { trace: true, code });
   const fromMs = timeOf(whole.trace!, from, -1);
   const first = whole.trace!.events.find(({ at }) => at >= fromMs)?.id ?? 0;
   const captions = captionsOf(whole.trace!, example, first);
   const result = beginningOf(whole, captions.at(-1)!.last + 1);
-  const recorded = recordedRun(traceOf(prepared, result), exampleTitle);
   return {
-    ...recorded,
-    ...seen,
-    summary: {
-      ...recorded.summary,
-      origin: "story",
-      request: { ...plainRequest(scenario.id), set, model: prepared.model },
-      hash: hashText(result.hash),
-      verdicts: verdictsOf(prepared, result, "A scripted run is only an example."),
-    },
-    isTimed: true,
+    prepared,
+    result,
     listen: (afterStep) => void run(prepared, { afterStep, eventsMax: result.events }),
     captions,
     excerpt: { ...example, first },

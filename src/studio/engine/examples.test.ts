@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { findScenario, scenarios } from "../../../lab/index.ts";
-import { LABEL_WIDTH } from "../../../trace/index.ts";
-import "../catalogue.ts";
-import { Engine } from "../engine.ts";
-import { layOut } from "../lay-out.ts";
-import { timedExamples } from "./all-examples.ts";
-import { performExample } from "./perform-example.ts";
+import { findScenario, scenarios } from "../../lab/index.ts";
+import { LABEL_WIDTH } from "../../trace/index.ts";
+import "./catalogue.ts";
+import { timedExamples } from "../../lab/examples/all-examples.ts";
+import { Engine } from "./engine.ts";
+import { layOut } from "./lay-out.ts";
+import { performExample } from "./perform-story.ts";
 
 const { answers } = new Engine("test", () => 0);
 
@@ -29,6 +29,19 @@ describe("the first view of a scenario", () => {
   it("draws a leap second, which belongs to no process", async () => {
     const scenario = findScenario("clocks/leap-second")!;
     expect(layOut(performExample(scenario, timedExamples[scenario.id]!, "test")).labels).toContain("leap-second");
+  });
+
+  it.each(["rpc/exactly-once", "links/logged", "broadcast/logged-best-effort"])(
+    "marks what a restart of %s restores from the log",
+    async (id) => {
+      const { labels } = (await answers.tell({ id, story: 0 })).scene;
+      expect(labels.filter((label) => label.endsWith(" from the log"))).toHaveLength(1);
+    },
+  );
+
+  it("ends the request for a lock when the process enters", async () => {
+    const { operations, points, labels } = (await answers.tell({ id: "mutex/suzuki-kasami", story: 0 })).scene;
+    expect(labels[points.label[points.event.indexOf(operations[0]!.answer!)]!]).toBe("enter");
   });
 
   it("counts what it leaves out, and draws that on request", async () => {

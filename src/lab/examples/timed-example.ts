@@ -1,8 +1,18 @@
-import type { Edit, NodeId, SystemModel } from "../../../model/index.ts";
-import type { Behaviour } from "../../../simulate/faults/fault.ts";
-import type { Fault } from "../../../simulate/index.ts";
-import type { Omissions } from "../excerpt.ts";
-import type { ParameterValue } from "../run-request.ts";
+import type { Edit, NodeId, SystemModel } from "../../model/index.ts";
+import type { Behaviour } from "../../simulate/faults/fault.ts";
+import type { Fault } from "../../simulate/index.ts";
+
+/** What the diagram of an example leaves out. The page counts it, and draws it on request. */
+export interface Omissions {
+  /** The beginnings of labels, by the name under which the page counts them. */
+  readonly hides?: { readonly [name: string]: readonly string[] };
+  /** Heartbeats, acknowledgements and periodic repetitions. */
+  readonly hidesRoutine?: boolean;
+  /** Relayed messages that bring nothing new, as in a reliable broadcast. */
+  readonly hidesCopies?: boolean;
+  /** Messages that reach a process while it is down. */
+  readonly hidesToCrashed?: boolean;
+}
 
 /** A client's request at a virtual time. */
 export type TimedCall = readonly [ms: number, process: string, request: string, ...args: readonly unknown[]];
@@ -18,7 +28,7 @@ export type Moment = number | string;
  * rounds of a protocol stay apart.
  */
 export interface TimedExample extends Omissions {
-  readonly set?: { readonly [name: string]: ParameterValue };
+  readonly set?: { readonly [name: string]: number | string | boolean };
   readonly model?: Partial<SystemModel>;
   /** For timeouts, clocks, the protocol's own draws and the scenario's workload. Default: 1. */
   readonly seed?: number;

@@ -1,6 +1,6 @@
 // What the examples of Raft and Paxos leave out.
 
-import type { Omissions } from "../excerpt.ts";
+import type { Omissions } from "./timed-example.ts";
 
 type Hidden = NonNullable<Omissions["hides"]>;
 

@@ -1,17 +1,8 @@
+import type { Omissions } from "../../lab/examples/timed-example.ts";
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
 import type { TraceView } from "../../trace/index.ts";
-import { localText } from "./operations.ts";
+import { localText } from "../../trace/view/event-text.ts";
 import type { Transmission } from "./transmissions.ts";
-
-/** What the diagram of an example leaves out. The page counts it, and draws it on request. */
-export interface Omissions {
-  /** The beginnings of labels, by the name under which the page counts them. */
-  readonly hides?: { readonly [name: string]: readonly string[] };
-  /** Heartbeats, acknowledgements and periodic repetitions. */
-  readonly hidesRoutine?: boolean;
-  /** Relayed messages that bring nothing new, as in a reliable broadcast. */
-  readonly hidesCopies?: boolean;
-}
 
 /** The part of an example that its captions speak of. */
 export interface Excerpt extends Omissions {
@@ -73,16 +64,20 @@ export const excerptOf = (view: TraceView, all: Drawn, excerpt: Excerpt): Drawn 
     const { send, end, text, isRoutine } = arrow;
     if (send.id < first) return "earlier events";
     if (end === undefined && excerpt.hidesUndelivered === true) return "messages that never arrive";
+    if (end?.name === "node is down" && excerpt.hidesToCrashed === true) return "messages to a crashed process";
     const isUpkeep = hidesRoutine && isRoutine;
     const reason =
       hidden(text) ?? (copies?.has(arrow) ? "relayed copies" : isUpkeep ? "heartbeats and repeats" : undefined);
     return reason ?? (end === undefined && send.at >= endMs - recentMs ? "messages still in transit" : undefined);
   };
   const arrows = all.arrows.filter((arrow) => stays(whyNoArrow(arrow)));
+  const isEchoed = (event: TraceEvent): boolean =>
+    event.kind === "call" &&
+    all.locals.some((other) => other.cause === event.id && localText(other, view) === localText(event, view));
   const whyNoPoint = (event: TraceEvent): string | undefined => {
     if (event.id < first) return "earlier events";
     if (event.kind === "send" || event.kind === "deliver") return "messages of a process to itself";
-    return hidden(localText(event, view));
+    return hidden(localText(event, view)) ?? (isEchoed(event) ? "requests that their result repeats" : undefined);
   };
   const points = all.locals.filter((event) => stays(whyNoPoint(event)));
   const causes = new Set(

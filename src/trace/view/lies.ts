@@ -1,5 +1,6 @@
 import { type EventId, hashPlain, type NodeId, type TraceEvent } from "../../model/index.ts";
-import type { TraceView } from "../../trace/index.ts";
+import { eventText } from "./event-text.ts";
+import type { TraceView } from "./trace-view.ts";
 
 /** Whether an event turns its process into a traitor. */
 export const isTreason = ({ kind, name, node }: TraceEvent): boolean =>
@@ -18,3 +19,15 @@ export const liesOf = ({ events }: TraceView): ReadonlySet<EventId> => {
   }
   return lies;
 };
+
+const known = new WeakMap<readonly TraceEvent[], ReadonlySet<EventId>>();
+
+/** Whether an event is the send, the delivery or the loss of a lie. */
+export const isLie = (event: TraceEvent, view: TraceView): boolean => {
+  if (!known.has(view.events)) known.set(view.events, liesOf(view));
+  return known.get(view.events)!.has((view.sendOf(event) ?? event).id);
+};
+
+/** The text of an event, with a prefix if it is a lie. */
+export const textWithLie = (event: TraceEvent, view: TraceView, limit: number): string =>
+  `${isLie(event, view) ? "lie: " : ""}${eventText(event, view, limit)}`;

@@ -1,0 +1,67 @@
+// Helps the reader to match a label to its arrow.
+
+import type { Scene } from "../engine/scene.ts";
+import type { Palette } from "./palette.ts";
+import { arrowOf, type Picture, type Segment } from "./picture.ts";
+
+type Place = readonly [x: number, y: number];
+
+/** These aids compare every message with every other. */
+const messagesMax = 40;
+const halfCharacterWidth = 3;
+const halfLabelHeight = 7;
+
+const isShortExample = ({ captions, messages }: Scene): boolean => captions.length > 0 && messages.count <= messagesMax;
+
+const rowsOf = ({ messages }: Scene): readonly number[] => [...messages.label.keys()];
+
+const kindOf = ({ labels, messages }: Scene, row: number): string =>
+  /^"?[\w-]*/.exec(labels[messages.label[row]!]!)![0];
+
+/** In an example with several kinds of message, the colour that an arrow shares with its label. */
+export const colourOfKind = (scene: Scene, { terms }: Palette, row: number): string | undefined => {
+  // Where lanes have the colours of terms, a coloured arrow would seem to belong to a term.
+  if (!isShortExample(scene) || scene.terms.length > 0) return undefined;
+  const kinds = [...new Set(rowsOf(scene).map((other) => kindOf(scene, other)))];
+  // The fifth colour is close to that of a violation, so it comes last.
+  const colours = [0, 3, 2, 1, 5, 4].map((at) => terms[at]);
+  return kinds.length < 2 ? undefined : colours[kinds.indexOf(kindOf(scene, row)) % colours.length];
+};
+
+/** One label is enough for the copies of a broadcast, and in an example for a round of equal replies. */
+export const repeatsLabel = (scene: Scene, row: number): boolean => {
+  const { label, from, to, sentAt, outcome, traits } = scene.messages;
+  if ([label, from, sentAt, outcome, traits].every((column) => column[row] === column[row - 1])) return true;
+  if (!isShortExample(scene)) return false;
+  const round = rowsOf(scene).filter(
+    (other) => to[other] === to[row] && sentAt[other] === sentAt[row] && kindOf(scene, other) === kindOf(scene, row),
+  );
+  const isEqual = (other: number): boolean => [label, outcome, traits].every((column) => column[other] === column[row]);
+  // The reply of a process that also broadcasts may have lost its label to that broadcast.
+  const isAlone = (other: number): boolean => from[other] !== from[other - 1] || label[other] !== label[other - 1];
+  return round[0] !== row && isAlone(round[0]!) && round.every(isEqual);
+};
+
+const crosses = ([fromX, fromY, toX, toY]: Segment, [x, y]: Place, halfWidth: number): boolean => {
+  if (y + halfLabelHeight < Math.min(fromY, toY) || y - halfLabelHeight > Math.max(fromY, toY)) return false;
+  const slope = (toX - fromX) / (toY - fromY || 1);
+  return Math.abs(fromX + (y - fromY) * slope - x) < halfWidth + Math.abs(slope) * halfLabelHeight;
+};
+
+/** Sorts the places for a label by the number of arrows with another label that it would cover. */
+export const clearestFirst = (
+  picture: Picture,
+  row: number,
+  text: string,
+  places: readonly Place[],
+): readonly Place[] => {
+  const { scene } = picture;
+  if (!isShortExample(scene)) return places;
+  const { label } = scene.messages;
+  const others = rowsOf(scene)
+    .filter((other) => label[other] !== label[row])
+    .map((other) => arrowOf(picture, other));
+  const covered = (place: Place): number =>
+    others.filter((arrow) => arrow !== null && crosses(arrow, place, text.length * halfCharacterWidth)).length;
+  return places.toSorted((a, b) => covered(a) - covered(b));
+};
