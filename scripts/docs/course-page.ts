@@ -67,7 +67,7 @@ ${lessonRows.join("\n")}
 
 The tables below have the concepts of a course on distributed systems, in the order in which they are taught. ${shown} of ${concepts.length} have a command that shows
 them. Many commands run a protocol outside of its assumptions or with a known bug, and print the shortest run in which it
-fails, with exit code 1; ✘ names the violated property. If all properties hold, \`--story\` adds a run that shows how the protocol works; on a terminal that is
+fails, with exit code 1; ✘ names the violated property. If all properties hold, \`--story\` adds the captioned example that the studio opens on, with its own settings and violations; on a terminal that is
 the default. \`npx quorate lab WORDS\` searches lessons and scenarios, as the studio's page “Lab” does. It forgives extra words and typos.
 
 The lab does not have distributed hash tables, MapReduce, distributed file systems, Zab, Fast Paxos, EPaxos or Tendermint.

@@ -16,6 +16,7 @@ import { narratedPart } from "../trace/view/narration.ts";
 import type { Drawing } from "./draw-violation.ts";
 import { narrated } from "./examples/narrated.ts";
 import { exampleTitle, runExample } from "./examples/run-example.ts";
+import { propertyTitle } from "./text/property-title.ts";
 
 /** Rows of a diagram that fit on a screen beside the captions. */
 const rowsMax = 60;
@@ -60,8 +61,8 @@ const settingsOf = ({ parameters, model }: Prepared): string =>
 const factsOf = (prepared: Prepared, { violations }: RunResult): Pick<Story, "settings" | "violations"> => ({
   settings: settingsOf(prepared),
   violations: violations.map(({ property, clause }) => {
-    const { name } = prepared.setup.properties.find(({ id }) => id === property) ?? {};
-    return `${name === undefined ? property : `${name} (${property})`}: ${sentenceOf(clause)}`;
+    const { name, text = "" } = prepared.setup.properties.find(({ id }) => id === property) ?? {};
+    return `${propertyTitle({ property, name, text })}: ${sentenceOf(clause)}`;
   }),
 });
 

@@ -130,8 +130,9 @@ const controls: { readonly [option: string]: string } = {
   "--seed": "seed",
 };
 
-/** Names the page's controls in place of options. A quoted command stays as it is. */
-const withControls = (about: string): string => about.replace(/`[^`]*`|--[\w-]+/g, (found) => controls[found] ?? found);
+/** Names the page's controls in place of options. A command gets quotation marks: the page shows plain text. */
+const withControls = (about: string): string =>
+  about.replace(/`[^`]*`|--[\w-]+/g, (found) => controls[found] ?? found.replace(/^`(.*)`$/, "“$1”"));
 
 /** Describes a scenario. */
 export const cardOf = (scenario: AnyScenario): ScenarioCard => {

@@ -16,7 +16,8 @@ const calendarMsMin = 1e12;
 
 const stampText = (stamp: unknown): string => {
   if (typeof stamp !== "number" || stamp < calendarMsMin) return describe(stamp);
-  const part = (unitMs: number, count: number, digits = 2): string => `${Math.floor(Math.round(stamp) / unitMs) % count}`.padStart(digits, "0");
+  const part = (unitMs: number, count: number, digits = 2): string =>
+    `${Math.floor(Math.round(stamp) / unitMs) % count}`.padStart(digits, "0");
   return `${part(3_600_000, 24)}:${part(60_000, 60)}:${part(1_000, 60)}.${part(1, 1_000, 3)}`;
 };
 

@@ -25,7 +25,6 @@ export const replicationLabels: Labels = {
 /** One server takes both reads and updates, and the view service's own lane shows who is in a view. */
 export const primaryBackupLabels: Labels = {
   ...replicationLabels,
-  ping: "ping",
   view: "view {number}",
   route: "use {updates:process}",
 };
