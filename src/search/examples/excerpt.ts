@@ -73,7 +73,9 @@ export const excerptOf = (view: TraceView, all: Drawn, excerpt: Excerpt): Drawn 
   const arrows = all.arrows.filter((arrow) => stays(whyNoArrow(arrow)));
   const isEchoed = (event: TraceEvent): boolean =>
     event.kind === "call" &&
-    all.locals.some((other) => other.cause === event.id && localText(other, view) === localText(event, view));
+    all.locals.some(
+      (other) => other.cause === event.id && `${localText(other, view)}, `.startsWith(`${localText(event, view)}, `),
+    );
   const whyNoPoint = (event: TraceEvent): string | undefined => {
     if (event.id < first) return "earlier events";
     if (event.kind === "send" || event.kind === "deliver") return "messages of a process to itself";

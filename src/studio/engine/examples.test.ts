@@ -44,6 +44,17 @@ describe("the first view of a scenario", () => {
     expect(labels[points.label[points.event.indexOf(operations[0]!.answer!)]!]).toBe("enter");
   });
 
+  it("draws a local event once, without its request", async () => {
+    const { labels } = (await answers.tell({ id: "clocks/happens-before", story: 0 })).scene;
+    expect(labels.filter((label) => label.startsWith("local("))).toEqual(['local("c"), stamp (1, C)']);
+  });
+
+  it("names the lie, the message in transit and the red rings in the SVG", async () => {
+    await answers.tell({ id: "byzantine/oral-messages", story: 0 });
+    const svg = await answers.export({ format: "svg", all: true });
+    for (const words of [/>lie: /, /via \[g1, g2\]<\/text>/, /red ring: violation/]) expect(svg).toMatch(words);
+  });
+
   it("counts what it leaves out, and draws that on request", async () => {
     const few = (await answers.tell({ id: "service/counter", story: 0 })).scene;
     const all = (await answers.layOut({ layout: { isFolded: false } })).scene;

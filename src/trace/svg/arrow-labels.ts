@@ -9,7 +9,7 @@ const ARROW_CHARACTER = 5.9;
 /** Baseline offsets of a label above and below its arrow. */
 const SIDES = [-5, 13];
 /** Candidate positions of a label's centre, as fractions of the arrow's length, best first. */
-const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78];
+const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.45, 0.55, 0.35, 0.65, 0.26, 0.74, 0.16, 0.84];
 /** Minimum distance between a label and the ends of its arrow. */
 const END_CLEARANCE = 10;
 

@@ -20,7 +20,7 @@ const GAP_MAX = 160;
 const ARROW_WIDTH_MIN = 46;
 const ARROW_WIDTH_PER_LANE = 40;
 /** How much longer than its label an arrow is, so that the label can avoid a crossing. */
-const ARROW_SLACK = 110;
+const ARROW_SLACK = 170;
 /** The part of its way that the arrow of a lost message covers. */
 export const LOST_SHARE = 0.6;
 const STEP_GAP = 30;

@@ -80,13 +80,21 @@ export const unlandedArrow = (event: TraceEvent, scene: Scene): Arrow => {
   const from = positionOf(event, scene);
   const to = { x: from.x + 30, y: from.y + (scene.layout.y(peer) > from.y ? 44 : -44) };
   const lines = line(from, to, "message", ' stroke-width="1.6" stroke-dasharray="3 3"');
-  const at = { x: to.x + 3, y: to.y + 4 };
   for (const form of shorterLabels(textWithLie(event, scene.view, LABEL_WIDTH))) {
-    const end = at.x + displayWidth(form) * CHARACTER_WIDTH;
-    const points = samplePoints({ x: at.x, y: to.y }, { x: end, y: to.y });
-    if (end > scene.layout.end + 24 || !scene.occupied.isFree(points)) continue;
-    scene.occupied.occupy(points);
-    return { lines, label: labelWithBackground(at, form, 11, "faint", "start") };
+    const width = displayWidth(form) * CHARACTER_WIDTH;
+    const beyond = to.y + (to.y > from.y ? 14 : -14);
+    const starts = [
+      { x: to.x + 3, y: to.y },
+      { x: to.x - width / 2, y: beyond },
+      { x: to.x - 12 - width, y: to.y },
+    ];
+    for (const start of starts) {
+      const points = samplePoints(start, { x: start.x + width, y: start.y });
+      const isInside = start.x >= scene.layout.marginLeft && start.x + width <= scene.layout.end + 24;
+      if (!isInside || !scene.occupied.isFree(points)) continue;
+      scene.occupied.occupy(points);
+      return { lines, label: labelWithBackground({ x: start.x, y: start.y + 4 }, form, 11, "faint", "start") };
+    }
   }
   return { lines, label: noLabel };
 };
