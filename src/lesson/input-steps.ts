@@ -72,6 +72,12 @@ const timerOf = (
 export const dueMsOf = (inputs: readonly Input[], run: ScriptedRun): number =>
   Math.max(0, ...inputs.map((one) => (one.kind === "timer" ? timerOf(one, run).timeUs / microseconds : 0)));
 
+const refuseUnknownIds = (fault: object, { snapshot: { names } }: ScriptedRun): void => {
+  const { node = [], nodes = [], left = [], right = [] } = fault as Record<string, NodeId | readonly NodeId[]>;
+  const unknown = [node, nodes, left, right].flat().find((id) => names[id] === undefined);
+  if (unknown !== undefined) throw new UsageError(`there is no process with the id ${unknown}: ids count from 0`);
+};
+
 const stepsOf = (input: Input, ms: number, run: ScriptedRun, earlier: readonly SavedStep[]): readonly SavedStep[] => {
   const fault = (one: object): readonly SavedStep[] => [{ ms, step: "fault", fault: { ...one, at: ms } as Fault }];
   switch (input.kind) {
@@ -98,8 +104,7 @@ const stepsOf = (input: Input, ms: number, run: ScriptedRun, earlier: readonly S
       return [end.step];
     }
     case "fault":
-      if ("node" in input.fault && run.snapshot.names[input.fault.node] === undefined)
-        throw new UsageError(`there is no process with the id ${input.fault.node}: ids count from 0`);
+      refuseUnknownIds(input.fault, run);
       return fault({ ...input.fault, until: input.lastsMs === undefined ? neverMs : ms + input.lastsMs });
   }
 };

@@ -2,30 +2,59 @@
 import { UsageError } from "../simulate/index.ts";
 import type { LessonProperty, LessonStep, Verdict } from "./lesson.ts";
 import type { Progress } from "./make-moves.ts";
+import { runScript } from "./run-script.ts";
 
 /** Whether the run could go on by itself. Under a crash-recovery model, a process that is down may restart. */
 const canContinue = ({ run }: Progress): boolean =>
   run.pending.some(({ item }) => (item.kind === "message" ? run.snapshot.isUp(item.to) : item.kind !== "heal"));
 
-/** What the checker says about a property after the run so far. Undefined if it has had no case to check. */
-export const verdictOf = ({ id, name }: LessonProperty, progress: Progress): Verdict | undefined => {
+/** Other properties, such as the completeness of a failure detector, demand something only after a crash. */
+const wasPendingAtCrash = (id: string, { prepared, run: { script } }: Progress): boolean =>
+  script.steps.some(
+    (step, at) =>
+      step.step === "fault" &&
+      step.fault.kind === "crash" &&
+      runScript(prepared, { ...script, steps: script.steps.slice(0, at) })
+        .outstanding()
+        .some(({ property }) => property === id),
+  );
+
+/** A crash can cancel an obligation without meeting it. Undefined if the property holds only for that reason. */
+const livenessVerdict = ({ id, name }: LessonProperty, progress: Progress): Verdict | undefined => {
   const { prepared, run } = progress;
-  const { properties } = prepared.setup;
-  if (!properties.some((one) => one.id === id))
-    throw new UsageError(`the scenario has no property ${id}, only ${properties.map((one) => one.id).join(", ")}`);
-  if (run.result.violations.some(({ property }) => property === id))
-    return { outcome: "violated", sentence: `The checker found a violation of “${name}”.` };
-  if (run.result.overdue.some(({ property }) => property === id)) return undefined;
-  if (run.outstanding().some(({ property }) => property === id))
+  const nodes = [...run.snapshot.names.keys()];
+  const isPending = (correct?: readonly number[]): boolean =>
+    run.outstanding(correct).some(({ property }) => property === id);
+  const pending: Verdict = { outcome: "pending", sentence: `The checker is still waiting for “${name}”.` };
+  if (isPending())
     return canContinue(progress)
-      ? { outcome: "pending", sentence: `The checker is still waiting for “${name}”.` }
+      ? pending
       : { outcome: "violated", sentence: `No message or timer is left, so this run never achieves “${name}”.` };
+  if (isPending(nodes) && wasPendingAtCrash(id, progress))
+    return prepared.model.nodes === "crash-recovery" ? pending : undefined;
   if ((run.result.exercised.get(id) ?? 0) === 0) return undefined;
-  const isSafety = properties.some((one) => one.id === id && one.kind === "safety");
-  const sentence = isSafety
-    ? `In this run the checker found no violation of “${name}”.`
-    : `In this run, “${name}” has come true.`;
-  return { outcome: "holds", sentence };
+  const hasCrash = run.snapshot.events.some(({ kind }) => kind === "crash");
+  const caveat = hasCrash ? " A process that crashes is released from its obligations." : "";
+  return { outcome: "holds", sentence: `So far, this run satisfies “${name}”.${caveat}` };
+};
+
+const isViolatedIn = ({ run }: Progress, id: string): boolean =>
+  run.result.violations.some(({ property }) => property === id);
+
+/** What the checker says about a property after the run so far. Undefined if it has had no case to check. */
+export const verdictOf = (property: LessonProperty, progress: Progress): Verdict | undefined => {
+  const { id, name } = property;
+  const { properties } = progress.prepared.setup;
+  const { overdue, exercised } = progress.run.result;
+  const kind = properties.find((one) => one.id === id)?.kind;
+  if (kind === undefined)
+    throw new UsageError(`the scenario has no property ${id}, only ${properties.map((one) => one.id).join(", ")}`);
+  if (isViolatedIn(progress, id))
+    return { outcome: "violated", sentence: `The checker found a violation of “${name}”.` };
+  if (overdue.some((one) => one.property === id)) return undefined;
+  if (kind === "liveness") return livenessVerdict(property, progress);
+  if ((exercised.get(id) ?? 0) === 0) return undefined;
+  return { outcome: "holds", sentence: `In this run the checker found no violation of “${name}”.` };
 };
 
 /** Only a broken run may violate other properties on the way to the lesson's. */
@@ -38,13 +67,17 @@ export const refuseViolations = ({ run }: Progress): void => {
 export const judgeStep = (
   property: LessonProperty,
   { verdict: expected }: LessonStep,
+  before: Progress,
   progress: Progress,
 ): Verdict | undefined => {
   const verdict = verdictOf(property, progress);
-  const isViolated = progress.run.result.violations.some((one) => one.property === property.id);
-  if (expected === undefined && !isViolated) return undefined;
+  if (expected === undefined && !isViolatedIn(progress, property.id)) return undefined;
   if (verdict === undefined && expected !== "violated")
-    throw new UsageError(`${property.id} was never checked up to here: remove the step's verdict`);
+    throw new UsageError(
+      `${property.id} was never checked up to here, or demands nothing after a crash: remove the step's verdict`,
+    );
+  if (expected === "violated" && isViolatedIn(before, property.id))
+    return { outcome: expected, sentence: `An earlier step of this run has violated “${property.name}”.` };
   if (verdict?.outcome === expected) return verdict;
   const actual =
     verdict === undefined

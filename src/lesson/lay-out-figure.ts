@@ -1,5 +1,5 @@
 import { type EventId, equal, type TraceEvent } from "../model/index.ts";
-import type { Cell, Fault, Snapshot } from "../simulate/index.ts";
+import { type Cell, type Fault, type Snapshot, UsageError } from "../simulate/index.ts";
 import { isTraitor } from "./event-tests.ts";
 import type { Arrow, Band, Cut, Figure, Point } from "./frame.ts";
 import { type Labeller, labellerOf } from "./label-events.ts";
@@ -7,6 +7,8 @@ import type { EventLabel, Picture } from "./lesson.ts";
 import { type MadeMove, type Progress, sendsOf } from "./make-moves.ts";
 
 type Sent = Omit<Arrow, "endRow" | "fate">;
+
+const gapRowsMax = 50;
 
 /** Collects the marks of a figure, row by row. */
 class FigureBuilder {
@@ -83,7 +85,12 @@ class FigureBuilder {
     const last = this.times.at(-1);
     if (this.#msPerRow === undefined || last === undefined || (this.summaries.at(-1)?.row ?? -1) > last.row)
       return undefined;
-    return last.row + (ms - last.ms) / this.#msPerRow;
+    const gap = (ms - last.ms) / this.#msPerRow;
+    if (!(gap <= gapRowsMax))
+      throw new UsageError(
+        `${ms - last.ms} ms would take more than ${gapRowsMax} rows: raise msPerRow, or use a summary`,
+      );
+    return last.row + gap;
   }
 
   #use(row: number): void {

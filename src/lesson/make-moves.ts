@@ -125,9 +125,11 @@ const effectOf = (prepared: Prepared, run: ScriptedRun, move: Move): Effect => {
   }
 };
 
-/** A script can delay a message at will, but a run that claims the synchronous model must keep its bound. */
+/** A script can delay a message at will, but must keep the bound of its model: always, or from `gstMs` on. */
 const refuseLateMessages = ({ model, dials }: Prepared, { pending, snapshot }: ScriptedRun): void => {
-  if (model.timing !== "synchronous") return;
+  if (model.timing !== "synchronous" && model.timing !== "eventually-synchronous") return;
+  const deadlineOf = ({ at }: TraceEvent): number =>
+    Math.max(at, model.timing === "synchronous" ? 0 : dials.gstMs) + dials.delayMsMax;
   const ends = [
     ...snapshot.events.flatMap(({ kind, cause, at }) => (kind === "deliver" ? { cause, at } : [])),
     ...pending.flatMap(({ item }) =>
@@ -137,9 +139,9 @@ const refuseLateMessages = ({ model, dials }: Prepared, { pending, snapshot }: S
     ),
   ];
   for (const send of sendsOf(snapshot))
-    if (send.node !== send.peer && ends.some(({ cause, at }) => cause === send.id && at - send.at > dials.delayMsMax))
+    if (send.node !== send.peer && ends.some(({ cause, at }) => cause === send.id && at > deadlineOf(send)))
       throw new UsageError(
-        `the message ${describe(send.data, 60)} from ${snapshot.names[send.node!]} to ${snapshot.names[send.peer!]} takes more than ${dials.delayMsMax} ms, which the synchronous model forbids: deliver it earlier, or give the run another timing`,
+        `the message ${describe(send.data, 60)} from ${snapshot.names[send.node!]} to ${snapshot.names[send.peer!]} has not arrived at ${deadlineOf(send)} ms, which the ${model.timing} model forbids: deliver it earlier, or give the run another timing`,
       );
 };
 

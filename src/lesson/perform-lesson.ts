@@ -25,7 +25,7 @@ interface Stage {
 
 const stageOf = (lesson: Lesson, run: LessonRun, rulesOf: RulesOfBug): Stage => {
   const { scenario = lesson.scenario, picture = lesson.picture ?? {}, property = lesson.property, bug } = run;
-  const isOwn = scenario === lesson.scenario;
+  const isOwn = scenario.id === lesson.scenario.id;
   const parameters = { ...(isOwn && lesson.parameters), ...run.parameters };
   const model = { ...(isOwn && lesson.model), ...run.model };
   const prepared = prepare(scenario, parameters, model, bug === undefined ? {} : { rules: rulesOf(scenario, bug) });
@@ -62,7 +62,7 @@ const legendOf = ({ legend }: Picture, { arrows }: Frame["figure"]): string =>
 const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progress): Frame => {
   const { lesson, run, picture, start } = stage;
   const isBroken = run.bug !== undefined || run.condition !== undefined;
-  const verdict = judgeStep(step.property ?? stage.property, step, after);
+  const verdict = judgeStep(step.property ?? stage.property, step, before, after);
   if (step.verdict !== "violated" && (!isBroken || step.verdict === "holds")) refuseViolations(after);
   const firstMove = before.made.length;
   // A step without moves looks back at the run so far.
@@ -89,6 +89,20 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
   };
 };
 
+const editsOf = (move: Move): readonly Edit[] =>
+  move.kind === "summary" ? move.moves.flatMap(editsOf) : move.kind === "decisions" ? move.edits : [];
+
+const refuseUnusedDecisions = ({ decisions = [] }: LessonRun, { run: { drawn }, made }: Progress): void => {
+  const unused = [...decisions, ...made.flatMap(({ move }) => editsOf(move))].find(
+    ({ name, which, count }) => !drawn.some((one) => one.name === name && one.which === which && one.count === count),
+  );
+  if (unused === undefined) return;
+  const textOf = ({ name, which, count }: Omit<Edit, "value">): string => `"${name}" (which ${which}, count ${count})`;
+  const alike = drawn.filter(({ name }) => name === unused.name).map(textOf);
+  const known = [...new Set(alike.length > 0 ? alike : drawn.map(({ name }) => `"${name}"`))].slice(0, 12);
+  throw new UsageError(`the run draws no decision ${textOf(unused)}. It draws: ${known.join(", ")}`);
+};
+
 const gameRowsMax = 12;
 
 const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: readonly string[]): Frame => {
@@ -96,6 +110,7 @@ const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: r
   const opening = makeMoves(before, step.moves);
   const frame = frameOf(stage, step, before, opening);
   const { previous, last, play, verdict } = playGame(step.game!, step.property ?? property, opening, chosen);
+  if (play.kind === "over" && play.isWon) refuseUnusedDecisions(stage.run, last);
   const viewsOf = ({ run: { snapshot } }: Progress, answers: readonly string[]): readonly StateView[] =>
     step.game!.views?.(snapshot, answers) ?? stage.views(snapshot);
   const latest = layOutFigure(picture, start.run.snapshot, last, previous.made.length);
@@ -112,15 +127,6 @@ const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: r
     verdict,
     play,
   };
-};
-
-const editsOf = (move: Move): readonly Edit[] =>
-  move.kind === "summary" ? move.moves.flatMap(editsOf) : move.kind === "decisions" ? move.edits : [];
-
-const refuseUnusedDecisions = ({ decisions = [] }: LessonRun, { run: { drawn }, made }: Progress): void => {
-  const unused = [...decisions, ...made.flatMap(({ move }) => editsOf(move))].find(({ name }) => !drawn.has(name));
-  if (unused !== undefined)
-    throw new UsageError(`the run draws no decision "${unused.name}", only: ${[...drawn].slice(0, 20).join(", ")}`);
 };
 
 const framesOf = (stage: Stage, chosen: readonly string[] = []): readonly Frame[] => {

@@ -69,6 +69,7 @@ describe("the system model decides which moves are possible", () => {
   it("a message cannot be late in the synchronous model", () => {
     const moves = [broadcast, at(5_000, arrives("p0", "p1"))];
     expect(() => frameOf(moves, { ...reliable, timing: "synchronous" })).toThrow("the synchronous model forbids");
+    expect(() => frameOf(moves, { ...reliable, timing: "eventually-synchronous" })).toThrow("model forbids");
     expect(frameOf(moves, reliable).figure.times.map(({ text }) => text)).toEqual(["1", "5000"]);
   });
 
@@ -87,6 +88,17 @@ describe("the system model decides which moves are possible", () => {
       'draws no decision "nope"',
     );
     expect(() => frameOf([injects({ kind: "clock-step", node: 9, byMs: 1 })], {})).toThrow("no process with the id 9");
+  });
+
+  it("a fault or a decision must name what exists, and a gap must fit its scale", () => {
+    expect(() => frameOf([injects({ kind: "partition", form: "full", left: [0], right: [9] })], {})).toThrow(
+      "the id 9",
+    );
+    expect(() => frameOf([broadcast, decides({ name: "loss", which: 99, count: 0, value: 1 })], {})).toThrow(
+      "which 99",
+    );
+    const lesson = { ...lessonOf([broadcast, at(9_000, arrives("p0", "p1"))], reliable), picture: { msPerRow: 5 } };
+    expect(() => showLesson(lesson, () => "")).toThrow("more than 50 rows");
   });
 
   it("time does not go back", () => {
@@ -116,7 +128,15 @@ describe("a liveness property", () => {
     expect(expecting("violated", [...half, loses("p0", "p2")])().verdict?.outcome).toBe("violated");
   });
 
+  it("does not hold merely because the process that it waits for has crashed", () => {
+    const moves = [broadcast, arrives("p0", "p0"), arrives("p0", "p1"), crashes("p2")];
+    expect(expecting("holds", moves)).toThrow("demands nothing after a crash");
+    expect(frameOf(moves, { ...reliable, nodes: "crash-recovery" }, { verdict: "pending" }).verdict?.outcome).toBe(
+      "pending",
+    );
+  });
+
   it("holds once it is met", () => {
-    expect(expecting("holds", [...half, summary("the rest", drains())])().verdict?.outcome).toBe("holds");
+    expect(expecting("holds", [broadcast, summary("the rest", drains())])().verdict?.outcome).toBe("holds");
   });
 });

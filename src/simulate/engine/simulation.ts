@@ -1,3 +1,4 @@
+import type { Prospect } from "../../check/index.ts";
 import { type Decision, observing, type Program, programOf } from "../../model/index.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultInjector } from "../faults/fault-injector.ts";
@@ -96,8 +97,8 @@ export class Simulation {
   }
 
   /** The obligations that are pending now, if no further fault occurs. They are no violations: a script may end early. */
-  outstanding(): readonly Owed[] {
-    return this.#world.recorder.pending({ ...prospectOf(this.#world), healed: true });
+  outstanding(correct: Prospect["correct"] = prospectOf(this.#world).correct): readonly Owed[] {
+    return this.#world.recorder.pending({ ...prospectOf(this.#world), correct, healed: true });
   }
 
   #guardedLoop(): RunResult["ended"] {

@@ -1,4 +1,13 @@
-import { ChannelTable, type Edit, edited, harmless, observing, programOf } from "../../model/index.ts";
+import {
+  ChannelTable,
+  type Decision,
+  type Edit,
+  edited,
+  harmless,
+  type NodeId,
+  observing,
+  programOf,
+} from "../../model/index.ts";
 import { livenessTimeoutMsDefault } from "../engine/liveness.ts";
 import type { Owed } from "../engine/recorder.ts";
 import { type RunOptions, runInputOf } from "../engine/run.ts";
@@ -55,9 +64,10 @@ export interface FollowedSteps {
   readonly result: RunResult;
   readonly taken: readonly SavedStep[];
   pending(): ScriptedAgenda["pending"];
-  outstanding(): readonly Owed[];
-  /** The names of the decisions that the run has drawn. */
-  readonly drawn: ReadonlySet<string>;
+  /** The pending obligations, if these processes count as correct. Default: those that are. */
+  outstanding(correct?: readonly NodeId[]): readonly Owed[];
+  /** The decisions that the run has drawn. */
+  readonly drawn: readonly Decision[];
 }
 
 /** Runs a scenario by following steps. An impossible step throws StepError, or is skipped if `skips` is set. */
@@ -71,8 +81,8 @@ export const runSteps = (
   const duplicates = prepared.model.network !== "reliable" && prepared.dials.duplication > 0;
   const agenda = new ScriptedAgenda(steps, namesOf(prepared), skips, duplicates);
   const source: RunSource = { kind: "seed", seed: 0, edits: [] };
-  const drawn = new Set<string>();
-  const choices = observing(edited(harmless, decisions), ({ name }) => drawn.add(name));
+  const drawn: Decision[] = [];
+  const choices = observing(edited(harmless, decisions), (decision) => drawn.push(decision));
   const input = runInputOf(scripted(prepared, recorded), source, choices, { ...options, agenda });
   const simulation = new Simulation(input);
   return {
@@ -80,6 +90,6 @@ export const runSteps = (
     taken: agenda.taken,
     drawn,
     pending: () => agenda.pending,
-    outstanding: () => simulation.outstanding(),
+    outstanding: (correct) => simulation.outstanding(correct),
   };
 };

@@ -110,7 +110,7 @@ const fix: readonly LessonStep[] = [
   },
   {
     part: "fix",
-    title: "Eventually perfect: the mistakes stop",
+    title: "A longer timeout still detects a real crash",
     caption:
       "If delays have some bound, even an unknown one, the timeout grows until mistakes stop: the detector is eventually perfect. When B really [crashes], A still [suspects B]. The price is a longer wait: 60 ms after the [lost ping].",
     moves: [at(140, crashes("p1")), ...roundWithoutB(150), ping(160), ...roundWithoutB(210)],
@@ -155,7 +155,7 @@ export const failureDetectorsLesson: Lesson = {
       action: "Fix it: learn from mistakes",
       scenario: eventuallyPerfectDetectorScenario,
       parameters: { n: 2, stepMs: 30 },
-      property: { id: "EPFD2", name: "Eventually no live process is suspected" },
+      property: { id: "EPFD1", name: "Every crashed process is eventually suspected" },
       steps: fix,
     },
   ],

@@ -1,3 +1,4 @@
+import { type AnyProperty, property } from "../../check/index.ts";
 import {
   alsoChecking,
   arrives,
@@ -28,7 +29,7 @@ const bare = (model: SystemModel) => ({ model, picture: linkPicture(model, false
 const numbering = (model: SystemModel) => ({ model, picture: linkPicture(model, true), parameters: { n: 2 } });
 
 /** From this time on, the partially synchronous scenario keeps its bound. */
-const calmMs = 300;
+export const calmMs: number = 300;
 
 const pays = at(10, calls("p0", "send", 1, "pay $10"));
 const arrival = (ms: number) => at(ms, arrives("p0", "p1"));
@@ -37,6 +38,21 @@ const restart = [at(30, crashes("p1")), at(40, starts("p1"))];
 
 const arrivesEventually = { id: "PL1", name: "Every message is delivered" };
 const once = { id: "PL2", name: "No message is delivered twice" };
+
+const onceAsNew = { id: "new-only-once", name: "No message is delivered as new twice" };
+const twice = noDuplication(onceAsNew.id);
+
+/** No duplication across restarts. What a process delivers at the moment of its restart comes from its log. */
+const newOnlyOnce: AnyProperty = property<{ readonly inner: unknown; readonly restartedAt: Map<number, number> }>({
+  id: onceAsNew.id,
+  kind: "safety",
+  text: "No message is delivered more than once, except by the replay of a log.",
+  init: (site) => ({ inner: twice.init(site), restartedAt: new Map() }),
+  on({ inner, restartedAt }, event, report) {
+    if (event.kind === "recover") restartedAt.set(event.node, event.at);
+    if (restartedAt.get(event.node) !== event.at) twice.on?.(inner as never, event, report);
+  },
+});
 
 const models: readonly LessonRun[] = [
   {
@@ -63,7 +79,7 @@ const models: readonly LessonRun[] = [
         part: "watch",
         title: "Asynchronous timing: delays have no bound",
         caption:
-          "The [10 ms are over], and [pay $10] is still on its way. The bank [delivers] it after 30 ms, and it could have taken a day. In this model, waiting never shows that a message is lost.",
+          "The [10 ms are over], and [pay $10] is still on its way. The bank [delivers] it after 30 ms, and it could have taken a day. In this model, waiting never shows that no message was sent.",
         moves: [pays, at(20), arrival(40)],
         handler: "network",
       },
@@ -171,8 +187,8 @@ const fixes: readonly LessonRun[] = [
     ...numbering(restarting),
     action: "Next: let nodes restart",
     condition: "crash-recovery nodes",
-    scenario: perfectLinkScenario,
-    property: once,
+    scenario: alsoChecking(perfectLinkScenario, newOnlyOnce),
+    property: onceAsNew,
     steps: [
       {
         part: "fix",
@@ -208,14 +224,14 @@ const fixes: readonly LessonRun[] = [
     ...numbering(restarting),
     action: "Fix it: keep a log on disk",
     picture: diskPicture(restarting),
-    scenario: loggedLinkScenario,
-    property: { id: "LPL2", name: "Replays aside, no message is delivered twice" },
+    scenario: alsoChecking(loggedLinkScenario, newOnlyOnce),
+    property: onceAsNew,
     steps: [
       {
         part: "fix",
         title: "A harsher model needs a stronger algorithm",
         caption:
-          "A logged link [writes #0] to disk before it [delivers]. After the crash the bank [reads #0] and [replays its log], so it [drops the copy]. A replay only rebuilds the lost memory, so the checker now doesn't count it as a second delivery.",
+          "A logged link [writes #0] to disk before it [delivers]. After the crash the bank [reads #0] and [replays its log], so it [drops the copy]. A replay only rebuilds the lost memory: the payment is not delivered as new.",
         moves: [pays, arrival(15), ...restart, ...resends(110)],
         handler: "log",
         verdict: "holds",

@@ -93,7 +93,7 @@ const death: readonly LessonStep[] = [
     part: "watch",
     title: "A member returns with a higher number",
     caption:
-      "Cem [restarts], joins again, and reads [my list: Cem dead #0]. He objects as before: [Cem is alive #1]. That is newer than “dead #0”, so Ann takes him back. Bob will do the same once the gossip reaches him.",
+      "Cem [restarts], joins again, and reads [my list: Cem dead #0]. He objects as before: [Cem is alive #1]. That is newer than “dead #0”, so Ann takes him back. (In the original SWIM, dead is final; this is a common variant.)",
     moves: comeback,
     handler: "learn",
     verdict: "holds",
@@ -126,7 +126,7 @@ export const membershipLesson: Lesson = {
   ],
   scenario: gossipMembershipScenario,
   parameters: { n: 3, leavers: 0 },
-  property: { id: "SW4", name: "Old news does not bring a dead member back" },
+  property: { id: "SW4", name: "A dead member returns only with a higher number" },
   picture: membershipPicture,
   handlers: {
     deliver: handler("swim", "deliver(s, io, from, message) {", ({ kind }) => kind === "deliver"),

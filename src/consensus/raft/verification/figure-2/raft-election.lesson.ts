@@ -102,7 +102,7 @@ const watch: readonly LessonStep[] = [
   },
 ];
 
-const rivals = timeouts([70, 95], [110, 80, 100], [70, 115]);
+const rivals = (...ofVoter: readonly number[]): readonly Edit[] => timeouts([70, 95], ofVoter, [70, 115]);
 const firstRequest = [timeOut("s1", "s3"), loses("s1", "s3"), loses("s3", "s1"), arrives("s1", "s2")];
 const secondRequest = [arrives("s3", "s2"), votes];
 
@@ -138,7 +138,7 @@ export const raftElectionLesson: Lesson = {
     {
       action: "Break it: vote for every candidate",
       bug: "votes-twice",
-      decisions: rivals,
+      decisions: rivals(110, 80, 100),
       picture: raftVotesPicture,
       steps: [
         {
@@ -162,7 +162,7 @@ export const raftElectionLesson: Lesson = {
     },
     {
       action: "Fix it: one vote per term",
-      decisions: rivals,
+      decisions: rivals(110, 80),
       picture: raftVotesPicture,
       steps: [
         {

@@ -1,5 +1,7 @@
+import { type AnyProperty, property } from "../../../../check/index.ts";
 import {
   allArrive,
+  alsoChecking,
   arrives,
   crashes,
   cutsOff,
@@ -12,8 +14,22 @@ import {
   together,
 } from "../../../../lesson/index.ts";
 import { bullyScenario } from "../../../../textbook/election/election.scenario.ts";
+import type { Figure2Spec } from "../../figure-2/figure-2-types.ts";
 import { figure2Scenario } from "../scenarios/figure-2.ts";
 import { bullyPicture, majorityPicture } from "./split-brain.picture.ts";
+
+const staleLeaderStepsDown: AnyProperty = property<{ readonly nodes: readonly number[]; leaders: number }>({
+  id: "stale-leader-steps-down",
+  kind: "liveness",
+  text: "If two servers act as leaders, one of them eventually steps down.",
+  init: ({ nodes }) => ({ nodes, leaders: 0 }),
+  inspect(s, look, report) {
+    const roleOf = (node: number) => (look.state(node, "log") as Figure2Spec<string>["state"] | undefined)?.role;
+    s.leaders = s.nodes.filter((node) => roleOf(node) === "leader").length;
+    if (s.leaders > 1) report.premise();
+  },
+  pending: ({ leaders }) => (leaders > 1 ? `${leaders} servers act as leaders` : null),
+});
 
 const timeout = fires("p1", "noReply");
 const takeover = [timeout, arrives("p1", "p0")];
@@ -123,6 +139,7 @@ const fix: readonly LessonStep[] = [
       "The partition ends, and s3 still claims [I lead, term 1]. The others answer [no, term is 2], and s3 [steps down]. A growing number that locks out an old leader is called a fencing token.",
     moves: [heals(), fires("s3", "log.heartbeat"), allArrive(), allArrive()],
     handler: "fence",
+    property: { id: staleLeaderStepsDown.id, name: "An old leader eventually steps down" },
     verdict: "holds",
   },
 ];
@@ -164,7 +181,7 @@ export const splitBrainLesson: Lesson = {
     { action: "Break it: cut the leader off", condition: "with a partition", steps: splitBrain },
     {
       action: "Fix it: require a majority",
-      scenario: figure2Scenario,
+      scenario: alsoChecking(figure2Scenario, staleLeaderStepsDown),
       parameters: { user: "writing-leader", heartbeats: true },
       property: { id: "CommittedOnQuorum", name: "A confirmed write is stored on a majority" },
       picture: majorityPicture,
