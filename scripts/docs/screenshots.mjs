@@ -29,7 +29,7 @@ const story = async (page) => {
 
 const causality = async (page) => {
   await click(page, "Random run");
-  await page.locator(".outline button", { hasText: "receives timestamp" }).nth(1).click();
+  await page.locator(".outline button", { hasText: "receives reply" }).nth(1).click();
   await click(page, /^State$/);
   await page.locator(".states td").first().waitFor();
 };

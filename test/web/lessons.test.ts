@@ -95,6 +95,8 @@ describe.each([
     expect(await page.locator(".caption p").textContent()).toContain("Make <b>p1</b>");
     await click(page, "Deliver it");
     await page.getByText("Not this time. They agree.").waitFor();
+    await click(page, "Show a way to win");
+    await page.getByText("One way to win: Lose it.").waitFor();
     await click(page, "Undo");
     await win(page, ["Lose it"]);
     expect(await page.locator(".outcome.violated").count()).toBe(1);

@@ -21,7 +21,7 @@ export const drawBars = ({ rows }: BarsView, pen: Pen): Drawing => {
 };
 
 /** Only the order of the moments is drawn, so that short intervals have room too. */
-export const drawIntervals = ({ rows }: IntervalsView, pen: Pen): Drawing => {
+export const drawIntervals = ({ rows, axis: quantity = "time" }: IntervalsView, pen: Pen): Drawing => {
   const { size, palette, width } = pen;
   const [left, pitch] = [namesWidth(rows, pen), heightOfCell(pen) + 10];
   const all = rows.flatMap(({ intervals }) => intervals);
@@ -57,7 +57,7 @@ export const drawIntervals = ({ rows }: IntervalsView, pen: Pen): Drawing => {
       }),
     ];
   });
-  const axis = text("time →", width, rows.length * pitch + size * 0.7, {
+  const axis = text(`${quantity} →`, width, rows.length * pitch + size * 0.7, {
     size: size - 1,
     fill: palette.plain,
     anchor: "end",

@@ -81,6 +81,8 @@ export interface LinesView {
 export interface IntervalsView {
   readonly kind: "intervals";
   readonly title: string;
+  /** What the axis measures. Default: time. */
+  readonly axis?: string;
   readonly rows: readonly {
     readonly name: string;
     readonly intervals: readonly (Cell & {

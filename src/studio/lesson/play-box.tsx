@@ -1,3 +1,4 @@
+import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { Play } from "../../lesson/index.ts";
@@ -7,7 +8,12 @@ import type { WalkProps } from "./lesson-controls.tsx";
 /** The choices of a game, or how it ended. */
 export const PlayBox = ({ walk, play }: WalkProps & { readonly play: Play }): JSX.Element => {
   const { chosen } = play;
-  const choose = (choices: readonly string[]) => (): void => void walk.play(choices);
+  const choose = (choices: readonly string[]) => (): void => {
+    shown.value = choices === play.solution ? choices : undefined;
+    void walk.play(choices);
+  };
+  const shown = useSignal<readonly string[] | undefined>(undefined);
+  const isShown = shown.value !== undefined && shown.value.join() === chosen.join();
   const status = useRef<HTMLParagraphElement>(null);
   // The button that had the focus is gone when a game ends.
   useEffect(() => {
@@ -16,7 +22,8 @@ export const PlayBox = ({ walk, play }: WalkProps & { readonly play: Play }): JS
   return (
     <div class="card asks game" data-turn={chosen.length}>
       <p ref={status} role="status" tabIndex={-1}>
-        {play.kind === "over" && <b>{play.isWon ? "You win. " : "Not this time. "}</b>}
+        {isShown && <b>One way to win: {chosen.join(" → ")}. </b>}
+        {play.kind === "over" && !isShown && <b>{play.isWon ? "You win. " : "Not this time. "}</b>}
         {play.text}
       </p>
       {play.kind === "turn" && (

@@ -48,7 +48,7 @@ const lyingCommander: LessonRun = {
       part: "break",
       title: "Case 1: the commander is the traitor",
       caption:
-        "He gives two different orders, [Ann: attack] and [Bob: retreat]. Bob honestly reports [he said retreat]. Each lieutenant has a tie and [retreats], so they still act as one. Note Ann's column.",
+        "He gives two different orders, [to Ann: attack] and [to Bob: retreat]. Bob honestly reports [he said retreat]. Each lieutenant has a tie and [retreats], so they still act as one. Note Ann's column.",
       moves: [betrays(commander), says(commander, 3, "attack", "retreat"), ...command, ...reports(3), roundEnds(3)],
       handler: "majority",
       verdict: "holds",
@@ -184,7 +184,7 @@ const four: readonly LessonRun[] = [
         part: "fix",
         title: "Four generals also survive a lying commander",
         caption:
-          "Only one order differs, [Cem: retreat]. Ann counts two votes for attack and one against, and [attacks]. Bob and Cem get the same three votes. To withstand f traitors takes at least 3f + 1 generals, unless messages are signed.",
+          "Only one order differs, [to Cem: retreat]. Ann counts two votes for attack and one against, and [attacks]. Bob and Cem get the same three votes. To withstand f traitors takes at least 3f + 1 generals, unless messages are signed.",
         moves: [
           betrays(commander),
           says(commander, 4, "attack", "attack", "retreat"),

@@ -50,7 +50,7 @@ const messageLabel = (send: TraceEvent, before: readonly TraceEvent[]): MessageL
   const { value } = oralOf(send);
   const tone = toneOf(value);
   if (isTraitor(peer, before) && (node !== commander || isTraitor(node, before))) return null;
-  if (node === commander) return { text: isTraitor(node, before) ? `${names[peer!]}: ${value}` : value, tone };
+  if (node === commander) return { text: isTraitor(node, before) ? `to ${names[peer!]}: ${value}` : value, tone };
   return { text: `he said ${value}${isLie(send, before) ? " (lie)" : ""}`, tone };
 };
 

@@ -119,6 +119,7 @@ const boundsView = ({ events, nowMs }: Snapshot): StateView => {
   const rows = ranges.map((range, at) => ({ name: `try ${at + 1}`, intervals: [range] }));
   return {
     kind: "intervals",
+    axis: "offset",
     title: `Possible offsets (● the true ${numberText(point, 0)} ms)`,
     rows: rows.length === 0 ? [] : [...rows, rulerOf(ranges.flatMap(({ from, to }) => [from, to]))],
   };

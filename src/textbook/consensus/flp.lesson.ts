@@ -95,7 +95,7 @@ const duel: readonly LessonStep[] = [
     part: "why",
     title: "The message arrives when it can no longer decide",
     caption:
-      "Now [accept(3, cat)] is harmless, and the adversary delivers it: [refuse(3, promised 4)]. It holds back B's [accept(4, dog)] instead. The state is still bivalent.",
+      "Now [accept(3, cat)] is harmless, and the adversary delivers it. The acceptors answer [refuse(3, promised 4)]. The adversary now holds back B's [accept(4, dog)]. The state is still bivalent.",
     moves: [...isRefused(A), replies(B, "promise")],
     handler: "accept",
   },

@@ -148,7 +148,7 @@ export const eventualConsistencyLesson: Lesson = {
           part: "fix",
           title: "Neither order nor repetition matters",
           caption:
-            "A second copy of [counts 0 | 1] changes nothing, and after [counts 2 | 1], Lima [shows 3] too. Data types that merge like this are conflict-free replicated data types (CRDTs). “Last writer wins” is one too: converging says nothing about what is kept.",
+            "A second copy of [counts 0 | 1] brings [nothing new], and after [counts 2 | 1], Lima [shows 3] too. Data types that merge like this are conflict-free replicated data types (CRDTs). “Last writer wins” is one too: converging says nothing about what is kept.",
           moves: [arrivesAgain("p1", "p0"), ...gossips("p0", "p1")],
           handler: "merge",
           verdict: "holds",

@@ -21,7 +21,9 @@ const pictureOf = <State>(
   lanes,
   legend,
   message: ({ data, node }) => ({ text: stateText((data as Gossip<State>).state), tone: hueOf(node! + 1) }),
-  event: ({ kind, data, node, cause }, before) => {
+  event: ({ kind, data, node, cause, id }, before, after) => {
+    if (kind === "deliver" && !after.some((one) => one.kind === "answer" && one.cause === id))
+      return { text: "nothing new", tone: "plain" };
     if (kind !== "call" && kind !== "answer") return null;
     const [amount] = data as [number];
     if (kind === "call") return { text: `${verb} ${amount}`, tone: hueOf(node! + 1) };

@@ -47,13 +47,15 @@ const rounds = (snapshot: Snapshot): BarsView["rows"] => {
       at > fromMs && at < toMs ? (ping < round ? "late pong" : "pong") : [],
     );
     const silence: Cell =
-      round + 1 < starts.length ? { text: "no pong", tone: "purple" } : { text: "waiting", tone: "amber" };
+      round + 1 < starts.length
+        ? { text: "no pong", tone: "purple" }
+        : { text: `${toMs - snapshot.nowMs} ms left`, tone: "amber" };
     const { text, tone = "teal" }: Cell = own.length === 0 ? silence : { text: own.join(" + ") };
     return {
       name: `from ${fromMs} ms`,
       text: `${toMs - fromMs} ms timer: ${text}`,
       tone,
-      share: (toMs - fromMs) / barMs,
+      share: (toMs - (tone === "amber" ? snapshot.nowMs : fromMs)) / barMs,
     };
   });
 };

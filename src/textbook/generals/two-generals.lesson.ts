@@ -163,7 +163,7 @@ const catching: Game = {
   },
   goal: "violated",
   won: "General 2 got the order, and attacks alone. No ack reached general 1, so he stays.",
-  lost: "The generals did the same. Let an order through, so that one of them attacks, and keep the other in doubt.",
+  lost: "The generals did the same. To win, at least one order must reach general 2, and no ack may reach general 1.",
   solution: ["Catch him", "Let him pass", "Catch him", "Catch him"],
 };
 

@@ -123,7 +123,7 @@ const models: readonly LessonRun[] = [
         handler: "network",
         verdict: "violated",
         question: {
-          text: "How many copies must Ann send to be sure that one arrives?",
+          text: "The bank sends no acknowledgement. How many copies must Ann send to be sure that one arrives?",
           options: [
             { text: "Two", reply: "The link may drop both." },
             { text: "A hundred", reply: "That makes a loss unlikely, but the model allows it." },

@@ -162,7 +162,7 @@ export const membershipLesson: Lesson = {
           part: "why",
           title: "The dead member comes back",
           caption:
-            "The order of arrival says nothing about the order of events. Ann goes from [^Cem is dead #0] back to [Cem is alive #0], although Cem is still down. She even passes the old rumor on as news: [ack: Cem alive #0].",
+            "The order of arrival says nothing about the order of events. Ann goes from [^Cem is dead #0] back to [Cem is alive #0], although Cem is still down. She even repeats the old rumor: [ack: Cem alive #0].",
           moves: [arrives("p1", "p0")],
           handler: "learn",
           verdict: "violated",
@@ -174,7 +174,7 @@ export const membershipLesson: Lesson = {
       steps: [
         {
           part: "fix",
-          title: "Only the member itself can say that it is back",
+          title: "With equal numbers, dead wins",
           caption:
             "Now “dead #0” beats “alive #0” in any order. Ann ignores the old rumor, and corrects Bob with [ack: Cem dead #0]. Only a higher number can bring Cem back, and only a live Cem can make one.",
           moves: [...slowRumor, arrives("p1", "p0"), arrives("p0", "p1")],

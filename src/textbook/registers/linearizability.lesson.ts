@@ -120,7 +120,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A read during a write may return the old value",
     caption:
-      "Bob [reads], and hears from Carol, who [has park (v1)]. He [gets park]. That is linearizable, because the write's dot can still go after his.",
+      "Bob [reads]. His request to Alice is lost, and Carol [has park (v1)], so he [gets park]. That is linearizable: the write has no dot yet, and can still get one after his.",
     moves: reads(bob, carol),
     handler: "choose",
     verdict: "holds",
@@ -167,7 +167,7 @@ const writeBack: readonly LessonStep[] = [
     part: "fix",
     title: "No later read can miss the value",
     caption:
-      "Two of three copies had cafe when Bob returned, so any two include one of them. Carol asks Bob again, who now [has cafe (v2)]. She writes back too, and [gets cafe]: the dots fit.",
+      "Two of three copies had cafe when Bob returned, so any two include one of them. As before, Carol reaches only Bob, who now [has cafe (v2)]. She writes back too, and [gets cafe]: the dots fit.",
     moves: [...reads(carol, bob), ...stores(carol, bob)],
     handler: "return",
     verdict: "holds",

@@ -92,6 +92,6 @@ export const linearizationGame = (initial: string): Game => ({
   },
   goal: "holds",
   won: "Bob returned last, and with the older value. That is linearizable, because his read overlaps both other operations.",
-  lost: "A red read does not fit its dot. Bob read the old value, so his dot must come before Alice's. Carol read the new one, so hers must come after Alice's. Look where all three bars overlap.",
+  lost: "The red read does not fit its dot. A read of the old value must come before Alice's dot, and a read of the new value after it. Look where all three bars overlap.",
   solution: ["In the middle", "Near its start", "Near its end"],
 });

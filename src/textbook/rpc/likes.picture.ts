@@ -59,6 +59,15 @@ const causeOf = (call: number, hasFailed: boolean, { events, isUp }: Snapshot): 
   return !isUp(server) && sends.every(({ node }) => node !== server) ? "crash" : "slow";
 };
 
+const isOnItsWay = (call: number, events: readonly TraceEvent[]): boolean =>
+  events.some(
+    ({ kind, id, node, data }) =>
+      kind === "send" &&
+      node !== server &&
+      (data as { readonly call?: number }).call === call &&
+      events.every(({ cause }) => cause !== id),
+  );
+
 const outcomes = (snapshot: Snapshot): readonly StateView[] => {
   const { events } = snapshot;
   const cellsOf = (call: number): readonly Cell[] => {
@@ -66,7 +75,7 @@ const outcomes = (snapshot: Snapshot): readonly StateView[] => {
     const end = events.find((one) => isAnswer(one, "like", "failed") && argsOf(one)[0] === call);
     return [
       { text: causeOf(call, end?.name === "failed", snapshot) },
-      isStored ? { text: "stored", tone: "purple" } : { text: "not stored" },
+      isStored ? { text: "stored", tone: "purple" } : { text: isOnItsWay(call, events) ? "not yet" : "not stored" },
       end === undefined ? { text: "nothing yet" } : silenceEvent(end)!,
     ];
   };

@@ -83,7 +83,7 @@ const splitBrain: readonly LessonStep[] = [
     part: "why",
     title: "Split brain: two leaders at once",
     caption:
-      "s2 [takes over], but its [I lead] never reaches s3. Each leader would confirm its own clients' writes, and could sell the same seat to a different person. The flaw: a server may lead without a majority, as s3 does now.",
+      "s2 [takes over], but its [I lead] never reaches s3. Each leader would confirm its own clients' writes, and could sell the same seat to a different person. The flaw: a leader may confirm writes without a majority.",
     moves: takeover,
     handler: "timeout",
     verdict: "violated",
