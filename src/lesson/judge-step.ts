@@ -8,16 +8,14 @@ import { runScript } from "./run-script.ts";
 const canContinue = ({ run }: Progress): boolean =>
   run.pending.some(({ item }) => (item.kind === "message" ? run.snapshot.isUp(item.to) : item.kind !== "heal"));
 
-/** Other properties, such as the completeness of a failure detector, demand something only after a crash. */
-const wasPendingAtCrash = (id: string, { prepared, run: { script } }: Progress): boolean =>
-  script.steps.some(
-    (step, at) =>
-      step.step === "fault" &&
-      step.fault.kind === "crash" &&
-      runScript(prepared, { ...script, steps: script.steps.slice(0, at) })
-        .outstanding()
-        .some(({ property }) => property === id),
+/** Whether a crash is what gives the property a case to check, as for the completeness of a failure detector. */
+const isAboutCrashes = (id: string, { prepared, run: { script } }: Progress): boolean => {
+  const casesAfter = (steps: number): number =>
+    runScript(prepared, { ...script, steps: script.steps.slice(0, steps) }).result.exercised.get(id) ?? 0;
+  return script.steps.some(
+    (step, at) => step.step === "fault" && step.fault.kind === "crash" && casesAfter(at + 1) > casesAfter(at),
   );
+};
 
 /** A crash can cancel an obligation without meeting it. Undefined if the property holds only for that reason. */
 const livenessVerdict = ({ id, name }: LessonProperty, progress: Progress): Verdict | undefined => {
@@ -30,7 +28,7 @@ const livenessVerdict = ({ id, name }: LessonProperty, progress: Progress): Verd
     return canContinue(progress)
       ? pending
       : { outcome: "violated", sentence: `No message or timer is left, so this run never achieves “${name}”.` };
-  if (isPending(nodes) && wasPendingAtCrash(id, progress))
+  if (isPending(nodes) && !isAboutCrashes(id, progress))
     return prepared.model.nodes === "crash-recovery" ? pending : undefined;
   if ((run.result.exercised.get(id) ?? 0) === 0) return undefined;
   const hasCrash = run.snapshot.events.some(({ kind }) => kind === "crash");

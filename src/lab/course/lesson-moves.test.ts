@@ -128,13 +128,16 @@ describe("a liveness property", () => {
     expect(expecting("violated", [...half, loses("p0", "p2")])().verdict?.outcome).toBe("violated");
   });
 
-  it("does not hold merely because the process that it waits for has crashed", () => {
-    const moves = [broadcast, arrives("p0", "p0"), arrives("p0", "p1"), crashes("p2")];
-    expect(expecting("holds", moves)).toThrow("demands nothing after a crash");
-    expect(frameOf(moves, { ...reliable, nodes: "crash-recovery" }, { verdict: "pending" }).verdict?.outcome).toBe(
-      "pending",
-    );
-  });
+  it.each([0, 3])(
+    "does not hold merely because the process that it waits for has crashed, after %i moves",
+    (moment) => {
+      const moves = [broadcast, arrives("p0", "p0"), arrives("p0", "p1")].toSpliced(moment, 0, crashes("p2"));
+      expect(expecting("holds", moves)).toThrow("demands nothing after a crash");
+      expect(frameOf(moves, { ...reliable, nodes: "crash-recovery" }, { verdict: "pending" }).verdict?.outcome).toBe(
+        "pending",
+      );
+    },
+  );
 
   it("holds once it is met", () => {
     expect(expecting("holds", [broadcast, summary("the rest", drains())])().verdict?.outcome).toBe("holds");

@@ -50,7 +50,10 @@ export const clocksExamples: TimedExamples = {
     faults: [{ kind: "clock-step", node: 1, at: 90, byMs: 2_000_000 }],
     parts: [
       [50, "The clock is four minutes behind. That is over 125 ms, so the client steps it."],
-      [85, "The next poll finds a tiny offset. The client slews the clock: it only changes its rate."],
+      [
+        85,
+        "The messages still carry the uncorrected time. After the correction, the next poll finds a tiny offset, so the client slews the clock: it only changes its rate.",
+      ],
       [130, "The clock is set by hand and is off by over 1,000 s. The client panics and leaves it alone."],
     ],
   },

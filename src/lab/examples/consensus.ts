@@ -41,7 +41,7 @@ export const consensusExamples: TimedExamples = {
       ["p0 refuse", "So ballot 3 is refused. Now the accept messages of p1 are delayed."],
       [
         "p1 refuse",
-        "p0 starts ballot 6, and ballot 4 is refused. No process has crashed, and none has decided. “Adversary” keeps this up forever.",
+        "p0 starts ballot 6, and ballot 4 is refused. No process has crashed, and none has decided. An adversary can keep this up forever.",
       ],
     ],
   },
@@ -125,7 +125,7 @@ export const consensusExamples: TimedExamples = {
       ["p0 promise", "This run uses Multi-Paxos: p0 becomes the leader."],
       [
         "p3 committed",
-        "It puts the command into slot 1, and all commit it. Under Parameters, choose one of five other protocols for the same log.",
+        "It puts the command into slot 1, and all commit it. The parameter protocol selects one of five other protocols for the same log.",
       ],
     ],
   },
@@ -203,7 +203,7 @@ export const consensusExamples: TimedExamples = {
       ["s1 writeReturn", "This run has the base options: s1 wins term 1 and commits a write."],
       [
         47,
-        "With these short timeouts, s3 soon takes over. Each “Random run” draws other timeouts, message sizes, load and faults.",
+        "With these short timeouts, s3 soon takes over. Each random run draws other timeouts, message sizes, load and faults.",
       ],
     ],
   },
@@ -238,13 +238,13 @@ export const consensusExamples: TimedExamples = {
     parts: [
       [
         "s4 InstallSnapshot",
-        "The leader replaces s3 with s4. Its first entry holds the joint configuration, and s4 catches up from a snapshot.",
+        "The leader replaces s3 with s4. Its first entry adds s4 as a learner, which has no vote, and s4 catches up from a snapshot.",
       ],
       [
         "s1 membersAsWished",
-        "Majorities of the old and of the new voters commit that entry. A second one holds only the new voters.",
+        "The second entry holds the joint configuration. Majorities of the old and of the new voters commit it.",
       ],
-      [183, "From then on, the leader sends nothing to s3."],
+      [183, "A third entry holds only the new voters. From then on, the leader sends nothing to s3."],
     ],
   },
   "consensus/raft-one-at-a-time": {
@@ -256,7 +256,10 @@ export const consensusExamples: TimedExamples = {
     ],
     parts: [
       [25, "The leader removes s4 with one entry. Any majorities of the old and of the new voters overlap."],
-      [30, "Only when that entry is committed does it add s5, again with one entry."],
+      [
+        30,
+        "Only when that entry is committed does it add s5, at first as a learner. Once s5 has caught up, one more entry will make it a voter.",
+      ],
     ],
   },
   "consensus/raft-lease": {

@@ -216,7 +216,7 @@ export const replicationExamples: TimedExamples = {
       [8, "p1 and p2 append to a text at the same time. Appends don't commute, so they need total order."],
       [
         14,
-        "All replicas follow the order of the sequencer p0 and get “ab”. Under Parameters, try other data and weaker broadcasts.",
+        "All replicas follow the order of the sequencer p0 and get “ab”. The parameters select other data and weaker broadcasts.",
       ],
     ],
   },

@@ -55,7 +55,7 @@ export const serviceExamples: TimedExamples = {
       ["client 1 outcome(call 1", "The client opens a session and puts a value."],
       [
         "client 1 executed([refused",
-        "It stays silent, and its session expires. The next command is refused, so it is certain that it had no effect.",
+        "It stays silent, and its session expires. The next command is refused on its first attempt, so it certainly had no effect.",
       ],
       ["client 1 outcome(call 2", "The client opens a new session and sends the command again."],
     ],
@@ -79,7 +79,10 @@ export const serviceExamples: TimedExamples = {
     calls: [1, 2, 3, 4].map((call) => [398 + 2 * call, "client 1", "query", call, null, "linearizable"] as const),
     parts: [
       ["client 1 queries refused", "A replica holds at most three queries. It refuses the fourth as overloaded."],
-      ["client 1 result(call 4", "It answers the three. Then it has room again, and the client's retry succeeds."],
+      [
+        "client 1 result(call 4",
+        "It answers the three. Then it has room again, and answers the client's retry, which is not drawn.",
+      ],
     ],
   },
   "service/session-limits": {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { performLesson } from "../../lesson/index.ts";
+import { arrives, at, fires, performLesson, starts } from "../../lesson/index.ts";
 import { prepare } from "../../simulate/index.ts";
 import { calmMs, systemModelsLesson } from "./system-models.lesson.ts";
 import { eventuallySynchronousScenario } from "./timing.scenario.ts";
@@ -23,4 +23,19 @@ it("does not call a message dropped that the logged link delivers after its writ
 
 it("draws the time from which the bound holds where the scenario has it", () => {
   expect(calmMs).toBe(prepare(eventuallySynchronousScenario).dials.gstMs);
+});
+
+it("a copy that arrives at the moment of a restart is not taken for a replay of the log", () => {
+  const run = systemModelsLesson.runs.find(({ condition }) => condition === "crash-recovery nodes")!;
+  const [first] = run.steps;
+  const moves = [
+    ...first!.moves.slice(0, -1),
+    at(60, fires("p0", "stubborn.retransmit")),
+    at(65, starts("p1"), arrives("p0", "p1")),
+  ];
+  const lesson = {
+    ...systemModelsLesson,
+    runs: [{ ...run, steps: [{ ...first!, moves, verdict: "violated" as const }] }],
+  };
+  expect(performLesson(lesson, () => ({})).frames[0]!.verdict?.outcome).toBe("violated");
 });

@@ -42,15 +42,18 @@ const once = { id: "PL2", name: "No message is delivered twice" };
 const onceAsNew = { id: "new-only-once", name: "No message is delivered as new twice" };
 const twice = noDuplication(onceAsNew.id);
 
-/** No duplication across restarts. What a process delivers at the moment of its restart comes from its log. */
-const newOnlyOnce: AnyProperty = property<{ readonly inner: unknown; readonly restartedAt: Map<number, number> }>({
+/** No duplication across restarts. What a process delivers in the step of its restart comes from its log. */
+const newOnlyOnce: AnyProperty = property<{ readonly inner: unknown; isRestarting: boolean }>({
   id: onceAsNew.id,
   kind: "safety",
   text: "No message is delivered more than once, except by the replay of a log.",
-  init: (site) => ({ inner: twice.init(site), restartedAt: new Map() }),
-  on({ inner, restartedAt }, event, report) {
-    if (event.kind === "recover") restartedAt.set(event.node, event.at);
-    if (restartedAt.get(event.node) !== event.at) twice.on?.(inner as never, event, report);
+  init: (site) => ({ inner: twice.init(site), isRestarting: false }),
+  on(s, event, report) {
+    s.isRestarting ||= event.kind === "recover";
+    if (!s.isRestarting) twice.on?.(s.inner as never, event, report);
+  },
+  inspect(s) {
+    s.isRestarting = false;
   },
 });
 

@@ -139,7 +139,7 @@ const fix: readonly LessonStep[] = [
       "The partition ends, and s3 still claims [I lead, term 1]. The others answer [no, term is 2], and s3 [steps down]. A growing number that locks out an old leader is called a fencing token.",
     moves: [heals(), fires("s3", "log.heartbeat"), allArrive(), allArrive()],
     handler: "fence",
-    property: { id: staleLeaderStepsDown.id, name: "An old leader eventually steps down" },
+    property: { id: staleLeaderStepsDown.id, name: "One of two leaders eventually steps down" },
     verdict: "holds",
   },
 ];
