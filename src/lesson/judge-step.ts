@@ -1,39 +1,61 @@
 /* The checker decides. A lesson only says what it expects, and fails if it is wrong. */
+import type { NodeId } from "../model/index.ts";
 import { UsageError } from "../simulate/index.ts";
 import type { LessonProperty, LessonStep, Verdict } from "./lesson.ts";
 import type { Progress } from "./make-moves.ts";
-import { runScript } from "./run-script.ts";
+import { runScript, type ScriptedRun } from "./run-script.ts";
 
 /** Whether the run could go on by itself. Under a crash-recovery model, a process that is down may restart. */
 const canContinue = ({ run }: Progress): boolean =>
   run.pending.some(({ item }) => (item.kind === "message" ? run.snapshot.isUp(item.to) : item.kind !== "heal"));
 
-/** Whether a crash is what gives the property a case to check, as for the completeness of a failure detector. */
-const isAboutCrashes = (id: string, { prepared, run: { script } }: Progress): boolean => {
-  const casesAfter = (steps: number): number =>
-    runScript(prepared, { ...script, steps: script.steps.slice(0, steps) }).result.exercised.get(id) ?? 0;
-  return script.steps.some(
-    (step, at) => step.step === "fault" && step.fault.kind === "crash" && casesAfter(at + 1) > casesAfter(at),
-  );
+const isPendingIn = (run: ScriptedRun, id: string, correct?: readonly NodeId[]): boolean =>
+  run.outstanding(correct).some(({ property }) => property === id);
+
+const casesIn = ({ result }: ScriptedRun, id: string): number => result.exercised.get(id) ?? 0;
+
+/** The run just before and just after a crash, and just after the restart of that process, if any. */
+interface AroundCrash {
+  readonly before: ScriptedRun;
+  readonly after: ScriptedRun;
+  readonly restarted: ScriptedRun | undefined;
+}
+
+const aroundCrashes = ({ prepared, run: { script, snapshot } }: Progress): readonly AroundCrash[] => {
+  const upTo = (steps: number): ScriptedRun => runScript(prepared, { ...script, steps: script.steps.slice(0, steps) });
+  return script.steps.flatMap((step, at) => {
+    if (step.step !== "fault" || step.fault.kind !== "crash") return [];
+    const process = snapshot.names[step.fault.node];
+    const restart = script.steps.findIndex(
+      (one, later) => later > at && one.step === "recover" && one.process === process,
+    );
+    return { before: upTo(at), after: upTo(at + 1), restarted: restart < 0 ? undefined : upTo(restart + 1) };
+  });
 };
 
-/** A crash can cancel an obligation without meeting it. Undefined if the property holds only for that reason. */
+/** A crash can cancel an obligation without meeting it. Undefined if the property may hold only for that reason. */
 const livenessVerdict = ({ id, name }: LessonProperty, progress: Progress): Verdict | undefined => {
   const { prepared, run } = progress;
-  const nodes = [...run.snapshot.names.keys()];
-  const isPending = (correct?: readonly number[]): boolean =>
-    run.outstanding(correct).some(({ property }) => property === id);
   const pending: Verdict = { outcome: "pending", sentence: `The checker is still waiting for “${name}”.` };
-  if (isPending())
+  if (isPendingIn(run, id))
     return canContinue(progress)
       ? pending
-      : { outcome: "violated", sentence: `No message or timer is left, so this run never achieves “${name}”.` };
-  if (isPending(nodes) && !isAboutCrashes(id, progress))
+      : {
+          outcome: "violated",
+          sentence: `No message or timer is left, so by itself this run never achieves “${name}”.`,
+        };
+  const crashes = aroundCrashes(progress);
+  // The completeness of a failure detector, for example, has a case to check only once a process has crashed.
+  const isAboutCrashes = crashes.some(({ before, after }) => casesIn(after, id) > casesIn(before, id));
+  if (!isAboutCrashes && isPendingIn(run, id, [...run.snapshot.names.keys()]))
     return prepared.model.nodes === "crash-recovery" ? pending : undefined;
-  if ((run.result.exercised.get(id) ?? 0) === 0) return undefined;
-  const hasCrash = run.snapshot.events.some(({ kind }) => kind === "crash");
-  const caveat = hasCrash ? " A process that crashes is released from its obligations." : "";
-  return { outcome: "holds", sentence: `So far, this run satisfies “${name}”.${caveat}` };
+  // A wait that goes on after the restart was only suspended.
+  const isCancelled = crashes.some(
+    ({ before, after, restarted = after }) =>
+      isPendingIn(before, id) && !isPendingIn(after, id) && !isPendingIn(restarted, id),
+  );
+  if (isCancelled || casesIn(run, id) === 0) return undefined;
+  return { outcome: "holds", sentence: `So far, this run satisfies “${name}”.` };
 };
 
 const isViolatedIn = ({ run }: Progress, id: string): boolean =>
@@ -70,10 +92,13 @@ export const judgeStep = (
 ): Verdict | undefined => {
   const verdict = verdictOf(property, progress);
   if (expected === undefined && !isViolatedIn(progress, property.id)) return undefined;
-  if (verdict === undefined && expected !== "violated")
-    throw new UsageError(
-      `${property.id} was never checked up to here, or demands nothing after a crash: remove the step's verdict`,
-    );
+  if (verdict === undefined && expected !== "violated") {
+    const cause =
+      casesIn(progress.run, property.id) === 0
+        ? "was never checked up to here"
+        : "may hold only because of a crash, or is too hard to decide";
+    throw new UsageError(`${property.id} ${cause}: remove the step's verdict`);
+  }
   if (expected === "violated" && isViolatedIn(before, property.id))
     return { outcome: expected, sentence: `An earlier step of this run has violated “${property.name}”.` };
   if (verdict?.outcome === expected) return verdict;

@@ -21,6 +21,7 @@ import {
 } from "../../lesson/index.ts";
 import { bestEffortScenario } from "../../textbook/broadcast/best-effort.scenario.ts";
 import { perfectDetectorScenario } from "../../textbook/detectors/perfect-detector.scenario.ts";
+import { findScenario } from "../index.ts";
 import { showLesson } from "./show-lesson.ts";
 
 const broadcast = calls("p0", "broadcast", "hi");
@@ -132,12 +133,28 @@ describe("a liveness property", () => {
     "does not hold merely because the process that it waits for has crashed, after %i moves",
     (moment) => {
       const moves = [broadcast, arrives("p0", "p0"), arrives("p0", "p1")].toSpliced(moment, 0, crashes("p2"));
-      expect(expecting("holds", moves)).toThrow("demands nothing after a crash");
+      expect(expecting("holds", moves)).toThrow("only because of a crash");
       expect(frameOf(moves, { ...reliable, nodes: "crash-recovery" }, { verdict: "pending" }).verdict?.outcome).toBe(
         "pending",
       );
     },
   );
+
+  it("does not hold because a process has crashed while it waited for its own request", () => {
+    const served = [calls("p1", "acquire"), summary("p1 enters", drains()), crashes("p1")];
+    const waits = [...served, calls("p2", "acquire"), summary("p2 asks", drains())];
+    const verdictOf = (moves: readonly Move[], verdict: "holds" | "violated") => () =>
+      showLesson(
+        {
+          ...lessonOf(moves, reliable, { verdict }),
+          scenario: findScenario("mutex/central")!,
+          parameters: {},
+          property: { id: "ME2", name: "Liveness" },
+        },
+        () => "",
+      );
+    expect(verdictOf([...waits, crashes("p2")], "holds")).toThrow("only because of a crash");
+  });
 
   it("holds once it is met", () => {
     expect(expecting("holds", [broadcast, summary("the rest", drains())])().verdict?.outcome).toBe("holds");

@@ -234,7 +234,7 @@ const fixes: readonly LessonRun[] = [
         part: "fix",
         title: "A harsher model needs a stronger algorithm",
         caption:
-          "A logged link [writes #0] to disk before it [delivers]. After the crash the bank [reads #0] and [replays its log], so it [drops the copy]. A replay only rebuilds the lost memory: the payment is not delivered as new.",
+          "A logged link [writes #0] to disk, and then [delivers]. After the crash the bank [reads #0] and [replays its log], so it [drops the copy]. A replay only rebuilds the lost memory: the payment is not delivered as new.",
         moves: [pays, arrival(15), ...restart, ...resends(110)],
         handler: "log",
         verdict: "holds",
