@@ -154,7 +154,7 @@ it("the lab draws the views of a scenario", async () => {
 
 it("a step is saved as an SVG with its caption", async () => {
   const page = await open(`${urls.served}#lesson/paxos/12`);
-  await page.getByText("Share").click();
+  await page.getByText("Share", { exact: true }).click();
   const [download] = await Promise.all([page.waitForEvent("download"), click(page, "Save this step as SVG")]);
   const svg = readFileSync(await download.path(), "utf8");
   expect(download.suggestedFilename()).toBe("paxos-12.svg");

@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { scenarios } from "../../dist/entries/scenarios.js";
-import { hashOf, idle, open, replayedHash } from "./browser.ts";
+import { click, hashOf, idle, open, replayedHash } from "./browser.ts";
 
 const types: Record<string, string> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
 const missing: string[] = [];
@@ -49,6 +49,7 @@ it.each([
 
 it("the built site computes the same run as the command", async () => {
   const page = await open(urlOf("consensus/paxos"));
+  await click(page, "Random run");
   expect(await hashOf(page)).toBe(await replayedHash(page));
 });
 
