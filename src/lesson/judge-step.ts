@@ -61,14 +61,17 @@ const livenessVerdict = ({ id, name }: LessonProperty, progress: Progress): Verd
 const isViolatedIn = ({ run }: Progress, id: string): boolean =>
   run.result.violations.some(({ property }) => property === id);
 
+const kindOf = ({ id }: LessonProperty, { prepared: { setup } }: Progress): string => {
+  const kind = setup.properties.find((one) => one.id === id)?.kind;
+  if (kind !== undefined) return kind;
+  throw new UsageError(`the scenario has no property ${id}, only ${setup.properties.map((one) => one.id).join(", ")}`);
+};
+
 /** What the checker says about a property after the run so far. Undefined if it has had no case to check. */
 export const verdictOf = (property: LessonProperty, progress: Progress): Verdict | undefined => {
   const { id, name } = property;
-  const { properties } = progress.prepared.setup;
   const { overdue, exercised } = progress.run.result;
-  const kind = properties.find((one) => one.id === id)?.kind;
-  if (kind === undefined)
-    throw new UsageError(`the scenario has no property ${id}, only ${properties.map((one) => one.id).join(", ")}`);
+  const kind = kindOf(property, progress);
   if (isViolatedIn(progress, id))
     return { outcome: "violated", sentence: `The checker found a violation of “${name}”.` };
   if (overdue.some((one) => one.property === id)) return undefined;
@@ -90,8 +93,10 @@ export const judgeStep = (
   before: Progress,
   progress: Progress,
 ): Verdict | undefined => {
-  const verdict = verdictOf(property, progress);
+  // A misspelt property is refused even in a lesson that shows no verdict.
+  kindOf(property, progress);
   if (expected === undefined && !isViolatedIn(progress, property.id)) return undefined;
+  const verdict = verdictOf(property, progress);
   if (verdict === undefined && expected !== "violated") {
     const cause =
       casesIn(progress.run, property.id) === 0

@@ -1,6 +1,8 @@
 /* Turns moves into a script, one after the other. The run so far says what each of them means. */
+import { thrownId } from "../check/properties/thrown-id.ts";
 import { describe, type Edit, type TraceEvent } from "../model/index.ts";
 import { type Prepared, type SavedStep, type Snapshot, UsageError } from "../simulate/index.ts";
+import { losses, lossesWithSender } from "../simulate/replay/loss-decisions.ts";
 import { dueMsOf, inputSteps, noSuchMessage, onTheirWay } from "./input-steps.ts";
 import { allArrive, type Messages, type Move } from "./moves.ts";
 import { runScript, type ScriptedRun } from "./run-script.ts";
@@ -53,13 +55,12 @@ const extended = (
     decisions: [...script.decisions, ...decisions],
   });
   // A later move would fail for lack of a message, and hide the cause.
-  const thrown = run.result.violations.find(({ property }) =>
-    prepared.setup.properties.every(({ id }) => id !== property),
-  );
+  const thrown = run.result.violations.find(({ property }) => property === thrownId);
   if (thrown !== undefined) throw new UsageError(`the run fails (${thrown.property}): ${thrown.clause}`);
-  const { ms: _ms, ...skipped } = steps.find((step) => !run.taken.includes(step)) ?? { ms };
-  if ("step" in skipped) throw new UsageError(`the system model does not allow ${describe(skipped, 120)} here`);
-  return run;
+  const skipped = steps.find((step) => !run.taken.includes(step));
+  if (skipped === undefined) return run;
+  const { ms: _ms, ...input } = skipped;
+  throw new UsageError(`the system model does not allow ${describe(input, 120)} here`);
 };
 
 const nextMsOf = (run: ScriptedRun): number => Math.floor(lastMsOf(run)) + 1;
@@ -79,12 +80,8 @@ const withLoss = (prepared: Prepared, before: ScriptedRun, messages: Messages): 
   const wanted = onTheirWay(messages, before);
   if (wanted.length === 0) throw noSuchMessage(messages, before);
   const [ms, isReliable] = [nextMsOf(before), prepared.model.network === "reliable"];
-  const decisions = wanted.map(({ item: { from, to, order } }) => ({
-    name: isReliable ? "lost with its sender" : "loss",
-    which: from * before.snapshot.names.length + to,
-    count: order,
-    value: 1,
-  }));
+  const messagesLost = wanted.map(({ item: { from, to, order } }) => [from, to, order] as const);
+  const decisions = (isReliable ? lossesWithSender : losses)(before.snapshot.names.length, ...messagesLost);
   const run = extended(prepared, before, isReliable ? wanted.map(({ step }) => ({ ...step, ms })) : [], decisions, ms);
   const lost = wanted.map(({ item }) => sendsOf(before.snapshot).findIndex(({ id }) => id === item.event));
   const sends = sendsOf(run.snapshot);

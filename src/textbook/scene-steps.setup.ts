@@ -1,4 +1,3 @@
-import type { Edit, NodeId } from "../model/index.ts";
 import type { TellingRun } from "../simulate/index.ts";
 
 /** A step of a telling run. */
@@ -38,16 +37,4 @@ export const crashes = (ms: number, node: number): Step => ({
   fault: { kind: "crash", at: ms, node },
 });
 
-/** A message, by its sender, its receiver and the number of earlier messages between them. */
-type Sent = readonly [from: NodeId, to: NodeId, earlier: number];
-
-const decisionsOf = (name: string, processes: number, messages: readonly Sent[]): readonly Edit[] =>
-  messages.map(([from, to, count]) => ({ name, which: from * processes + to, count, value: 1 }));
-
-/** The decisions with which a fair-loss network loses these messages. Without them, they would stay in transit. */
-export const losses = (processes: number, ...messages: readonly Sent[]): readonly Edit[] =>
-  decisionsOf("loss", processes, messages);
-
-/** A reliable network loses only messages whose sender has crashed, at the step that would receive them. */
-export const lossesWithSender = (processes: number, ...messages: readonly Sent[]): readonly Edit[] =>
-  decisionsOf("lost with its sender", processes, messages);
+export { losses, lossesWithSender } from "../simulate/replay/loss-decisions.ts";

@@ -1,7 +1,7 @@
 import { blockAt } from "../../lesson/code-block.ts";
 import { type Frame, type Lesson, type PerformedLesson, performGame, performLesson } from "../../lesson/index.ts";
 import { type AnyScenario, UsageError } from "../../simulate/index.ts";
-import { bugsOf, type ChangedRule, type KnownBug } from "../catalog/bugs.ts";
+import { bugOf, type ChangedRule } from "../catalog/bugs.ts";
 import { findScenario } from "../index.ts";
 
 /** A lesson with the code that it runs. It is plain data. */
@@ -13,14 +13,6 @@ export interface ShownLesson extends PerformedLesson {
   /** The ids of its scenarios that the lab has. */
   readonly labScenarios: readonly string[];
 }
-
-const bugOf = (scenario: AnyScenario, name: string): KnownBug => {
-  const bugs = bugsOf(scenario);
-  const found = bugs.find((bug) => bug.name === name);
-  if (found !== undefined) return found;
-  const names = bugs.map((bug) => bug.name).join(", ") || "none";
-  throw new UsageError(`the scenario ${scenario.id} has no known bug "${name}". It has: ${names}`);
-};
 
 const rulesOf = (scenario: AnyScenario, name: string): object => bugOf(scenario, name).rules;
 

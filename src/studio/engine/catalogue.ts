@@ -1,4 +1,4 @@
-import { bugsOf, type ChangedRule, type KnownBug } from "../../lab/catalog/bugs.ts";
+import { bugsOf, type ChangedRule } from "../../lab/catalog/bugs.ts";
 import { describeStep, modelsAround } from "../../lab/catalog/claimed-models.ts";
 import { scenariosByChapter } from "../../lab/course/chapters.ts";
 import { findInCourse } from "../../lab/course/find-in-course.ts";
@@ -115,13 +115,7 @@ export const modelRows = (): readonly ModelRow[] =>
       columns: modelsAround(scenario, false).map((model) => ({ model, name: describeStep(model, scenario.model) })),
     }));
 
-/** A known bug by its id or name. */
-export const bugOf = (scenario: AnyScenario, wanted: string): KnownBug => {
-  const bugs = bugsOf(scenario);
-  const found = bugs.find(({ id }) => id === wanted) ?? bugs.find(({ name }) => name === wanted.split("/").at(-1));
-  if (found === undefined) throw new Error(`The scenario has no known bug "${wanted}".`);
-  return found;
-};
+export { bugOf } from "../../lab/catalog/bugs.ts";
 
 const controls: { readonly [option: string]: string } = {
   "--network": "“Network”",
