@@ -55,13 +55,19 @@ const stopClocks = async (page: Page): Promise<void> => {
   }`);
 };
 
-/** Opens a page until the end of the test. An uncaught error in it fails the test. */
-export const open = async (url: string, options: BrowserContextOptions = {}): Promise<Page> => {
+/** Opens an empty page. `errors` collects what it does not catch. */
+export const newPage = async (options: BrowserContextOptions): Promise<{ page: Page; errors: Error[] }> => {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, ...options });
   const errors: Error[] = [];
   page.on("pageerror", (error) => errors.push(error));
   page.setDefaultTimeout(hangMs);
   await stopClocks(page);
+  return { page, errors };
+};
+
+/** Opens a page until the end of the test. An uncaught error in it fails the test. */
+export const open = async (url: string, options: BrowserContextOptions = {}): Promise<Page> => {
+  const { page, errors } = await newPage(options);
   onTestFinished(async () => {
     await page.close();
     expect(errors).toEqual([]);

@@ -10,7 +10,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { lessons } from "../../src/lab/course/lessons.ts";
 import { exampleWithGame } from "../support/example-lesson.ts";
-import { click, open, quorate, serve } from "./browser.ts";
+import { click, newPage, open, quorate, serve } from "./browser.ts";
 
 const types: Record<string, string> = {
   ".html": "text/html",
@@ -43,7 +43,7 @@ afterAll(() => {
 const seriousFindings = async (page: Page): Promise<unknown> => {
   // On a phone the buttons float over the page until its end, and axe would take them for the background of a text.
   await page.evaluate("scrollTo(0, document.body.scrollHeight)");
-  await page.evaluate(axe.source);
+  if (!(await page.evaluate('"axe" in window'))) await page.evaluate(axe.source);
   return page.evaluate(
     'axe.run().then(({ violations }) => violations.filter(({ impact }) => impact === "serious" || impact === "critical").map(({ id, nodes }) => id + ": " + nodes[0].html))',
   );
@@ -61,8 +61,16 @@ describe.each([
   { site: "served", viewport: { width: 1440, height: 900 }, colorScheme: "light" },
   { site: "static", viewport: { width: 390, height: 844 }, colorScheme: "dark" },
 ] as const)("the $site site at $viewport.width pixels", ({ site, viewport, colorScheme }) => {
+  // One page follows the links to all lessons, as a student's would: a new one takes seconds to load.
+  let shared: Awaited<ReturnType<typeof newPage>>;
+  beforeAll(async () => {
+    shared = await newPage({ viewport, colorScheme, reducedMotion: site === "static" ? "reduce" : "no-preference" });
+  });
+  afterAll(() => shared.page.close());
+
   it.each(lessons)("walks through $id, with caption and picture on the first screen", async ({ id, runs, rule }) => {
-    const page = await open(`${urls[site]}#lesson/${id}`, { viewport, colorScheme });
+    const { page, errors } = shared;
+    await page.goto(`${urls[site]}#lesson/${id}`);
     const steps = runs.flatMap((run) => run.steps);
     const lastFix = steps.findLastIndex(({ part }) => part === "fix");
     // Axe takes most of the time, so it sees one step of each lesson, and each site another kind of step.
@@ -84,6 +92,7 @@ describe.each([
       if (at === lastFix) expect(await page.locator(".rule").textContent()).toContain(rule);
       if (at === audited || game !== undefined) expect(await seriousFindings(page)).toEqual([]);
     }
+    expect(errors.splice(0)).toEqual([]);
   });
 
   it("lists a lecturer's lesson first, shows its words as text, and plays its game", async () => {
