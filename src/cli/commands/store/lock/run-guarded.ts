@@ -1,14 +1,12 @@
 import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
-import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import { onAbort } from "../../../../host/abort-actions.ts";
-import { builtFile } from "../../../../runners/built-files.ts";
 import { missing } from "../../../../runners/cli-error.ts";
+import { ProcessTree } from "../../../../runners/processes/process-tree.ts";
+import { Supervisor } from "../../../../runners/processes/supervisor.ts";
 import { exitCodeOfSignal } from "../../../process/signals.ts";
-import { ProcessTree } from "./process-tree.ts";
 
 /** Ctrl-C and service managers signal the command too, and its exit may be noticed this long before the signal. */
 const signalDelayMsMax = 500;
@@ -105,17 +103,8 @@ export const runGuarded = async (
   guards: Guards,
 ): Promise<FinishedCommand> => {
   guards.signal.throwIfAborted();
-  // The name is unique, so that a command under two locks has both markers.
-  const marker = `QUORATE_RUN_${randomBytes(8).toString("hex")}`;
-  const watchdog = await start(
-    [process.execPath, fileURLToPath(builtFile("cli/commands/store/lock/watchdog.js")), marker],
-    {
-      stdio: ["pipe", "ignore", "ignore"],
-      detached: true,
-      windowsHide: true,
-      env: { ...process.env, NODE_OPTIONS: "" },
-    },
-  );
+  const supervisor = await Supervisor.start();
+  const { marker } = supervisor;
   try {
     const child = await start(command, {
       stdio: "inherit",
@@ -123,10 +112,10 @@ export const runGuarded = async (
       detached: process.platform !== "win32" && !hasTerminal(),
       env: { ...process.env, ...env, [marker]: "1" },
     });
-    watchdog.stdin!.write(`${child.pid}`);
+    supervisor.watch(child.pid!);
     const tree = new ProcessTree(child.pid!, marker);
     return { exitCode: await exitCodeOf(child, tree, guards), tree };
   } finally {
-    watchdog.kill("SIGKILL");
+    supervisor.release();
   }
 };

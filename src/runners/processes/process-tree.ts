@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
-import { assert } from "../../../../model/index.ts";
+import { assert } from "../../model/index.ts";
 import { type RunningProcess, runningProcesses } from "./process-table.ts";
 
 /** Time from SIGTERM to SIGKILL. */
@@ -56,6 +56,11 @@ export class ProcessTree {
     // A suspended process could not clean up.
     this.signal("SIGCONT");
     await this.grace();
+    await this.kill();
+  }
+
+  /** Sends SIGKILL until no process is left. */
+  async kill(): Promise<void> {
     for (let kills = 0; kills < killsMax && this.signal("SIGKILL"); kills++) await sleep(pollMs);
   }
 

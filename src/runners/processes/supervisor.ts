@@ -1,0 +1,50 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { fileURLToPath } from "node:url";
+import { builtFile } from "../built-files.ts";
+import { ProcessTree } from "./process-tree.ts";
+
+/**
+ * Ensures that no process with its marker outlives this one: disposing kills them, and a watchdog does if this process
+ * dies first.
+ */
+export class Supervisor implements AsyncDisposable {
+  /** The name of an environment variable. It is unique, so that a process under two supervisors has both. */
+  readonly marker: string;
+  readonly #watchdog: ChildProcess;
+
+  private constructor(marker: string, watchdog: ChildProcess) {
+    this.marker = marker;
+    this.#watchdog = watchdog;
+  }
+
+  static async start(): Promise<Supervisor> {
+    const marker = `QUORATE_RUN_${randomBytes(8).toString("hex")}`;
+    const watchdog = spawn(process.execPath, [fileURLToPath(builtFile("runners/processes/watchdog.js")), marker], {
+      stdio: ["pipe", "ignore", "ignore"],
+      detached: true,
+      windowsHide: true,
+      env: { ...process.env, NODE_OPTIONS: "" },
+    });
+    await once(watchdog, "spawn");
+    // A watchdog that was killed must not end this process with EPIPE.
+    watchdog.stdin.on("error", () => undefined);
+    return new Supervisor(marker, watchdog);
+  }
+
+  /** Names the one process that all others descend from. The watchdog then also finds those that dropped the marker. */
+  watch(pid: number): void {
+    this.#watchdog.stdin!.write(`${pid}`);
+  }
+
+  /** Ends the watchdog, and leaves the processes running. */
+  release(): void {
+    this.#watchdog.kill("SIGKILL");
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await new ProcessTree(null, this.marker).kill();
+    this.release();
+  }
+}
