@@ -1,10 +1,10 @@
-import { rmSync, truncateSync, writeFileSync } from "node:fs";
+import { renameSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, describe, expect, it } from "vitest";
 import { scratchFolder } from "../e2e/cli/command.ts";
 import { ordinaryProject, ordinaryWords, writeFiles } from "../support/project.ts";
-import { click, hashOf, open, quorate, replayedHash, serve } from "./browser.ts";
+import { click, hashOf, idle, open, quorate, replayedHash, serve } from "./browser.ts";
 
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -35,8 +35,11 @@ export const mine = scenario({ id: "my/own", title: "Mine", parameters: { odd: t
 
 const run = /^Run .*mine/;
 
+const says = (page: Page, hasText: string | RegExp): Promise<void> =>
+  page.locator(".banner").filter({ hasText }).waitFor();
+
 describe("a scenario file", () => {
-  it("the printed studio command opens a violation, runs the file only after consent, and shows edits on reload", async () => {
+  it("the printed studio command opens a violation, runs the file only after consent, and follows a fix", async () => {
     const { stdout } = quorate(["run", scenarioWith("io.up.noise();"), "--runs", "3"]);
     const page = await open("about:blank");
     const loaded: string[] = [];
@@ -48,9 +51,62 @@ describe("a scenario file", () => {
     expect(loaded.join()).toContain("mine.mts");
     expect(await page.locator(".violation").textContent()).toContain("It was <b>loud</b>.");
     expect(await hashOf(page)).toBe(await replayedHash(page));
+    const link = page.url();
     scenarioWith("");
-    await page.reload();
-    expect(await page.locator(".notice").textContent()).toMatch(/has changed.*no longer violates All is quiet \(Q\)/);
+    await says(page, /has changed.*no longer violates All is quiet \(Q\)/);
+    await says(page, "No violation in 1,000 random runs");
+    expect(await hashOf(page)).toBe(await replayedHash(page));
+    await page.goto(link);
+    await click(page, run);
+    await says(page, /has changed since this run.*no longer violates All is quiet \(Q\)/);
+  });
+
+  it("saves keep the seed and the parameters, and a broken or missing file keeps the previous run", async () => {
+    const page = await open(await serve(scenarioWith("")));
+    await click(page, run, /^Random run/);
+    await page.getByText("Parameters", { exact: true }).click();
+    await page.getByLabel("odd").click();
+    await page.keyboard.press("Escape");
+    await idle(page);
+    const saveByRename = (body: string): void =>
+      renameSync(write("next", `export const receive = (io, odd) => { ${body} };`), join(folder, "receive.mts"));
+    saveByRename("if (odd) io.up.noise();");
+    await says(page, "It now violates All is quiet");
+    expect(await page.locator(".facts").textContent()).toContain("seed 2");
+    const hash = await hashOf(page);
+    saveByRename("const = ;");
+    await says(page, /cannot be loaded.*receive\.mts:1/);
+    rmSync(join(folder, "receive.mts"));
+    await says(page, "no such file");
+    saveByRename("}; nope; () => {");
+    await says(page, "nope is not defined");
+    await says(page, "still the previous run");
+    await click(page, /b receives/);
+    expect(await page.locator(".spoken").textContent()).toContain("b receives from a");
+    expect(await hashOf(page)).toBe(hash);
+    saveByRename("for (;;);");
+    await page.locator("main[aria-busy=true]").waitFor();
+    for (let save = 0; save < 20; save++) saveByRename(`io.up.noise(${save});`);
+    await says(page, "It still violates All is quiet");
+    expect(await page.locator(".outline").textContent()).toContain("noise(19)");
+    expect(await hashOf(page)).toBe(await replayedHash(page));
+    // The edit hides the bug from this run only.
+    saveByRename('if (io.random("luck", 50) === 49) io.up.noise();');
+    await says(page, "but this run fails");
+  });
+
+  it("a save before the consent runs nothing", async () => {
+    const page = await open(await serve(scenarioWith("")));
+    const loaded: string[] = [];
+    page.on("request", (request) => loaded.push(request.url()));
+    await page.getByRole("button", { name: run }).waitFor();
+    const offered = page.waitForResponse(/\/file$/);
+    scenarioWith("io.up.noise();");
+    await offered;
+    await idle(page);
+    expect(loaded.join()).not.toContain("mine.mts");
+    await click(page, run);
+    await says(page, "It was <b>loud</b>.");
   });
 
   it("a project with packages gives the same run in the studio as on the command line", async () => {
@@ -67,8 +123,7 @@ describe("a scenario file", () => {
     await click(page, run);
     for (const name of ["fetch", "indexedDB", "Math.random"]) {
       scenarioWith(`io.note(typeof ${name});`);
-      await page.reload();
-      expect(await page.locator(".violation").textContent()).toContain(`${name.replace("Math.", "")} is not available`);
+      await says(page, `${name.replace("Math.", "")} is not available`);
       expect(await page.locator(".violation").textContent()).toContain("threw an exception");
     }
     const { headers } = await fetch(new URL("studio/engine/worker.js", url));
@@ -151,19 +206,19 @@ describe("bad input", () => {
   it("damaged links and files each show an error, and the page stays usable", async () => {
     const url = await serve();
     const page = await open(`${url}#trace`);
-    const says = (hasText: string): Promise<void> => page.getByRole("alert").filter({ hasText }).waitFor();
     const links = {
       "q1:AAAA": "string is damaged",
       "z1:AAAAAAAA": "link is damaged",
       "no/such": "no scenario",
       file: "needs a scenario file",
     };
-    for (const [hash, sentence] of Object.entries(links)) await page.goto(`${url}#${hash}`).then(() => says(sentence));
+    for (const [hash, sentence] of Object.entries(links))
+      await page.goto(`${url}#${hash}`).then(() => says(page, sentence));
     truncateSync(write("huge", trace), 5e9);
     write("torn", trace.slice(0, -9));
     write("empty", "");
     for (const [name, sentence] of Object.entries({ huge: "larger than 400 MB", torn: "line 3", empty: "is empty" }))
-      await choose(page, join(folder, name)).then(() => says(sentence));
+      await choose(page, join(folder, name)).then(() => says(page, sentence));
     await choose(page, write("whole", trace));
     expect(await page.locator(".facts").textContent()).toBe("1 row · 2 trace records");
   });

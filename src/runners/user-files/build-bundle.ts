@@ -16,6 +16,8 @@ export interface Bundle {
   /** Its sources are absolute URLs. */
   readonly map: SourceMapPayload;
   readonly hash: string;
+  /** The paths of the file and of all that it imports. */
+  readonly inputs: readonly string[];
 }
 
 /** In Node, a `require` or `import()` of something that is not installed only fails if it runs. */
@@ -58,12 +60,14 @@ const inputsOf = ({ inputs, outputs }: Metafile): readonly string[] => {
   return [...names];
 };
 
+const inputPath = (entry: string, name: string): string => resolve(dirname(entry), name.replace(/ with \{.*\}$/, ""));
+
 /** `targets` are what aliases and names of packages resolve to, which the sources alone do not show. */
 const staticGraph = async (path: string): Promise<Record<"files" | "targets", readonly string[]>> => {
   const { metafile } = await withEsbuild(({ build }) =>
     build({ ...optionsFor(path, "node"), loader: { ".node": "empty" } }),
   );
-  const fileOf = (name: string): string => resolve(dirname(path), name.replace(/ with \{.*\}$/, ""));
+  const fileOf = (name: string): string => inputPath(path, name);
   const names = inputsOf(metafile);
   const imports = names.flatMap((name) => metafile.inputs[name]?.imports ?? []);
   const named = imports.filter(({ external, original = "." }) => external !== true && !original.startsWith("."));
@@ -110,7 +114,7 @@ const absoluteMap = (text: string, folder: string): SourceMapPayload => {
 /** Bundles with esbuild, the compiler of tsx. The hash is that of Node's files, so the studio and the command agree. */
 export const buildBundle = async (given: string): Promise<Bundle> => {
   const path = realpathSync(given);
-  const { outputFiles } = await withEsbuild(({ build }) =>
+  const { outputFiles, metafile } = await withEsbuild(({ build }) =>
     build({ ...optionsFor(path, "browser"), sourcemap: "external", sourcesContent: false }),
   );
   const output = (extension: string): string => outputFiles.find((file) => file.path.endsWith(extension))!.text;
@@ -118,5 +122,6 @@ export const buildBundle = async (given: string): Promise<Bundle> => {
     code: output(".out"),
     map: absoluteMap(output(".out.map"), dirname(path)),
     hash: await hashOfProgram(path, []),
+    inputs: inputsOf(metafile).map((name) => inputPath(path, name)),
   };
 };

@@ -1,25 +1,11 @@
-import { thrownId } from "../../check/properties/thrown-id.ts";
-import { titleOf } from "../engine/property-title.ts";
 import { plainRequest, type RunRequest } from "../engine/run-request.ts";
-import type { ScenarioFile } from "../engine/user-scenario.ts";
 import type { Address } from "./address.ts";
 import { replayOf } from "./link.ts";
 import { applyOptions, exampleIn, withTaken } from "./link-options.ts";
+import { openFile } from "./open-file.ts";
+import { violatesText } from "./rerun-file.ts";
 import type { RunStore } from "./run-store.ts";
-
-/** A file whose code waits for the user's consent. */
-export interface Offer {
-  readonly file: ScenarioFile;
-  readonly accept: () => Promise<void>;
-}
-
-/** What `quorate studio FILE` serves under a name. A static server has none, or answers with its index page. */
-const served = async (name: string, otherwise: string): Promise<Response> => {
-  const response = await fetch(name).catch(() => undefined);
-  if (response?.status === 422) throw new Error(await response.text());
-  if (response?.ok !== true || response.headers.get("Content-Type")?.includes("html")) throw new Error(otherwise);
-  return response;
-};
+import { served } from "./served.ts";
 
 const servedTrace = async (): Promise<File> => {
   const response = await served("trace", "No trace is open. Choose one with “Open trace”, or drop it on this page.");
@@ -40,10 +26,8 @@ const showRun = async (
   const isRepaired =
     request?.violates !== undefined && store.summary.value !== null && store.violation.value === undefined;
   const property = request?.violates ?? "";
-  const title = titleOf(store.summary.value?.verdicts.find((one) => one.property === property) ?? { property });
-  store.notice.value = isRepaired
-    ? `${notice} It no longer ${property === thrownId ? "throws" : `violates ${title}`}.`.trim()
-    : notice;
+  const verdict = store.summary.value?.verdicts.find((one) => one.property === property) ?? { property };
+  store.notice.value = isRepaired ? `${notice} It no longer ${violatesText(verdict)}.`.trim() : notice;
 };
 
 const show: typeof showRun = async (store, id, options, request, notice) => {
@@ -51,48 +35,27 @@ const show: typeof showRun = async (store, id, options, request, notice) => {
   await applyOptions(store, options);
 };
 
-const offerFile = async (
-  store: RunStore,
-  options: URLSearchParams,
-  request?: RunRequest,
-  notice?: string,
-): Promise<Offer | null> => {
-  const otherwise = "This run needs a scenario file. Start the studio with it: npx quorate studio FILE.ts";
-  const file = (await (await served("file", otherwise)).json()) as ScenarioFile;
-  const isChanged = request?.scenario.startsWith("file:") === true && request.scenario !== file.id;
-  const accept = async (): Promise<void> => {
-    // The consent belongs to this entry of the history: it survives a reload, and no link can bring it along.
-    history.replaceState({ accepted: file.path }, "");
-    await store.simulator.ask("load", { file });
-    store.file.value = file;
-    await show(
-      store,
-      file.id,
-      options,
-      request,
-      isChanged ? `${file.path} has changed since this run. This is the same seed on the new code.` : notice,
-    );
-  };
-  if (history.state?.accepted !== file.path) return { file, accept };
-  await accept();
-  return null;
-};
+const showFile = (store: RunStore, options: URLSearchParams, request?: RunRequest, notice?: string): Promise<void> =>
+  openFile(store, ({ id, path }) => {
+    const isChanged = request?.scenario.startsWith("file:") === true && request.scenario !== id;
+    const changed = `${path} has changed since this run. This is the same seed on the new code.`;
+    return show(store, id, options, request, isChanged ? changed : notice);
+  });
 
-/** Shows the run of an address. If that needs consent to run a file, it runs nothing and returns an offer. */
-export const openAddress = async (store: RunStore, address: Address): Promise<Offer | null> => {
+/** Shows the run of an address. If that needs consent to run a file, it runs nothing and sets the store's offer. */
+export const openAddress = async (store: RunStore, address: Address): Promise<void> => {
   const text = address.kind === "scenario" ? address.id : address.kind === "run" ? address.link : address.kind;
   const [place = "", query] = text.split("?");
   const options = new URLSearchParams(query);
-  if (place === "file") return offerFile(store, options);
+  if (place === "file") return showFile(store, options);
   if (address.kind === "scenario") await show(store, place, options);
   if (address.kind === "trace") {
     const file = address.file ?? (await servedTrace());
     store.present(await store.simulator.ask("read", { file, name: file.name }));
   }
-  if (address.kind !== "run") return null;
+  if (address.kind !== "run") return;
   const { request, isOfLab, isOtherCode } = await store.simulator.ask("open", { replay: await replayOf(place) });
   const notice = isOtherCode ? "This link was made by another version of quorate, so the run may differ." : "";
-  if (!isOfLab) return offerFile(store, options, request, notice);
+  if (!isOfLab) return showFile(store, options, request, notice);
   await show(store, request.scenario, options, request, notice);
-  return null;
 };

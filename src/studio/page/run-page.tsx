@@ -15,7 +15,7 @@ import { Legend } from "./legend.tsx";
 import { linkOf } from "./link.ts";
 import { optionsOf } from "./link-options.ts";
 import { NextSteps } from "./next-steps.tsx";
-import { type Offer, openAddress } from "./open-address.ts";
+import { openAddress } from "./open-address.ts";
 import { PlaybackBar } from "./playback-bar.tsx";
 import { PropertyList } from "./property-list.tsx";
 import { writeAddress } from "./run-history.ts";
@@ -146,17 +146,11 @@ const Workspace = ({ store }: StoreProps): JSX.Element => {
 
 /** A run, and all that can be done with it. */
 export const RunPage = ({ store, address }: StoreProps & { readonly address: Address }): JSX.Element => {
-  const offer = useSignal<Offer | null>(null);
+  const { offer } = store;
   const isBusy = useComputed(() => store.tasks.value.length > 0);
   useLayoutEffect(() => {
-    void store.attempt(async () => {
-      offer.value = await openAddress(store, address);
-    }, "Opening");
-  }, [address, store, offer]);
-  const accept = (): void => {
-    void store.attempt(offer.value!.accept);
-    offer.value = null;
-  };
+    void store.attempt(() => openAddress(store, address), "Opening");
+  }, [address, store]);
   return (
     <main class="run" aria-busy={isBusy}>
       <Header store={store} />
@@ -166,9 +160,9 @@ export const RunPage = ({ store, address }: StoreProps & { readonly address: Add
         <Panel label="Run code from a file?">
           <p>
             This page needs the code in <code>{offer.value.file.path}</code>. It runs in a worker without network or
-            storage, and is stopped if it loops. After an edit, reload the page: it then runs without asking.
+            storage, and is stopped if it loops. Whenever you save the file, it runs again without asking.
           </p>
-          <Button class="primary" onClick={accept}>
+          <Button class="primary" onClick={() => store.attempt(offer.value!.accept)}>
             Run {offer.value.file.path}
           </Button>
         </Panel>

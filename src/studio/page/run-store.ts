@@ -28,6 +28,12 @@ export interface Branch {
   readonly parent: number | null;
 }
 
+/** A file whose code waits for the user's consent. */
+interface Offer {
+  readonly file: ScenarioFile;
+  readonly accept: () => Promise<void>;
+}
+
 const branchesMax = 10_000;
 let visits = 0;
 
@@ -45,6 +51,7 @@ export class RunStore {
   readonly card: Signal<ScenarioCard | null> = signal(null);
   /** The user's file, once the user has agreed to run it. */
   readonly file: Signal<ScenarioFile | null> = signal(null);
+  readonly offer: Signal<Offer | null> = signal(null);
   /** The last search with the present settings. */
   readonly search: Signal<Search | null> = signal(null);
   /** The run that this one is compared with. */
@@ -98,6 +105,21 @@ export class RunStore {
       this.search.value = null;
       this.view.stopAt(whole);
       this.view.frame();
+    });
+  }
+
+  /** Shows a run of a new version of the user's file in place of the present one. Earlier branches use that version too. */
+  adopt(file: ScenarioFile, card: ScenarioCard, shown: ShownRun): void {
+    const { origin, request } = shown.summary;
+    const renewed = (run: BranchRun, at: number): BranchRun => {
+      if (at === this.branch.value && origin !== "story") return { kind: "run", request: request! };
+      return run.kind === "run" ? { kind: "run", request: { ...run.request, scenario: file.id } } : run;
+    };
+    batch(() => {
+      this.file.value = file;
+      this.card.value = card;
+      this.branches.value = this.branches.value.map((branch, at) => ({ ...branch, run: renewed(branch.run, at) }));
+      this.present(shown);
     });
   }
 

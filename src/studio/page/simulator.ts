@@ -1,9 +1,13 @@
+import type { ScenarioFile } from "../engine/user-scenario.ts";
 import type { Question, QuestionKind, Questions, Reply } from "../engine/worker-messages.ts";
 
 const secondsMax = 20;
 /** These run no protocol, so they end by themselves. They may be about millions of events. */
 const unbudgeted: ReadonlySet<QuestionKind> = new Set(["read", "layOut", "export"]);
 const secondsMaxUnbudgeted = 300;
+
+/** Asks the worker. Rejects with a sentence for the user. */
+export type Ask = <K extends QuestionKind>(kind: K, ask: Questions[K]["ask"]) => Promise<Questions[K]["answer"]>;
 
 /** The simulator, in a worker. A run that does not end is stopped with its worker, and a new one takes over. */
 export class Simulator {
@@ -18,6 +22,10 @@ export class Simulator {
 
   constructor(startWorker: () => Worker) {
     this.#startWorker = startWorker;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
   }
 
   /** A second simulator with the same code, which keeps another run. */
@@ -42,9 +50,39 @@ export class Simulator {
 
   /** Questions are answered in their order. Rejects with a sentence for the user. */
   ask<K extends QuestionKind>(kind: K, ask: Questions[K]["ask"]): Promise<Questions[K]["answer"]> {
-    const answer = this.#queue.then(() => this.#answer({ kind, ask }));
-    this.#queue = answer.catch(() => undefined);
-    return answer as Promise<Questions[K]["answer"]>;
+    return this.#enqueue(() => this.#answer({ kind, ask })) as Promise<Questions[K]["answer"]>;
+  }
+
+  /**
+   * Loads a version of the user's file in a new worker, and lets `work` ask it before any other question. If that fails,
+   * later questions go to the earlier version and its run.
+   */
+  switchFile<T>(file: ScenarioFile, work: (ask: Ask) => Promise<T>): Promise<T> {
+    return this.#enqueue(async () => {
+      const earlier = [this.#loaded, this.#shown] as const;
+      this.stop("");
+      [this.#loaded, this.#shown] = [null, null];
+      let last: Promise<unknown> = this.#answer({ kind: "load", ask: { file } });
+      // Once the worker is stopped, every further question fails as the one that was pending.
+      const ask = (kind: QuestionKind, question: object): Promise<unknown> => {
+        if (this.#worker !== null) last = this.#answer({ kind, ask: question });
+        return last;
+      };
+      try {
+        await last;
+        return await work(ask as Ask);
+      } catch (thrown) {
+        this.stop("");
+        [this.#loaded, this.#shown] = earlier;
+        throw thrown;
+      }
+    });
+  }
+
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => undefined);
+    return result;
   }
 
   async #answer(question: Question): Promise<unknown> {

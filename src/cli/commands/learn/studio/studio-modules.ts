@@ -1,7 +1,8 @@
 // Turns a user's scenario file into a module that a browser can import. None of its code runs in this process.
+import { createHash } from "node:crypto";
 import { statSync } from "node:fs";
 import { SourceMap } from "node:module";
-import { basename } from "node:path";
+import { basename, resolve } from "node:path";
 import { usage } from "../../../../runners/cli-error.ts";
 import { type Bundle, buildBundle } from "../../../../runners/user-files/build-bundle.ts";
 import { loadError } from "../../../../runners/user-files/load-error.ts";
@@ -13,11 +14,16 @@ export interface CompiledFile {
     readonly path: string;
     readonly id: string;
     readonly url: string;
+    readonly version: string;
     readonly name: string | undefined;
     readonly sourceLines: readonly (string | null)[];
   };
   readonly code: string;
+  /** The files that it was built from. */
+  readonly inputs: readonly string[];
 }
+
+export const digestOf = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 16);
 
 const sourceLinesOf = ({ code, map }: Bundle): readonly (string | null)[] => {
   const sourceMap = new SourceMap(map);
@@ -36,9 +42,12 @@ export const compileScenarioFile = async (argument: string): Promise<CompiledFil
     throw usage(`there is no file ${path}: give the path of a .ts file that exports a scenario.`);
   try {
     const bundle = await buildBundle(path);
-    const url = `/file/${bundle.hash}/${encodeURIComponent(basename(path))}`;
-    const description = { path: argument, id: `file:${bundle.hash}`, url, name, sourceLines: sourceLinesOf(bundle) };
-    return { description, code: bundle.code };
+    // A save during the build can give a hash that is newer than the code.
+    const version = digestOf(bundle.hash + bundle.code);
+    const url = `/file/${version}/${encodeURIComponent(basename(path))}`;
+    const [id, sourceLines] = [`file:${bundle.hash}`, sourceLinesOf(bundle)];
+    const description = { path: argument, id, url, version, name, sourceLines };
+    return { description, code: bundle.code, inputs: [resolve(path), ...bundle.inputs] };
   } catch (thrown) {
     throw loadError(basename(path), thrown);
   }

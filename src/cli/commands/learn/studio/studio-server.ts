@@ -5,6 +5,7 @@ import { basename } from "node:path";
 import { pipeline } from "node:stream";
 import type { OwnLesson } from "../../../../lab/course/show-lesson.ts";
 import { builtFile } from "../../../../runners/built-files.ts";
+import { ServedFile } from "./served-file.ts";
 import { ownLessonsPath } from "./site-files.ts";
 import type { CompiledFile } from "./studio-modules.ts";
 
@@ -43,7 +44,7 @@ export interface UserFiles {
   readonly lessons?: readonly OwnLesson[];
   /** Path of a trace file. */
   readonly trace?: string;
-  /** Compiles a scenario file as it is now, so that a reload of the page shows an edit. */
+  /** Compiles a scenario file as it is now. */
   readonly scenario?: () => Promise<CompiledFile>;
 }
 
@@ -71,17 +72,17 @@ const answering = ({
   scenario,
   lessons = [],
 }: UserFiles): ((request: IncomingMessage, response: ServerResponse) => void) => {
-  let compiled: CompiledFile | undefined;
+  const file = scenario === undefined ? undefined : new ServedFile(scenario);
   const contentOf = async (path: string): Promise<Content> => {
     if (path === `/${ownLessonsPath}`) return { type: "json", body: JSON.stringify(lessons) };
-    if (path === compiled?.description.url) return { type: "js", body: compiled.code };
-    if (path !== "/file" || scenario === undefined) return builtContent(path);
-    try {
-      compiled = await scenario();
-      return { type: "json", body: JSON.stringify(compiled.description) };
-    } catch (thrown) {
-      return refusal(422, (thrown as Error).message);
-    }
+    const code = file?.codeAt(path);
+    if (code !== undefined) return { type: "js", body: code };
+    if (file === undefined || (path !== "/file" && path !== "/file-version")) return builtContent(path);
+    const state = await file.current();
+    if (path === "/file-version") return { type: "txt", body: state.version };
+    return state.kind === "broken"
+      ? refusal(422, state.sentence)
+      : { type: "json", body: JSON.stringify(state.file.description) };
   };
   return (request, response) => {
     const send = ({ status = 200, type, body }: Content): void =>
