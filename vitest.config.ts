@@ -14,7 +14,7 @@ const otherTiers = [
 
 const commands = [
   "test/repository/*.test.ts",
-  "test/{e2e/cli,conformance,determinism}/**/*.test.ts",
+  "test/{e2e/cli,exercises,conformance,determinism}/**/*.test.ts",
   "src/{cli,runners,wire,client,server}/**/*.test.ts",
 ];
 

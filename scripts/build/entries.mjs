@@ -15,6 +15,7 @@ const publicEntries = Object.values({ ...exports, ...imports }).flatMap(
 /** The command, and what it loads by path: workers and child processes. */
 const commandEntries = [
   "cli/main",
+  "cli/commands/learn/exercise/grader",
   "runners/processes/watchdog",
   "runners/workers/search-worker",
   "runners/user-files/module-hooks",

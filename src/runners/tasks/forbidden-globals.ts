@@ -8,8 +8,11 @@ const chance =
 const timers = "declare a timer and set it with io.timers.NAME.set(delayMs); its handler is upon.timer.NAME";
 const outside = "a protocol reaches other processes only through its ports";
 
+/** What a protocol uses in place of clocks, randomness and timers. */
+export const remedies: { readonly [Topic in "time" | "chance" | "timers"]: string } = { time, chance, timers };
+
 /** What a protocol must not use, and its replacement. */
-const remedies: readonly (readonly [string, readonly string[], string])[] = [
+const globalRemedies: readonly (readonly [string, readonly string[], string])[] = [
   ["Math", ["random"], chance],
   ["crypto", ["randomUUID", "getRandomValues"], chance],
   ["performance", ["now", "timeOrigin"], time],
@@ -105,7 +108,7 @@ const forbidGlobals = (): void => {
   forbidden = true;
   process.emitWarning = emitWarningNow;
   const globals = globalThis as unknown as { readonly [name: string]: object | undefined };
-  for (const [owner, names, remedy] of remedies) {
+  for (const [owner, names, remedy] of globalRemedies) {
     const object = owner === "" ? globalThis : globals[owner];
     if (object !== undefined) forbid(object, owner, names, remedy);
   }

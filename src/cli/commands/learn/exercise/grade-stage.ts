@@ -1,0 +1,148 @@
+import type { Verdict } from "../../../../check/index.ts";
+import { shellWord } from "../../../../host/shell-word.ts";
+import type { Exercise, Stage } from "../../../../lab/exercises/exercise.ts";
+import { counted, grouped } from "../../../../model/text/numbers.ts";
+import { codeVersion } from "../../../../runners/code-version.ts";
+import { lostExploration } from "../../../../runners/workers/lost-exploration.ts";
+import type { ExploreTask, RunTask } from "../../../../runners/workers/search-task.ts";
+import type { Drawing } from "../../../../search/draw-violation.ts";
+import type { ExploreReport, RunReport } from "../../../../search/reports.ts";
+import { propertyTitle } from "../../../../search/text/property-title.ts";
+import { violationText } from "../../../../search/text/report-text.ts";
+import { painter } from "../../../../search/text/terminal-text.ts";
+import { readTrace } from "../../../../trace/index.ts";
+import { search } from "../../../search/search.ts";
+import { searchAll } from "../../../search/search-all.ts";
+import type { StageGrade } from "./grade.ts";
+import { budgetGrade } from "./message-budget.ts";
+
+/** A hand-in, and how to grade it. Plain data, for the grader's process. */
+export interface Grading {
+  readonly file: string;
+  readonly stepSeconds: number;
+  readonly drawing: Drawing;
+}
+
+type Judged = Omit<StageGrade, "stage">;
+type Report = Pick<RunReport, "verdicts" | "violations">;
+
+/** Only the length of a counterexample depends on this time. */
+const shrinkSeconds = 5;
+/** States bound the search, so its time must never be used up. */
+const exploreSeconds = 86_400;
+const exploreMegabytes = 1_024;
+
+const commonTask = ({ file, drawing }: Grading, stage: Stage) =>
+  ({ scenario: { kind: "file", path: file }, code: codeVersion(), change: {}, set: { stage }, drawing }) as const;
+
+const runTask = (grading: Grading, stage: Stage, runs: number): RunTask => ({
+  ...commonTask(grading, stage),
+  kind: "run",
+  seed: 1,
+  runs,
+  shrinkSeconds,
+  exhaustive: false,
+  trace: false,
+});
+
+const searchRuns = async (grading: Grading, task: RunTask): Promise<RunReport> =>
+  (await search(task, grading.stepSeconds, grading.file)).report;
+
+const searchStates = async (grading: Grading): Promise<ExploreReport> => {
+  const task: ExploreTask = {
+    ...commonTask(grading, "exhaustive"),
+    kind: "explore",
+    budgets: {},
+    seconds: exploreSeconds,
+    megabytes: exploreMegabytes,
+    order: "breadth-first",
+    goesOn: false,
+    symmetry: true,
+    reduction: true,
+    stages: [],
+    trace: false,
+  };
+  const reports: ExploreReport[] = [];
+  await searchAll<Grading, ExploreReport>({
+    jobs: [grading],
+    noun: "searches",
+    taskOf: () => task,
+    onReport: (_, report) => reports.push(report),
+    silenceMsMaxOf: () => grading.stepSeconds * 1_000,
+    onLost: (_, _task, lost, pulse, note) => lostExploration(task, lost, pulse, note, grading.stepSeconds),
+  });
+  return reports[0]!;
+};
+
+/** The first violation. `again` is the command that repeats a search without replay strings. */
+const failure = ({ verdicts, violations }: Report, { file, drawing }: Grading, again = ""): Judged | undefined => {
+  const violated = verdicts.filter(({ verdict }) => verdict === "violated");
+  const [violation] = violations;
+  const verdict = violated.find(({ property }) => property === violation?.property) ?? violated[0];
+  if (verdict === undefined) return undefined;
+  const { property, clause = "", replay } = verdict;
+  const terminal = { ...drawing, paint: painter(drawing.colour) };
+  const drawn = violation && violationText(violation, terminal, [shellWord(file)]);
+  const counterexample = again === "" ? drawn : `${drawn}\n\nSearch again:\nnpx quorate ${again}`;
+  return { outcome: "violated", summary: `${propertyTitle(verdict)}: ${clause}`, property, replay, counterexample };
+};
+
+const undecided = (verdicts: readonly Verdict[]): Judged | undefined => {
+  const open = verdicts.find(({ verdict }) => verdict === "unknown");
+  return open && { outcome: "unknown", summary: `${propertyTitle(open)}: ${open.clause ?? "no case was checked"}` };
+};
+
+const passed = (summary: string, notes: readonly string[]): Judged => ({
+  outcome: "holds",
+  summary,
+  notTried: notes.length === 0 ? undefined : [...new Set(notes)].join("; "),
+});
+
+const notesOf = ({ verdicts }: Report): readonly string[] => verdicts.flatMap(({ notTried = [] }) => notTried);
+
+const randomGrade = async (grading: Grading, stage: Stage, runs: number): Promise<Judged> => {
+  const report = await searchRuns(grading, runTask(grading, stage, runs));
+  const summary = `no violation in ${counted(report.runs, "random run")}`;
+  return failure(report, grading) ?? undecided(report.verdicts) ?? passed(summary, notesOf(report));
+};
+
+/**
+ * With a bound on timeouts, the search can't decide liveness for a solution that retries. So a liveness violation fails
+ * this stage, but only safety has to be proved.
+ */
+const exhaustiveGrade = async (grading: Grading, { exhaustive }: Exercise): Promise<Judged> => {
+  const report = await searchStates(grading);
+  const failed = failure(report, grading, `explore ${shellWord(grading.file)}`);
+  if (failed !== undefined) return failed;
+  const { verdicts, distinct, cut } = report;
+  if (cut === "states")
+    return {
+      outcome: "unknown",
+      summary: `no violation, but there are more than ${grouped(exhaustive.bounds.statesMax)} states. Keep less in the state, and send fewer messages`,
+    };
+  const open = verdicts.filter(({ kind, verdict }) => kind === "liveness" && verdict === "unknown");
+  const notes = open.length === 0 ? [] : [`liveness (${open.map(({ property }) => property).join(", ")})`];
+  return (
+    undecided(verdicts.filter((verdict) => !open.includes(verdict))) ??
+    passed(`no violation in all ${counted(distinct, "state")} of ${exhaustive.text}`, [...notesOf(report), ...notes])
+  );
+};
+
+/** One run needn't give every property a case, but it must complete: an idle protocol sends few messages. */
+const messageGrade = async (grading: Grading, { budget }: Exercise): Promise<Judged> => {
+  const report = await searchRuns(grading, { ...runTask(grading, "budget", 1), trace: true });
+  const isComplete = ({ kind }: Verdict): boolean => kind === "liveness" || report.trace === undefined;
+  return (
+    failure(report, grading) ??
+    undecided(report.verdicts.filter(isComplete)) ??
+    budgetGrade(readTrace(report.trace!), budget, grading.file, grading.drawing)
+  );
+};
+
+/** Runs one stage. Throws CliError if the hand-in does not load, or ends its search. */
+export const gradeStage = async (grading: Grading, exercise: Exercise, stage: Stage): Promise<Judged> => {
+  if (stage === "exhaustive") return exhaustiveGrade(grading, exercise);
+  if (stage === "budget") return messageGrade(grading, exercise);
+  if (stage === "processes") return { outcome: "unknown", summary: "this stage is not available" };
+  return randomGrade(grading, stage, exercise.runs[stage]);
+};

@@ -1,0 +1,39 @@
+import vm from "node:vm";
+import { remedies } from "../tasks/forbidden-globals.ts";
+
+/**
+ * Runs inside the new realm. `console` is silent: a search calls handlers millions of times, and the output belongs to
+ * the report. Freezing leaves no global object in which processes could share data.
+ */
+const setUp = `"use strict"; ({ time, chance, timers }, clone) => {
+  const refusal = (name, remedy) => function () {
+    throw new Error(name + " is not available in protocols: " + remedy);
+  };
+  Math.random = refusal("Math.random", chance);
+  globalThis.Date = Object.assign(refusal("Date", time), { now: refusal("Date", time) });
+  for (const name of ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"])
+    globalThis[name] = refusal(name, timers);
+  globalThis.console = Object.fromEntries(Object.keys(console).map((name) => [name, () => {}]));
+  globalThis.structuredClone = (value) => clone(value);
+  const seen = new Set();
+  const freeze = (value) => {
+    if (Object(value) !== value || seen.has(value)) return;
+    seen.add(value);
+    Object.freeze(value);
+    freeze(Object.getPrototypeOf(value));
+    for (const key of Reflect.ownKeys(value)) freeze(Object.getOwnPropertyDescriptor(value, key).value);
+  };
+  freeze(globalThis);
+}`;
+
+/**
+ * A realm with the language's own globals, frozen, and none of Node's. It stops accidents and simple tricks. It is not
+ * a sandbox: the objects that handlers receive lead back to this realm.
+ */
+export const closedRealm = (): vm.Context => {
+  // The global object of an ordinary context can't be frozen. The types of Node 20 lack the constant.
+  const plainGlobal = Reflect.get(vm.constants, "DONT_CONTEXTIFY") as unknown as vm.Context;
+  const realm = vm.createContext(plainGlobal, { codeGeneration: { strings: false, wasm: false } });
+  vm.runInContext(setUp, realm, { filename: "node:closed-realm" })(remedies, structuredClone);
+  return realm;
+};

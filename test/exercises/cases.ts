@@ -1,0 +1,41 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Exercise, Stage } from "../../src/lab/exercises/exercise.ts";
+
+/** A typical mistake: a solution with some of its text replaced. */
+export interface Mistake {
+  /** What the student did. */
+  readonly name: string;
+  /** The file of the solution. */
+  readonly of: string;
+  /** Each first text must occur exactly once. */
+  readonly replaces: readonly (readonly [string, string])[];
+  /** The first stage that fails, and the property that it names. */
+  readonly stage: Stage;
+  readonly property: string;
+}
+
+/** What `NAME/cases.ts` exports as `cases`. */
+export interface Cases {
+  /** Files in the same folder. CI grades the first solution and the first mistake, so make those cheap. */
+  readonly solutions: readonly string[];
+  readonly mistakes: readonly Mistake[];
+}
+
+export const casesOf = async ({ name }: Exercise): Promise<Cases> => (await import(`./${name}/cases.ts`)).cases;
+
+export const solutionText = (exercise: string, file: string): string =>
+  readFileSync(new URL(`${exercise}/${file}`, import.meta.url), "utf8");
+
+export const replaced = (source: string, replaces: Mistake["replaces"]): string =>
+  replaces.reduce((text, [before, after]) => {
+    if (text.split(before).length !== 2) throw new Error(`this text must occur exactly once: ${before}`);
+    return text.replace(before, () => after);
+  }, source);
+
+/** Writes a hand-in, and returns its path. */
+export const writeHandIn = (folder: string, file: string, text: string): string => {
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, file), text);
+  return join(folder, file);
+};
