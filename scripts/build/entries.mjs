@@ -17,6 +17,7 @@ const commandEntries = [
   "cli/main",
   "cli/commands/learn/exercise/grader",
   "runners/processes/watchdog",
+  "runners/scenario-processes/process-main",
   "runners/workers/search-worker",
   "runners/user-files/module-hooks",
 ];

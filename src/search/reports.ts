@@ -50,6 +50,27 @@ export interface RunReport {
   readonly example?: string | undefined;
   /** What an adversary did that orders the events, where the scenario has one. */
   readonly adversary?: AdversaryReport | undefined;
+  /** Present if the runs were on real processes. */
+  readonly processes?: ProcessesReport | undefined;
+}
+
+/** What is special about runs on real processes. */
+export interface ProcessesReport {
+  readonly count: number;
+  /** Of the runs that count. */
+  readonly seeds: readonly number[];
+  /** Real milliseconds for one of the scenario, in the last run. */
+  readonly timeScale: number;
+  /** Runs that broke a timing assumption, and were repeated more slowly. */
+  readonly repetitions: number;
+  /** The longest real time that a step began after it was due. */
+  readonly lagMsMax: number;
+  /** Runs at whose end a client of a running process had not finished. */
+  readonly unfinishedRuns: number;
+  /** The ids of the properties that need the global state. */
+  readonly notChecked: readonly string[];
+  /** The scenario's faults that only the simulator has. */
+  readonly notInjected: readonly string[];
 }
 
 /** The result of an exhaustive search. */

@@ -1,9 +1,13 @@
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { shellWord } from "../../host/shell-word.ts";
 import { exitCodeOfSearch } from "../../runners/exit-code.ts";
 import { outcomeOf } from "../../search/outcome.ts";
 import type { RunReport } from "../../search/reports.ts";
 import { writeOutputFile } from "../options/output-file.ts";
 import { type OutputFlags, present } from "../terminal/presentation.ts";
-import { complain } from "../terminal/terminal.ts";
+import { complain, print } from "../terminal/terminal.ts";
 import { type FileArguments, runPresentation } from "./run-presentation.ts";
 
 /** Prints a report, writes the trace and returns the exit code. */
@@ -18,4 +22,20 @@ export const finishReport = (
   if (trace !== undefined && report.trace !== undefined) writeOutputFile(trace, report.trace);
   if (interrupted) complain("quorate: interrupted: the report covers the runs until then.");
   return exitCodeOfSearch(outcomeOf(report), interrupted);
+};
+
+/** The same for real processes. Their violations cannot be replayed, so the trace of one is always kept. */
+export const finishOnProcesses = (
+  report: RunReport,
+  interrupted: boolean,
+  flags: OutputFlags & { readonly trace?: string | undefined },
+): number => {
+  const isViolated = report.violations.length > 0;
+  const trace = flags.trace ?? (isViolated ? join(mkdtempSync(join(tmpdir(), "quorate-")), "run.jsonl") : undefined);
+  const traceFile = report.trace === undefined ? undefined : trace;
+  const exitCode = finishReport(report, interrupted, { ...flags, trace }, undefined, { traceFile });
+  if (traceFile !== undefined && flags.json !== true)
+    print(`\nSee the whole run in the browser:\nnpx quorate studio ${shellWord(traceFile)}`);
+  if (traceFile === undefined && trace !== undefined) complain(`quorate: no run was judged: ${trace} was not written.`);
+  return exitCode;
 };

@@ -19,6 +19,7 @@ import { Interrupt } from "../process/interrupt.ts";
 import { ProgressLine } from "../terminal/progress.ts";
 import type { FileArguments } from "./run-presentation.ts";
 import { findingText, progressText } from "./run-progress.ts";
+import { withProcesses } from "./with-processes.ts";
 
 /** The report in a reply. Throws if the reply is a failure. */
 export const reportOf = <Report>(answer: unknown): Report => {
@@ -56,7 +57,9 @@ const attempt = async (task: RunTask | ReplayTask, stepSeconds: number, file?: F
   );
   const line = new ProgressLine(progressText(task, pulse));
   const endWorkers =
-    task.kind === "run" && task.team !== undefined ? addWorkers(task, task.team, pulse, stepSeconds) : undefined;
+    task.kind === "run" && task.team !== undefined && task.processes === undefined
+      ? addWorkers(task, task.team, pulse, stepSeconds)
+      : undefined;
   try {
     const answer = await pool.run(task, {
       pulse,
@@ -131,7 +134,9 @@ export const search = async (
   file?: FileArguments,
 ): Promise<Searched> => {
   const startedAt = performance.now();
-  const ended = await attempt(task, stepSeconds, file);
+  const ended = await (task.kind === "run" && task.processes !== undefined
+    ? withProcesses(stepSeconds, (site) => attempt({ ...task, site: { ...site, ...task.processes } }, stepSeconds))
+    : attempt(task, stepSeconds, file));
   const seconds = (performance.now() - startedAt) / 1_000;
   const { interrupted } = ended;
   const report = ended.kind === "report" ? ended.report : { ...(await recovered(ended, task, stepSeconds)), seconds };

@@ -97,15 +97,20 @@ const emitWarningNow = (warning: string | Error, options?: unknown): void => {
   process.emit("warning", Object.assign(error, { name: "Warning" }, typeof options === "object" ? options : {}));
 };
 
-let forbidden = false;
+let isDecided = false;
+
+/** Leaves the globals of this thread as they are, also for protocols: its sockets need them, and no run is replayed. */
+export const keepGlobals = (): void => {
+  isDecided = true;
+};
 
 /**
  * Replaces this thread's randomness, clocks, timers and network by functions that throw and name the replacement in
  * `io`. Hosts keep the originals, which they saved before.
  */
 const forbidGlobals = (): void => {
-  if (forbidden) return;
-  forbidden = true;
+  if (isDecided) return;
+  isDecided = true;
   process.emitWarning = emitWarningNow;
   const globals = globalThis as unknown as { readonly [name: string]: object | undefined };
   for (const [owner, names, remedy] of globalRemedies) {

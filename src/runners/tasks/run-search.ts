@@ -1,16 +1,14 @@
 import type { KnownBug } from "../../lab/catalog/bugs.ts";
 import { interimReport, ordered, searchAndReport } from "../../search/campaign-report.ts";
 import { exampleRun } from "../../search/example-run.ts";
-import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
+import { bugReportOf } from "../../search/find-bug.ts";
 import type { RandomSearchOptions } from "../../search/random-search.ts";
 import type { RunReport } from "../../search/reports.ts";
 import { tellExample, tellStory } from "../../search/story.ts";
 import {
-  type AnyScenario,
   type CampaignOptions,
   type CampaignResult,
   type Prepared,
-  prepare,
   runOnce,
   saveRun,
   UsageError,
@@ -18,8 +16,9 @@ import {
 } from "../../simulate/index.ts";
 import { drawDiagram, withViolation, writeTrace } from "../../trace/index.ts";
 import type { AheadTask, RunTask, SearchNote } from "../workers/search-task.ts";
-import { asReplayable, type Loaded, lawsFor, statedProperties } from "./load-scenario.ts";
+import { type Loaded, lawsFor, statedProperties } from "./load-scenario.ts";
 import { notingViolations } from "./note-violations.ts";
+import { bugOfTask, prepareTask } from "./prepare-task.ts";
 import { receiveRuns, sendRuns } from "./runs-ahead.ts";
 import { SearchClock, shrinkTimeDefault } from "./search-clock.ts";
 
@@ -37,13 +36,6 @@ export const noteOf = ({ scenario, replayId }: Loaded, { model, parameters, setu
     text,
   })),
 });
-
-const prepareTask = (loaded: Loaded, { set, change }: RunTask, bug: KnownBug | undefined): Prepared => {
-  const scenario: AnyScenario = asReplayable(loaded);
-  if (bug === undefined) return prepare(scenario, set, change);
-  const { parameters = {}, model = {}, rules, id } = bug;
-  return prepare(scenario, { ...parameters, ...set }, { ...model, ...change }, { rules, mutant: id });
-};
 
 /** The trace of the first violation after shrinking, or of the first run if nothing is violated. */
 const traceText = (
@@ -99,9 +91,6 @@ const drawExample = (prepared: Prepared, { drawing }: RunTask, clock: SearchCloc
   return example && drawDiagram(example.trace, { ...drawing, only: example.slice, brief: true });
 };
 
-const bugOf = ({ scenario }: Loaded, { mutant }: RunTask): KnownBug | undefined =>
-  mutant === undefined ? undefined : bugNamed(scenario, mutant);
-
 /** The options that determine the runs. */
 const campaignOf = (loaded: Loaded, task: RunTask, bug: KnownBug | undefined): CampaignOptions => {
   const first = bug?.violates[0];
@@ -132,8 +121,8 @@ const clockOf = (pulse: Int32Array, { seconds, shrinkSeconds }: RunTask): Search
 
 /** Computes runs for `searchRuns` in another worker. */
 export const searchAhead = (loaded: Loaded, task: AheadTask): void => {
-  const bug = bugOf(loaded, task.run);
-  sendRuns(prepareTask(loaded, task.run, bug), campaignOf(loaded, task.run, bug), task);
+  const bug = bugOfTask(loaded, task.run);
+  sendRuns(prepareTask(loaded, task.run), campaignOf(loaded, task.run, bug), task);
 };
 
 const withUnshrunkReplays = <Report extends Pick<RunReport, "violations">>(
@@ -154,8 +143,8 @@ export const searchRuns = (
   pulse: Int32Array,
   note: (note: SearchNote) => void,
 ): RunReport => {
-  const bug = bugOf(loaded, task);
-  const prepared = prepareTask(loaded, task, bug);
+  const bug = bugOfTask(loaded, task);
+  const prepared = prepareTask(loaded, task);
   let known = noteOf(loaded, prepared);
   const remember = (next: SearchNote): void => {
     known = next;

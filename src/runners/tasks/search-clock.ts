@@ -59,6 +59,12 @@ export class SearchClock {
     return Atomics.load(this.#pulse, pulseStop) !== 0;
   }
 
+  /** Whether the search was asked to end, or its time is up. */
+  get isOver(): boolean {
+    this.beat();
+    return this.stopped || now() > this.#deadline;
+  }
+
   /** Reports progress: a step has ended. */
   beat(): void {
     Atomics.add(this.#pulse, pulseBeat, 1);
@@ -67,10 +73,7 @@ export class SearchClock {
   /** The options of a campaign that concern time. */
   options(): Pick<CampaignOptions, "expired" | "shrinkExpired" | "progress" | "shrinkProgress"> {
     return {
-      expired: () => {
-        this.beat();
-        return this.stopped || now() > this.#deadline;
-      },
+      expired: () => this.isOver,
       shrinkExpired: (share) => this.shrinkExpired(share),
       shrinkProgress: (property, events) => {
         Atomics.store(this.#pulse, pulseShrinking, this.#shrunk.add(property).size);

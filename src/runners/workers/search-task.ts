@@ -65,6 +65,25 @@ export interface RunTask extends Common {
   readonly mutant?: string | undefined;
   /** Absent: one worker computes all runs. */
   readonly team?: Team | undefined;
+  /** Run on real processes. The worker must be a new one, which has not loaded a file for the simulator. */
+  readonly processes?: ProcessOptions | undefined;
+  /** Added by `search` for `processes`. */
+  readonly site?: ProcessSite;
+}
+
+export interface ProcessOptions {
+  /** Real milliseconds for one of the scenario. Absent: as few as the timing model and the machine allow. */
+  readonly timeScale?: number | undefined;
+  /** No run begins after this time. The task's `seconds` also end a run that has begun. */
+  readonly newRunsSeconds?: number | undefined;
+}
+
+/** What real processes need from the command that outlives them. */
+export interface ProcessSite extends ProcessOptions {
+  /** The marker of its `Supervisor`. */
+  readonly marker: string;
+  readonly directory: string;
+  readonly silenceMsMax: number;
 }
 
 /** The workers of one campaign. */

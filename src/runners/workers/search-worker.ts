@@ -4,6 +4,7 @@ import { CliError, failureOf } from "../cli-error.ts";
 import { exitFault, exitUsage } from "../exit-code.ts";
 import { searchCell } from "../tasks/cell-search.ts";
 import { searchPacked, searchStates } from "../tasks/explore-search.ts";
+import { keepGlobals } from "../tasks/forbidden-globals.ts";
 import { type Loaded, loadScenario } from "../tasks/load-scenario.ts";
 import { searchMutant } from "../tasks/mutant-search.ts";
 import { searchReplay } from "../tasks/replay-search.ts";
@@ -30,6 +31,8 @@ const search = async (task: SearchTask, { pulse, note }: TaskSite): Promise<unkn
   if (task.kind === "mutant") return searchMutant(task, pulse);
   const reference = task.kind === "explore" ? referenceIn(task) : undefined;
   if (task.kind === "explore" && reference?.kind === "packed") return searchPacked(reference, task, pulse);
+  const site = task.kind === "run" ? task.site : undefined;
+  if (site !== undefined) keepGlobals();
   const loaded =
     reference?.kind === "scenario"
       ? { scenario: reference.scenario, replayId: reference.scenario.id }
@@ -38,6 +41,8 @@ const search = async (task: SearchTask, { pulse, note }: TaskSite): Promise<unkn
     // Published counts include every state, so there is no reduction.
     if (task.kind === "explore")
       return searchStates(loaded, reference === undefined ? task : { ...task, reduction: false }, pulse, note);
+    if (task.kind === "run" && site !== undefined)
+      return await (await import("../scenario-processes/process-search.ts")).searchProcesses(loaded, task, site, pulse);
     if (task.kind === "run") return searchRuns(loaded, task, pulse, note);
     if (task.kind === "ahead") return searchAhead(loaded, task);
     if (task.kind === "replay") return searchReplay(loaded, task, pulse, note);

@@ -4,6 +4,7 @@ import { sentenceOf } from "../../trace/index.ts";
 import { type DrawnViolation, isOfUpgrade } from "../draw-violation.ts";
 import { hashUnknown, type RunReport } from "../reports.ts";
 import { bugText } from "./bug-text.ts";
+import { processesCaveats, processesEffort } from "./processes-text.ts";
 import { propertyTitle } from "./property-title.ts";
 import { headOf } from "./report-head.ts";
 import { storyText } from "./story-text.ts";
@@ -39,7 +40,8 @@ export const effortOf = (report: RunReport, { paint, width, ascii }: Terminal): 
   const { runs, seed, seconds, hash, exhaustive, neverFaulty = [] } = report;
   const which = exhaustive ? "by enumeration" : runs === 1 ? `with seed ${seed}` : `with seeds from ${seed}`;
   const hashed = hash === hashUnknown ? "" : `, hash ${hash}`;
-  const effort = `${counted(runs, exhaustive ? "run" : "random run")} ${which} in ${seconds.toFixed(1)} s${hashed}`;
+  const simulated = `${counted(runs, exhaustive ? "run" : "random run")} ${which} in ${seconds.toFixed(1)} s${hashed}`;
+  const effort = report.processes === undefined ? simulated : processesEffort(report.processes, seconds);
   const faults = faultsOf(report);
   const injected =
     faults === "" ? "" : `Injected faults: ${ascii ? faults.replaceAll("·", ",").replaceAll("×", "x") : faults}`;
@@ -121,8 +123,8 @@ const timeLimitText = ({ runs, runsWanted, violations }: RunReport): readonly st
       ];
 
 /** Whether its counterexamples may be called minimal. */
-export const wasShrunk = ({ wasShrinkingCut, isReplay }: RunReport): boolean =>
-  wasShrinkingCut !== true && isReplay !== true;
+export const wasShrunk = ({ wasShrinkingCut, isReplay, processes }: RunReport): boolean =>
+  wasShrinkingCut !== true && isReplay !== true && processes === undefined;
 
 /** The report as text. */
 export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWords = []): string => {
@@ -130,19 +132,20 @@ export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWo
   const shown: Paint = terminal.paint;
   // A known bug or a wrong upgrade needs one diagram: its other violations have the same cause.
   const shownMax = report.bug !== undefined || isOfUpgrade(violations[0]?.property ?? "") ? 1 : violationsShownMax;
+  const caveats = report.processes === undefined ? [] : processesCaveats(report.processes);
   const parts = [
     `${headOf(report, terminal)}\n${effortOf(report, terminal)}`,
     ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
     verdictLines(verdictsShown(report), terminal, wasShrunk(report)),
+    ...(caveats.length === 0 ? [] : [caveats.map((text) => wrapText(text, terminal.width)).join("\n")]),
     ...timeLimitText(report).map((text) => wrapText(text, terminal.width)),
     ...violations.slice(0, shownMax).map((violation) => violationText(violation, terminal, file)),
   ];
   const more = violations.slice(shownMax);
   if (more.length > 0) {
     const ids = more.map(({ property }) => property).join(", ");
-    parts.push(
-      shown(wrapText(`Also violated: ${ids}. --json prints the strings that replay them.`, terminal.width), "dim"),
-    );
+    const replays = report.processes === undefined ? " --json prints the strings that replay them." : "";
+    parts.push(shown(wrapText(`Also violated: ${ids}.${replays}`, terminal.width), "dim"));
   }
   if (report.wasShrinkingCut === true) parts.push(shown(wrapText(shrinkingCutText(report), terminal.width), "dim"));
   if (report.adversary !== undefined) parts.push(adversaryText(report.adversary, terminal, file));
@@ -174,6 +177,7 @@ export const reportJson = ({
   story,
   adversary,
   wasShrinkingCut,
+  processes,
 }: RunReport): object => ({
   scenario,
   model,
@@ -183,6 +187,7 @@ export const reportJson = ({
   hash,
   ...(windowMs === undefined ? {} : { windowMs }),
   ...(wasShrinkingCut === undefined ? {} : { wasShrinkingCut }),
+  ...(processes === undefined ? {} : { processes }),
   ...(bug === undefined ? {} : { bug }),
   ...(story === undefined ? {} : { story }),
   ...(adversary === undefined

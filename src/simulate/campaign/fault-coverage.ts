@@ -108,7 +108,7 @@ const editsFor = (fault: string, prepared: Prepared, totals: CampaignTotals, att
 /** Every declared fault should have occurred within this many runs. */
 export const runsToCover = 10;
 /** Number of initial runs that get no edits. */
-const uneditedRuns = 3;
+export const uneditedRuns = 3;
 
 /**
  * The edits that force missing faults in run number `at`, counted from 0. Each run gets at most one partition and one

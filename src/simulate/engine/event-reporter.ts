@@ -46,6 +46,22 @@ export class EventReporter {
     return id;
   }
 
+  /** Hashes and traces the send of a message, and returns its id. */
+  send(node: SimulatedNode, message: Message, cause: number): number {
+    const { from, to, channel, keys, body } = message;
+    const id = this.#recorder.send(from, this.#agenda.now, to ^ (channel << 16), keys, body);
+    if (this.isTracing) this.trace("send", id, node, cause, { peer: to, path: this.pathOf(message), data: body });
+    return id;
+  }
+
+  /** Hashes and traces the delivery of a message, and returns its id. */
+  delivery(node: SimulatedNode, message: Message): number {
+    const { from, to, order, event, body } = message;
+    const id = this.#recorder.delivery(to, this.#agenda.now, from, order);
+    if (this.isTracing) this.trace("deliver", id, node, event, { peer: from, path: this.pathOf(message), data: body });
+    return id;
+  }
+
   /** Appends an event that already has an id to the trace. */
   trace(kind: TraceKind, id: number, node: SimulatedNode, cause: number | undefined, details: Details): void {
     const { now } = this.#agenda;

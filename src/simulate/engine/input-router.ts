@@ -3,10 +3,10 @@ import type { SimulatedNetwork } from "../network/simulated-network.ts";
 import type { Call } from "../scenario/scenario.ts";
 import type { CallItem, Item, NoticeItem, SettleItem, SyncItem, TimerItem } from "./agenda.ts";
 import type { CallScheduler } from "./call-scheduler.ts";
+import { scheduleLife } from "./create-nodes.ts";
 import type { OutputRouter } from "./output-router.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import { type Handler, StepRunner } from "./step-runner.ts";
-import { microseconds } from "./virtual-time.ts";
 import type { World } from "./world.ts";
 
 const onMessage: Handler<Message> = ({ machine }, message, { recorder }) => {
@@ -53,21 +53,13 @@ export class InputRouter {
 
   /** Boots a node at the start of the run, or schedules its late join. Also schedules its departure, if it has one. */
   start(node: SimulatedNode): void {
-    const { agenda, input } = this.#world;
-    const { startsAtMs = 0, leavesAtMs } = input.setup.processes[node.id]!;
-    if (leavesAtMs !== undefined) agenda.push(leavesAtMs * microseconds, { kind: "leave", node: node.id });
-    if (startsAtMs === 0) return this.#boot(node, "boot");
-    node.up = false;
-    node.awaitsFirstBoot = true;
-    agenda.push(startsAtMs * microseconds, { kind: "recover", node: node.id });
+    if (scheduleLife(this.#world, node)) this.#boot(node, "boot");
   }
 
   /** Boots a node that is down, because it crashed or because it joins late. */
   restart(node: SimulatedNode): void {
     const kind = node.awaitsFirstBoot ? "boot" : "recover";
-    if (node.awaitsFirstBoot) node.up = true;
-    else node.reboot();
-    node.awaitsFirstBoot = false;
+    node.restart();
     this.#boot(node, kind);
     const request = this.#world.input.setup.faults?.setBackRequest;
     if (request !== undefined && node.lastRestore !== null && node.up) this.#request(node, request, node.lastRestore);
@@ -75,18 +67,11 @@ export class InputRouter {
   }
 
   message(message: Message): void {
-    const { recorder, agenda, reporter } = this.#world;
     if (this.#network.dropsOnArrival(message)) return;
     const node = this.#receiver(message.to, message);
     if (node === undefined) return;
-    const event = recorder.delivery(message.to, agenda.now, message.from, message.order);
+    const event = this.#world.reporter.delivery(node, message);
     this.deliveries++;
-    if (reporter.isTracing)
-      reporter.trace("deliver", event, node, message.event, {
-        peer: message.from,
-        path: reporter.pathOf(message),
-        data: message.body,
-      });
     if (node.behaviour !== null) this.#network.showToAdversary(message);
     this.#steps.run(node, event, onMessage, message);
   }

@@ -15,7 +15,7 @@ import type { World } from "./world.ts";
  */
 
 export const livenessTimeoutMsDefault = 10_000;
-const extensionFactor = 8;
+export const extensionFactor = 8;
 
 /** How often a run checks whether obligations are still pending. */
 export const livenessPollUs: number = 50 * microseconds;

@@ -97,6 +97,13 @@ export class SimulatedNode {
     this.machine = this.#createMachine(this.disk.seen, false);
   }
 
+  /** Brings up a node that is down, because it crashed or because it joins late. */
+  restart(): void {
+    if (this.awaitsFirstBoot) this.up = true;
+    else this.reboot();
+    this.awaitsFirstBoot = false;
+  }
+
   /** Starts a new incarnation from the contents of the disk. */
   reboot(): void {
     this.incarnation++;

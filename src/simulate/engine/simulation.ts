@@ -1,26 +1,23 @@
 import type { Prospect } from "../../check/index.ts";
-import { type Decision, observing, type Program, programOf } from "../../model/index.ts";
+import { type Decision, observing } from "../../model/index.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultInjector } from "../faults/fault-injector.ts";
 import { faultPlanOf } from "../faults/fault-plan.ts";
-import { Traitors } from "../faults/traitors/traitors.ts";
 import { drawHarshVariant } from "../harsh/harsh-variant.ts";
 import { type FaultControl, Nemesis } from "../harsh/nemesis.ts";
 import { drawTactics, planBeside } from "../harsh/tactics.ts";
 import { SimulatedNetwork } from "../network/simulated-network.ts";
-import { knownTo } from "../scenario/scenario.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import type { Item } from "./agenda.ts";
 import { CallScheduler } from "./call-scheduler.ts";
+import { createNodes, createTraitors } from "./create-nodes.ts";
 import { InputRouter } from "./input-router.ts";
 import { deadlineUs, livenessPollUs, prospectOf, resolvePending } from "./liveness.ts";
-import { drawClock } from "./node-clock.ts";
 import { AgendaFullError } from "./ordered-agenda.ts";
 import { OutputRouter } from "./output-router.ts";
 import type { Owed } from "./recorder.ts";
 import { type RunInput, type RunResult, traceHeaderOf } from "./run-input.ts";
-import { simulatedHost } from "./simulated-host.ts";
-import { SimulatedNode } from "./simulated-node.ts";
+import type { SimulatedNode } from "./simulated-node.ts";
 import { drawSwarmVariant } from "./swarm.ts";
 import { microseconds } from "./virtual-time.ts";
 import { createWorld, type World } from "./world.ts";
@@ -52,8 +49,8 @@ export class Simulation {
     const world = createWorld(input, this.#nodes);
     this.#world = world;
     this.#plan = planBeside(tactics, faultPlanOf(input), input.setup);
-    this.#createNodes();
-    const network = new SimulatedNetwork(world, this.#createAdversary());
+    this.#nodes.push(...createNodes(world, (node, output) => this.#outputs.route(node, output)));
+    const network = new SimulatedNetwork(world, createTraitors(world, this.#plan));
     this.#faults = new FaultInjector(world, network, (node) => this.#inputs.restart(node));
     this.#calls = new CallScheduler(world.workload, world.agenda, (client) => world.nemesis?.holdOf(client) ?? 0);
     this.#outputs = new OutputRouter(world, network, this.#faults, this.#calls);
@@ -164,33 +161,6 @@ export class Simulation {
       case "heal":
         return this.#faults.heal();
     }
-  }
-
-  #createNodes(): void {
-    const { setup, dials, choices, laws } = this.#world.input;
-    const programs = new Map<object, Program>();
-    for (const [id, { name, stack }] of setup.processes.entries()) {
-      const program = programs.get(stack) ?? programOf(stack, this.#world.channels);
-      programs.set(stack, program);
-      const node: SimulatedNode = new SimulatedNode({
-        id,
-        name,
-        program,
-        host: simulatedHost(this.#world, () => node),
-        nodes: knownTo(setup.processes, id),
-        clock: drawClock(id, choices, dials),
-        laws,
-        emit: (output) => this.#outputs.route(node, output),
-      });
-      this.#nodes.push(node);
-    }
-  }
-
-  /** Marks the Byzantine nodes of the plan. Returns null if neither a node nor the network is Byzantine. */
-  #createAdversary(): Traitors | null {
-    const byzantine = this.#plan.filter((fault) => fault.kind === "byzantine");
-    if (byzantine.length === 0 && this.#world.input.model.network !== "arbitrary") return null;
-    return new Traitors(this.#world, byzantine);
   }
 
   #result(ended: RunResult["ended"], judged: boolean): RunResult {

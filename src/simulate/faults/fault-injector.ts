@@ -43,6 +43,11 @@ export class FaultInjector {
     agenda.push(fault.at * microseconds, { kind: "begin", fault });
   }
 
+  /** Takes the place of `begin` for a crash that a real process carries out. `crash` records it afterwards. */
+  delegate(): void {
+    this.#unfinished--;
+  }
+
   begin(fault: Fault): void {
     const { agenda, nodes, recorder, reporter, input } = this.#world;
     this.#unfinished--;

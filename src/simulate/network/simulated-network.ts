@@ -35,16 +35,8 @@ export class SimulatedNetwork {
 
   /** Sends a message. */
   transmit(node: SimulatedNode, message: Message): void {
-    const { recorder, agenda, reporter, cause } = this.#world;
-    const toChannel = message.to ^ (message.channel << 16);
-    message.event = recorder.send(message.from, agenda.now, toChannel, message.keys, message.body);
-    if (recorder.trace !== null) {
-      reporter.trace("send", message.event, node, cause, {
-        peer: message.to,
-        path: reporter.pathOf(message),
-        data: message.body,
-      });
-    }
+    const { recorder, reporter, cause } = this.#world;
+    message.event = reporter.send(node, message, cause);
     this.#route(message);
     // Attach the routing decision to the send event, which was recorded before it.
     if (recorder.trace !== null) recorder.explain(message.event);

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { type Command, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { SystemModel } from "../../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../../model/index.ts";
 import { grouped } from "../../../model/text/numbers.ts";
@@ -32,7 +32,7 @@ import { secondsOption, wholeNumber } from "../../options/option-values.ts";
 import { checkOutputFile, writeOutputFile } from "../../options/output-file.ts";
 import { scenarioArgument, stepSecondsFor, upgradedFrom } from "../../options/scenario-argument.ts";
 import { describeReference } from "../../search/describe-reference.ts";
-import { finishReport } from "../../search/finish-report.ts";
+import { finishOnProcesses, finishReport } from "../../search/finish-report.ts";
 import { fileArguments } from "../../search/run-presentation.ts";
 import { search } from "../../search/search.ts";
 import { shardJson } from "../../search/shard-file.ts";
@@ -51,6 +51,8 @@ export interface RunFlags {
   readonly stepSeconds?: number;
   readonly set?: Settings;
   readonly exhaustive?: boolean;
+  readonly processes?: boolean;
+  readonly timeScale?: number;
   readonly trace?: string;
   readonly upgradeFrom?: string;
   readonly saveTest?: string;
@@ -70,10 +72,14 @@ const secondsExhaustiveDefault = 60;
 /** A search for a known bug ends soon after the bug is found, and some take long. */
 const runsForBug = 10_000;
 const secondsForBug = 60;
+const runsOnProcesses = 8;
+const newRunsSeconds = 15;
+const secondsOnProcesses = 180;
 
 /** Defaults to 1,000 runs or 10 s. If only one bound is given, the other does not apply. */
-const boundsOf = ({ runs, seconds, exhaustive, bug }: RunFlags): Pick<RunTask, "runs" | "seconds"> => {
+const boundsOf = ({ runs, seconds, exhaustive, bug, processes }: RunFlags): Pick<RunTask, "runs" | "seconds"> => {
   if (runs !== undefined || seconds !== undefined) return { runs, seconds };
+  if (processes === true) return { runs: runsOnProcesses, seconds: secondsOnProcesses };
   if (bug !== undefined && exhaustive !== true) return { runs: runsForBug, seconds: secondsForBug };
   return exhaustive === true ? { seconds: secondsExhaustiveDefault } : { runs: runsDefault, seconds: secondsDefault };
 };
@@ -102,6 +108,9 @@ const canShareRuns = !("deno" in process.versions);
 const teamOf = ({ workers = defaultWorkers(), exhaustive }: RunFlags): RunTask["team"] =>
   workers === 1 || !canShareRuns || exhaustive === true ? undefined : { name: randomUUID(), workers };
 
+const processesOf = ({ processes, timeScale, runs, seconds }: RunFlags): RunTask["processes"] =>
+  processes === true ? { timeScale, ...((runs ?? seconds) === undefined && { newRunsSeconds }) } : undefined;
+
 const taskOf = (scenario: ScenarioReference, flags: RunFlags): RunTask => ({
   kind: "run",
   scenario,
@@ -113,6 +122,7 @@ const taskOf = (scenario: ScenarioReference, flags: RunFlags): RunTask => ({
   ...shardOf(flags),
   shrinkSeconds: flags.shrinkSeconds ?? (flags.seconds === undefined ? shrinkTimeDefault.secondsMax : undefined),
   team: teamOf(flags),
+  processes: processesOf(flags),
   exhaustive: flags.exhaustive ?? false,
   drawing: drawingOf(),
   trace: flags.trace !== undefined,
@@ -138,6 +148,8 @@ const campaignOf = (replayId: string, report: RunReport, flags: RunFlags): unkno
 
 export const run = async (text: string, flags: RunFlags): Promise<number> => {
   for (const path of [flags.trace, flags.saveTest, flags.junit]) checkOutputFile(path);
+  if (flags.timeScale !== undefined && flags.processes !== true)
+    throw usage("--time-scale is for real processes: add --processes.");
   const scenario = upgradedFrom(scenarioArgument(text), flags.upgradeFrom);
   if (flags.bug === true) return listBugs("run", scenario, flags.json);
   // A misspelt name fails at once, without a search. The bugs of a file are known once it is loaded.
@@ -150,6 +162,7 @@ export const run = async (text: string, flags: RunFlags): Promise<number> => {
     search(taskOf(scenario, flags), stepSecondsFor(scenario, flags.stepSeconds), file),
   );
   if (flags.saveTest !== undefined) saveTest(report, flags.saveTest);
+  if (flags.processes === true) return finishOnProcesses(report, interrupted, flags);
   const campaign = described && campaignOf(described.replayId, report, flags);
   const result = { kind: "run", report: { ...report, trace: undefined, savedRun: undefined }, file } as const;
   return finishReport(report, interrupted, flags, file, shardJson(flags.shard, campaign, interrupted, result, loaded));
@@ -170,6 +183,14 @@ const dialsText = (): string =>
       );
     })
     .join("\n");
+
+const simulatorOnly = ["exhaustive", "shard", "saveTest", "shrinkSeconds", "workers", "story"];
+
+const timeScaleOption = (text: string): number => {
+  const scale = Number(text);
+  if (scale >= 0.001 && scale <= 1_000) return scale;
+  throw new InvalidArgumentError("Give a number from 0.001 to 1000; 2 runs at half the speed.");
+};
 
 const seedMax = 2 ** 31 - 1;
 
@@ -204,6 +225,15 @@ export const declareRun = (command: Command, finish: Finish): void => {
     .option(
       "--exhaustive",
       "every order of events instead of seeds, with an increasing number of faults; for small scenarios",
+    )
+    .addOption(
+      new Option("--processes", "run on real processes, sockets and disks (default: 8 runs, or 15 s)").conflicts(simulatorOnly),
+    )
+    .addOption(
+      new Option(
+        "--time-scale <N>",
+        "with --processes: real milliseconds for each of the scenario (default: by its timing model)",
+      ).argParser(timeScaleOption),
     )
     .option("--trace <FILE>", "write the minimal counterexample, else the first run, to a trace file")
     .option(

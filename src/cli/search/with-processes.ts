@@ -1,0 +1,26 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { missing } from "../../runners/cli-error.ts";
+import { Supervisor } from "../../runners/processes/supervisor.ts";
+import type { ProcessSite } from "../../runners/workers/search-task.ts";
+
+/** A process that takes a step for this long is given up, unless --step-seconds allows more. */
+const silenceSecondsMin = 10;
+
+/** Runs an action that starts real processes. Afterwards none of them and none of their files are left. */
+export const withProcesses = async <Result>(
+  stepSeconds: number,
+  action: (site: ProcessSite) => Promise<Result>,
+): Promise<Result> => {
+  if (process.platform === "win32")
+    throw missing("real processes are paused by SIGSTOP, which Windows lacks. Run the command in WSL.");
+  const directory = mkdtempSync(join(tmpdir(), "quorate-processes-"));
+  try {
+    await using supervisor = await Supervisor.start();
+    const silenceMsMax = Math.max(silenceSecondsMin, stepSeconds) * 1_000;
+    return await action({ marker: supervisor.marker, directory, silenceMsMax });
+  } finally {
+    rmSync(directory, { recursive: true, force: true });
+  }
+};

@@ -1,0 +1,29 @@
+/** Calls a function after a delay, but only once the input that has arrived by then was read. */
+export class Alarm {
+  readonly #ring: () => void;
+  #timer: NodeJS.Timeout | undefined;
+  #immediate: NodeJS.Immediate | undefined;
+
+  constructor(ring: () => void) {
+    this.#ring = ring;
+  }
+
+  /** Replaces an earlier setting, unless that is about to ring. */
+  set(delayMs: number): void {
+    clearTimeout(this.#timer);
+    if (this.#immediate !== undefined) return;
+    if (delayMs > 0) this.#timer = setTimeout(() => this.set(0), Math.ceil(delayMs));
+    // Sockets are read between the phase of timers and this one.
+    else
+      this.#immediate = setImmediate(() => {
+        this.#immediate = undefined;
+        this.#ring();
+      });
+  }
+
+  cancel(): void {
+    clearTimeout(this.#timer);
+    clearImmediate(this.#immediate);
+    this.#immediate = undefined;
+  }
+}

@@ -1,0 +1,52 @@
+import { FrameLog } from "../../host/bare/frame-log.ts";
+import type { DiskImage, Frame } from "../../model/index.ts";
+
+interface Unsynced {
+  readonly frame: Frame;
+  readonly position: number;
+  readonly dueUs: number;
+}
+
+/**
+ * The log file of a process. SIGKILL does not lose what was written, even without a sync. So a frame stays in memory
+ * for as long as the scenario's disk takes, and a crash in that time loses it, as a power failure would.
+ */
+export class DelayedDisk {
+  readonly #log: FrameLog;
+  readonly #unsynced: Unsynced[] = [];
+
+  constructor(path: string) {
+    // Only `writeDurably` is used, which needs no callbacks.
+    this.#log = new FrameLog(
+      path,
+      () => undefined,
+      () => undefined,
+    );
+  }
+
+  get image(): DiskImage {
+    return this.#log.image;
+  }
+
+  get unsyncedFrames(): number {
+    return this.#unsynced.length;
+  }
+
+  /** Returns when the frame is due: never before an earlier one. */
+  add(frame: Frame, position: number, earliestUs: number): number {
+    const dueUs = Math.max(earliestUs, this.#unsynced.at(-1)?.dueUs ?? 0);
+    this.#unsynced.push({ frame, position, dueUs });
+    return dueUs;
+  }
+
+  /** Writes and syncs the frames that are due. Returns the position of the last, if there is any. */
+  sync(timeUs: number): number | undefined {
+    const due = this.#unsynced.splice(0, this.#unsynced.findLastIndex(({ dueUs }) => dueUs <= timeUs) + 1);
+    if (due.length > 0) this.#log.writeDurably(due.flatMap(({ frame }) => frame));
+    return due.at(-1)?.position;
+  }
+
+  close(): void {
+    this.#log.close();
+  }
+}

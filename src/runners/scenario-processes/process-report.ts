@@ -1,0 +1,115 @@
+import type { Verdict } from "../../check/index.ts";
+import type { KnownBug } from "../../lab/catalog/bugs.ts";
+import { type DrawnViolation, drawViolation, rowsShownOfMany } from "../../search/draw-violation.ts";
+import { bugReportOf } from "../../search/find-bug.ts";
+import { hashUnknown, type ProcessesReport, type RunReport } from "../../search/reports.ts";
+import { traceOf } from "../../search/run-trace.ts";
+import type { CampaignTotals } from "../../simulate/campaign/campaign-totals.ts";
+import { implicitProperties, verdictOn } from "../../simulate/campaign/campaign-verdict.ts";
+import { countEvents, sliceOf } from "../../simulate/campaign/causal-slice.ts";
+import type { Violation } from "../../simulate/engine/recorder.ts";
+import type { RunResult, RunSource } from "../../simulate/engine/run-input.ts";
+import { declaredFaults } from "../../simulate/faults/declared-faults.ts";
+import type { Prepared } from "../../simulate/index.ts";
+import { writeTrace } from "../../trace/index.ts";
+import type { Loaded } from "../tasks/load-scenario.ts";
+import type { SearchClock } from "../tasks/search-clock.ts";
+import type { RunTask } from "../workers/search-task.ts";
+import type { ProcessRunResult } from "./process-run.ts";
+
+/** What the runs on real processes have shown so far. */
+export interface Findings {
+  readonly totals: CampaignTotals;
+  /** The runs that count. Only the last can have violations. */
+  readonly runs: (ProcessRunResult & { readonly source: RunSource })[];
+  timeScale: number;
+  /** Runs that were repeated more slowly. */
+  repetitions: number;
+  /** Why a run could not be judged. */
+  undecided: string | undefined;
+}
+
+interface Searched {
+  readonly loaded: Loaded;
+  /** The scenario as the simulator runs it, and as the processes do. */
+  readonly whole: Prepared;
+  readonly prepared: Prepared;
+  readonly task: RunTask;
+  readonly bug: KnownBug | undefined;
+  readonly clock: SearchClock;
+}
+
+const sliceFor = ({ trace }: RunResult, { events }: Violation, kind: Verdict["kind"]): ReadonlySet<number> =>
+  sliceOf(trace!, events, kind);
+
+const verdictsOf = ({ prepared, task, clock }: Searched, { totals, runs, undecided }: Findings): readonly Verdict[] => {
+  const last = runs.at(-1)?.result;
+  const cut = `${clock.stopped ? "a signal" : "the time limit"} came before the end of the first run`;
+  const why = undecided ?? (last === undefined ? cut : undefined);
+  return [...prepared.setup.properties, ...implicitProperties(totals)].map((property): Verdict => {
+    const options = { enumeration: null, code: task.code };
+    // A seed does not replay a real run.
+    const { replay: _replay, ...verdict } = verdictOn(property, prepared, totals, undefined, options);
+    const violation = last?.violations.find((one) => one.property === property.id);
+    if (violation !== undefined) {
+      const events = countEvents(last!.trace!, sliceFor(last!, violation, property.kind));
+      return { ...verdict, clause: violation.clause, strength: { by: "counterexample", events } };
+    }
+    if (why === undefined) return verdict;
+    const { notTried: _notTried, adversaryIn: _adversaryIn, ...known } = verdict;
+    return { ...known, verdict: "unknown", clause: why, strength: { by: "budget", runs: totals.runs } };
+  });
+};
+
+const drawn = (result: RunResult, verdicts: readonly Verdict[], { drawing }: RunTask): readonly DrawnViolation[] =>
+  result.violations.map((violation) => {
+    const { property, clause, events } = violation;
+    const { name, kind } = verdicts.find((verdict) => verdict.property === property)!;
+    const slice = sliceFor(result, violation, kind);
+    const diagram = drawViolation(result.trace!, slice, events, drawing, rowsShownOfMany, { clause, kind });
+    return { property, name, clause, diagram };
+  });
+
+const processesOf = ({ whole, prepared }: Searched, { runs, timeScale, repetitions }: Findings): ProcessesReport => {
+  const real = declaredFaults(prepared);
+  return {
+    count: prepared.setup.processes.length,
+    seeds: runs.map(({ source }) => (source.kind === "seed" ? source.seed : 0)),
+    timeScale,
+    repetitions,
+    lagMsMax: Math.ceil(runs.reduce((most, { lagMs }) => Math.max(most, lagMs), 0)),
+    unfinishedRuns: runs.filter(({ unfinishedClients, result }) => unfinishedClients > 0 && result.ended !== "violated")
+      .length,
+    notChecked: whole.setup.properties.filter((one) => !prepared.setup.properties.includes(one)).map(({ id }) => id),
+    notInjected: declaredFaults(whole).filter((fault) => !real.includes(fault)),
+  };
+};
+
+/** The report on runs on real processes. */
+export const processReport = (searched: Searched, findings: Findings): RunReport => {
+  const { loaded, prepared, task, bug, clock } = searched;
+  const { totals, runs, undecided } = findings;
+  const verdicts = verdictsOf(searched, findings);
+  const shown = (runs.find(({ result }) => result.violations.length > 0) ?? runs[0])?.result;
+  const trace = shown && (task.trace || shown.violations.length > 0) ? traceOf(prepared, shown) : undefined;
+  const { id: scenario, title } = loaded.scenario;
+  const isCut = task.runs !== undefined && totals.runs < task.runs && totals.runs > 0 && undecided === undefined && !clock.stopped;
+  return {
+    scenario,
+    title,
+    model: prepared.model,
+    parameters: prepared.parameters,
+    seed: task.seed,
+    runs: totals.runs,
+    exhaustive: false,
+    hash: hashUnknown,
+    verdicts,
+    violations: shown === undefined ? [] : drawn(shown, verdicts, task),
+    struck: [...totals.faultCounts],
+    seconds: clock.seconds,
+    ...(isCut ? { runsWanted: task.runs } : {}),
+    trace: trace && writeTrace({ ...trace, header: { ...trace.header, scenario, code: `${task.code} on processes` } }),
+    bug: bug && bugReportOf(bug),
+    processes: processesOf(searched, findings),
+  };
+};

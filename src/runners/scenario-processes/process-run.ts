@@ -1,0 +1,172 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Prospect } from "../../check/index.ts";
+import { deadlineUs, extensionFactor, livenessPollUs, prospectOf } from "../../simulate/engine/liveness.ts";
+import type { Owed } from "../../simulate/engine/recorder.ts";
+import { type RunResult, traceHeaderOf } from "../../simulate/engine/run-input.ts";
+import { microseconds } from "../../simulate/engine/virtual-time.ts";
+import { UsageError } from "../../simulate/index.ts";
+import { Relay, type RelayOptions } from "./relay.ts";
+import { TraceJudge } from "./trace-judge.ts";
+import { TraceMerger } from "./trace-merger.ts";
+
+const pollMs = 20;
+
+/** One run on real processes. */
+export interface ProcessRunResult {
+  readonly result: RunResult;
+  /** The first timing assumption that the machine broke. */
+  readonly brokenTiming: string | undefined;
+  /** Why it ended before it could be judged, if a process was lost. */
+  readonly lostProcess: string | undefined;
+  /** It was stopped from outside. */
+  readonly wasCancelled: boolean;
+  /** The longest real time that a step began after it was due. */
+  readonly lagMs: number;
+  /** Clients at running processes that had not finished their scripts. */
+  readonly unfinishedClients: number;
+}
+
+/** Follows a run on real processes, judges its merged trace, and ends it by the simulator's rules. */
+class ProcessRun {
+  readonly #options: RelayOptions;
+  readonly #relay: Relay;
+  readonly #merger: TraceMerger;
+  readonly #judge: TraceJudge;
+  readonly #isCancelled: () => boolean;
+  /** The events before this time have been judged. */
+  #judgedUs = 0;
+  /** The relay was last seen with a call or a fault to come at this time. */
+  #busyUs = 0;
+  #wasCancelled = false;
+  #deliveries = 0;
+
+  constructor(options: RelayOptions, isCancelled: () => boolean) {
+    this.#options = options;
+    this.#isCancelled = isCancelled;
+    this.#merger = new TraceMerger(options.input, options.plan);
+    this.#judge = new TraceJudge(options.input, options.plan);
+    this.#relay = new Relay(options);
+  }
+
+  async run(): Promise<ProcessRunResult> {
+    const relay = this.#relay;
+    let result: RunResult;
+    let lostProcess: string | undefined;
+    try {
+      result = await this.#judged();
+      lostProcess = relay.lostProcess();
+    } finally {
+      await relay.close(this.#judgedUs);
+    }
+    return {
+      result,
+      lostProcess,
+      brokenTiming: relay.timing.broken,
+      wasCancelled: this.#wasCancelled,
+      lagMs: (relay.timing.lagUs * this.#options.timeScale) / microseconds,
+      unfinishedClients: relay.world.workload.scripts.filter(({ over }) => !over).length,
+    };
+  }
+
+  get #prospect(): Prospect {
+    return { ...prospectOf(this.#relay.world), at: this.#judgedUs / microseconds };
+  }
+
+  async #judged(): Promise<RunResult> {
+    const { recorder } = this.#judge;
+    const { workload, input } = this.#relay.world;
+    const ended = await this.#follow(deadlineUs(input.setup, 1), () => this.#isQuiescent());
+    if (ended === "violated") return this.#result(ended, false);
+    const misspelling = ended === "budget" ? undefined : workload.findMisspelling();
+    if (misspelling !== undefined) throw new UsageError(misspelling);
+    const isJudged = ended !== "budget" && this.#relay.faults.withinTolerance;
+    const pending = recorder.finish(this.#prospect, isJudged);
+    // As in the simulator, its `violations` is the recorder's array, and can still grow.
+    const result = this.#result(ended, isJudged);
+    const violated = ended === "patience" && pending.length > 0 ? await this.#neverMet(pending) : pending;
+    recorder.breach(violated);
+    const overdue = pending.filter(({ property }) => violated.every((one) => one.property !== property));
+    return { ...result, overdue: [...result.overdue, ...overdue] };
+  }
+
+  /** Extends the run, and returns the obligations that are never met; none if that is inconclusive. */
+  async #neverMet(pending: readonly Owed[]): Promise<readonly Owed[]> {
+    const { recorder } = this.#judge;
+    const { setup } = this.#options.input;
+    recorder.close();
+    let remaining = pending;
+    const ended = await this.#follow(deadlineUs(setup, extensionFactor), () => {
+      remaining = recorder.stillOwed(remaining, this.#prospect, false);
+      return remaining.length === 0;
+    });
+    const isSlow = this.#relay.timing.lagUs > deadlineUs(setup, 1);
+    const keepsCalling = this.#relay.calls.lastCallAtUs > deadlineUs(setup, extensionFactor / 2);
+    return ended === "budget" || isSlow || keepsCalling ? [] : recorder.stillOwed(remaining, this.#prospect, true);
+  }
+
+  #isQuiescent(): boolean {
+    if (!this.#relay.isDone) this.#busyUs = this.#relay.nowUs;
+    // The margin covers the inputs that were handed out early, and the time until the next look.
+    const isPast = this.#judgedUs > this.#busyUs + livenessPollUs && this.#relay.isDone;
+    return isPast && !this.#judge.recorder.owes(this.#prospect);
+  }
+
+  async #follow(endUs: number, isOver: () => boolean): Promise<RunResult["ended"]> {
+    const relay = this.#relay;
+    const { recorder, input } = relay.world;
+    for (;;) {
+      await sleep(pollMs);
+      const { isStill } = relay;
+      if (this.#judgeUpTo(isStill ? Number.POSITIVE_INFINITY : Math.min(endUs, relay.reachedUs))) return "violated";
+      this.#wasCancelled = this.#isCancelled();
+      if (this.#wasCancelled || relay.lostProcess() !== undefined) return "budget";
+      if (isStill || isOver()) return "quiet";
+      if (this.#judgedUs >= endUs) return "patience";
+      if (recorder.processed > input.eventsMax) return "budget";
+    }
+  }
+
+  /** Returns whether that ends the run by a violation. */
+  #judgeUpTo(timeUs: number): boolean {
+    const { recorder } = this.#judge;
+    const before = recorder.violations.length;
+    const [thrown] = this.#relay.world.recorder.violations;
+    for (const event of this.#relay.takeEvents()) this.#merger.add(event);
+    for (let event = this.#merger.next(timeUs); event !== undefined; event = this.#merger.next(timeUs)) {
+      this.#judgedUs = event.at * microseconds;
+      this.#judge.add(event);
+      if (event.kind === "deliver") this.#deliveries++;
+      if (thrown !== undefined && this.#merger.idOf(thrown.event) === event.id)
+        recorder.fail(thrown.property, thrown.clause);
+      if (recorder.violations.length > before) return true;
+    }
+    this.#judgedUs = Math.max(this.#judgedUs, Math.min(timeUs, this.#relay.nowUs));
+    return false;
+  }
+
+  #result(ended: RunResult["ended"], judged: boolean): RunResult {
+    const { recorder } = this.#judge;
+    const { world } = this.#relay;
+    return {
+      violations: recorder.violations,
+      overdue: recorder.undecided,
+      hash: 0,
+      events: recorder.events,
+      deliveries: this.#deliveries,
+      writes: world.nodes.map(({ syncs }) => syncs),
+      durationMs: this.#judgedUs / microseconds,
+      windowMs: deadlineUs(world.input.setup, 0) / microseconds,
+      ended,
+      judged,
+      exercised: recorder.exercised(),
+      struck: new Map(world.recorder.struck),
+      marks: new Map(),
+      trace: { header: traceHeaderOf(world.input, world.nodes), events: recorder.trace! },
+      plan: this.#options.plan,
+    };
+  }
+}
+
+/** Runs a scenario once on real processes. */
+export const runOnProcesses = (options: RelayOptions, isCancelled: () => boolean): Promise<ProcessRunResult> =>
+  new ProcessRun(options, isCancelled).run();

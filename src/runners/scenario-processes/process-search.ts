@@ -1,0 +1,158 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import type { KnownBug } from "../../lab/catalog/bugs.ts";
+import type { RunReport } from "../../search/reports.ts";
+import { CampaignTotals } from "../../simulate/campaign/campaign-totals.ts";
+import { coveringEdits, uneditedRuns } from "../../simulate/campaign/fault-coverage.ts";
+import type { RunSource } from "../../simulate/engine/run-input.ts";
+import { crashesRecover, faultPlanOf } from "../../simulate/faults/fault-plan.ts";
+import { type Prepared, runOnce } from "../../simulate/index.ts";
+import { type Loaded, statedProperties } from "../tasks/load-scenario.ts";
+import { bugOfTask, prepareTask } from "../tasks/prepare-task.ts";
+import { SearchClock } from "../tasks/search-clock.ts";
+import type { ProcessSite, RunTask } from "../workers/search-task.ts";
+import { ProcessPool } from "./process-pool.ts";
+import { type Findings, processReport } from "./process-report.ts";
+import { type ProcessRunResult, runOnProcesses } from "./process-run.ts";
+import { forRealProcesses, inputOf } from "./real-setup.ts";
+import { lagUsMaxOf } from "./scaled-clock.ts";
+
+/** The real lag that a time scale leaves room for, where the model bounds delays. A machine that is not busy has less. */
+const lagMsUsual = 50;
+/** A run in which the machine was too slow is repeated more slowly, up to this many times. */
+const repetitionsMax = 2;
+const slowdownFactor = 3;
+const screenedSeedsMax = 2_000;
+const beatMs = 100;
+
+const roomyScaleOf = (prepared: Prepared): number =>
+  Math.max(1, Math.ceil((lagMsUsual * 1_000) / lagUsMaxOf(prepared)));
+
+/**
+ * In a synchronous model, a late step invalidates the run. Partial synchrony allows delays for a while, but a property
+ * may assume when they end, so only a violation is in doubt.
+ */
+const isTooSlow = ({ model }: Prepared, { brokenTiming, result }: ProcessRunResult): boolean =>
+  brokenTiming !== undefined && (model.timing === "synchronous" || result.violations.length > 0);
+
+/** Runs one seed after the other on real processes, until one violates a property or cannot be judged. */
+class ProcessSearch {
+  readonly findings: Findings;
+  readonly #prepared: Prepared;
+  readonly #site: ProcessSite;
+  readonly #pool: ProcessPool;
+  readonly #isCancelled: () => boolean;
+
+  constructor(prepared: Prepared, site: ProcessSite, pool: ProcessPool, isCancelled: () => boolean) {
+    this.#prepared = prepared;
+    this.#site = site;
+    this.#pool = pool;
+    this.#isCancelled = isCancelled;
+    const liveness = prepared.setup.properties.flatMap(({ id, kind }) => (kind === "liveness" ? id : []));
+    const timeScale = site.timeScale ?? (prepared.model.timing === "synchronous" ? roomyScaleOf(prepared) : 1);
+    this.findings = { totals: new CampaignTotals(liveness), runs: [], timeScale, repetitions: 0, undecided: undefined };
+  }
+
+  /** Returns whether the search can go on. */
+  async add(source: RunSource): Promise<boolean> {
+    const { findings } = this;
+    const run = await this.#runInTime(source);
+    if (run === undefined) return false;
+    const isViolated = run.result.violations.length > 0;
+    if (isTooSlow(this.#prepared, run))
+      findings.undecided = `the machine broke a timing assumption: ${run.brokenTiming}. Try a --time-scale above ${findings.timeScale}, or a machine that is less busy`;
+    else if (!isViolated && run.lostProcess !== undefined) findings.undecided = run.lostProcess;
+    else if (isViolated || !run.wasCancelled) {
+      findings.totals.add(source, run.result);
+      // Only the traces of the first run and of a violating one are shown.
+      const isShown = isViolated || findings.runs.length === 0;
+      findings.runs.push({ ...run, source, result: isShown ? run.result : { ...run.result, trace: null } });
+      return !isViolated;
+    }
+    return false;
+  }
+
+  async #runInTime(source: RunSource): Promise<ProcessRunResult | undefined> {
+    const { findings } = this;
+    for (;;) {
+      const run = await this.#run(source);
+      const mayRepeat = findings.repetitions < repetitionsMax && this.#site.timeScale === undefined;
+      if (run === undefined || run.lostProcess !== undefined || run.wasCancelled) return run;
+      if (!mayRepeat || !isTooSlow(this.#prepared, run)) return run;
+      findings.repetitions++;
+      findings.timeScale = Math.max(findings.timeScale * slowdownFactor, roomyScaleOf(this.#prepared));
+    }
+  }
+
+  async #run(source: RunSource): Promise<ProcessRunResult | undefined> {
+    const input = inputOf(this.#prepared, source);
+    const { setup, model } = input;
+    const plan = faultPlanOf(input);
+    const restarts = crashesRecover(model, setup.faults) ? plan.filter(({ kind }) => kind === "crash").length : 0;
+    await this.#pool.reserve(setup.processes.length + restarts, this.#isCancelled);
+    if (this.#isCancelled()) return undefined;
+    const directory = mkdtempSync(join(this.#site.directory, "run-"));
+    const options = { input, source, plan, directory, pool: this.#pool, timeScale: this.findings.timeScale };
+    try {
+      return await runOnProcesses({ ...options, silenceMsMax: this.#site.silenceMsMax }, this.#isCancelled);
+    } finally {
+      rmSync(directory, { recursive: true });
+    }
+  }
+}
+
+/**
+ * A real run takes as long as a thousand simulated ones. For a known bug the simulator therefore picks the seed: the
+ * next one whose faults and requests expose it there.
+ */
+const exposingSeed = (prepared: Prepared, from: number, isCancelled: () => boolean): number | undefined => {
+  for (let seed = from; seed < from + screenedSeedsMax && !isCancelled(); seed++)
+    if (runOnce(prepared, { kind: "seed", seed, edits: [] }, { cover: "outside" }).violations.length > 0) return seed;
+  return undefined;
+};
+
+const runSeeds = async (
+  search: ProcessSearch,
+  prepared: Prepared,
+  task: RunTask,
+  bug: KnownBug | undefined,
+  clock: SearchClock,
+): Promise<void> => {
+  const { totals } = search.findings;
+  let isScreening = bug !== undefined;
+  for (let seed = task.seed; totals.runs < (task.runs ?? Number.POSITIVE_INFINITY); seed++) {
+    const exposing: number | undefined = isScreening ? exposingSeed(prepared, seed, () => clock.isOver) : undefined;
+    isScreening = exposing !== undefined;
+    seed = exposing ?? seed;
+    // There is time for few runs, so missing faults are forced from the second on.
+    const edits = isScreening ? [] : coveringEdits(totals.runs + uneditedRuns - 1, totals, prepared);
+    if (!(await search.add({ kind: "seed", seed, edits }))) return;
+    clock.progress(totals.runs, 0);
+    if (clock.seconds > (task.processes?.newRunsSeconds ?? Number.POSITIVE_INFINITY)) return;
+  }
+};
+
+/** Runs a scenario on real processes as often as requested, and reports the results. */
+export const searchProcesses = async (
+  loaded: Loaded,
+  task: RunTask,
+  site: ProcessSite,
+  pulse: Int32Array,
+): Promise<RunReport> => {
+  const whole = prepareTask(loaded, task);
+  statedProperties(loaded.scenario, whole.setup);
+  const prepared = forRealProcesses(whole, loaded.scenario.id);
+  const bug = bugOfTask(loaded, task);
+  const clock = new SearchClock(pulse, task.seconds);
+  const { scenario, set, change, mutant } = task;
+  const pool = await ProcessPool.open(site.marker, { scenario, set, change, mutant, replayId: loaded.replayId });
+  const beating = setInterval(() => clock.beat(), beatMs);
+  try {
+    const search = new ProcessSearch(prepared, site, pool, () => clock.isOver);
+    await runSeeds(search, prepared, task, bug, clock);
+    return processReport({ loaded, whole, prepared, task, bug, clock }, search.findings);
+  } finally {
+    clearInterval(beating);
+    await pool.close();
+  }
+};

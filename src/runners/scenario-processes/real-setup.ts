@@ -1,0 +1,63 @@
+import { edited, seeded } from "../../model/index.ts";
+import { runInputOf } from "../../simulate/engine/run.ts";
+import type { RunInput, RunSource } from "../../simulate/engine/run-input.ts";
+import { drawSwarmVariant } from "../../simulate/engine/swarm.ts";
+import type { Fault, FaultBudget } from "../../simulate/faults/fault.ts";
+import { behavioursDefault } from "../../simulate/faults/fault-plan.ts";
+import type { Prepared, Setup } from "../../simulate/index.ts";
+import { usage } from "../cli-error.ts";
+
+export const processesMax = 32;
+
+/** Twins would be two processes with one address. Full, restored and torn disks would need a file system of our own. */
+const realBudget = (budget: FaultBudget = {}): FaultBudget => ({
+  ...budget,
+  fullDisks: 0,
+  setBacks: 0,
+  writes: "whole",
+  behaviours: (budget.behaviours ?? behavioursDefault).map((one) => (one === "twins" ? "fabricate" : one)),
+});
+
+const isOnlySimulated = (fault: Fault): boolean =>
+  fault.kind === "full-disk" ||
+  fault.kind === "set-back" ||
+  (fault.kind === "byzantine" && fault.behaviour === "twins");
+
+const withRealFaults = ({ swarm, faults }: Setup): Pick<Setup, "faults" | "swarm"> => ({
+  faults: realBudget(faults),
+  ...(swarm && {
+    swarm: (draw) => {
+      const drawn = swarm(draw);
+      return { ...drawn, faults: realBudget({ ...faults, ...drawn.faults }) };
+    },
+  }),
+});
+
+/**
+ * A scenario without the faults that only the simulator has, and without the properties that inspect the states of all
+ * processes. Throws a usage error if it cannot run on real processes.
+ */
+export const forRealProcesses = (prepared: Prepared, name: string): Prepared => {
+  const { setup } = prepared;
+  const refusal = (why: string): Error => usage(`${name} cannot run on real processes: ${why}.`);
+  const { length } = setup.processes;
+  if (length > processesMax)
+    throw refusal(`it has ${length}, and the limit is ${processesMax}. Choose fewer with --set`);
+  const fault = setup.plan?.find(isOnlySimulated);
+  if (fault !== undefined)
+    throw refusal(
+      `its plan has the fault ${fault.kind === "byzantine" ? "twins" : fault.kind}, which only the simulator can inject. Run it without --processes`,
+    );
+  const properties = setup.properties.filter(({ inspect }) => inspect === undefined);
+  if (properties.length === 0)
+    throw refusal(
+      "all its properties inspect the global state, which only the simulator has. Run it without --processes",
+    );
+  return { ...prepared, setup: { ...setup, ...withRealFaults(setup), properties } };
+};
+
+/** The variant that a seed draws. The relay and each process compute the same. */
+export const inputOf = (prepared: Prepared, source: RunSource): RunInput => {
+  const { seed, edits } = source as Extract<RunSource, { readonly kind: "seed" }>;
+  return drawSwarmVariant(runInputOf(prepared, source, edited(seeded(seed), edits), { trace: true, cover: "outside" }));
+};

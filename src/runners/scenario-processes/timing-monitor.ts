@@ -1,0 +1,46 @@
+import type { Message } from "../../model/index.ts";
+import { grouped } from "../../model/text/numbers.ts";
+import type { SimulatedNode } from "../../simulate/engine/simulated-node.ts";
+import { microseconds } from "../../simulate/engine/virtual-time.ts";
+import type { World } from "../../simulate/engine/world.ts";
+import type { Entry } from "./relay-agenda.ts";
+import type { StepBegin } from "./relay-protocol.ts";
+import { lagUsMaxOf } from "./scaled-clock.ts";
+
+const msText = (us: number): string => `${grouped(Math.ceil(us / 100) / 10)} ms`;
+
+/** Notices when the machine is slower than the scenario's timing model allows. Planned pauses do not count. */
+export class TimingMonitor {
+  /** The first broken assumption, in words. */
+  broken: string | undefined;
+  /** The longest time that a step began after it was due. */
+  lagUs = 0;
+  readonly #world: World;
+  readonly #lagUsMax: number;
+
+  constructor(world: World) {
+    this.#world = world;
+    this.#lagUsMax = lagUsMaxOf(world.input);
+  }
+
+  get #isBounded(): boolean {
+    return this.#lagUsMax > 0;
+  }
+
+  step(node: SimulatedNode, { dueUs, lagUs }: Pick<StepBegin, "dueUs" | "lagUs">): void {
+    const unplannedUs = dueUs + lagUs - Math.max(dueUs, node.pausedUntil);
+    this.lagUs = Math.max(this.lagUs, unplannedUs);
+    if (this.#isBounded && unplannedUs > this.#lagUsMax)
+      this.broken ??= `a step of ${node.name} began ${msText(unplannedUs)} late, and the model allows ${msText(this.#lagUsMax)}`;
+  }
+
+  /** A message was not delivered before `atUs`. */
+  undelivered({ item: { from, to }, dueUs, madeUs }: Entry<Message>, atUs: number): void {
+    const { nodes, input } = this.#world;
+    const { name, pausedUntil } = nodes[to]!;
+    const resumedUs = pausedUntil > 0 ? pausedUntil + this.#lagUsMax : 0;
+    const deadlineUs = Math.max(dueUs, madeUs + input.dials.delayMsMax * microseconds, resumedUs);
+    if (this.#isBounded && atUs > deadlineUs)
+      this.broken ??= `a message from ${nodes[from]!.name} to ${name} took ${msText(atUs - madeUs)}, and the model allows ${msText(deadlineUs - madeUs)}`;
+  }
+}
