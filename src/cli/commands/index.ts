@@ -37,6 +37,11 @@ export const commandGroups: readonly CommandGroup[] = [
         load: async () => (await import("./learn/lab/lab.ts")).declareLab,
       },
       {
+        name: "exercise",
+        summary: "write a protocol as homework, and grade it",
+        load: async () => (await import("./learn/exercise/exercise.ts")).declareExercise,
+      },
+      {
         name: "play",
         summary: "run a scripted Raft scenario step by step, or list them",
         load: async () => (await import("./learn/play.ts")).declarePlay,

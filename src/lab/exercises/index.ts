@@ -1,10 +1,17 @@
+import { atomicRegisterExercise } from "./atomic-register/exercise.ts";
+import { causalBroadcastExercise } from "./causal-broadcast/exercise.ts";
+import { exactlyOnceRpcExercise } from "./exactly-once-rpc/exercise.ts";
 import type { Exercise } from "./exercise.ts";
 import { reliableBroadcastExercise } from "./reliable-broadcast/exercise.ts";
+import { vectorClocksExercise } from "./vector-clocks/exercise.ts";
 
 /** Every exercise, in the order of the course. */
 export const exercises: readonly Exercise[] = [
-  // One line each.
+  exactlyOnceRpcExercise,
+  vectorClocksExercise,
   reliableBroadcastExercise,
+  causalBroadcastExercise,
+  atomicRegisterExercise,
 ];
 
 /** The exercise with this name, or undefined. */

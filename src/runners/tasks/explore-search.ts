@@ -90,6 +90,7 @@ const optionsOf = (
 
 const prepareTask = (loaded: Loaded, { set, change, mutant }: ExploreTask): Prepared => {
   const scenario = asReplayable(loaded);
+  if (loaded.exercise !== undefined) return prepare(scenario, { stage: "exhaustive", ...set }, change);
   if (mutant === undefined) return prepare(scenario, set, change);
   const { parameters = {}, model = {}, rules } = mutantOf(mutant);
   return prepare(scenario, { ...parameters, ...set }, { ...model, ...change }, { rules, mutant });
@@ -191,7 +192,7 @@ export const searchStates = (
   };
   const clock = new SearchClock(pulse, task.seconds);
   return task.bug === undefined
-    ? searchPrepared(loaded, prepared, task, { onViolation }, clock, pulse)
+    ? searchPrepared(loaded, prepared, task, { ...loaded.exercise?.exhaustive.bounds, onViolation }, clock, pulse)
     : searchBug(loaded, task, task.bug, clock, pulse);
 };
 

@@ -1,11 +1,13 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
+import type { Exercise } from "../../lab/exercises/exercise.ts";
 import { findScenario, scenarios } from "../../lab/index.ts";
 import { isObject } from "../../model/arguments/check-argument.ts";
 import { nearest, quoteBack } from "../../model/text/nearest.ts";
 import { upgradeScenario } from "../../replication/upgrade/upgrade.scenario.ts";
 import type { AnyScenario, RunOptions, Scenario, Setup } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
+import { exerciseOf, loadHandIn } from "../hand-ins/load-hand-in.ts";
 import { importUserFile, registerLoader } from "../user-files/import-user-file.ts";
 import { isModulePath } from "../user-files/module-path.ts";
 import type { ScenarioReference } from "../workers/search-task.ts";
@@ -17,6 +19,8 @@ export interface Loaded {
   readonly replayId: string;
   /** The path of a user's file; absent for a scenario of the lab. */
   readonly file?: string | undefined;
+  /** Set if the file is a hand-in. */
+  readonly exercise?: Exercise;
 }
 
 /** The scenario of an id. Throws a usage error that names the nearest one. */
@@ -78,6 +82,11 @@ const loadFile = async (path: string, name: string | undefined): Promise<Loaded>
     throw usage(`${path} is not a file: give the path of a .ts file that exports a scenario.`);
   if (!isModulePath(full) && extname(full) !== "")
     throw usage(`${path} is not a module: give the path of a .ts, .mts, .js or .mjs file that exports a scenario.`);
+  const exercise = exerciseOf(full);
+  if (exercise !== undefined) {
+    const { scenario, hash } = await loadHandIn(exercise, full);
+    return { scenario: scenario as unknown as Scenario, replayId: `file:${hash}`, file: path, exercise };
+  }
   registerLoader();
   const { exports, hash } = await loadWithoutGlobals(() => importUserFile(full, basename(path)));
   const exported = chooseExport(exports, name, path);

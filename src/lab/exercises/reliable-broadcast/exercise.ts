@@ -1,6 +1,6 @@
 import { reliableBroadcastProperties } from "../../../textbook/broadcast/properties.ts";
 import type { Exercise, Stage } from "../exercise.ts";
-import { peers, unguessable } from "../workloads.ts";
+import { broadcasting } from "./broadcasting.ts";
 import { starter, task } from "./texts.ts";
 
 /** The broadcasts of each process. */
@@ -21,21 +21,10 @@ export const reliableBroadcastExercise: Exercise<"protocol"> = {
   starter,
   task,
   setup: ({ protocol }, stage) => ({
-    processes: peers(broadcasts[stage].length, protocol),
-    workload: (draw) =>
-      broadcasts[stage].map((length, node) => ({
-        node,
-        calls: Array.from({ length }, (_, at) => ({
-          request: "broadcast",
-          args: [unguessable(`m${node}.${at + 1}`, draw, stage)],
-          afterMs: draw.pause("pause", 30),
-        })),
-      })),
+    ...broadcasting(protocol, stage, broadcasts[stage]),
     properties: reliableBroadcastProperties("RB"),
-    f: broadcasts[stage].length - 1,
-    windowMs: 150,
   }),
-  runs: { "no-faults": 100, faults: 2_000 },
+  runs: { "no-faults": 100, faults: 1_000 },
   exhaustive: { text: "3 processes, 2 broadcasts", bounds: { crashesMax: 2, timeoutsMax: 2, statesMax: 500_000 } },
   budget: { text: "5 broadcasts among 5 processes", messagesMax: 125 },
 };

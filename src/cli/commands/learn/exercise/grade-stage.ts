@@ -121,7 +121,7 @@ const exhaustiveGrade = async (grading: Grading, { exhaustive }: Exercise): Prom
       summary: `no violation, but there are more than ${grouped(exhaustive.bounds.statesMax)} states. Keep less in the state, and send fewer messages`,
     };
   const open = verdicts.filter(({ kind, verdict }) => kind === "liveness" && verdict === "unknown");
-  const notes = open.length === 0 ? [] : [`liveness (${open.map(({ property }) => property).join(", ")})`];
+  const notes = open.length === 0 ? [] : ["liveness in runs that never end"];
   return (
     undecided(verdicts.filter((verdict) => !open.includes(verdict))) ??
     passed(`no violation in all ${counted(distinct, "state")} of ${exhaustive.text}`, [...notesOf(report), ...notes])

@@ -1,0 +1,49 @@
+import type { Cases } from "../cases.ts";
+
+export const cases: Cases = {
+  solutions: ["waiting.ts", "whole-past.ts"],
+  mistakes: [
+    {
+      name: "orders only the messages of one sender",
+      of: "waiting.ts",
+      replaces: [["count <= s.delivered[node]!", "node !== held.origin || count <= s.delivered[node]!"]],
+      stage: "no-faults",
+      property: "CRB5",
+    },
+    {
+      name: "counts a message in its own past",
+      of: "waiting.ts",
+      replaces: [["s.sent++", "++s.sent"]],
+      stage: "no-faults",
+      property: "CRB1",
+    },
+    {
+      name: "forgets its own messages that it has not delivered yet",
+      of: "waiting.ts",
+      replaces: [["s.delivered.with(io.self, s.sent++)", "[...s.delivered]"]],
+      stage: "faults",
+      property: "CRB5",
+    },
+    {
+      name: "releases only one message that was held back",
+      of: "waiting.ts",
+      replaces: [["; next = s.held.find(isReady))", "; next = undefined)"]],
+      stage: "no-faults",
+      property: "CRB4",
+    },
+    {
+      name: "never relays",
+      of: "whole-past.ts",
+      replaces: [["if (to !== io.self && to !== from)", "if (false)"]],
+      stage: "faults",
+      property: "CRB4",
+    },
+    {
+      name: "delivers the past newest first",
+      of: "whole-past.ts",
+      replaces: [["of news)", "of news.toReversed())"]],
+      stage: "no-faults",
+      property: "CRB5",
+    },
+  ],
+};
