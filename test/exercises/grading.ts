@@ -41,9 +41,9 @@ export const testCases = ({ name, starter }: Exercise, { solutions, mistakes }: 
       });
 
     for (const file of solutions)
-      it(`passes ${file} in every simulated stage`, () => {
+      it(`passes ${file} in every stage`, () => {
         const graded = grade(solutionText(name, file));
-        expect(firstNotPassed(graded)).toMatchObject({ stage: "processes", result: "undecided" });
+        expect(firstNotPassed(graded)).toBeUndefined();
         expect(graded.stages.map(({ stage }) => stage)).toEqual(stages);
       });
 

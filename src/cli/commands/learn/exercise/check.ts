@@ -87,8 +87,8 @@ export const check = async (patterns: readonly string[], flags: CheckFlags): Pro
     say(isSingle ? closingText(grade, terminal) : fileText(grade, terminal)),
   ).finally(() => interrupt.dispose());
   if (!isSingle) say(classText(grades));
-  if (flags.json === true) printJson(gradesJson(grades));
   if (flags.csv !== undefined) writeOutputFile(flags.csv, gradesCsv(grades));
   if (flags.junit !== undefined) writeJunit(flags.junit, gradeCases(grades));
+  if (flags.json === true) printJson(gradesJson(grades));
   return exitCodeOfSearch(worst(grades.map(outcomeOfGrade)), interrupt.happened);
 };

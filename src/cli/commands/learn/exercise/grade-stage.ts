@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import type { Verdict } from "../../../../check/index.ts";
 import { shellWord } from "../../../../host/shell-word.ts";
 import type { Exercise, Stage } from "../../../../lab/exercises/exercise.ts";
@@ -9,7 +10,7 @@ import type { Drawing } from "../../../../search/draw-violation.ts";
 import type { ExploreReport, RunReport } from "../../../../search/reports.ts";
 import { propertyTitle } from "../../../../search/text/property-title.ts";
 import { violationText } from "../../../../search/text/report-text.ts";
-import { painter } from "../../../../search/text/terminal-text.ts";
+import { painter, wrapText } from "../../../../search/text/terminal-text.ts";
 import { readTrace } from "../../../../trace/index.ts";
 import { search } from "../../../search/search.ts";
 import { searchAll } from "../../../search/search-all.ts";
@@ -31,6 +32,7 @@ const shrinkSeconds = 5;
 /** States bound the search, so its time must never be used up. */
 const exploreSeconds = 86_400;
 const exploreMegabytes = 1_024;
+const processRuns = 2;
 
 const commonTask = ({ file, drawing }: Grading, stage: Stage) =>
   ({ scenario: { kind: "file", path: file }, code: codeVersion(), change: {}, set: { stage }, drawing }) as const;
@@ -74,6 +76,19 @@ const searchStates = async (grading: Grading): Promise<ExploreReport> => {
   return reports[0]!;
 };
 
+/** A variable or an empty container at the top level. */
+const variable = /^(?:(?:let|var) |const \w+(?:: [^=]+)? = (?:new (?:Map|Set)(?:<.*>)?\(\)|\[\]|\{\}))/;
+
+/** No diagram shows that a variable has lost its value. */
+const variableHint = (file: string, width: number): string => {
+  const line =
+    readFileSync(file, "utf8")
+      .split("\n")
+      .findIndex((text) => variable.test(text)) + 1;
+  const hint = `Line ${line} declares a variable outside the state. It is reset before each event: keep data in \`s\`.`;
+  return line === 0 ? "" : wrapText(hint, width);
+};
+
 /** The first violation. `again` is the command that repeats a search without replay strings. */
 const failure = ({ verdicts, violations }: Report, { file, drawing }: Grading, again = ""): Judged | undefined => {
   const violated = verdicts.filter(({ verdict }) => verdict === "violated");
@@ -83,7 +98,8 @@ const failure = ({ verdicts, violations }: Report, { file, drawing }: Grading, a
   const { property, clause = "", replay } = verdict;
   const terminal = { ...drawing, paint: painter(drawing.colour) };
   const drawn = violation && violationText(violation, terminal, [shellWord(file)]);
-  const counterexample = again === "" ? drawn : `${drawn}\n\nSearch again:\nnpx quorate ${again}`;
+  const parts = [drawn ?? "", again && `Search again:\nnpx quorate ${again}`, variableHint(file, drawing.width)];
+  const counterexample = parts.filter((part) => part !== "").join("\n\n");
   return { outcome: "violated", summary: `${propertyTitle(verdict)}: ${clause}`, property, replay, counterexample };
 };
 
@@ -139,10 +155,22 @@ const messageGrade = async (grading: Grading, { budget }: Exercise): Promise<Jud
   );
 };
 
+const processGrade = async (grading: Grading): Promise<Judged> => {
+  const report = await searchRuns(grading, { ...runTask(grading, "processes", processRuns), processes: {} });
+  const again = `run ${shellWord(grading.file)} --set stage=processes --processes --runs ${processRuns}`;
+  const { count = 0, notInjected = [] } = report.processes ?? {};
+  const summary = `no violation in ${counted(report.runs, "run")} of ${count} processes`;
+  return (
+    failure(report, grading, again) ??
+    undecided(report.verdicts) ??
+    passed(summary, [...notesOf(report), ...notInjected])
+  );
+};
+
 /** Runs one stage. Throws CliError if the hand-in does not load, or ends its search. */
 export const gradeStage = async (grading: Grading, exercise: Exercise, stage: Stage): Promise<Judged> => {
   if (stage === "exhaustive") return exhaustiveGrade(grading, exercise);
   if (stage === "budget") return messageGrade(grading, exercise);
-  if (stage === "processes") return { outcome: "unknown", summary: "this stage is not available" };
+  if (stage === "processes") return processGrade(grading);
   return randomGrade(grading, stage, exercise.runs[stage]);
 };

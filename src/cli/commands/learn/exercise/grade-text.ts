@@ -9,11 +9,18 @@ import { decidingStage, stagesPassed } from "./grade-formats.ts";
 const indent = "    ";
 
 /** A stage with its result. */
-export const stageText = ({ stage, outcome, summary, notTried }: StageGrade, terminal: Terminal): string => {
+export const stageText = (
+  { stage, outcome, summary, notTried, counterexample }: StageGrade,
+  terminal: Terminal,
+): string => {
   const { paint, width } = terminal;
   const title = `${stages.indexOf(stage) + 1}. ${stageTitles[stage]}`;
   const result = outcome === "holds" ? "" : ` ${resultWords[outcome]}.`;
-  const text = wrapText(`${title}:${result} ${summary}`, width, indent).slice(indent.length + title.length);
+  // The counterexample follows, and begins with the violation.
+  const isRepeated = counterexample !== undefined && stage !== "budget";
+  const text = wrapText(`${title}:${result}${isRepeated ? "" : ` ${summary}`}`, width, indent).slice(
+    indent.length + title.length,
+  );
   const note = notTried === undefined ? "" : `\n${paint(wrapText(`Not tried: ${notTried}`, width, indent), "dim")}`;
   return `  ${markOf(outcome, terminal)} ${paint(title, "bold")}${text}${note}`;
 };

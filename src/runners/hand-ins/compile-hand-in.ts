@@ -1,0 +1,90 @@
+import { readFileSync } from "node:fs";
+import { SourceMap, type SourceMapPayload } from "node:module";
+import { basename, dirname } from "node:path";
+import vm from "node:vm";
+import type { Plugin } from "esbuild";
+import type { HandInExports } from "../../lab/exercises/hand-in.ts";
+import { isError } from "../../model/plain/realm.ts";
+import { withEsbuild } from "../user-files/esbuild-service.ts";
+import { importRule, requireToolkit } from "./toolkit.ts";
+
+/** A hand-in that is ready to run. */
+export interface CompiledHandIn {
+  /** Runs the top level of the file anew. */
+  readonly evaluate: () => HandInExports;
+  /** Makes the stack trace of an error name the lines of the source. Node does that only for modules. */
+  readonly locate: (thrown: unknown) => unknown;
+}
+
+/** The name of the compiled code in stack traces. */
+const scriptName = "compiled-hand-in";
+
+const oneFile = (path: string): Plugin => ({
+  name: "one-file",
+  setup: (build) => {
+    build.onResolve({ filter: /^/ }, ({ path: specifier, importer }) => {
+      if (importer === "<stdin>") return { path };
+      if (specifier === "quorate") return { external: true };
+      return { errors: [{ text: `it imports "${specifier}", but ${importRule}` }] };
+    });
+    build.onLoad({ filter: /^/ }, () => ({ contents: readFileSync(path), loader: "ts" }));
+  },
+});
+
+/** A bundle without exports has none of the getters that would make each evaluation many times slower. */
+const bundle = async (path: string, names: readonly string[]): Promise<string> => {
+  const fields = names.map((name) => `${name}: file.${name}`).join(", ");
+  const { outputFiles } = await withEsbuild(({ build }) =>
+    build({
+      stdin: { contents: `import * as file from "file"; $handOver({ ${fields} });` },
+      absWorkingDir: dirname(path),
+      bundle: true,
+      write: false,
+      format: "cjs",
+      target: "es2023",
+      tsconfigRaw: {},
+      sourcemap: "inline",
+      sourcesContent: false,
+      logLevel: "silent",
+      banner: { js: '"use strict"; (require, $handOver) => {' },
+      footer: { js: "}" },
+      plugins: [oneFile(path)],
+    }),
+  );
+  return outputFiles[0]!.text;
+};
+
+const locator = (code: string, file: string): CompiledHandIn["locate"] => {
+  const payload = Buffer.from(code.slice(code.lastIndexOf(",") + 1), "base64").toString();
+  const map = new SourceMap(JSON.parse(payload) as SourceMapPayload);
+  const place = (frame: string, line: string, column: string): string => {
+    const entry = map.findEntry(Number(line) - 1, Number(column) - 1);
+    return "originalLine" in entry ? `${file}:${entry.originalLine + 1}:${entry.originalColumn + 1}` : frame;
+  };
+  return (thrown) => {
+    if (isError(thrown) && typeof thrown.stack === "string")
+      Reflect.set(thrown, "stack", thrown.stack.replace(new RegExp(`${scriptName}:(\\d+):(\\d+)`, "g"), place));
+    return thrown;
+  };
+};
+
+/** Compiles a file for a realm. Of its exports, only `names` can be read. */
+export const compileHandIn = async (
+  path: string,
+  names: readonly string[],
+  realm: vm.Context,
+): Promise<CompiledHandIn> => {
+  const code = await bundle(path, names);
+  const run = vm.runInContext(code, realm, { filename: scriptName }) as (
+    require: typeof requireToolkit,
+    handOver: (exports: HandInExports) => void,
+  ) => void;
+  const evaluate = (): HandInExports => {
+    let exports: HandInExports = {};
+    run(requireToolkit, (given) => {
+      exports = given;
+    });
+    return exports;
+  };
+  return { evaluate, locate: locator(code, basename(path)) };
+};

@@ -1,0 +1,44 @@
+import {
+  among,
+  assert,
+  byKey,
+  channel,
+  clone,
+  equal,
+  majorityOf,
+  many,
+  network,
+  shared,
+  stack,
+} from "../../model/index.ts";
+
+/** What a hand-in may import, besides types: the means to write a protocol, but no finished one. */
+const toolkit = { among, assert, byKey, channel, clone, equal, majorityOf, many, network, shared, stack };
+
+export const toolNames: readonly string[] = Object.keys(toolkit);
+
+export const importRule: string = `a hand-in is one file, and imports only types and ${toolNames.join(", ")} from "quorate"`;
+
+/** Frozen copies, which can't hold data. */
+const tools: { readonly [name: string | symbol]: unknown } = Object.freeze(
+  Object.fromEntries(
+    Object.entries(toolkit).map(([name, tool]) => [
+      name,
+      Object.freeze((...args: unknown[]) => Reflect.apply(tool, undefined, args)),
+    ]),
+  ),
+);
+
+const library = new Proxy(tools, {
+  get: (_, name) => {
+    // The compiler asks for this one in `import * as`.
+    if (Object.hasOwn(tools, name) || name === "__esModule") return tools[name];
+    throw new Error(`it uses "${String(name)}" of quorate, but ${importRule}`);
+  },
+});
+
+/** The `require` of a hand-in. */
+export const requireToolkit: (specifier: unknown) => object = Object.freeze((specifier: unknown) => {
+  if (specifier === "quorate") return library;
+  throw new Error(`it imports "${String(specifier)}", but ${importRule}`);
+});
