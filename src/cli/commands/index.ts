@@ -102,6 +102,11 @@ export const commandGroups: readonly CommandGroup[] = [
         load: async () => (await import("./verify/check/check.ts")).declareCheck,
       },
       {
+        name: "maelstrom",
+        summary: "test nodes in any language, as Maelstrom does",
+        load: async () => (await import("./verify/maelstrom/maelstrom.ts")).declareMaelstrom,
+      },
+      {
         name: "matrix",
         summary: "search each scenario in several system models",
         load: async () => (await import("./verify/matrix/matrix.ts")).declareMatrix,

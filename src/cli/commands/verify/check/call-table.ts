@@ -7,7 +7,8 @@ const functionsShownMax = 20;
 const errorsShownMax = 8;
 const nameLengthMax = 32;
 
-const rowsText = (rows: readonly (readonly string[])[], { paint }: Terminal): string => {
+/** A table with a head. Its first column is text, and the others are numbers. */
+export const rowsText = (rows: readonly (readonly string[])[], { paint }: Terminal): string => {
   const widths = rows[0]!.map((_head, column) => Math.max(...rows.map((row) => row[column]!.length)));
   const lines = rows.map((row) =>
     row.map((cell, column) => `  ${column === 0 ? cell.padEnd(widths[0]!) : cell.padStart(widths[column]!)}`).join(""),

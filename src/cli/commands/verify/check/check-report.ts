@@ -32,7 +32,7 @@ const statesMax = 200;
 const callsShownMax = 20;
 const cut = (text: string, max = statesMax): string => (text.length > max ? `${text.slice(0, max)}…` : text);
 const sentenceEnd = (text: string): string => text.replace(/([^.!?…])$/, "$1.");
-const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+export const asSentence = (text: string): string => sentenceEnd(`${text.charAt(0).toUpperCase()}${text.slice(1)}`);
 
 /** The initial state, the longest valid order with its states, and the operation that does not fit after it. */
 const orderText = ({ before, best, misfit, operations }: ToldCulprit): string | undefined => {
@@ -78,11 +78,11 @@ const unreadValuesText = ({ operations }: ToldCulprit, width: number): string | 
 };
 
 /** Explains a violation. */
-const culpritText = (culprit: ToldCulprit, terminal: Terminal): string => {
+export const culpritText = (culprit: ToldCulprit, terminal: Terminal): string => {
   const { width } = terminal;
   const order = orderText(culprit);
   return [
-    wrapText(sentenceEnd(capital(culprit.sentence)), width),
+    wrapText(asSentence(culprit.sentence), width),
     intervalDiagram(culprit, terminal),
     ...[transactionsText(culprit, width), stepsText(culprit, width)].filter((text) => text !== undefined),
     ...(order === undefined ? [] : [wrapText(order, width)]),
@@ -109,7 +109,7 @@ export const checkText = (report: CheckReport, terminal: Terminal): string => {
     ].join("\n"),
     `  ${markOf(outcome, terminal)} ${paint(consistency, "bold")}  ${paint(outcome, styles[outcome])}`,
   ];
-  if (verdict.reason !== undefined) parts.push(wrapText(sentenceEnd(capital(verdict.reason)), width));
+  if (verdict.reason !== undefined) parts.push(wrapText(asSentence(verdict.reason), width));
   if (verdict.culprit !== undefined) parts.push(culpritText(verdict.culprit, terminal));
   if (verdict.culpritAsRead !== undefined)
     parts.push(paint("As it was read, the history is violated:", "bold"), culpritText(verdict.culpritAsRead, terminal));

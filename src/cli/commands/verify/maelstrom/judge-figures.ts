@@ -1,0 +1,85 @@
+import type { Outcome } from "../../../../check/index.ts";
+import { counted, grouped } from "../../../../model/text/numbers.ts";
+import type { FailureExample } from "../../../../runners/maelstrom/recorder.ts";
+import type { Lag } from "../../../../runners/maelstrom/scheduler.ts";
+import type { Thresholds } from "./challenges.ts";
+import type { Statistics } from "./statistics.ts";
+
+/** The verdict on one rule. */
+export interface Finding {
+  readonly id: string;
+  readonly title: string;
+  readonly outcome: Outcome;
+  /** How many calls or elements it was checked on. */
+  readonly cases: number;
+  /** What is violated, or why that is not known. */
+  readonly sentence?: string | undefined;
+}
+
+/** A runner that stalls this long has taken a relevant part of a timeout from the nodes. */
+export const stallMsMin = 1_000;
+
+export const lagSentence = ({ median, p99, max }: Lag): string =>
+  `The runner itself was late by ${median.toFixed(1)} ms in the median, ${p99.toFixed(1)} ms at p99 and ${grouped(max)} ms at most.`;
+
+/** A violation that the runner's lag may have caused decides nothing. */
+export const excusedByLag = (finding: Finding, lag: Lag): Finding =>
+  finding.outcome !== "violated"
+    ? finding
+    : {
+        ...finding,
+        outcome: "unknown",
+        sentence: `${finding.sentence} ${lagSentence(lag)} That may be the cause: repeat the test on an idle machine.`,
+      };
+
+const unlessStalled = (finding: Finding, { lag, timeouts, operations, succeeded }: Statistics): Finding =>
+  lag.max >= stallMsMin && timeouts === operations - succeeded ? excusedByLag(finding, lag) : finding;
+
+/** Maelstrom rejects a run in which some function never succeeded. */
+export const judgeSuccess = (statistics: Statistics, examples: readonly FailureExample[]): Finding => {
+  const { calls, operations } = statistics;
+  const rule = { id: "success", title: "Each kind of request succeeds", cases: operations };
+  if (operations === 0) return { ...rule, outcome: "unknown", sentence: "No request was sent: raise --rate." };
+  const failing = Object.keys(calls).find((f) => calls[f]!.ok === 0);
+  if (failing === undefined) return { ...rule, outcome: "holds" };
+  const example = examples.find(({ f }) => f === failing)?.sentence ?? "";
+  const sentence = `No ${failing} succeeded. ${example}`;
+  return unlessStalled({ ...rule, outcome: "violated", sentence }, statistics);
+};
+
+export const judgeAvailability = (
+  share: number,
+  statistics: Statistics,
+  examples: readonly FailureExample[],
+): Finding => {
+  const { operations, succeeded } = statistics;
+  const title = share === 1 ? "Total availability" : `Availability of at least ${share}`;
+  const rule = { id: "availability", title, cases: operations };
+  if (operations === 0) return { ...rule, outcome: "unknown" };
+  if (succeeded / operations >= share) return { ...rule, outcome: "holds" };
+  const sentence = `Only ${grouped(succeeded)} of ${counted(operations, "call")} succeeded. ${examples[0]?.sentence ?? ""}`;
+  return unlessStalled({ ...rule, outcome: "violated", sentence }, statistics);
+};
+
+const below = (id: string, what: string, measured: number, limit: number, unit: string): Finding => {
+  const figure = unit === "" ? measured.toFixed(2) : `${grouped(measured)}${unit}`;
+  const rule = { id, title: `${what} under ${grouped(limit)}${unit} (${figure})`, cases: 1 };
+  if (measured < limit) return { ...rule, outcome: "holds" };
+  return { ...rule, outcome: "violated", sentence: `${what}: ${figure} is not under ${grouped(limit)}${unit}.` };
+};
+
+/** The limits of challenges 3d and 3e. A message waits for the runner once on each hop. */
+export const judgeThresholds = (limits: Thresholds, statistics: Statistics, latencyMs: number): readonly Finding[] => {
+  const { messages, elements, lag } = statistics;
+  const latency = (id: string, what: string, quantile: number, limit: number, lagOver: (hops: number) => number) => {
+    const measured = elements?.stableLatencies?.[quantile];
+    if (measured === undefined) return { id, title: what, outcome: "unknown", cases: 0 } as const;
+    const finding = below(id, what, measured, limit, " ms");
+    return measured - lagOver(Math.ceil(measured / latencyMs)) < limit ? excusedByLag(finding, lag) : finding;
+  };
+  return [
+    below("messages", "Messages per operation", messages.servers.perOperation, limits.messagesPerOperation, ""),
+    latency("median-latency", "Median latency", 0.5, limits.medianMs, (hops) => hops * lag.median + lag.p99),
+    latency("maximum-latency", "Maximum latency", 1, limits.maxMs, (hops) => (hops - 1) * lag.p99 + lag.max),
+  ];
+};

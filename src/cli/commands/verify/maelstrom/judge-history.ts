@@ -1,0 +1,141 @@
+/*
+ * The checkers of `quorate check` demand more than Maelstrom's. If a history does not pass them, it is checked again
+ * without the answers that Maelstrom ignores. What fails only the first check is reported as a stricter rule.
+ */
+import {
+  type AnomalyKind,
+  anomaliesForbiddenBy,
+  type ConsistencyModel,
+  type RecordedHistory,
+  type RecordedVerdict,
+} from "../../../../check/index.ts";
+import { counted } from "../../../../model/text/numbers.ts";
+import { type HistoryEvent, historyText } from "../../../../runners/maelstrom/recorder.ts";
+import { setStatistics } from "../../../../runners/maelstrom/set-statistics.ts";
+import type { WorkloadName } from "../../../../runners/maelstrom/settings.ts";
+import { type Claim, claimOf, holdHistory } from "../check/hold-history.ts";
+import { parseHistory } from "../check/parse-history.ts";
+
+const budget = {
+  seconds: 60,
+  bytesMax: 1024 * 1024 * 1024,
+  initial: undefined,
+  sequentialKeys: false,
+  linearizableKeys: false,
+};
+
+/** The verdicts on a history under one consistency model. */
+export interface HistoryJudgement {
+  readonly title: string;
+  readonly claim: Claim;
+  /** By Maelstrom's rules. A violation has a culprit or a reason. */
+  readonly verdict: RecordedVerdict;
+  /** The verdict of `quorate check`, if the history passes only Maelstrom's rules. */
+  readonly stricter?: RecordedVerdict;
+}
+
+interface Case {
+  readonly events: readonly HistoryEvent[];
+  readonly consistency: string;
+  /** The verdict of `quorate check`, which is not `holds`. */
+  readonly strict: RecordedVerdict;
+  /** Checks the history with changed events. Their lines stay the same. */
+  recheck(change: (event: HistoryEvent) => HistoryEvent, consistency?: string): RecordedVerdict;
+}
+
+type MaelstromVerdict = (history: Case) => RecordedVerdict;
+
+const holds: RecordedVerdict = { verdict: "holds" };
+const same: MaelstromVerdict = ({ strict }) => strict;
+
+/** Maelstrom ignores what a read shows twice, what no client added, and reads without an answer. */
+const ofSet: MaelstromVerdict = ({ events, recheck }) => {
+  const added = new Set<unknown>();
+  const verdict = recheck((event) => {
+    if (event.f !== "read") added.add(event.value);
+    if (event.f !== "read" || event.type !== "ok") return event;
+    return { ...event, value: [...new Set(event.value as readonly unknown[])].filter((one) => added.has(one)) };
+  });
+  if (verdict.verdict === "violated") return verdict;
+  const { lost, stable } = setStatistics(events);
+  if (lost.length === 0) return stable > 0 ? holds : { verdict: "unknown", reason: "no read showed any element" };
+  return {
+    verdict: "violated",
+    reason: `the last read misses ${counted(lost.length, "known element")}, such as ${lost[0]}`,
+  };
+};
+
+/** Maelstrom looks only at the final reads, and at each alone. */
+const ofCounter: MaelstromVerdict = ({ recheck }) =>
+  recheck(
+    (event) =>
+      event.f === "read" && event.type === "ok" && !event.final ? { ...event, type: "info", value: null } : event,
+    "interval",
+  );
+
+/** Maelstrom does not ask whether a key was really missing, or a precondition really false. */
+const ofRegisters: MaelstromVerdict = ({ recheck }) => recheck((event) => ({ ...event, error: undefined }));
+
+/** The final polls had their time, so a record that none of them shows counts as lost. */
+const ofLogs: MaelstromVerdict = ({ strict, events }) => {
+  const hasSent = events.some(({ f, type }) => f === "send" && type === "ok");
+  const unseen = /no poll shows (?:a record|.*, which may be lost)/.exec(strict.reason ?? "")?.[0];
+  if (unseen === undefined || !hasSent) return strict;
+  return { verdict: "violated", reason: `${unseen}, although the clients polled for 10 s at the end` };
+};
+
+/** The anomalies that Elle does not hold against this model. */
+const stricterAnomalies = (consistency: string): readonly AnomalyKind[] =>
+  /atomic|snapshot|serializable/.test(consistency) ? [] : ["unexpected-element", "own-write", "internal"];
+
+/** Elle passes a history in which it finds no anomaly, and takes mutual overwrites for a cycle of versions. */
+const ofTransactions: MaelstromVerdict = ({ strict, consistency }) => {
+  const { verdict, reason = "", culprit, anomalies = [] } = strict;
+  if (reason.startsWith("a write was dirty")) return { verdict: "violated", reason };
+  if (verdict === "unknown") return reason.endsWith("cannot be inferred") ? holds : strict;
+  const ignored: readonly unknown[] = stricterAnomalies(consistency);
+  if (!ignored.includes(culprit?.anomaly)) return strict;
+  const forbidden = anomaliesForbiddenBy(consistency as ConsistencyModel);
+  const other = anomalies.find(({ kind }) => forbidden.has(kind as AnomalyKind) && !ignored.includes(kind));
+  return other === undefined ? holds : { verdict: "violated", reason: other.sentence };
+};
+
+const rules: { readonly [Name in WorkloadName]: readonly [model: string, title: string, MaelstromVerdict] } = {
+  echo: ["echo", "Each reply repeats its request", same],
+  "unique-ids": ["unique-ids", "Ids are unique", same],
+  broadcast: ["broadcast", "Every message reaches every node", ofSet],
+  "g-set": ["g-set", "Every element reaches every node", ofSet],
+  "g-counter": ["g-counter", "The final reads show the sum", ofCounter],
+  "pn-counter": ["g-counter", "The final reads show the sum", ofCounter],
+  "lin-kv": ["kv", "Linearizability", ofRegisters],
+  kafka: ["kafka", "Logs are complete and in order", ofLogs],
+  "txn-list-append": ["list-append", "Transactions", ofTransactions],
+  "txn-rw-register": ["rw-register", "Transactions", ofTransactions],
+};
+
+/** The `--model` with which `quorate check` reads the history of a workload. */
+export const modelOf = (workload: WorkloadName): string => rules[workload][0];
+
+export const readEvents = (events: readonly HistoryEvent[]): RecordedHistory =>
+  parseHistory([{ name: "history.jsonl", text: historyText(events) }], { format: "jsonl" }).history;
+
+/** Checks the history of a workload. `models` apply to transactions only. */
+export const judgeHistory = (
+  workload: WorkloadName,
+  events: readonly HistoryEvent[],
+  history: RecordedHistory,
+  models: readonly ConsistencyModel[],
+): Promise<readonly HistoryJudgement[]> => {
+  const [model, name, maelstromVerdict] = rules[workload];
+  const judge = async (chosen: { readonly consistency?: string }): Promise<HistoryJudgement> => {
+    const claim = await claimOf(history, { model, ...chosen }, "");
+    const title = chosen.consistency === undefined ? name : `${name} are ${chosen.consistency}`;
+    const strict = holdHistory(history, claim, budget);
+    if (strict.verdict === "holds") return { title, claim, verdict: strict };
+    const recheck: Case["recheck"] = (change, consistency = claim.consistency) =>
+      holdHistory(readEvents(events.map(change)), { ...claim, consistency }, budget);
+    const verdict = maelstromVerdict({ events, consistency: claim.consistency, strict, recheck });
+    return { title, claim, verdict, ...(verdict.verdict === "holds" ? { stricter: strict } : {}) };
+  };
+  return Promise.all(workload.startsWith("txn-") ? models.map((consistency) => judge({ consistency })) : [judge({})]);
+};

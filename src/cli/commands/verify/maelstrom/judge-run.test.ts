@@ -1,0 +1,144 @@
+import { expect, it } from "vitest";
+import type { HistoryEvent } from "../../../../runners/maelstrom/recorder.ts";
+import type { TestRun } from "../../../../runners/maelstrom/run-test.ts";
+import type { TestSettings, WorkloadName } from "../../../../runners/maelstrom/settings.ts";
+import { judgeRun } from "./judge-run.ts";
+import type { TestFlags } from "./test-flags.ts";
+
+type Call = readonly [at: number, client: number, f: string, value: unknown, more?: Partial<HistoryEvent>];
+
+const judge = (workload: WorkloadName, calls: readonly Call[], flags: Partial<TestFlags> = {}, lagMs = 0, sent = 0) => {
+  const history = calls.flatMap(([at, client, f, value, more]): HistoryEvent[] => {
+    const event = { process: `c${client}@n${client}`, f, at, value, final: more?.final };
+    return [
+      { ...event, type: "invoke", value: f === "read" ? null : value },
+      { ...event, type: "ok", ...more },
+    ];
+  });
+  const run = {
+    ending: { kind: "complete" },
+    history,
+    examples: [],
+    messages: { clients: { sent: 0, received: 0 }, servers: { sent, received: sent } },
+    lag: { median: lagMs, p99: lagMs, max: lagMs },
+  } as unknown as TestRun;
+  return judgeRun({ workload, latencyMs: 100, recoveryMs: 10_000 } as TestSettings, flags as TestFlags, run);
+};
+
+const final = { final: true };
+const timeout = { type: "info", error: "timeout" } as const;
+
+it.each([
+  [399, 0, 119, "holds holds holds"],
+  [399, 0, 120, "violated holds holds"],
+  [400, 0, 0, "holds violated holds"],
+  [600, 1, 0, "holds violated unknown"],
+  [420, 10, 0, "holds unknown holds"],
+  [900, 10, 0, "holds violated violated"],
+])("challenge 3d with a latency of %i ms, a lag of %i ms and %i messages: %s", async (ms, lagMs, sent, outcomes) => {
+  const calls: Call[] = [
+    [50, 0, "broadcast", 7],
+    [50 + ms, 1, "read", []],
+    [5_000, 0, "read", [7], final],
+    [5_000, 1, "read", [7], final],
+  ];
+  const { findings, statistics } = await judge("broadcast", calls, { challenge: "3d" }, lagMs, sent);
+  expect(statistics.elements).toMatchObject({ stable: 1, stale: 1, lost: [], stableLatencies: { 1: ms } });
+  expect(
+    findings
+      .slice(-3)
+      .map(({ outcome }) => outcome)
+      .join(" "),
+  ).toBe(outcomes);
+});
+
+it.each<[string, WorkloadName, Call[], string, string | undefined]>([
+  [
+    "a read of an element that no client added",
+    "g-set",
+    [
+      [1, 0, "add", 1],
+      [2, 0, "read", [1, 9], final],
+    ],
+    "holds",
+    "violated",
+  ],
+  [
+    "one final read without an answer",
+    "g-set",
+    [
+      [1, 0, "add", 1],
+      [2, 0, "read", [1], final],
+      [3, 1, "read", null, { ...final, ...timeout }],
+    ],
+    "holds",
+    "unknown",
+  ],
+  [
+    "a last read without the element, and no final answer",
+    "g-set",
+    [
+      [1, 0, "add", 1],
+      [2, 1, "read", []],
+      [3, 1, "read", null, { ...final, ...timeout }],
+    ],
+    "violated",
+    undefined,
+  ],
+  [
+    "an early read that is too high",
+    "g-counter",
+    [
+      [1, 0, "read", 50],
+      [2, 0, "add", 1],
+      [3, 0, "read", 1, final],
+    ],
+    "holds",
+    "violated",
+  ],
+  [
+    "final reads that differ by an unknown addition",
+    "g-counter",
+    [
+      [1, 0, "add", 1],
+      [1, 2, "add", 4, timeout],
+      [2, 0, "read", 1, final],
+      [3, 1, "read", 5, final],
+    ],
+    "holds",
+    "unknown",
+  ],
+  [
+    "a final read that no subset of the additions explains",
+    "g-counter",
+    [
+      [1, 0, "add", 1],
+      [1, 2, "add", 4, timeout],
+      [2, 0, "read", 3, final],
+    ],
+    "violated",
+    undefined,
+  ],
+  [
+    "an echo that times out",
+    "echo",
+    [
+      [1, 0, "echo", "a"],
+      [2, 0, "echo", "b", timeout],
+    ],
+    "violated",
+    undefined,
+  ],
+])("judges %s as Maelstrom does", async (_what, workload, calls, outcome, stricter) => {
+  const judged = await judge(workload, calls);
+  expect([judged.outcome, judged.judgements[0]!.stricter?.verdict]).toEqual([outcome, stricter]);
+});
+
+it.each([
+  [0.5, 0, "holds"],
+  [0.6, 0, "violated"],
+  [0.6, 3_000, "unknown"],
+])("half of the calls time out: availability %f with a lag of %i ms %s", async (availability, lagMs, outcome) => {
+  const calls = [1, 2, 3, 4].map((at): Call => [at, at, "generate", at, at > 2 ? timeout : {}]);
+  expect((await judge("unique-ids", calls, { availability }, lagMs)).outcome).toBe(outcome);
+});

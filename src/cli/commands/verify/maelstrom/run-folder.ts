@@ -1,0 +1,108 @@
+import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { historyPage } from "../../../../check/index.ts";
+import { callCountsOf } from "../../../../check/recorded/call-counts.ts";
+import { type TraceHeader, traceFormat, traceVersion } from "../../../../model/index.ts";
+import { codeVersion } from "../../../../runners/code-version.ts";
+import { historyText } from "../../../../runners/maelstrom/recorder.ts";
+import { eventLine, headerLine } from "../../../../trace/file/trace-file.ts";
+import { writeFailure, writeOutputFile } from "../../../options/output-file.ts";
+import { errorSentences } from "../check/call-table.ts";
+import { tellHistory } from "../check/hold-history.ts";
+import type { HistoryJudgement } from "./judge-history.ts";
+import type { JudgedRun } from "./judge-run.ts";
+
+/** The files of one run. */
+export interface RunFolder {
+  readonly path: string;
+  readonly logFolder: string;
+  readonly workFolder: string;
+  readonly history: string;
+  readonly trace: string;
+  readonly page: string;
+  readonly results: string;
+}
+
+const linkLatest = (link: string, target: string): void => {
+  try {
+    rmSync(link, { force: true });
+    symlinkSync(relative(dirname(link), target), link);
+  } catch {
+    // The link is a convenience, and some systems allow none. The report names the folder itself.
+  }
+};
+
+const runsInSecondMax = 1_000;
+
+/** Creates a folder named after the time. Runs that begin in the same second get a number too. */
+const newFolder = (parent: string): string => {
+  const time = new Date().toISOString().replace(/[-:]|\..*/g, "");
+  for (let run = 1; ; run++) {
+    const path = join(parent, run === 1 ? time : `${time}-${run}`);
+    try {
+      mkdirSync(parent, { recursive: true });
+      mkdirSync(path);
+      return path;
+    } catch (thrown) {
+      if (!existsSync(path) || run === runsInSecondMax)
+        throw writeFailure(path, thrown, "Choose another directory with --store.");
+    }
+  }
+};
+
+/** Creates `STORE/WORKLOAD/TIME`, as Maelstrom does. */
+export const createRunFolder = (store: string, workload: string): RunFolder => {
+  const path = newFolder(join(store, workload));
+  const [logFolder, workFolder] = [join(path, "node-logs"), join(path, "work")];
+  for (const folder of [logFolder, workFolder]) mkdirSync(folder);
+  for (const folder of [store, dirname(path)]) linkLatest(join(folder, "latest"), path);
+  const [history, trace] = [join(path, "history.jsonl"), join(path, "trace.jsonl")];
+  const [page, results] = [join(path, "history.html"), join(path, "results.json")];
+  return { path, logFolder, workFolder, history, trace, page, results };
+};
+
+const headerOf = ({ settings, run }: JudgedRun): TraceHeader => {
+  const { workload, faults, loss, seed, rate, latencyMs } = settings;
+  return {
+    format: traceFormat,
+    version: traceVersion,
+    scenario: `maelstrom/${workload}`,
+    model: {
+      network: loss > 0 || faults.includes("partition") ? "fair-loss" : "reliable",
+      nodes: faults.includes("kill") ? "crash-recovery" : "crash-stop",
+      timing: "asynchronous",
+    },
+    parameters: { rate, latency: latencyMs },
+    seed,
+    code: codeVersion(),
+    nodes: run.trace.nodes,
+  };
+};
+
+/** The judgement that the page draws. */
+export const drawnJudgement = ({ judgements }: JudgedRun): HistoryJudgement | undefined =>
+  judgements.find(({ verdict }) => verdict.culprit !== undefined) ??
+  judgements.find(({ stricter }) => stricter?.culprit !== undefined);
+
+/** Writes the history, the trace and, if there is a counterexample, its page. */
+export const saveRun = (folder: RunFolder, judged: JudgedRun): void => {
+  const { run, history } = judged;
+  writeOutputFile(folder.history, historyText(run.history));
+  const lines = [headerLine(headerOf(judged)), ...Array.from(run.trace.events(), eventLine)];
+  writeOutputFile(folder.trace, `${lines.join("\n")}\n`);
+  const drawn = drawnJudgement(judged);
+  if (drawn === undefined || history === undefined) return;
+  const { claim, verdict, stricter } = drawn;
+  const page = historyPage({
+    title: `maelstrom ${judged.settings.workload}`,
+    format: history.format,
+    model: claim.model,
+    consistency: claim.consistency,
+    operations: tellHistory(history, claim),
+    verdict: stricter ?? verdict,
+    notes: stricter === undefined ? [] : ["this rule is stricter than Maelstrom's, so it does not fail the test"],
+    calls: callCountsOf(history),
+    remarks: errorSentences(history),
+  });
+  writeOutputFile(folder.page, page);
+};

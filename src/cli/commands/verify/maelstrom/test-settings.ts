@@ -1,0 +1,120 @@
+import { randomInt } from "node:crypto";
+import { accessSync, constants, existsSync, readFileSync, statSync } from "node:fs";
+import { delimiter, join, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import type { Command } from "commander";
+import { errorText } from "../../../../host/error-text.ts";
+import { quoteBack } from "../../../../model/text/nearest.ts";
+import { missing, usage } from "../../../../runners/cli-error.ts";
+import { serviceNames } from "../../../../runners/maelstrom/services.ts";
+import type { TestSettings } from "../../../../runners/maelstrom/settings.ts";
+import { complain } from "../../../terminal/terminal.ts";
+import { challenges } from "./challenges.ts";
+import { idleOptions, nodesMax, type TestFlags } from "./test-flags.ts";
+
+const clientsMax = 10_000;
+
+/** The options that do not make a challenge easier or harder than it is meant to be. */
+const freeInChallenge = /^--(?:bin|challenge|topology|seed|test-count|store|log-.*|junit|json)$/;
+
+/** The options of the command line, completed by those of the challenge. */
+export const flagsOf = (command: Command): TestFlags => {
+  const flags = command.opts<TestFlags>();
+  const fixed: { readonly [name: string]: unknown } = challenges[flags.challenge ?? ""]?.flags ?? {};
+  for (const option of command.options) {
+    const name = option.attributeName();
+    if (command.getOptionValueSource(name) !== "cli") continue;
+    const idle = idleOptions.find(([text]) => text === option.flags);
+    if (idle !== undefined) complain(`quorate: ${option.long} has no effect: ${idle[1]}.`);
+    if (idle !== undefined || flags.challenge === undefined || freeInChallenge.test(option.long!)) continue;
+    if (!isDeepStrictEqual(command.getOptionValue(name), fixed[name] ?? option.defaultValue))
+      throw usage(`challenge ${flags.challenge} has another ${option.long}: leave out ${option.long} or --challenge.`);
+  }
+  return { ...flags, ...fixed };
+};
+
+const namesInFile = (path: string): readonly string[] => {
+  try {
+    return readFileSync(path, "utf8").match(/\S+/g) ?? [];
+  } catch (thrown) {
+    throw usage(`${path} cannot be read: ${errorText(thrown)}. Give a file with the name of a node on each line.`);
+  }
+};
+
+const nodesOf = ({ nodeCount, node = [], nodes = [], nodesFile }: TestFlags): readonly string[] => {
+  if (nodeCount !== undefined) return Array.from({ length: nodeCount }, (_, at) => `n${at}`);
+  const names = [...(nodesFile === undefined ? [] : namesInFile(nodesFile)), ...nodes, ...node];
+  const unfit = names.find(
+    (name, at) => !/^(?!c\d+$)\w[\w.-]{0,63}$/.test(name) || serviceNames.includes(name) || names.indexOf(name) < at,
+  );
+  if (unfit !== undefined)
+    throw usage(
+      `${quoteBack(unfit)} cannot name a node: give distinct names such as n1, not those of clients or services.`,
+    );
+  if (names.length > nodesMax) throw usage(`there are ${names.length} nodes: give at most ${nodesMax}.`);
+  return names.length > 0 ? names : ["n1", "n2", "n3", "n4", "n5"];
+};
+
+const isExecutable = (path: string): boolean => {
+  try {
+    accessSync(path, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+const isOnPath = (name: string): boolean =>
+  !/[\\/]/.test(name) &&
+  (process.env["PATH"] ?? "")
+    .split(delimiter)
+    .some((folder) => ["", ".exe"].some((end) => isExecutable(join(folder, name + end))));
+
+/** The nodes run in another directory, so the program, and the script of an interpreter, need absolute paths. */
+const programOf = (bin: string, args: readonly string[]): Pick<TestSettings, "command" | "args"> => {
+  const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+  if (isFile(bin) && !isExecutable(bin))
+    throw usage(
+      `${bin} is not executable: run \`chmod +x ${bin}\`, or name its interpreter, as in --bin python3 ${bin}.`,
+    );
+  if (isFile(bin)) return { command: resolve(bin), args };
+  if (existsSync(bin)) throw usage(`${bin} is a directory: give the program of a node to --bin.`);
+  if (bin === "" || !isOnPath(bin)) throw usage(`there is no program ${quoteBack(bin)}: build it, or correct --bin.`);
+  return { command: bin, args: args.map((word) => (isFile(word) ? resolve(word) : word)) };
+};
+
+/** Web pages turn `--` into a dash. Such a word would go to the program, and the test would run without the option. */
+const refuseDashes = (args: readonly string[]): void => {
+  const word = args.find((one) => /^-?[\u2010-\u2015\u2212]-?[a-z]/.test(one));
+  if (word === undefined) return;
+  throw usage(`${word} begins with a typographic dash, so it is not an option: write --${word.replace(/^\W+/, "")}.`);
+};
+
+export const settingsOf = (flags: TestFlags, args: readonly string[]): TestSettings => {
+  refuseDashes(args);
+  const nodes = nodesOf(flags);
+  const concurrency = Number.parseInt(flags.concurrency, 10) * (flags.concurrency.endsWith("n") ? nodes.length : 1);
+  if (concurrency > clientsMax) throw usage(`--concurrency gives ${concurrency} clients: give at most ${clientsMax}.`);
+  if (process.platform === "win32" && flags.nemesis?.includes("pause") === true)
+    throw missing("Windows has no signal that pauses a process: leave pause out of --nemesis.");
+  return {
+    ...programOf(flags.bin, args),
+    workload: flags.workload,
+    nodes,
+    concurrency,
+    rate: flags.rate,
+    timeLimitMs: flags.timeLimit * 1_000,
+    recoveryMs: flags.recoveryTime * 1_000,
+    topology: flags.topology,
+    faults: [...new Set(flags.nemesis)],
+    faultIntervalMs: flags.nemesisInterval * 1_000,
+    keyCount: flags.keyCount,
+    transactionLengthMax: flags.maxTxnLength,
+    writesPerKeyMax: flags.maxWritesPerKey,
+    seed: flags.seed ?? randomInt(1_000_000),
+    latencyMs: flags.latency,
+    latencyDistribution: flags.latencyDist,
+    loss: flags.loss ?? 0,
+    duplication: flags.duplication ?? 0,
+  };
+};

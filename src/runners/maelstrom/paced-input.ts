@@ -1,0 +1,44 @@
+/** The time between two lines to one node. */
+const gapMs = 0.2;
+/** With more lines waiting, the node is busy, and all are written at once. */
+const pacedLinesMax = 8;
+
+/**
+ * The lines that wait for a node's standard input. Many programs, among them Maelstrom's Raft demo in Python, call
+ * `select` and then a buffered `readline`. Of two lines that arrive together, they see the second only when a third
+ * arrives. Maelstrom writes its lines some time apart, so this does too.
+ */
+export class PacedInput {
+  readonly #write: (text: string) => void;
+  readonly #now: () => number;
+  #lines: string[] = [];
+  #writtenAt = Number.NEGATIVE_INFINITY;
+  #isScheduled = false;
+
+  constructor(write: (text: string) => void, now: () => number = () => performance.now()) {
+    this.#write = write;
+    this.#now = now;
+  }
+
+  push(line: string): void {
+    this.#lines.push(line);
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    process.nextTick(() => this.#flush());
+  }
+
+  clear(): void {
+    this.#lines = [];
+  }
+
+  #flush(): void {
+    const isBusy = this.#lines.length > pacedLinesMax;
+    if (isBusy || (this.#lines.length > 0 && this.#now() - this.#writtenAt >= gapMs)) {
+      this.#write(this.#lines.splice(0, isBusy ? this.#lines.length : 1).join(""));
+      this.#writtenAt = this.#now();
+    }
+    this.#isScheduled = this.#lines.length > 0;
+    // A timer would take at least a millisecond.
+    if (this.#isScheduled) setImmediate(() => this.#flush());
+  }
+}
