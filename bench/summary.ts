@@ -11,10 +11,9 @@ const parts = new Map([
   ["service", ["service"]],
   ["memory", ["service", "--keys", "1000000"]],
   ["restart", ["service", "--log-mb", "1000"]],
-  ...["time-to-bug", "simulator", "explorer", "checkers", "studio", "package"].map((name): [string, string[]] => [
-    name,
-    [name],
-  ]),
+  ...["time-to-bug", "simulator", "explorer", "checkers", "maelstrom", "studio", "package"].map(
+    (name): [string, string[]] => [name, [name]],
+  ),
 ]);
 
 interface Report {

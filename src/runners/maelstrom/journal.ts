@@ -1,7 +1,7 @@
 import type { EventId, TraceEvent, TraceHeader, TraceKind } from "../../model/index.ts";
 import { type Fields, isFields, parseWithBigInts } from "./exact-json.ts";
 
-export const journalEventsMax = 300_000;
+const journalEventsMax = 300_000;
 const journalLengthMax = 64 * 1024 * 1024;
 /** Of a longer message, the trace has only the beginning. */
 const messageLengthMax = 16 * 1024;
