@@ -17,7 +17,7 @@ export interface Mistake {
 
 /** What `NAME/cases.ts` exports as `cases`. */
 export interface Cases {
-  /** Files in the same folder. CI grades the first solution and the first mistake, so make those cheap. */
+  /** Files in the same folder. */
   readonly solutions: readonly string[];
   readonly mistakes: readonly Mistake[];
 }

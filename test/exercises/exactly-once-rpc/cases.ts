@@ -42,7 +42,7 @@ export const cases: Cases = {
       name: "executes a late copy of an older call",
       of: "last-reply.ts",
       replaces: [[" || number < known", ""]],
-      stage: "faults",
+      stage: "no-faults",
       property: "E2",
     },
     {

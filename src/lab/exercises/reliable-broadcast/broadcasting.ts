@@ -1,5 +1,5 @@
 import type { AnyBound } from "../../../model/index.ts";
-import type { Setup } from "../../../simulate/index.ts";
+import type { Draw, Setup } from "../../../simulate/index.ts";
 import type { Stage } from "../exercise.ts";
 import { peers, unguessable } from "../workloads.ts";
 
@@ -8,20 +8,26 @@ export const broadcasting = (
   protocol: AnyBound,
   stage: Stage,
   broadcasts: readonly number[],
-): Omit<Setup, "properties"> => ({
-  processes: peers(broadcasts.length, protocol),
-  workload: (draw) =>
+): Omit<Setup, "properties"> => {
+  const workload = (pauseMsMax: number) => (draw: Draw) =>
     broadcasts.map((length, node) => ({
       node,
       calls: Array.from({ length }, (_, at) => ({
         request: "broadcast",
         args: [unguessable(`m${node}.${at + 1}`, draw, stage)],
-        afterMs: draw.pause("pause", 30),
+        afterMs: draw.pause("pause", pauseMsMax),
       })),
-    })),
-  f: broadcasts.length - 1,
-  windowMs: 150,
-});
+    }));
+  // In a longer window, an origin and its only relay hardly ever both crash while their copies are in transit.
+  const burst = { workload: workload(2), windowMs: 10, faults: { crashes: 2, partitions: 0, pauses: 0, slowNodes: 0 } };
+  return {
+    processes: peers(broadcasts.length, protocol),
+    workload: workload(30),
+    ...(stage === "faults" ? { swarm: (draw) => (draw.chance("burst", 0.5) ? burst : {}) } : {}),
+    f: broadcasts.length - 1,
+    windowMs: 150,
+  };
+};
 
 /** The starting file of a broadcast exercise. */
 export const broadcastStarter = (exercise: string, variable: string): string =>

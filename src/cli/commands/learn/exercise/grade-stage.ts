@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Verdict } from "../../../../check/index.ts";
+import { thrownId } from "../../../../check/properties/thrown-id.ts";
 import { shellWord } from "../../../../host/shell-word.ts";
 import type { Exercise, Stage } from "../../../../lab/exercises/exercise.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
@@ -100,7 +101,8 @@ const failure = ({ verdicts, violations }: Report, { file, drawing }: Grading, a
   const drawn = violation && violationText(violation, terminal, [shellWord(file)]);
   const parts = [drawn ?? "", again && `Search again:\nnpx quorate ${again}`, variableHint(file, drawing.width)];
   const counterexample = parts.filter((part) => part !== "").join("\n\n");
-  return { outcome: "violated", summary: `${propertyTitle(verdict)}: ${clause}`, property, replay, counterexample };
+  const summary = property === thrownId ? clause : `${propertyTitle(verdict)}: ${clause}`;
+  return { outcome: "violated", summary, property, replay, counterexample };
 };
 
 const undecided = (verdicts: readonly Verdict[]): Judged | undefined => {

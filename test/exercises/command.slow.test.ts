@@ -1,0 +1,72 @@
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "csv-parse/sync";
+import { afterAll, describe, expect, it } from "vitest";
+import { exercises } from "../../src/lab/exercises/index.ts";
+import { vectorClocksExercise } from "../../src/lab/exercises/vector-clocks/exercise.ts";
+import { isOneSentence, quorate, quorateHere, scratchFolder } from "../e2e/cli/command.ts";
+import { replaced, solutionText, writeHandIn } from "./cases.ts";
+import { testCases } from "./grading.ts";
+import { cases } from "./vector-clocks/cases.ts";
+
+const folder = scratchFolder();
+afterAll(() => rmSync(folder, { recursive: true }));
+
+testCases(
+  vectorClocksExercise,
+  { solutions: cases.solutions.slice(0, 1), mistakes: cases.mistakes.slice(0, 1) },
+  false,
+);
+
+describe("exercise start", () => {
+  it.each(exercises)("writes the starting file of $name, and a task within 80 columns", async (exercise) => {
+    const { name, starter, budget } = exercise;
+    expect((await quorateHere(["exercise"])).stdout).toContain(name);
+    expect((await quorateHere(["exercise", "start", name, "--dir", join(folder, "new")])).status).toBe(0);
+    expect(readFileSync(join(folder, "new", `${name}.ts`), "utf8")).toBe(starter);
+    const task = readFileSync(join(folder, "new", `${name}.md`), "utf8");
+    expect(task).toContain(`At most ${budget.messagesMax.toLocaleString("en")} messages`);
+    expect(task.split("\n").filter(({ length }) => length > 80)).toEqual([]);
+  });
+
+  it("writes nothing if one of its files exists", async () => {
+    writeFileSync(join(folder, "vector-clocks.md"), "my notes");
+    const finished = await quorateHere(["exercise", "start", "vector-clocks", "--dir", folder]);
+    expect([finished.status, isOneSentence(finished)]).toEqual([64, true]);
+    expect(readFileSync(join(folder, "vector-clocks.md"), "utf8")).toBe("my notes");
+    expect(existsSync(join(folder, "vector-clocks.ts"))).toBe(false);
+  });
+});
+
+it.each([
+  [["start", "vector-clock"], 'Did you mean "vector-clocks"?'],
+  [["check", "absent.ts"], "there is no file absent.ts"],
+  [["check", "--csv", "ann.ts", "bob.ts"], "would overwrite the source file ann.ts"],
+])("refuses %j with a sentence", async (args, text) => {
+  const finished = await quorateHere(["exercise", ...args]);
+  expect([finished.status, isOneSentence(finished)]).toEqual([64, true]);
+  expect(finished.stderr).toContain(text);
+});
+
+it("grades each file of a class alone, and keeps names as text", () => {
+  const cwd = join(folder, "class");
+  const solution = solutionText("vector-clocks", "counters.ts");
+  const files = {
+    "=cmd().ts": `${solution}\nlet x = ;`,
+    "Doe, Jane & co.ts": replaced(solution, [["clock[self]!++;", 'throw new Error("a \\"quote\\"");']]),
+    "other.ts": solutionText("reliable-broadcast", "eager.ts"),
+  };
+  for (const [file, text] of Object.entries(files)) writeHandIn(cwd, file, text);
+  const options = ["--exercise", "vector-clocks", "--csv", "grades.csv", "--junit", "grades.xml"];
+  const { status, stdout } = quorate(["exercise", "check", ...Object.keys(files), ...options], { cwd });
+  expect(status).toBe(1);
+  expect(stdout).toContain("3 hand-ins: 0 passed, 3 failed, 0 undecided.");
+  const lineOfThrow = solution.split("\n").findIndex((line) => line.includes("clock[self]!++;")) + 1;
+  expect(parse(readFileSync(join(cwd, "grades.csv")), { columns: true })).toMatchObject([
+    { file: "'=cmd().ts", result: "failed", faults: "not run", reason: expect.stringContaining("cannot be loaded") },
+    { file: "Doe, Jane & co.ts", reason: expect.stringContaining(`a "quote" (Doe, Jane & co.ts:${lineOfThrow})`) },
+    { file: "other.ts", "stages passed": "0", reason: expect.stringContaining("not vector-clocks") },
+  ]);
+  const xml = readFileSync(join(cwd, "grades.xml"), "utf8");
+  expect(xml).toContain('<testsuite name="Doe, Jane &amp; co.ts" tests="5" failures="1" errors="4">');
+});
