@@ -2,8 +2,11 @@ import { atomicRegisterExercise } from "./atomic-register/exercise.ts";
 import { causalBroadcastExercise } from "./causal-broadcast/exercise.ts";
 import { exactlyOnceRpcExercise } from "./exactly-once-rpc/exercise.ts";
 import type { Exercise } from "./exercise.ts";
+import { paxosExercise } from "./paxos/exercise.ts";
+import { raftExercise } from "./raft/exercise.ts";
 import { reliableBroadcastExercise } from "./reliable-broadcast/exercise.ts";
 import { vectorClocksExercise } from "./vector-clocks/exercise.ts";
+import { twoPhaseCommitExercise } from "./two-phase-commit/exercise.ts";
 
 /** Every exercise, in the order of the course. */
 export const exercises: readonly Exercise[] = [
@@ -12,6 +15,9 @@ export const exercises: readonly Exercise[] = [
   reliableBroadcastExercise,
   causalBroadcastExercise,
   atomicRegisterExercise,
+  twoPhaseCommitExercise,
+  paxosExercise,
+  raftExercise,
 ];
 
 /** The exercise with this name, or undefined. */

@@ -1,0 +1,69 @@
+import type { AnyBound } from "../../../model/index.ts";
+import type { Draw, Script, Setup } from "../../../simulate/index.ts";
+import type { Exercise, Stage } from "../exercise.ts";
+import { peers, unguessable } from "../workloads.ts";
+import { withClient } from "./client.ts";
+import { electionSafety, progress, stateMachineSafety, validity } from "./properties.ts";
+import { starter, task } from "./texts.ts";
+
+/** The requests of the client at each server. */
+const requests: { readonly [S in Stage]: readonly number[] } = {
+  "no-faults": [2, 1, 1, 1],
+  faults: [3, 3, 3],
+  exhaustive: [1, 0],
+  budget: [10, 0, 0],
+  processes: [3, 3, 3],
+};
+
+const retryMsUsual = 250;
+
+const workloadOf =
+  (stage: Stage, counts: readonly number[], pauseMs: number) =>
+  (draw: Draw): readonly Script[] =>
+    counts.map((length, node) => ({
+      node,
+      resumes: true,
+      calls: Array.from({ length }, (_, at) => ({
+        request: "execute",
+        args: [unguessable(`${"abcde"[node]}${at + 1}`, draw, stage)],
+        afterMs: draw.pause("pause", pauseMs),
+        until: ["done"],
+      })),
+    }));
+
+/** Slow disks and rare retries keep entries on a minority while leaders change, as in figure 8 of the paper. */
+const swarmOf =
+  (protocol: AnyBound): NonNullable<Setup["swarm"]> =>
+  (draw) => ({
+    processes: peers(requests.faults.length, withClient(protocol, draw.pick("retry", [retryMsUsual, 600]))),
+    workload: workloadOf("faults", requests.faults, draw.pick("pause", [300, 50])),
+    faults: { crashes: draw.pick("crashes", [4, 12]) },
+    dials: { syncMsMax: draw.pick("longest sync", [10, 60]) },
+  });
+
+export const raftExercise: Exercise<"protocol"> = {
+  name: "raft",
+  title: "Raft: leader election and log replication",
+  lesson: "raft-log",
+  model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
+  roles: ["protocol"],
+  starter,
+  task,
+  setup: ({ protocol }, stage) => ({
+    processes: peers(requests[stage].length, withClient(protocol, retryMsUsual)),
+    workload: workloadOf(stage, requests[stage], stage === "budget" ? 1 : 300),
+    ...(stage === "faults" && { swarm: swarmOf(protocol) }),
+    properties: [electionSafety, stateMachineSafety, validity, progress],
+    bounds: { dormant: ["retry"] },
+    f: stage === "exhaustive" ? 0 : 1,
+    faults: { crashes: 4, partitions: 3 },
+    windowMs: stage === "faults" || stage === "processes" ? 2_000 : 500,
+    dials: stage === "faults" ? { gstMs: 1_000, chaosDelayMsMax: 150 } : { gstMs: 0 },
+  }),
+  runs: { "no-faults": 50, faults: 2_000 },
+  exhaustive: {
+    text: "2 servers and one request",
+    bounds: { crashesMax: 1, timeoutsMax: 2, statesMax: 500_000, sync: "at once", network: "multiset" },
+  },
+  budget: { text: "an election and 10 requests among 3 servers", messagesMax: 400 },
+};

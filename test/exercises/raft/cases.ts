@@ -1,0 +1,68 @@
+import type { Cases } from "../cases.ts";
+
+export const cases: Cases = {
+  solutions: ["figure-2.ts", "whole-log.ts"],
+  mistakes: [
+    {
+      name: "the leader applies a command without replicating it",
+      of: "figure-2.ts",
+      replaces: [["s.match.filter((index) => index >= n).length + 1", "io.nodes.length"]],
+      stage: "faults",
+      property: "StateMachineSafety",
+    },
+    {
+      name: "votes without the up-to-date check",
+      of: "figure-2.ts",
+      replaces: [[" && isUpToDate", ""]],
+      stage: "faults",
+      property: "StateMachineSafety",
+    },
+    {
+      name: "compares only the lengths of the logs",
+      of: "figure-2.ts",
+      replaces: [
+        [
+          "m.lastTerm > lastTerm || (m.lastTerm === lastTerm && m.length >= io.disk.log.end)",
+          "m.length >= io.disk.log.end",
+        ],
+      ],
+      stage: "faults",
+      property: "StateMachineSafety",
+    },
+    {
+      name: "forgets its vote in a crash",
+      of: "figure-2.ts",
+      replaces: [["start: awaitLeader,", "start(s, io) { io.disk.votedFor.set(null); awaitLeader(s, io); },"]],
+      stage: "faults",
+      property: "ElectionSafety",
+    },
+    {
+      name: "commits entries of earlier terms by counting replicas",
+      of: "figure-2.ts",
+      replaces: [[" && termAt(io, n) === io.disk.term.value", ""]],
+      stage: "faults",
+      property: "StateMachineSafety",
+    },
+    {
+      name: "truncates its log after every AppendEntries",
+      of: "figure-2.ts",
+      replaces: [["if (termAt(io, index + 1) !== entry.term) log.cutFrom(index);", "log.cutFrom(index);"]],
+      stage: "faults",
+      property: "StateMachineSafety",
+    },
+    {
+      name: "skips the check of the previous entry's term",
+      of: "figure-2.ts",
+      replaces: [[" && termAt(io, m.previous) === m.previousTerm", ""]],
+      stage: "faults",
+      property: "StateMachineSafety",
+    },
+    {
+      name: "counts votes of an earlier term",
+      of: "figure-2.ts",
+      replaces: [['m.kind === "Vote" && isCurrent', 'm.kind === "Vote"']],
+      stage: "faults",
+      property: "ElectionSafety",
+    },
+  ],
+};
