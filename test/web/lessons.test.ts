@@ -9,6 +9,7 @@ import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { lessons } from "../../src/lab/course/lessons.ts";
+import { exercises } from "../../src/lab/exercises/index.ts";
 import { exampleWithGame } from "../support/example-lesson.ts";
 import { click, newPage, open, quorate, serve } from "./browser.ts";
 
@@ -90,6 +91,11 @@ describe.each([
       else await win(page, game.solution);
       if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
       if (at === lastFix) expect(await page.locator(".rule").textContent()).toContain(rule);
+      const offered = at < lastFix ? [] : exercises.filter(({ lesson }) => lesson === id);
+      if (at === 0 || at >= lastFix)
+        expect(await page.locator(".exercise code").allTextContents()).toEqual(
+          offered.map(({ name }) => `npx quorate exercise start ${name}`),
+        );
       if (at === audited || game !== undefined) expect(await seriousFindings(page)).toEqual([]);
     }
     expect(errors.splice(0)).toEqual([]);

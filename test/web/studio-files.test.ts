@@ -2,7 +2,9 @@ import { renameSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, describe, expect, it } from "vitest";
+import { paxosExercise } from "../../src/lab/exercises/paxos/exercise.ts";
 import { scratchFolder } from "../e2e/cli/command.ts";
+import { replaced, solutionText } from "../exercises/cases.ts";
 import { ordinaryProject, ordinaryWords, writeFiles } from "../support/project.ts";
 import { click, hashOf, idle, open, quorate, replayedHash, serve } from "./browser.ts";
 
@@ -168,6 +170,27 @@ describe("a scenario file", () => {
     expect(quorate(["studio", write("bad.mts", source), "--port", "0"]).stderr.replace(/\s+/g, " ")).toContain(
       sentence,
     );
+  });
+});
+
+describe("a hand-in", () => {
+  it("opens on its simplest violation, and each save shows what fails next", async () => {
+    const [solution, name] = [solutionText("paxos", "classic.ts"), "mine-paxos.ts"];
+    const page = await open(await serve(write(name, paxosExercise.starter)));
+    await click(page, run);
+    await says(page, "Termination (C1) is violated");
+    expect(await page.getByLabel("stage").inputValue()).toBe("no-faults");
+    expect(await hashOf(page)).toBe(await replayedHash(page));
+    write(name, `import { protocols } from "quorate";\nprotocols.paxos();\n${solution}`);
+    await says(page, /a hand-in is one file.*mine-paxos\.ts:2/);
+    // A variable would survive crashes, and be shared by all processes.
+    const sharing = replaced(paxosExercise.starter, [["s.proposal = value;", "io.up.decide(first ??= value);"]]);
+    write(name, `let first: string | undefined;\n${sharing}`);
+    await says(page, "(C4) is violated");
+    write(name, replaced(solution, [["  upon: {", "  start: (_s, io) => io.disk.accepted.set(null),\n  upon: {"]]));
+    await says(page, /no longer violates.*but this run fails/);
+    expect(await page.getByLabel("stage").inputValue()).toBe("faults");
+    expect(await hashOf(page)).toBe(await replayedHash(page));
   });
 });
 

@@ -5,8 +5,8 @@ import type { Exercise } from "./exercise.ts";
 import { paxosExercise } from "./paxos/exercise.ts";
 import { raftExercise } from "./raft/exercise.ts";
 import { reliableBroadcastExercise } from "./reliable-broadcast/exercise.ts";
-import { vectorClocksExercise } from "./vector-clocks/exercise.ts";
 import { twoPhaseCommitExercise } from "./two-phase-commit/exercise.ts";
+import { vectorClocksExercise } from "./vector-clocks/exercise.ts";
 
 /** Every exercise, in the order of the course. */
 export const exercises: readonly Exercise[] = [

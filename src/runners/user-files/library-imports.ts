@@ -31,7 +31,8 @@ export const libraryPath = (specifier: string, folder: string): string | undefin
   return path.startsWith(dist) ? path : undefined;
 };
 
-const urlOf = (path: string): string => `/${relative(dist, path).replaceAll("\\", "/")}`;
+/** Where the studio serves a file of this package. */
+export const urlOf = (path: string): string => `/${relative(dist, path).replaceAll("\\", "/")}`;
 
 /** Keeps this package out of a bundle: a second copy would have its own classes and state. */
 export const libraryImports = (platform: Platform): Plugin => ({

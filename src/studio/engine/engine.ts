@@ -61,12 +61,13 @@ export class Engine {
       const request = requestOf(parsed);
       return { request, isOtherCode, isOfLab: (await lab()).findScenario(request.scenario) !== undefined };
     },
-    find: async ({ request }) =>
+    find: async ({ request, runs }) =>
       findViolation(
         await this.#prepare(request),
         request,
         this.#timeout(searchMsMax),
         this.#timeout(searchMsMax + shrinkMsMin),
+        runs,
       ),
     adversary: async ({ request }) =>
       (await import("./perform-schedule.ts")).adversaryRequest(await this.#prepare(request), request),
@@ -77,6 +78,7 @@ export class Engine {
     list: async () => (await lab()).catalogue(),
     search: async ({ query }) => (await lab()).searchLab(query),
     lessons: async () => (await import("./course-lessons.ts")).listLessons(),
+    exercises: async ({ id }) => (await import("./exercises.ts")).exercisesOf(id),
     game: async ({ id, index, chosen }) => (await import("./course-lessons.ts")).courseGame(id, index, chosen),
     lesson: async ({ id }) => (await import("./course-lessons.ts")).courseLesson(id),
     models: async () => (await lab()).modelRows(),

@@ -5,7 +5,7 @@ import { type RunRequest, sourceOf, withSource } from "./run-request.ts";
 
 /** Runs after the first violation, for one that shrinks to a shorter run. */
 const runsAfterFirst = 20;
-const runsMax = 1_000;
+const runsDefault = 1_000;
 const shrinkRunsMax = 1_000;
 
 /** What many random runs say about each property, and the shortest run that violates one. */
@@ -21,6 +21,7 @@ export const findViolation = (
   request: RunRequest,
   isOver: () => boolean,
   shrinkExpired: () => boolean,
+  runsMax: number = runsDefault,
 ): Search => {
   const { violates, seed } = request;
   const { counterexamples, verdicts, runs } = randomSearch(prepared, {

@@ -1,4 +1,5 @@
 import type { AnyScenario } from "../../simulate/index.ts";
+import type { HandInModule } from "./exercises.ts";
 
 /** The scenario file that `quorate studio FILE` serves. */
 export interface ScenarioFile {
@@ -9,6 +10,8 @@ export interface ScenarioFile {
   readonly url: string;
   /** Which of its exports is meant. */
   readonly name?: string | undefined;
+  /** The exercise for which it is a hand-in. */
+  readonly exercise?: string | undefined;
   /** The source of each line of the bundle, as `file.ts:12` or `node_modules/file.js:12`; null if it has none. */
   readonly sourceLines: readonly (string | null)[];
 }
@@ -82,19 +85,29 @@ export const userLineOf = (thrown: unknown): string | undefined => {
 const isScenario = (value: unknown): value is AnyScenario =>
   typeof value === "object" && value !== null && ["id", "setup", "model", "parameters"].every((key) => key in value);
 
-/** Runs the code of a file, and returns its scenario under the id that replay strings need. */
-export const loadUserScenario = async ({ path, id, url, name, sourceLines }: ScenarioFile): Promise<AnyScenario> => {
+/** Imports a file and passes its exports to `read`. An error of either names the line. */
+const load = async <Module, T>({ path, url, sourceLines }: ScenarioFile, read: (module: Module) => T): Promise<T> => {
   lockDown();
   mapStackTraces(sourceLines);
   isLoading = true;
-  const module: { readonly default?: unknown } = await import(url)
-    .catch((thrown: unknown) => {
-      const [message, line] = [thrown instanceof Error ? thrown.message : String(thrown), userLineOf(thrown)];
-      throw new Error(`${path} cannot be loaded: ${message}${line === undefined ? "" : ` (${line})`}`);
-    })
-    .finally(() => {
-      isLoading = false;
-    });
+  try {
+    return read(await import(url));
+  } catch (thrown) {
+    const [message, line] = [thrown instanceof Error ? thrown.message : String(thrown), userLineOf(thrown)];
+    throw new Error(`${path} cannot be loaded: ${message}${line === undefined ? "" : ` (${line})`}`);
+  } finally {
+    isLoading = false;
+  }
+};
+
+/** Runs the code of a file, and returns its scenario under the id that replay strings need. */
+export const loadUserScenario = async (file: ScenarioFile): Promise<AnyScenario> => {
+  const { path, id, name, exercise } = file;
+  if (exercise !== undefined) {
+    const { scenarioOfHandIn } = await import("./exercises.ts");
+    return { ...(await load(file, (handIn: HandInModule) => scenarioOfHandIn(exercise, handIn))), id };
+  }
+  const module = await load(file, (loaded: { readonly default?: unknown }) => loaded);
   // The exports of a CommonJS file are in its default export.
   const exports: { readonly [name: string]: unknown } = Object.values(module).some(isScenario)
     ? module

@@ -6,6 +6,7 @@ import type { ExportFormat } from "../../trace/index.ts";
 import type { ListedChapter, ModelRow, ScenarioCard, SearchResults } from "./catalogue.ts";
 import type { ListedLesson } from "./course-lessons.ts";
 import type { EventDetails, Relation } from "./event-details.ts";
+import type { ListedExercise } from "./exercises.ts";
 import type { Search } from "./find-violation.ts";
 import type { StepFate } from "./manual-steps.ts";
 import type { ModelCell } from "./model-cell.ts";
@@ -48,7 +49,7 @@ export interface Questions {
   readonly export: Exchange<{ readonly format: ExportFormat | "trace"; readonly all: boolean }, string>;
   readonly open: Exchange<{ readonly replay: string }, OpenedReplay>;
   /** Searches runs with other seeds for a violation. */
-  readonly find: Exchange<{ readonly request: RunRequest }, Search>;
+  readonly find: Exchange<{ readonly request: RunRequest; readonly runs?: number }, Search>;
   /** The path that stops at the last choice before an event. */
   readonly rewind: Exchange<{ readonly request: RunRequest; readonly id: EventId }, StepPath>;
   /** The path that stops at the first choice of a run. */
@@ -61,6 +62,8 @@ export interface Questions {
   readonly list: Exchange<object, readonly ListedChapter[]>;
   readonly search: Exchange<{ readonly query: string }, SearchResults>;
   readonly lessons: Exchange<object, readonly ListedLesson[]>;
+  /** The exercises of a lesson. */
+  readonly exercises: Exchange<{ readonly id: string }, readonly ListedExercise[]>;
   /** A step of a lesson that is a game, after these choices. */
   readonly game: Exchange<{ readonly id: string; readonly index: number; readonly chosen: readonly string[] }, Frame>;
   /** Runs all steps of a lesson. */

@@ -1,4 +1,4 @@
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { slideOf } from "../../lesson/draw/draw-slide.ts";
 import { type LessonPart, lessonParts } from "../../lesson/lesson.ts";
 import { lessonHash } from "../page/address.ts";
@@ -93,8 +93,12 @@ export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
   );
 };
 
-export const WaysOn = ({ walk: { lesson, nextLesson, frame } }: WalkProps): JSX.Element => (
+export const WaysOn = ({
+  walk: { lesson, nextLesson, frame },
+  children,
+}: WalkProps & { readonly children: ComponentChildren }): JSX.Element => (
   <div class="ways">
+    {children}
     {lesson.labScenarios.includes(frame.value.scenario) && (
       <a class="card" href={`#${frame.value.scenario}`}>
         <b>Open it in the lab →</b> Lose messages, crash processes, and search for bugs.

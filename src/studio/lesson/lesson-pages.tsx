@@ -61,12 +61,14 @@ const load = async ({ simulator }: RunStore, address: Address): Promise<Componen
     import("./lesson-walk.ts"),
   ]);
   if (address.mistake !== undefined) throw new Error(address.mistake);
+  const exercises = await simulator.ask("exercises", { id: lesson.id });
   document.title = `${lesson.title} · quorate`;
   const list = ownLesson === undefined ? course : own;
   const next = list[list.findIndex(({ id }) => id === lesson.id) + 1];
   const playCourse: PlayGame = (index, chosen) => simulator.ask("game", { id: lesson.id, index, chosen });
   return (
     <LessonView
+      exercises={exercises}
       walk={new LessonWalk(lesson, next, address, ownLesson === undefined ? playCourse : playOwn(ownLesson))}
     />
   );

@@ -3,12 +3,14 @@ import type { JSX } from "preact";
 import { drawFigure } from "../../lesson/draw/draw-figure.ts";
 import { figureWords } from "../../lesson/frame-words.ts";
 import type { Frame } from "../../lesson/index.ts";
+import type { ListedExercise } from "../engine/exercises.ts";
 import type { LessonMode } from "../page/address.ts";
 import { marks } from "../page/controls.tsx";
 import { isTaken } from "../page/keys.ts";
 import { useWindowEvent } from "../page/use-window-event.ts";
 import { CodePanel } from "./code-panel.tsx";
 import { DrawingView, pagePalette, ViewsDrawing } from "./drawing-view.tsx";
+import { ExerciseCards } from "./exercise-cards.tsx";
 import { LectureTools, Pager, Parts, type WalkProps, WaysOn } from "./lesson-controls.tsx";
 import type { LessonWalk } from "./lesson-walk.ts";
 import { PlayBox } from "./play-box.tsx";
@@ -59,9 +61,11 @@ const Caption = ({ frame: { title, caption, verdict, condition } }: { readonly f
   </div>
 );
 
-/** The last step before a game states the rule. */
+/** The last step before a game states the rule, and ends the lesson proper. */
+const ruleStepOf = ({ frames }: LessonWalk["lesson"]): number => frames.findLastIndex(({ part }) => part !== "play");
+
 const Rule = ({ walk: { at, lesson } }: WalkProps): JSX.Element | false =>
-  at.value === lesson.frames.findLastIndex(({ part }) => part !== "play") && (
+  at.value === ruleStepOf(lesson) && (
     <p class="card rule">
       <b>The rule.</b> {lesson.rule}
     </p>
@@ -97,7 +101,10 @@ const Side = ({ walk, scale }: WalkProps & { readonly scale: number }): JSX.Elem
   );
 };
 
-export const LessonView = ({ walk }: WalkProps): JSX.Element => {
+export const LessonView = ({
+  walk,
+  exercises,
+}: WalkProps & { readonly exercises: readonly ListedExercise[] }): JSX.Element => {
   const { lesson } = walk;
   const [frame, mode] = [walk.frame.value, walk.mode.value];
   const screen = useSignal([innerWidth, innerHeight] as const);
@@ -136,7 +143,9 @@ export const LessonView = ({ walk }: WalkProps): JSX.Element => {
       {mode === "page" && frame.handler !== undefined && (
         <CodePanel lesson={lesson} frame={frame} handler={frame.handler} />
       )}
-      {mode === "page" && <WaysOn walk={walk} />}
+      {mode === "page" && (
+        <WaysOn walk={walk}>{walk.at.value >= ruleStepOf(lesson) && <ExerciseCards exercises={exercises} />}</WaysOn>
+      )}
     </main>
   );
 };

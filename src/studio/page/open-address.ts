@@ -3,7 +3,7 @@ import type { Address } from "./address.ts";
 import { replayOf } from "./link.ts";
 import { applyOptions, exampleIn, withTaken } from "./link-options.ts";
 import { openFile } from "./open-file.ts";
-import { violatesText } from "./rerun-file.ts";
+import { searchFurther, violatesText } from "./rerun-file.ts";
 import type { RunStore } from "./run-store.ts";
 import { served } from "./served.ts";
 
@@ -36,10 +36,11 @@ const show: typeof showRun = async (store, id, options, request, notice) => {
 };
 
 const showFile = (store: RunStore, options: URLSearchParams, request?: RunRequest, notice?: string): Promise<void> =>
-  openFile(store, ({ id, path }) => {
+  openFile(store, async ({ id, path, exercise }) => {
     const isChanged = request?.scenario.startsWith("file:") === true && request.scenario !== id;
     const changed = `${path} has changed since this run. This is the same seed on the new code.`;
-    return show(store, id, options, request, isChanged ? changed : notice);
+    await show(store, id, options, request, isChanged ? changed : notice);
+    if (exercise !== undefined && request === undefined && store.summary.value !== null) await searchFurther(store);
   });
 
 /** Shows the run of an address. If that needs consent to run a file, it runs nothing and sets the store's offer. */

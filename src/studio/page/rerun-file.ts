@@ -1,10 +1,11 @@
 // Repeats the present run on the code that the user has just saved, and says what became of its violation.
 import { thrownId } from "../../check/properties/thrown-id.ts";
+import type { Search } from "../engine/find-violation.ts";
 import { titleOf } from "../engine/property-title.ts";
 import { plainRequest, type RunRequest } from "../engine/run-request.ts";
 import type { RunVerdict } from "../engine/run-verdicts.ts";
 import type { ScenarioFile } from "../engine/user-scenario.ts";
-import type { ShownRun } from "../engine/worker-messages.ts";
+import type { Questions, ShownRun } from "../engine/worker-messages.ts";
 import type { RunStore } from "./run-store.ts";
 import type { Ask } from "./simulator.ts";
 
@@ -49,11 +50,23 @@ const outcomeText = (before: RunVerdict | undefined, now: RunVerdict | undefined
     : `It no longer ${violatesText(before)}, but it ${violatesText(now)}.`;
 };
 
+const runsWithoutFaults = 100;
+
+/** A hand-in is searched in the order of its grading: a counterexample without faults is easier to read. */
+const searchesOf = ({ request, file }: RunStore): readonly Questions["find"]["ask"][] => {
+  const settings = settingsOf(request.value!);
+  if (file.value?.exercise === undefined) return [{ request: settings }];
+  const at = (stage: string): RunRequest => ({ ...settings, set: { ...settings.set, stage } });
+  return [{ request: at("no-faults"), runs: runsWithoutFaults }, { request: at("faults") }];
+};
+
 /** Searches with the present settings. The present run stays unless a violation is found. */
-export const searchFurther = (store: RunStore, foundNotice: string): Promise<void> =>
+export const searchFurther = (store: RunStore, foundNotice = ""): Promise<void> =>
   store.attempt(async () => {
-    const search = await store.simulator.ask("find", { request: settingsOf(store.request.value!) });
-    if (search.found !== null) {
+    let search: Search | null = null;
+    for (const question of searchesOf(store))
+      if (search?.found == null) search = await store.simulator.ask("find", question);
+    if (search?.found != null) {
       await store.start(search.found, "counterexample");
       store.notice.value = foundNotice;
     }
@@ -71,7 +84,8 @@ export const rerunFile = async (store: RunStore, file: ScenarioFile): Promise<vo
   const now = store.violation.value;
   const changed = `${file.path} has changed.`;
   store.notice.value = `${changed} ${sentence} ${outcomeText(before, now)}`.trim();
-  // An edit can move a bug out of one run without fixing it.
-  if (now === undefined && before !== undefined)
-    await searchFurther(store, `${changed} The earlier run no longer ${violatesText(before)}, but this run fails.`);
+  // An edit can move a bug out of one run without fixing it, and a student wants to know what fails next.
+  if (now !== undefined || (before === undefined && file.exercise === undefined)) return;
+  const earlier = before === undefined ? "has no violation" : `no longer ${violatesText(before)}`;
+  await searchFurther(store, `${changed} The earlier run ${earlier}, but this run fails.`);
 };

@@ -64,7 +64,13 @@ export const paxosExercise: Exercise<"protocol"> = {
     f: stage === "exhaustive" ? 0 : 1,
     faults: { crashes: 6 },
     windowMs: 1_000,
-    dials: stage === "faults" ? { gstMs: 600, chaosDelayMsMax: 100 } : { gstMs: 0 },
+    dials: { gstMs: 0 },
+    // Safety is at risk only until a value is chosen. Many losses and quick restarts make the most of that time.
+    ...(stage === "faults" && {
+      windowMs: 300,
+      dials: { gstMs: 300, chaosDelayMsMax: 100, loss: 0.3, duplication: 0.3 },
+      swarm: (draw) => ({ faults: draw.pick("crashes", [{ crashes: 6 }, { crashes: 20, downMsMax: 5 }]) }),
+    }),
   }),
   runs: { "no-faults": 100, faults: 5_000 },
   exhaustive: {

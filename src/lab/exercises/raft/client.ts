@@ -40,8 +40,7 @@ export const textOf = (command: unknown): string | undefined =>
 const submit = (s: ClientSpec["state"], io: IO<ClientSpec>, text: string): void =>
   io.raft.submit(`${text}@${io.self}.${++s.submitted}`);
 
-/** `isEager`: whether half of the new leaders get the pending request at once. */
-const client = (retryMs: number, isEager: boolean): Module<ClientSpec> => {
+const client = (retryMs: number): Module<ClientSpec> => {
   const offer = (s: ClientSpec["state"], io: IO<ClientSpec>): void => {
     if (s.pending === null) return;
     for (const server of io.nodes)
@@ -61,10 +60,7 @@ const client = (retryMs: number, isEager: boolean): Module<ClientSpec> => {
         },
       },
       raft: {
-        elected(s, io, term) {
-io.up.elected(term);
-if (isEager && s.pending !== null && io.random("submits at once", 2) === 1) submit(s, io, s.pending);
-},
+        elected: (_s, io, term) => io.up.elected(term),
         apply(s, io, command) {
           io.up.apply(command);
           if (s.pending === null || textOf(command) !== s.pending) return;
@@ -80,5 +76,5 @@ if (isEager && s.pending !== null && io.random("submits at once", 2) === 1) subm
 };
 
 /** A server whose client submits each request to all servers, again and again, until this server has applied it. */
-export const withClient = (raft: AnyBound, retryMs: number, isEager = false): AnyBound =>
-  stack(client(retryMs, isEager), { raft: raft as Bound<ReplicatedLog>, clients: network("exercise-clients") });
+export const withClient = (raft: AnyBound, retryMs: number): AnyBound =>
+  stack(client(retryMs), { raft: raft as Bound<ReplicatedLog>, clients: network("exercise-clients") });

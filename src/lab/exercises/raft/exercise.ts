@@ -3,6 +3,7 @@ import type { Draw, Script, Setup } from "../../../simulate/index.ts";
 import type { Exercise, Stage } from "../exercise.ts";
 import { peers, unguessable } from "../workloads.ts";
 import { withClient } from "./client.ts";
+import { figure8EndMs, figure8Partitions, figure8RetryMs, figure8Workload } from "./figure-8.ts";
 import { electionSafety, progress, stateMachineSafety, validity } from "./properties.ts";
 import { starter, task } from "./texts.ts";
 
@@ -31,15 +32,17 @@ const workloadOf =
       })),
     }));
 
-/** Slow disks and rare retries keep entries on a minority while leaders change, as in figure 8 of the paper. */
-const swarmOf =
-  (protocol: AnyBound): NonNullable<Setup["swarm"]> =>
-  (draw) => ({
-    processes: peers(requests.faults.length, withClient(protocol, draw.pick("retry", [retryMsUsual, 600]))),
+/** Slow disks and rare retries keep entries on a minority while leaders change. */
+const variantOf = (protocol: AnyBound, draw: Draw): ReturnType<NonNullable<Setup["swarm"]>> => {
+  const servers = (retryMs: number) => peers(requests.faults.length, withClient(protocol, retryMs));
+  if (draw.chance("figure 8", 0.25)) return { processes: servers(figure8RetryMs), workload: figure8Workload };
+  return {
+    processes: servers(draw.pick("retry", [retryMsUsual, 600])),
     workload: workloadOf("faults", requests.faults, draw.pick("pause", [300, 50])),
-    faults: { crashes: draw.pick("crashes", [4, 12]) },
+    faults: { crashes: draw.pick("crashes", [4, 12, 30]) },
     dials: { syncMsMax: draw.pick("longest sync", [10, 60]) },
-  });
+  };
+};
 
 export const raftExercise: Exercise<"protocol"> = {
   name: "raft",
@@ -52,13 +55,18 @@ export const raftExercise: Exercise<"protocol"> = {
   setup: ({ protocol }, stage) => ({
     processes: peers(requests[stage].length, withClient(protocol, retryMsUsual)),
     workload: workloadOf(stage, requests[stage], stage === "budget" ? 1 : 300),
-    ...(stage === "faults" && { swarm: swarmOf(protocol) }),
     properties: [electionSafety, stateMachineSafety, validity, progress],
     bounds: { dormant: ["retry"] },
     f: stage === "exhaustive" ? 0 : 1,
     faults: { crashes: 4, partitions: 3 },
-    windowMs: stage === "faults" || stage === "processes" ? 2_000 : 500,
-    dials: stage === "faults" ? { gstMs: 1_000, chaosDelayMsMax: 150 } : { gstMs: 0 },
+    windowMs: stage === "processes" ? 2_000 : 500,
+    dials: { gstMs: 0 },
+    ...(stage === "faults" && {
+      swarm: (draw) => variantOf(protocol, draw),
+      plan: figure8Partitions,
+      windowMs: figure8EndMs,
+      dials: { gstMs: 1_000, chaosDelayMsMax: 150 },
+    }),
   }),
   runs: { "no-faults": 50, faults: 2_000 },
   exhaustive: {

@@ -4,8 +4,10 @@ import { statSync } from "node:fs";
 import { SourceMap } from "node:module";
 import { basename, resolve } from "node:path";
 import { usage } from "../../../../runners/cli-error.ts";
+import { exerciseOf } from "../../../../runners/hand-ins/load-hand-in.ts";
 import { type Bundle, buildBundle } from "../../../../runners/user-files/build-bundle.ts";
 import { loadError } from "../../../../runners/user-files/load-error.ts";
+import { handInBundle } from "./hand-in-bundle.ts";
 
 /** A scenario file and its imports as JavaScript. */
 export interface CompiledFile {
@@ -16,6 +18,7 @@ export interface CompiledFile {
     readonly url: string;
     readonly version: string;
     readonly name: string | undefined;
+    readonly exercise: string | undefined;
     readonly sourceLines: readonly (string | null)[];
   };
   readonly code: string;
@@ -41,12 +44,13 @@ export const compileScenarioFile = async (argument: string): Promise<CompiledFil
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
     throw usage(`there is no file ${path}: give the path of a .ts file that exports a scenario.`);
   try {
-    const bundle = await buildBundle(path);
+    const exercise = exerciseOf(path)?.name;
+    const bundle = await (exercise === undefined ? buildBundle(path) : handInBundle(path));
     // A save during the build can give a hash that is newer than the code.
     const version = digestOf(bundle.hash + bundle.code);
     const url = `/file/${version}/${encodeURIComponent(basename(path))}`;
     const [id, sourceLines] = [`file:${bundle.hash}`, sourceLinesOf(bundle)];
-    const description = { path: argument, id, url, version, name, sourceLines };
+    const description = { path: argument, id, url, version, name, exercise, sourceLines };
     return { description, code: bundle.code, inputs: [resolve(path), ...bundle.inputs] };
   } catch (thrown) {
     throw loadError(basename(path), thrown);
