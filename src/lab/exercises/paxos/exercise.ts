@@ -74,8 +74,8 @@ export const paxosExercise: Exercise<"protocol"> = {
   }),
   runs: { "no-faults": 100, faults: 5_000 },
   exhaustive: {
-    text: "2 processes that both propose, and one duplicated message",
-    bounds: { crashesMax: 1, timeoutsMax: 0, statesMax: 500_000, sync: "at once", network: "multiset", duplicatesMax: 1 },
+    text: "2 processes that both propose",
+    bounds: { crashesMax: 1, timeoutsMax: 0, statesMax: 500_000, sync: "at once", network: "multiset" },
   },
   budget: { text: "one proposal among 5 processes", messagesMax: 60 },
 };

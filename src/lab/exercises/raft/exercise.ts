@@ -39,7 +39,8 @@ const variantOf = (protocol: AnyBound, draw: Draw): ReturnType<NonNullable<Setup
   return {
     processes: servers(draw.pick("retry", [retryMsUsual, 600])),
     workload: workloadOf("faults", requests.faults, draw.pick("pause", [300, 50])),
-    faults: { crashes: draw.pick("crashes", [4, 12, 30]) },
+    // Only a server that restarts at once can vote twice in one election.
+    faults: draw.pick("crashes", [{ crashes: 4 }, { crashes: 12 }, { crashes: 30, downMsMax: 5 }]),
     dials: { syncMsMax: draw.pick("longest sync", [10, 60]) },
   };
 };
