@@ -13,26 +13,27 @@ export const exercisesOf = (id: string): readonly ListedExercise[] =>
 /** What the server makes of a hand-in. */
 export interface HandInModule {
   readonly tools: HandInExports;
-  readonly run: (require: (specifier: string) => unknown, module: { exports: HandInExports }) => void;
+  readonly importRule: string;
+  readonly run: (require: () => unknown, handOver: (exports: HandInExports) => void) => void;
 }
 
 /** The exercise's scenario with the stacks of a hand-in. As in the grader, its variables keep no value. */
-export const scenarioOfHandIn = (name: string, { tools, run }: HandInModule): AnyScenario => {
-  const allowed = `a hand-in is one file, and imports only types and ${Object.keys(tools).join(", ")} from "quorate".`;
+export const scenarioOfHandIn = (name: string, { tools, importRule, run }: HandInModule): AnyScenario => {
   const library = new Proxy(tools, {
     get: (_, tool: string) => {
-      if (Object.hasOwn(tools, tool)) return tools[tool];
-      throw new Error(`it uses "${String(tool)}" of quorate, but ${allowed}`);
+      if (Object.hasOwn(tools, tool) || tool === "__esModule") return tools[tool];
+      throw new Error(`it uses "${String(tool)}" of quorate, but ${importRule}`);
     },
   });
-  const importOf = (specifier: string): unknown => {
-    if (specifier === "quorate") return library;
-    throw new Error(`it imports "${specifier}", but ${allowed}`);
-  };
   const evaluate = (): HandInExports => {
-    const module = { exports: {} };
-    run(importOf, module);
-    return module.exports;
+    let exports: HandInExports = {};
+    run(
+      () => library,
+      (given) => {
+        exports = given;
+      },
+    );
+    return exports;
   };
   const exercise = findExercise(name)!;
   const stacks = exercise.roles.map((role) => [role, withoutVariables(() => stackOf(evaluate(), role))] as const);

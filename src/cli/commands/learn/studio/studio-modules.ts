@@ -44,13 +44,13 @@ export const compileScenarioFile = async (argument: string): Promise<CompiledFil
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
     throw usage(`there is no file ${path}: give the path of a .ts file that exports a scenario.`);
   try {
-    const exercise = exerciseOf(path)?.name;
-    const bundle = await (exercise === undefined ? buildBundle(path) : handInBundle(path));
+    const exercise = exerciseOf(path);
+    const bundle = await (exercise === undefined ? buildBundle(path) : handInBundle(path, exercise));
     // A save during the build can give a hash that is newer than the code.
     const version = digestOf(bundle.hash + bundle.code);
     const url = `/file/${version}/${encodeURIComponent(basename(path))}`;
     const [id, sourceLines] = [`file:${bundle.hash}`, sourceLinesOf(bundle)];
-    const description = { path: argument, id, url, version, name, exercise, sourceLines };
+    const description = { path: argument, id, url, version, name, exercise: exercise?.name, sourceLines };
     return { description, code: bundle.code, inputs: [resolve(path), ...bundle.inputs] };
   } catch (thrown) {
     throw loadError(basename(path), thrown);
