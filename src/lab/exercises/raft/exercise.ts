@@ -66,6 +66,8 @@ export const raftExercise: Exercise<"protocol"> = {
       swarm: (draw) => variantOf(protocol, draw),
       plan: figure8Partitions,
       windowMs: figure8EndMs,
+      // With slow disks and one server down, votes can split for many terms.
+      patienceMs: 25_000,
       dials: { gstMs: 1_000, chaosDelayMsMax: 150 },
     }),
   }),
