@@ -2,10 +2,18 @@ import { describe } from "../../model/plain/plain.ts";
 import type { Specification } from "../specifications/specification.ts";
 import { type HistoryModel, InitialValueError, type Translate } from "./history-model.ts";
 
+/** The arguments of the only operation of a transaction, if it has the name of its call: `[["send", key, value]]`. */
+const onlyPart = (name: string, value: unknown): readonly unknown[] | undefined =>
+  Array.isArray(value) && value.length === 1 && Array.isArray(value[0]) && value[0][0] === name
+    ? value[0].slice(1)
+    : undefined;
+
 const access: Translate<string, unknown> = (call) => {
   const { name = "txn", argument, key } = call.operation;
   if (key !== undefined) call.leaveUnchecked('the field "key"');
-  return { input: argument === null ? name : `${name}(${describe(argument)})`, output: call.result };
+  const values = onlyPart(name, argument) ?? (argument === null ? [] : [argument]);
+  const input = values.length === 0 ? name : `${name}(${values.map((value) => describe(value)).join(", ")})`;
+  return { input, output: onlyPart(name, call.result)?.at(-1) ?? call.result };
 };
 
 const specification: Specification<null, string, unknown> = {

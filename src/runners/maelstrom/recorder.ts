@@ -73,7 +73,11 @@ export class Recorder {
     };
     record("invoke", value);
     try {
-      record("ok", await perform(client));
+      const result = await perform(client);
+      // The final reads come after the limit, and must not grow without one of their own.
+      if (this.#length > 4 * historyLengthMax)
+        throw new RequestFailure("not recorded", false, `answered ${f} after the history was full`);
+      record("ok", result);
       return true;
     } catch (thrown) {
       if (!(thrown instanceof RequestFailure)) throw thrown;

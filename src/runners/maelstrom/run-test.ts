@@ -89,6 +89,8 @@ const drive = async (
   const { scheduler } = cluster;
   onPhase?.("starting the nodes");
   await cluster.start();
+  // Starting the processes keeps the machine busy, but delays no request.
+  scheduler.forgetLag();
   onPhase?.("sending requests");
   let isHealed = false;
   for (const fault of faultPlan(settings)) {

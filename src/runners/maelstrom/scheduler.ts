@@ -34,6 +34,10 @@ export class Scheduler {
     return { median: late.percentile(50) / 1_000, p99: late.percentile(99) / 1_000, max: late.max / 1_000 };
   }
 
+  forgetLag(): void {
+    this.#lateMicroseconds.reset();
+  }
+
   after(delayMs: number, task: () => void): void {
     const time = this.now + delayMs;
     this.#tasks.push(time, task);

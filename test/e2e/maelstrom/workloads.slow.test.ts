@@ -23,7 +23,7 @@ it.each([
   ["broadcast silent", /Read of process c\d@n\d misses \d+/],
   ["pn-counter silent", /✘ The final reads show the sum/],
   ["lin-kv stale", /✘ Linearizability/],
-  ["kafka skips", /offset 4611686018427387905/],
+  ["kafka skips", /offset 4611686018427387905.* send\("\d+", \d+\) → \[/],
   ["kafka tail", /No poll shows \d+ committed records/],
   ["txn-list-append local", /✘ Transactions are strict-serializable/],
 ])("a broken node fails: %s", async (node, explanation) => {
@@ -45,12 +45,14 @@ it.each([
   expect(text).toMatch(explanation);
 });
 
-it("marks stale answers of seq-kv in the trace", async () => {
+it("marks stale answers of seq-kv and the counterexample in the trace", async () => {
   const { stdout } = await runNode("lin-kv stale", "--json");
-  const { events } = readTrace(readFileSync(latest("trace.jsonl"), "utf8"));
+  const { header, events } = readTrace(readFileSync(latest("trace.jsonl"), "utf8"));
   const marked = events.filter(({ data }) => /^STALE /.test((data as { kind?: string } | undefined)?.kind ?? ""));
   expect(marked.length).toBeGreaterThan(0);
   expect(marked).toHaveLength(JSON.parse(stdout).statistics.staleAnswers);
+  const { operations } = JSON.parse(stdout).verdicts[1].culprit;
+  expect(header.violation!.events.length).toBeGreaterThanOrEqual(2 * operations.length);
 });
 
 it("gossip survives partitions, pauses, loss and duplication", async () => {

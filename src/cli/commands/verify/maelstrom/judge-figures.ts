@@ -61,9 +61,9 @@ export const judgeAvailability = (
   return unlessStalled({ ...rule, outcome: "violated", sentence }, statistics);
 };
 
-const below = (id: string, what: string, measured: number, limit: number, unit: string): Finding => {
+const below = (id: string, what: string, measured: number, limit: number, unit: string, cases: number): Finding => {
   const figure = unit === "" ? measured.toFixed(2) : `${grouped(measured)}${unit}`;
-  const rule = { id, title: `${what} under ${grouped(limit)}${unit} (${figure})`, cases: 1 };
+  const rule = { id, title: `${what} under ${grouped(limit)}${unit} (${figure})`, cases };
   if (measured < limit) return { ...rule, outcome: "holds" };
   return { ...rule, outcome: "violated", sentence: `${what}: ${figure} is not under ${grouped(limit)}${unit}.` };
 };
@@ -74,11 +74,11 @@ export const judgeThresholds = (limits: Thresholds, statistics: Statistics, late
   const latency = (id: string, what: string, quantile: number, limit: number, lagOver: (hops: number) => number) => {
     const measured = elements?.stableLatencies?.[quantile];
     if (measured === undefined) return { id, title: what, outcome: "unknown", cases: 0 } as const;
-    const finding = below(id, what, measured, limit, " ms");
+    const finding = below(id, what, measured, limit, " ms", elements!.stable);
     return measured - lagOver(Math.ceil(measured / latencyMs)) < limit ? excusedByLag(finding, lag) : finding;
   };
   return [
-    below("messages", "Messages per operation", messages.servers.perOperation, limits.messagesPerOperation, ""),
+    below("messages", "Messages per operation", messages.servers.perOperation, limits.messagesPerOperation, "", 0),
     latency("median-latency", "Median latency", 0.5, limits.medianMs, (hops) => hops * lag.median + lag.p99),
     latency("maximum-latency", "Maximum latency", 1, limits.maxMs, (hops) => (hops - 1) * lag.p99 + lag.max),
   ];

@@ -66,12 +66,12 @@ const ofSet: MaelstromVerdict = ({ events, recheck }) => {
 };
 
 /** Maelstrom looks only at the final reads, and at each alone. */
-const ofCounter: MaelstromVerdict = ({ recheck }) =>
-  recheck(
-    (event) =>
-      event.f === "read" && event.type === "ok" && !event.final ? { ...event, type: "info", value: null } : event,
-    "interval",
-  );
+const ofCounter: MaelstromVerdict = ({ events, recheck }) => {
+  if (!events.some(({ final, type }) => final === true && type === "ok"))
+    return { verdict: "unknown", reason: "no final read was answered" };
+  const isEarlyAnswer = ({ f, type, final }: HistoryEvent): boolean => f === "read" && type === "ok" && final !== true;
+  return recheck((event) => (isEarlyAnswer(event) ? { ...event, type: "info", value: null } : event), "interval");
+};
 
 /** Maelstrom does not ask whether a key was really missing, or a precondition really false. */
 const ofRegisters: MaelstromVerdict = ({ recheck }) => recheck((event) => ({ ...event, error: undefined }));

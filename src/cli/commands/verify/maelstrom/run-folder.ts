@@ -1,10 +1,11 @@
 import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { historyPage } from "../../../../check/index.ts";
+import { historyPage, type ToldCulprit } from "../../../../check/index.ts";
 import { callCountsOf } from "../../../../check/recorded/call-counts.ts";
-import { type TraceHeader, traceFormat, traceVersion } from "../../../../model/index.ts";
+import { type EventId, type TraceEvent, type TraceViolation, type TraceHeader, traceFormat, traceVersion } from "../../../../model/index.ts";
 import { codeVersion } from "../../../../runners/code-version.ts";
 import { historyText } from "../../../../runners/maelstrom/recorder.ts";
+import type { TestRun } from "../../../../runners/maelstrom/run-test.ts";
 import { eventLine, headerLine } from "../../../../trace/file/trace-file.ts";
 import { writeFailure, writeOutputFile } from "../../../options/output-file.ts";
 import { errorSentences } from "../check/call-table.ts";
@@ -61,7 +62,29 @@ export const createRunFolder = (store: string, workload: string): RunFolder => {
   return { path, logFolder, workFolder, history, trace, page, results };
 };
 
-const headerOf = ({ settings, run }: JudgedRun): TraceHeader => {
+/** The requests and replies of the calls in a counterexample, as far as the trace has them. */
+const eventsOf = ({ operations }: ToldCulprit, run: TestRun, events: readonly TraceEvent[]): readonly EventId[] => {
+  const calls = operations.map(({ line, returnLine = line }) => {
+    const { process, at: from } = run.history[line - 1]!;
+    const lane = run.trace.nodes.find(({ name }) => process.startsWith(`${name}@`))?.id;
+    return { lane, from, until: run.history[returnLine - 1]!.at };
+  });
+  const isOfCall = ({ kind, node, at }: TraceEvent): boolean =>
+    (kind === "send" || kind === "deliver") &&
+    calls.some(({ lane, from, until }) => node === lane && at >= from && at <= until);
+  return events.filter(isOfCall).map(({ id }) => id);
+};
+
+const violationOf = (judged: JudgedRun, events: readonly TraceEvent[]): TraceViolation | undefined => {
+  const finding = judged.findings.find(({ outcome }) => outcome === "violated");
+  if (finding === undefined) return undefined;
+  const culprit = judged.judgements.find(({ claim }) => claim.consistency === finding.id)?.verdict.culprit;
+  const involved = culprit === undefined ? [] : eventsOf(culprit, judged.run, events);
+  return { property: finding.title, kind: "safety", clause: finding.sentence ?? "", events: involved };
+};
+
+const headerOf = (judged: JudgedRun, events: readonly TraceEvent[]): TraceHeader => {
+  const { settings, run } = judged;
   const { workload, faults, loss, seed, rate, latencyMs } = settings;
   return {
     format: traceFormat,
@@ -76,6 +99,7 @@ const headerOf = ({ settings, run }: JudgedRun): TraceHeader => {
     seed,
     code: codeVersion(),
     nodes: run.trace.nodes,
+    violation: violationOf(judged, events),
   };
 };
 
@@ -88,7 +112,8 @@ export const drawnJudgement = ({ judgements }: JudgedRun): HistoryJudgement | un
 export const saveRun = (folder: RunFolder, judged: JudgedRun): void => {
   const { run, history } = judged;
   writeOutputFile(folder.history, historyText(run.history));
-  const lines = [headerLine(headerOf(judged)), ...Array.from(run.trace.events(), eventLine)];
+  const events = [...run.trace.events()];
+  const lines = [headerLine(headerOf(judged, events)), ...events.map(eventLine)];
   writeOutputFile(folder.trace, `${lines.join("\n")}\n`);
   const drawn = drawnJudgement(judged);
   if (drawn === undefined || history === undefined) return;
