@@ -19,7 +19,10 @@ it.each([
 it.each(["lin-kv", "kafka", "txn-list-append", "txn-rw-register", "unique-ids"])(
   "a node that keeps its state in a service passes %s although its calls time out",
   async (workload) => {
-    const { status, text } = await runNode(workload, "--nemesis kill,pause --nemesis-interval 2 --time-limit 12 --rate 50");
+    const { status, text } = await runNode(
+      workload,
+      "--nemesis kill,pause --nemesis-interval 2 --time-limit 12 --rate 50",
+    );
     expect({ status, text }).toEqual({ status: 0, text: expect.stringContaining("did not answer") });
     expect(text).not.toContain("stricter");
   },

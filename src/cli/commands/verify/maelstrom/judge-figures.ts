@@ -68,7 +68,7 @@ const below = (id: string, what: string, measured: number, limit: number, unit: 
   return { ...rule, outcome: "violated", sentence: `${what}: ${figure} is not under ${grouped(limit)}${unit}.` };
 };
 
-/** The limits of challenges 3d and 3e. A message waits for the runner once on each hop. */
+/** The limits of challenges 3d and 3e. On each hop a message waits for the runner, and about as long for its node. */
 export const judgeThresholds = (limits: Thresholds, statistics: Statistics, latencyMs: number): readonly Finding[] => {
   const { messages, elements, lag } = statistics;
   const latency = (id: string, what: string, quantile: number, limit: number, lagOver: (hops: number) => number) => {
@@ -79,7 +79,7 @@ export const judgeThresholds = (limits: Thresholds, statistics: Statistics, late
   };
   return [
     below("messages", "Messages per operation", messages.servers.perOperation, limits.messagesPerOperation, "", 0),
-    latency("median-latency", "Median latency", 0.5, limits.medianMs, (hops) => hops * lag.median + lag.p99),
+    latency("median-latency", "Median latency", 0.5, limits.medianMs, (hops) => hops * lag.p99),
     latency("maximum-latency", "Maximum latency", 1, limits.maxMs, (hops) => (hops - 1) * lag.p99 + lag.max),
   ];
 };

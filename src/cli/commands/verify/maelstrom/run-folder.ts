@@ -2,7 +2,14 @@ import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { historyPage, type ToldCulprit } from "../../../../check/index.ts";
 import { callCountsOf } from "../../../../check/recorded/call-counts.ts";
-import { type EventId, type TraceEvent, type TraceViolation, type TraceHeader, traceFormat, traceVersion } from "../../../../model/index.ts";
+import {
+  type EventId,
+  type TraceEvent,
+  type TraceHeader,
+  type TraceViolation,
+  traceFormat,
+  traceVersion,
+} from "../../../../model/index.ts";
 import { codeVersion } from "../../../../runners/code-version.ts";
 import { historyText } from "../../../../runners/maelstrom/recorder.ts";
 import type { TestRun } from "../../../../runners/maelstrom/run-test.ts";
