@@ -28,6 +28,8 @@ export const progressText = (task: RunTask | ReplayTask, pulse: Int32Array): (()
   return () => {
     const seconds = (performance.now() - startedAt) / 1_000;
     if (read(pulsePhase) === phaseLoading) return `${id}: loading`;
+    if (task.kind === "run" && task.processes !== undefined)
+      return `${id}: run ${grouped(read(pulseRuns) + 1)} on real processes · ${duration(seconds)}`;
     if (read(pulsePhase) === phaseRunning)
       return `${id}: ${campaignProgress(read(pulseRuns), seconds, runsMax, secondsMax)}`;
     if (read(pulseShrinking) === 0) return `${id}: shrinking · ${duration(seconds)}`;

@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { missing } from "../../runners/cli-error.ts";
 import { Supervisor } from "../../runners/processes/supervisor.ts";
 import type { ProcessSite } from "../../runners/workers/search-task.ts";
 
@@ -13,8 +12,6 @@ export const withProcesses = async <Result>(
   stepSeconds: number,
   action: (site: ProcessSite) => Promise<Result>,
 ): Promise<Result> => {
-  if (process.platform === "win32")
-    throw missing("real processes are paused by SIGSTOP, which Windows lacks. Run the command in WSL.");
   const directory = mkdtempSync(join(tmpdir(), "quorate-processes-"));
   try {
     await using supervisor = await Supervisor.start();

@@ -2,13 +2,11 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
-import { failureOf, usage } from "../cli-error.ts";
-import { keepGlobals } from "../tasks/forbidden-globals.ts";
-import { loadScenario } from "../tasks/load-scenario.ts";
-import { prepareTask } from "../tasks/prepare-task.ts";
+import { failureOf } from "../cli-error.ts";
 import { FrameWriter, frameBytesMax, readFrames } from "./frame-socket.ts";
+import { prepareJob } from "./prepare-job.ts";
 import { ProcessHost } from "./process-host.ts";
-import { forRealProcesses, inputOf } from "./real-setup.ts";
+import { inputOf } from "./real-setup.ts";
 import type { Command, Greeting, Invitation, Report } from "./relay-protocol.ts";
 
 const open = async ({ port, token }: Invitation, carries: Greeting["carries"]): Promise<Socket> => {
@@ -23,11 +21,7 @@ const open = async ({ port, token }: Invitation, carries: Greeting["carries"]): 
 };
 
 const serve = async (invitation: Invitation): Promise<void> => {
-  const { job } = invitation;
-  keepGlobals();
-  const loaded = await loadScenario(job.scenario);
-  if (loaded.replayId !== job.replayId) throw usage(`${loaded.file} has changed since the start. Run it again.`);
-  const prepared = forRealProcesses(prepareTask(loaded, job), loaded.scenario.id);
+  const prepared = await prepareJob(invitation.job);
   const reports = new FrameWriter<Report>(await open(invitation, "reports"));
   let host: ProcessHost | undefined;
   readFrames(await open(invitation, "commands"), frameBytesMax, (value) => {

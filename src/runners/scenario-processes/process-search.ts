@@ -145,7 +145,8 @@ export const searchProcesses = async (
   const bug = bugOfTask(loaded, task);
   const clock = new SearchClock(pulse, task.seconds);
   const { scenario, set, change, mutant } = task;
-  const pool = await ProcessPool.open(site.marker, { scenario, set, change, mutant, replayId: loaded.replayId });
+  const job = { kind: "task", scenario, set, change, mutant, replayId: loaded.replayId } as const;
+  const pool = await ProcessPool.open(site.marker, job);
   const beating = setInterval(() => clock.beat(), beatMs);
   try {
     const search = new ProcessSearch(prepared, site, pool, () => clock.isOver);

@@ -3,17 +3,17 @@
  * messages as the scenario's links would, makes the clients' calls, and collects the trace. Times are microseconds of
  * the scenario, on a clock that all processes of the machine share.
  */
+import type { Parameters } from "../../check/index.ts";
 import type { Frame, Incarnation, NodeId } from "../../model/index.ts";
 import type { RunSource } from "../../simulate/engine/run-input.ts";
 import type { Fault } from "../../simulate/faults/fault.ts";
 import type { RunTask } from "../workers/search-task.ts";
 import type { TimeBase } from "./scaled-clock.ts";
 
-/** What a process loads. */
-export interface Job extends Pick<RunTask, "scenario" | "set" | "change" | "mutant"> {
-  /** Of the relay's scenario. It differs in a process that loads a file after it was edited. */
-  readonly replayId: string;
-}
+/** What a process loads. The relay's `replayId` differs in a process that loads a file after it was edited. */
+export type Job =
+  | ({ readonly kind: "task"; readonly replayId: string } & Pick<RunTask, "scenario" | "set" | "change" | "mutant">)
+  | { readonly kind: "swim group"; readonly set: Parameters };
 
 /** The line that a process reads from its standard input. Arguments would show the token to other users. */
 export interface Invitation {

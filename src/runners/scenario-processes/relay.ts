@@ -12,7 +12,7 @@ import { createWorld, type World } from "../../simulate/engine/world.ts";
 import type { Fault } from "../../simulate/faults/fault.ts";
 import { FaultInjector } from "../../simulate/faults/fault-injector.ts";
 import { SimulatedNetwork } from "../../simulate/network/simulated-network.ts";
-import { knownTo } from "../../simulate/scenario/scenario.ts";
+import { type Call, knownTo } from "../../simulate/scenario/scenario.ts";
 import { Alarm } from "./alarm.ts";
 import { Incarnation, type StepRoute } from "./incarnation.ts";
 import type { ProcessPool } from "./process-pool.ts";
@@ -115,6 +115,11 @@ export class Relay {
     this.#agenda.now = this.nowUs;
     action();
     this.#alarm.set(0);
+  }
+
+  /** Makes a call that is in no client's script. The node must be up. */
+  request(node: NodeId, call: Call): void {
+    this.intervene(() => this.#running.get(node)!.call(call, this.#agenda.now));
   }
 
   /** Ends the run at a time that all processes have reached, and gives them back to the pool. */

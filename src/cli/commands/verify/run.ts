@@ -3,7 +3,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { SystemModel } from "../../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../../model/index.ts";
 import { grouped } from "../../../model/text/numbers.ts";
-import { usage } from "../../../runners/cli-error.ts";
+import { missing, usage } from "../../../runners/cli-error.ts";
 import { codeVersion } from "../../../runners/code-version.ts";
 import { scenarioOf } from "../../../runners/tasks/load-scenario.ts";
 import { shrinkTimeDefault } from "../../../runners/tasks/search-clock.ts";
@@ -150,6 +150,8 @@ export const run = async (text: string, flags: RunFlags): Promise<number> => {
   for (const path of [flags.trace, flags.saveTest, flags.junit]) checkOutputFile(path);
   if (flags.timeScale !== undefined && flags.processes !== true)
     throw usage("--time-scale is for real processes: add --processes.");
+  if (flags.processes === true && process.platform === "win32")
+    throw missing("real processes are paused by SIGSTOP, which Windows lacks. Run the command in WSL.");
   const scenario = upgradedFrom(scenarioArgument(text), flags.upgradeFrom);
   if (flags.bug === true) return listBugs("run", scenario, flags.json);
   // A misspelt name fails at once, without a search. The bugs of a file are known once it is loaded.
@@ -227,7 +229,9 @@ export const declareRun = (command: Command, finish: Finish): void => {
       "every order of events instead of seeds, with an increasing number of faults; for small scenarios",
     )
     .addOption(
-      new Option("--processes", "run on real processes, sockets and disks (default: 8 runs, or 15 s)").conflicts(simulatorOnly),
+      new Option("--processes", "run on real processes, sockets and disks (default: 8 runs, or 15 s)").conflicts(
+        simulatorOnly,
+      ),
     )
     .addOption(
       new Option(

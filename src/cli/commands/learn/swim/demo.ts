@@ -1,11 +1,11 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { counted } from "../../../../model/text/numbers.ts";
 import { wrapText } from "../../../../search/text/terminal-text.ts";
 import { detectionPeriods, expectedDetectionPeriods } from "../../../../textbook/membership/detection-time.ts";
+import { withProcesses } from "../../../search/with-processes.ts";
 import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { beliefTable, type MemberList } from "./belief-table.ts";
 import type { ProtocolFlags } from "./member.ts";
-import { MemberProcesses } from "./member-processes.ts";
+import { type MemberGroup, withGroup } from "./member-group.ts";
 
 /** Options of `quorate swim demo`. */
 export interface SwimDemoFlags extends ProtocolFlags {
@@ -22,18 +22,17 @@ interface Detection {
 /** Shows the present lists under a caption. */
 type Show = (caption: string) => void;
 
-const allAlive = (group: MemberProcesses): Promise<void> =>
+const allAlive = (group: MemberGroup): Promise<void> =>
   group.until("all members list each other", () => group.lists.every(({ member }) => group.agreeOn(member, "alive")));
 
-const killAndWatch = async (group: MemberProcesses, victim: number, show: Show): Promise<Detection> => {
+const killAndWatch = async (group: MemberGroup, victim: number, show: Show): Promise<Detection> => {
   const timesMs: number[] = [];
-  const killedAtMs = Date.now();
   group.onChange = ({ member, status, atMs }) => {
-    if (member !== victim || status === "alive") return;
-    timesMs.push(Math.max(0, atMs - killedAtMs));
+    if (member !== victim || status === "alive" || group.lists[victim]!.list !== null) return;
+    timesMs.push(Math.max(0, Math.round(atMs - group.crashedAtMs)));
     if (timesMs.length === 1) show(`${victim} is killed. The first suspicion comes after ${timesMs[0]} ms:`);
   };
-  await group.end(victim, "kill");
+  await group.kill(victim);
   await group.until("all members have detected the crash", () => group.agreeOn(victim, "dead"));
   group.onChange = () => undefined;
   const deadEverywhereMs = Math.max(...timesMs);
@@ -42,29 +41,27 @@ const killAndWatch = async (group: MemberProcesses, victim: number, show: Show):
 };
 
 const experiment = async (
-  group: MemberProcesses,
-  { members, kills, periodMs, json }: SwimDemoFlags,
+  group: MemberGroup,
+  { members, kills, json }: SwimDemoFlags,
   show: Show,
 ): Promise<readonly Detection[]> => {
-  const ports: number[] = [];
-  while (ports.length < members) ports.push(await group.start(ports.at(-1)));
   await allAlive(group);
-  show(`${members} processes have joined, each through the one before it. Names are UDP ports.`);
+  show(`${members} processes have joined, each through the one before it.`);
   const detections: Detection[] = [];
   for (let kill = 0; kill < kills; kill++) {
-    const victim = ports[kill % members]!;
+    const victim = kill % members;
     const showOnce: Show = kill === 0 ? show : () => undefined;
     if (kill === 1 && json !== true) print(`Measuring ${counted(kills - 1, "more kill")}.\n\n`);
     // Lists change when probes arrive, so a kill right after they agree would be in step with the probes.
-    await sleep((1 + 3 * Math.random()) * periodMs);
+    await group.wait(1 + 3 * Math.random());
     await allAlive(group);
     detections.push(await killAndWatch(group, victim, showOnce));
-    await group.start(ports[(kill + 1) % members], victim);
+    await group.restart(victim);
     await allAlive(group);
     showOnce("It restarts, learns of its death, and refutes it with a higher incarnation:");
   }
-  const leaver = ports.at(-1)!;
-  await group.end(leaver, "leave");
+  const leaver = members - 1;
+  await group.leave(leaver);
   await group.until("all members have removed the one that left", () => group.agreeOn(leaver, "left", "dead"));
   show(`${leaver} announces that it leaves:`);
   return detections;
@@ -97,17 +94,14 @@ const summaryOf = (detections: readonly Detection[], { members, periodMs, select
 export const swimDemo = async (flags: SwimDemoFlags): Promise<number> => {
   const { json = false, ...setting } = flags;
   const { width } = terminalOf();
-  const group = new MemberProcesses(flags);
   const stages: { readonly caption: string; readonly lists: readonly MemberList[] }[] = [];
-  try {
-    const detections = await experiment(group, flags, (caption) => {
+  const demonstrate = (group: MemberGroup): Promise<readonly Detection[]> =>
+    experiment(group, flags, (caption) => {
       if (json) stages.push({ caption, lists: group.lists });
       else print(`${wrapText(caption, width)}\n\n${beliefTable(group.lists, width)}\n\n`);
     });
-    if (json) printJson({ ...setting, stages, detections, expectedPeriods: expectedDetectionPeriods(flags.members) });
-    else print(summaryOf(detections, flags));
-    return 0;
-  } finally {
-    await group.stop();
-  }
+  const detections = await withProcesses(0, (site) => withGroup(site, flags, demonstrate));
+  if (json) printJson({ ...setting, stages, detections, expectedPeriods: expectedDetectionPeriods(flags.members) });
+  else print(summaryOf(detections, flags));
+  return 0;
 };

@@ -25,7 +25,7 @@ export interface ProtocolFlags {
 
 /** A line of `quorate swim join --json`. */
 export interface ListChange {
-  /** Time of day. */
+  /** Time of day; in the demo, time since its start. */
   readonly atMs: number;
   readonly self: number;
   readonly member: number;

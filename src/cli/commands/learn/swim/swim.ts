@@ -1,7 +1,6 @@
 import { type Command, Option } from "commander";
 import type { Finish } from "../../../options/common-options.ts";
 import { portMax, portOption, wholeNumber } from "../../../options/option-values.ts";
-import { swimDemo } from "./demo.ts";
 import { swimJoin, swimMembers } from "./member.ts";
 
 const ports = (text: string, before: readonly number[] = []): readonly number[] => [
@@ -21,13 +20,13 @@ const withProtocolOptions = (command: Command): Command =>
 
 export const declareSwim = (swim: Command, finish: Finish): void => {
   swim.description(
-    "Runs the lab's SWIM on UDP. Messages are not authenticated, so members use only 127.0.0.1. A member's name is its port.",
+    "Runs the lab's SWIM on real processes. Members that you start with `join` use UDP, and are named by their ports. Their messages are not authenticated, so they use only 127.0.0.1.",
   );
   withProtocolOptions(swim.command("demo", { isDefault: true }))
     .description("start a group, kill members, and show who believes what and how soon (default)")
     .addOption(new Option("--members <N>", "number of processes").argParser(wholeNumber(3, 32)).default(6))
     .addOption(new Option("--kills <N>", "number of crashes to measure").argParser(wholeNumber(1, 1_000)).default(8))
-    .action(async (flags) => finish(await swimDemo(flags)));
+    .action(async (flags) => finish(await (await import("./demo.ts")).swimDemo(flags)));
   withProtocolOptions(swim.command("join"))
     .description("run one member and print each change of its list; Ctrl-C leaves the group")
     .argument("[PORT...]", "members to join through; without any, start a new group", ports)
