@@ -10,6 +10,8 @@ import { TraceJudge } from "./trace-judge.ts";
 import { TraceMerger } from "./trace-merger.ts";
 
 const pollMs = 20;
+/** A protocol that never falls silent gets time for a chain of this many messages, each with the longest lag. */
+const lateHopsMax = 10;
 
 /** One run on real processes. */
 export interface ProcessRunResult {
@@ -37,6 +39,8 @@ class ProcessRun {
   #judgedUs = 0;
   /** The relay was last seen with a call or a fault to come at this time. */
   #busyUs = 0;
+  /** The first time after that at which the messages had arrived. */
+  #settledUs: number | undefined;
   #wasCancelled = false;
   #deliveries = 0;
 
@@ -104,10 +108,13 @@ class ProcessRun {
     return ended === "budget" || isSlow || keepsCalling ? [] : recorder.stillOwed(remaining, this.#prospect, true);
   }
 
+  /** On a busy machine, the end of the window may come before messages that a final check of a property counts on. */
   #isQuiescent(): boolean {
-    if (!this.#relay.isDone) this.#busyUs = this.#relay.nowUs;
-    // The margin covers the inputs that were handed out early, and the time until the next look.
-    const isPast = this.#judgedUs > this.#busyUs + livenessPollUs && this.#relay.isDone;
+    const { isDone, isSilent, nowUs, timing, world } = this.#relay;
+    const graceUs = deadlineUs(world.input.setup, 0) + lateHopsMax * timing.lagUs;
+    if (!isDone) [this.#busyUs, this.#settledUs] = [nowUs, undefined];
+    else if (isSilent || nowUs > this.#busyUs + graceUs) this.#settledUs ??= nowUs;
+    const isPast = this.#judgedUs > (this.#settledUs ?? Number.POSITIVE_INFINITY) + livenessPollUs;
     return isPast && !this.#judge.recorder.owes(this.#prospect);
   }
 

@@ -77,7 +77,8 @@ export class ProcessSteps {
   }
 
   add(work: Work): void {
-    this.#work.push(work.dueUs, work);
+    // A late message must not come before the boot.
+    this.#work.push(Math.max(work.dueUs, this.#boot.dueUs), work);
   }
 
   take(): Work {

@@ -94,6 +94,11 @@ export class Relay {
     return healed && workload.done && this.faults.allEnded && !isBusy;
   }
 
+  /** Whether no message is on its way, and no node is about to restart. */
+  get isSilent(): boolean {
+    return this.#agenda.size === 0 && [...this.#running.values()].every(({ unhandled }) => unhandled.size === 0);
+  }
+
   /** Whether nothing will ever happen again. */
   get isStill(): boolean {
     return this.#agenda.size === 0 && [...this.#running.values()].every(({ isIdle }) => isIdle);

@@ -1,0 +1,69 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { readTrace } from "../../../src/trace/index.ts";
+import { isOneSentence, quorateHere } from "./command.ts";
+import { isRunning, numbersFile, onProcesses } from "./processes.setup.ts";
+
+it("a protocol for reliable links completes its workload, and its invariant is listed as not checked", async () => {
+  const { status, report } = await onProcesses("mutex/ricart-agrawala", "--runs", "2");
+  expect(report.verdicts.map(({ property, verdict }) => `${property} ${verdict}`)).toEqual(["ME1 holds", "ME2 holds"]);
+  expect([status, report.processes]).toMatchObject([0, { count: 3, notChecked: ["ME3"], unfinishedRuns: 0 }]);
+});
+
+it("a restart is a new process that reads the disk, and a cut or a pause loses nothing on a reliable link", async () => {
+  const file = numbersFile({
+    plan: `[{ kind: "crash", at: 0, node: 1, outputs: 3, recoverAt: 200 },
+      { kind: "partition", at: 400, until: 500, form: "full", left: [0], right: [1] },
+      { kind: "pause", at: 600, until: 700, node: 1 }]`,
+  });
+  const { status } = await onProcesses(file, "--runs", "1", "--trace", `${file}.jsonl`);
+  const { events } = readTrace(readFileSync(`${file}.jsonl`, "utf8"));
+  const ofKind = (wanted: string) => events.filter(({ kind }) => kind === wanted);
+  const answers = ofKind("answer").filter(({ node }) => node === 1);
+  const [first, second] = answers.filter(({ name }) => name === "started").map(({ data }) => data as number[]);
+  const beforeCrash = answers.filter(({ name, incarnation }) => name === "got" && incarnation === 0);
+  expect(status).toBe(0);
+  expect(second![0]).not.toBe(first![0]);
+  expect([first![0]!, second![0]!].filter(isRunning)).toEqual([]);
+  expect(second![1]).toBeGreaterThanOrEqual(beforeCrash.at(-1)!.data![0 as never]);
+  expect(ofKind("deliver").length + ofKind("drop").length).toBe(40);
+  expect(ofKind("drop").filter(({ name }) => name !== "node is down")).toEqual([]);
+  expect(events.map(({ at }) => at)).toEqual(events.map(({ at }) => at).sort((a, b) => a - b));
+  expect(events.filter(({ id, cause = -1 }) => cause >= id)).toEqual([]);
+});
+
+it("a known bug is caught, and its trace is kept in place of a replay string", async () => {
+  const { status, report } = await onProcesses("clocks/lamport", "--bug", "ignores-message-stamp");
+  const violated = report.verdicts.find(({ verdict }) => verdict === "violated")!;
+  expect([status, violated.replay]).toEqual([1, undefined]);
+  expect(readTrace(readFileSync(report.traceFile!, "utf8")).header.violation?.property).toBe(violated.property);
+});
+
+it("a synchronous run in which a process stalls is undecided, and says why", async () => {
+  const stall = "if (number === 3) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200)";
+  const { status, report } = await onProcesses(
+    numbersFile({ onNumber: stall, timing: "synchronous" }),
+    "--time-scale",
+    "1",
+  );
+  expect([status, report.verdicts[0]!.clause]).toEqual([2, expect.stringContaining("broke a timing assumption")]);
+});
+
+it.each([
+  ["throws", 'throw new Error("no")', 1, "process p1 throws: no (numbers.ts:"],
+  ["exits", 'console.error("bye"); process.exit(3)', 2, "p1 exited with code 3, after printing: bye"],
+])("a handler that %s gives a sentence", async (_what, onNumber, exitCode, sentence) => {
+  const { status, report } = await onProcesses(numbersFile({ onNumber }));
+  expect([status, report.verdicts.at(-1)!.clause]).toEqual([exitCode, expect.stringContaining(sentence)]);
+});
+
+it.each([
+  ["membership/swim --processes --set n=33", "the limit is 32"],
+  ["consensus/raft-explored --processes", "inspect the global state"],
+  ["links/perfect --processes --exhaustive", "--exhaustive"],
+  ["links/perfect --time-scale 2", "add --processes"],
+  ["links/perfect --processes --time-scale 0", "from 0.001 to 1000"],
+])("run %s is refused", async (args, why) => {
+  const finished = await quorateHere(["run", ...args.split(" ")]);
+  expect([finished.status, isOneSentence(finished), finished.stderr]).toEqual([64, true, expect.stringContaining(why)]);
+});
